@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { learner, around, steps } from '../correlation/connectionsAroundHelpers.ts';
+import { learner, connectionsAt, retransmissionSteps } from '../correlation/connectionsAroundHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 describe('a connection around a moment', () => {
@@ -23,9 +23,9 @@ describe('a connection around a moment', () => {
         hosts: Record<string, { retrans: { conn: string; to: number; by: number }[] }>;
       };
       const uris = names().map((name) => pathToFileURL(join(CORPUS, name)).href);
-      const answer = await around(uris, { end: learner }, 1_698_114_751.666);
+      const answer = await connectionsAt(uris, { end: learner }, 1_698_114_751.666);
       assert.deepEqual(
-        steps(answer),
+        retransmissionSteps(answer),
         truth.hosts['dogfood-idc-elf-19-43']?.retrans
           .filter(({ conn }) => conn.endsWith(':41168'))
           .map(({ to, by }) => `10.255.0.143:2888 +${by} at ${to}`),

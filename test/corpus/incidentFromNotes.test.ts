@@ -8,11 +8,11 @@ import {
   LEARNER,
   SOCKET,
   RETRANSMITTED,
-  second,
-  incident,
-  answerOf,
+  unixSeconds,
+  incidentFolder,
+  correlateSecondTimeout,
   retransmissions,
-} from '../correlation/seedIncidentHelpers.ts';
+} from '../correlation/retransmissionWindowHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/tcpmon');
@@ -21,7 +21,7 @@ function checkRetransmissions(answer: Correlation): void {
   const lines = retransmissions(answer);
   assert.deepEqual(
     lines.map(({ instant }) => instant / 1000),
-    RETRANSMITTED.map(second),
+    RETRANSMITTED.map(unixSeconds),
   );
   assert.ok(lines.every(({ text }) => text.includes(`RetransTotal +1`) && text.includes(SOCKET)));
 }
@@ -29,12 +29,12 @@ function checkRetransmissions(answer: Correlation): void {
 describe("the incident in an operator's real notes, from the timeout at 10:32:31.666", () => {
   for (const kind of ['db', 'exports'] as const)
     it(`is also found from tcpmon’s own ${kind === 'db' ? 'data files' : 'exports'}, of both ends`, async () => {
-      const folder = incident();
+      const folder = incidentFolder();
       for (const host of [LEADER, LEARNER]) {
         if (kind === 'db') cpSync(join(CORPUS, 'db', host), folder.at(`${host}/db`), { recursive: true });
         else
           folder.write(`${host}/${host}.txt`, readFileSync(join(CORPUS, 'exports', `${host}.txt`), 'utf8'));
       }
-      checkRetransmissions(await answerOf(folder));
+      checkRetransmissions(await correlateSecondTimeout(folder));
     });
 });

@@ -5,10 +5,17 @@ import { after, describe, it } from 'node:test';
 import { findReferences } from '../../server/src/features/navigation/references.ts';
 import { oneOf, seeded } from '../log/random.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { passes, logAt, session, zxid, ranges, plainSearch } from '../features/referencesHelpers.ts';
+import {
+  threadedReader,
+  openLog,
+  sessionTarget,
+  zxidTarget,
+  ranges,
+  plainSearch,
+} from '../features/referencesHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
-after(() => passes.dispose());
+after(() => threadedReader.dispose());
 
 const ensemble = dataPath('corpus/ensemble-a');
 
@@ -20,7 +27,7 @@ describe('the references to ids in real logs', () => {
     );
     const text = [...texts, ...texts].join('');
     const uri = folder.write('zookeeper.log', text);
-    const log = await logAt(uri);
+    const log = await openLog(uri);
     await log.search?.indexIds();
     const lines = text.split('\n');
     const random = seeded(3);
@@ -28,7 +35,7 @@ describe('the references to ids in real logs', () => {
     const idsFound = new Set<string>();
     for (let round = 0; round < 16; round++) {
       const id = BigInt(oneOf(random, ids));
-      for (const target of [session(id), zxid(id)]) {
+      for (const target of [sessionTarget(id), zxidTarget(id)]) {
         const references = ranges(await findReferences([log], target));
         assert.deepEqual(references, plainSearch(lines, log, target), target.spellings[0]);
         if (references.length > 0) idsFound.add(id.toString(16));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, describe, it } from 'node:test';
-import { editors, editor, searched, goodbye, END } from '../features/socketsHelpers.ts';
+import { editors, editor, plainSearch, goodbye, LEARNER_END } from '../features/socketsHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 after(() => editors.forEach(({ client }) => client.dispose()));
@@ -28,7 +28,7 @@ describe('the socket addresses of a real incident', () => {
     '19-43/zookeeper.log':
       timeoutsOn43.map(([time, end]) => lost(time, end, 615)).join('') +
       goodbye('2023-10-26T17:51:46,625', '10.255.0.141:37630') +
-      goodbye('2023-10-26T17:55:44,304', END),
+      goodbye('2023-10-26T17:55:44,304', LEARNER_END),
     '19-41/zookeeper.log': timeoutsOn41.map(([time, end]) => lost(time, end, 629)).join(''),
     '19-43/tcpmon.txt': readFileSync(join(CORPUS, 'exports/dogfood-idc-elf-19-43.txt'), 'utf8'),
     '19-41/tcpmon.txt': readFileSync(join(CORPUS, 'exports/dogfood-idc-elf-19-41.txt'), 'utf8'),
@@ -45,7 +45,7 @@ describe('the socket addresses of a real incident', () => {
       const [, end, host = '', port] = /LearnerHandler-\/((.*?):(\d+)):/.exec(line) ?? [];
       if (end === undefined) continue;
       const found = await references(name, index, end);
-      assert.deepEqual(found, searched(all, host, Number(port)), end);
+      assert.deepEqual(found, plainSearch(all, host, Number(port)), end);
       assert.ok(found.includes(`${name}:${index}`), end);
       const series = found.filter((location) => location.includes('tcpmon')).length;
       context.diagnostic(`${end}: ${found.length - series} lines of ZooKeeper, ${series} of tcpmon`);

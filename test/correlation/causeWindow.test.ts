@@ -17,17 +17,17 @@ const TRACE =
 const HANDLER = 'LearnerHandler-/10.255.0.141:41168:LearnerHandler';
 const SHUTDOWN = 'Unexpected exception causing shutdown while sock still open';
 
-/** A log of server 9 that begins long before the given lines. */
-const leader = (say: (log: ServerLog) => ServerLog, behind = ''): string =>
-  say(new ServerLog(9, '10.255.0.143:2181').peer('10:00:00,000', 'QuorumPeer', 'LEADING')).text + behind;
+/** The log of server 9, which leads from long before the added lines. `suffix` is appended to it. */
+const leaderLog = (addLines: (log: ServerLog) => ServerLog, suffix = ''): string =>
+  addLines(new ServerLog(9, '10.255.0.143:2181').peer('10:00:00,000', 'QuorumPeer', 'LEADING')).text + suffix;
 
 /**
  * The log of server 8, which follows from 10:00:01. With `synchronised`, it logs that it finished syncing.
  */
-const follower = (synchronised: boolean): ServerLog => {
+const followerLog = (synchronised: boolean): ServerLog => {
   const log = new ServerLog(8, '10.255.0.141:2181').peer('10:00:00,500', 'QuorumPeer', 'LOOKING');
   log.peer('10:32:00,000', 'QuorumPeer', 'FOLLOWING');
-  // An earlier role in which it served, which shows that this version logs that.
+  // In an earlier role it logs the end of the sync, which shows that this version logs that message.
   log.peer('10:32:00,100', 'Learner', 'Learner received UPTODATE message');
   if (synchronised) return log;
   return log.peer('10:32:10,000', 'QuorumPeer', 'LOOKING').peer('10:32:11,000', 'QuorumPeer', 'FOLLOWING');
@@ -37,9 +37,9 @@ async function windowOf(
   files: Record<string, string>,
   name: string,
   line: number,
-  more: Partial<CorrelateParams> = {},
+  params: Partial<CorrelateParams> = {},
 ): Promise<{ back: number; ahead: number } & Pick<Correlation['window'], 'reason' | 'notes'>> {
-  const { pivot, window } = await correlateAt(new LogFolder(files), name, line, more);
+  const { pivot, window } = await correlateAt(new LogFolder(files), name, line, params);
   const { reason, notes } = window;
   return {
     back: pivot.instant - window.from,
@@ -49,15 +49,15 @@ async function windowOf(
   };
 }
 
-const lost = (log: ServerLog): ServerLog => log.line('10:32:31,666', HANDLER, SHUTDOWN, 'ERROR');
+const losesLearner = (log: ServerLog): ServerLog => log.line('10:32:31,666', HANDLER, SHUTDOWN, 'ERROR');
 const NODE_9 = 'node9/zookeeper.log';
 
 describe('the window of a line that reports a timeout', () => {
   it("reaches back by its server's tickTime × syncLimit, and forward as usual", async () => {
     const files = {
-      [NODE_9]: leader(lost, TRACE),
+      [NODE_9]: leaderLog(losesLearner, TRACE),
       'node9/zoo.cfg': CONFIG,
-      'node8/zookeeper.log': follower(true).text,
+      'node8/zookeeper.log': followerLog(true).text,
     };
     assert.deepEqual(await windowOf(files, NODE_9, 1), {
       back: 10_000,
@@ -70,17 +70,17 @@ describe('the window of a line that reports a timeout', () => {
 
   it('reaches back by tickTime × initLimit if the learner was still joining', async () => {
     const files = {
-      [NODE_9]: leader(lost, TRACE),
+      [NODE_9]: leaderLog(losesLearner, TRACE),
       'node9/zoo.cfg': CONFIG,
       'node8/zoo.cfg': 'server.8=10.255.0.141:2888:3888\n',
-      'node8/zookeeper.log': follower(false).text,
+      'node8/zookeeper.log': followerLog(false).text,
     };
     assert.deepEqual(await windowOf(files, NODE_9, 1), {
       back: 20_000,
       ahead: 5_000,
       reason: '20 s before: tickTime 2000 × initLimit 10, during the initial sync',
     });
-    const own = follower(false).peer(
+    const own = followerLog(false).peer(
       '10:32:31,000',
       'Follower',
       'Exception when following the leader',
@@ -91,7 +91,7 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('states its assumption if the logs do not show whether the learner had synced', async () => {
-    const files = { [NODE_9]: leader(lost, TRACE), 'node9/zoo.cfg': CONFIG };
+    const files = { [NODE_9]: leaderLog(losesLearner, TRACE), 'node9/zoo.cfg': CONFIG };
     const { back, reason, notes } = await windowOf(files, NODE_9, 1);
     assert.deepEqual([back, reason], [10_000, '10 s before: tickTime 2000 × syncLimit 5']);
     assert.match(
@@ -103,19 +103,23 @@ describe('the window of a line that reports a timeout', () => {
   it('assumes a timeout if the line only reports a closed connection', async () => {
     const logsWith = (exception: string): Record<string, string> => ({
       'node8/zookeeper.log':
-        follower(true).peer('10:32:31,687', 'Follower', 'Exception when following the leader', 'WARN').text +
-        exception,
+        followerLog(true).peer('10:32:31,687', 'Follower', 'Exception when following the leader', 'WARN')
+          .text + exception,
       'node8/zoo.cfg': CONFIG,
     });
-    const supposed = '10 s before: tickTime 2000 × syncLimit 5, assuming a timeout closed the connection';
+    const assumedReason =
+      '10 s before: tickTime 2000 × syncLimit 5, assuming a timeout closed the connection';
     for (const exception of ['', 'java.io.EOFException\n', 'java.net.SocketException: Connection reset\n'])
-      assert.equal((await windowOf(logsWith(exception), 'node8/zookeeper.log', 3)).reason, supposed);
+      assert.equal((await windowOf(logsWith(exception), 'node8/zookeeper.log', 3)).reason, assumedReason);
     const other = 'java.io.IOException: Leaders epoch, 3 is less than accepted epoch, 4\n';
     assert.equal((await windowOf(logsWith(other), 'node8/zookeeper.log', 3)).reason, '±5 s');
   });
 
   it('has the usual width if tickTime or a limit is unknown, and says which', async () => {
-    const files = { [NODE_9]: leader(lost, TRACE), 'node9/zoo.cfg': 'tickTime=2000\ninitLimit=10\n' };
+    const files = {
+      [NODE_9]: leaderLog(losesLearner, TRACE),
+      'node9/zoo.cfg': 'tickTime=2000\ninitLimit=10\n',
+    };
     const { back, ahead, reason, notes } = await windowOf(files, NODE_9, 1);
     assert.deepEqual([back, ahead, reason], [5_000, 5_000, '±5 s: syncLimit unknown for node9']);
     assert.match(notes?.[0] ?? '', /this is a timeout, but its length is unknown without zoo\.cfg/);
@@ -123,9 +127,9 @@ describe('the window of a line that reports a timeout', () => {
 
   it("falls back to the other servers' timing with a note, and uses the longer of two own values", async () => {
     const others = {
-      [NODE_9]: leader(lost, TRACE),
+      [NODE_9]: leaderLog(losesLearner, TRACE),
       'node8/zoo.cfg': CONFIG,
-      'node8/zookeeper.log': follower(true).text,
+      'node8/zookeeper.log': followerLog(true).text,
     };
     const assumed = await windowOf(others, NODE_9, 1);
     assert.equal(assumed.reason, '10 s before: tickTime 2000 × syncLimit 5');
@@ -134,12 +138,12 @@ describe('the window of a line that reports a timeout', () => {
       'assuming the same syncLimit as on node8',
     ]);
     const two = {
-      [NODE_9]: leader(
-        (log) => lost(log.line('10:00:01,000', 'main:QuorumPeer', 'syncLimit set to 15')),
+      [NODE_9]: leaderLog(
+        (log) => losesLearner(log.line('10:00:01,000', 'main:QuorumPeer', 'syncLimit set to 15')),
         TRACE,
       ),
       'node9/zoo.cfg': CONFIG,
-      'node8/zookeeper.log': follower(true).text,
+      'node8/zookeeper.log': followerLog(true).text,
     };
     const longer = await windowOf(two, NODE_9, 2);
     assert.equal(longer.reason, '30 s before: tickTime 2000 × syncLimit 15');
@@ -150,7 +154,7 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('reaches back by the session timeout plus one tick', async () => {
-    const text = leader((log) =>
+    const text = leaderLog((log) =>
       log.line(
         '10:32:31,666',
         'SessionTracker:ZooKeeperServer',
@@ -168,8 +172,8 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('begins with the stall that a slow ping, a slow fsync or a JVM pause reports', async () => {
-    const at = (place: string, message: string): string =>
-      leader((log) => log.line('10:32:31,666', place, message, 'WARN'));
+    const at = (source: string, message: string): string =>
+      leaderLog((log) => log.line('10:32:31,666', source, message, 'WARN'));
     const ping = at(
       'QuorumPeer[myid=9](plain=10.255.0.143:2181)(secure=disabled):Follower',
       'Follower ping() takes 12876',
@@ -190,23 +194,23 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('keeps a width that was requested', async () => {
-    const files = { [NODE_9]: leader(lost, TRACE), 'node9/zoo.cfg': CONFIG };
+    const files = { [NODE_9]: leaderLog(losesLearner, TRACE), 'node9/zoo.cfg': CONFIG };
     const { back, ahead, reason } = await windowOf(files, NODE_9, 1, { windowMs: 3_000 });
     assert.deepEqual([back, ahead, reason], [3_000, 3_000, '±3 s']);
   });
 
   it('provisionally has the usual width while the servers are being identified', () => {
-    const reach = { halfWidthMs: 5_000, isUserWidth: false, ensemble: undefined, isPending: true };
+    const options = { halfWidthMs: 5_000, isUserWidth: false, ensemble: undefined, isPending: true };
     const at = instant(Date.parse('2023-10-24T02:32:31.666Z'));
     const uri = 'file:///node9/zookeeper.log';
-    const quorum = causeWindow({ instant: at, uri, timeout: { kind: 'quorum', silent: 'learner' } }, reach);
+    const quorum = causeWindow({ instant: at, uri, timeout: { kind: 'quorum', silent: 'learner' } }, options);
     assert.deepEqual(quorum, {
       from: at - 5_000,
       to: at + 5_000,
       reason: "±5 s: still searching the logs for this server's timeout setting",
       provisional: true,
     });
-    const session = causeWindow({ instant: at, uri, timeout: { kind: 'session', ms: 4_000 } }, reach);
+    const session = causeWindow({ instant: at, uri, timeout: { kind: 'session', ms: 4_000 } }, options);
     assert.deepEqual([session.from, session.provisional], [at - 4_000, true]);
     const answer = { logs: [], pivot: { uri }, window: quorum } as unknown as Correlation;
     assert.deepEqual(awaitedUris(answer), [uri]);
@@ -214,7 +218,7 @@ describe('the window of a line that reports a timeout', () => {
 
   it('includes the time that a leader waited before giving up, and is unchanged for other lines', async () => {
     const gaveUp = (reason: string): string =>
-      leader((log) => log.peer('10:32:31,666', 'Leader', `Shutdown called. For the reason ${reason}`));
+      leaderLog((log) => log.peer('10:32:31,666', 'Leader', `Shutdown called. For the reason ${reason}`));
     const files = (reason: string): Record<string, string> => ({
       [NODE_9]: gaveUp(reason),
       'node9/zoo.cfg': CONFIG,

@@ -12,23 +12,23 @@ import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/sett
 
 export const learner: Endpoint = { host: '10.255.0.141', port: 41168 };
 
-export async function around(
+export async function connectionsAt(
   uris: readonly string[],
-  question: { end: Endpoint; peer?: Endpoint },
+  query: { end: Endpoint; peer?: Endpoint },
   second: number,
   settings: Partial<Settings> = {},
 ): Promise<ConnectionsAround> {
-  const found = await Promise.all(uris.map((uri) => openLogFile(uri)));
-  const logs = found.filter(isLog);
+  const files = await Promise.all(uris.map((uri) => openLogFile(uri)));
+  const logs = files.filter(isLog);
   assert.equal(logs.length, uris.length, 'all are logs');
   const clocks = await clocksOf(logs, { ...DEFAULT_SETTINGS, ...settings });
-  return connectionsAround(logs, clocks, { ...question, at: instant(1000 * second) });
+  return connectionsAround(logs, clocks, { ...query, at: instant(1000 * second) });
 }
 
 /**
  * The retransmissions reported for each end of the only connection, as `10.255.0.143:2888 +1 at 1698114691`.
  */
-export function steps({ connections }: ConnectionsAround): string[] {
+export function retransmissionSteps({ connections }: ConnectionsAround): string[] {
   assert.equal(connections.length, 1);
   return connections
     .flatMap(({ sides }) => sides)

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { correlateAround, checkAround } from '../support/checkAround.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
-const everywhere = (value: string): { settings: { zones: { pattern: string; value: string }[] } } => ({
+const allLogsInZone = (value: string): { settings: { zones: { pattern: string; value: string }[] } } => ({
   settings: { zones: [{ pattern: '*', value }] },
 });
 
@@ -17,7 +17,7 @@ describe('a correlation', () => {
       const { answer } = await correlateAround(text, {
         time: '2023-10-24T10:32:31Z',
         options,
-        ...everywhere('UTC'),
+        ...allLogsInZone('UTC'),
       });
       return answer.logs.flatMap(({ hits }) => hits.map(({ kind }) => kind));
     };
@@ -143,7 +143,7 @@ b/zookeeper.log before: 0.1 s before
 c/zookeeper.log after: 0.1 s after, the first entry in this log
   · +0.100 s :1 INFO as near as b
 `,
-      everywhere('UTC'),
+      allLogsInZone('UTC'),
     ));
 
   it("uses the record's first line when started in a stack trace, and shows a hit's exception", () =>
@@ -164,7 +164,7 @@ at a/zookeeper.log:1 10:00:00.000 UTC: Exception when following the leader · ja
 b/zookeeper.log after: 1 ms after, the first entry in this log
   · +0.001 s :1 ERROR Unexpected exception causing shutdown · java.io.EOFException
 `,
-      everywhere('UTC'),
+      allLogsInZone('UTC'),
     ));
 
   it('says so when it starts before the first dated line', () =>
@@ -178,7 +178,7 @@ b/zookeeper.log after: 1 ms after, the first entry in this log
       `
 at a/zookeeper.log:3 10:00:00.000 UTC: LOOKING (line 1 is above the first entry with a date, so that entry is used)
 `,
-      everywhere('UTC'),
+      allLogsInZone('UTC'),
     ));
 
   it('can start from a time, and then queries every log', () =>
@@ -196,7 +196,7 @@ a/zookeeper.log before: 0.5 s before, the last entry in this log
 b/zookeeper.log after: 1.5 s after, the first entry in this log
   · +1.500 s :1 INFO FOLLOWING
 `,
-      { ...everywhere('Asia/Shanghai'), time: '2023-10-24 10:00:00,500+0800' },
+      { ...allLogsInZone('Asia/Shanghai'), time: '2023-10-24 10:00:00,500+0800' },
     ));
 
   it('reports a file that was deleted or truncated in the meantime', () =>
@@ -215,7 +215,7 @@ cut/zookeeper.log unreadable: cannot be read: the file was truncated during read
 gone/zookeeper.log unreadable: cannot be read: no such file
 `,
       {
-        ...everywhere('UTC'),
+        ...allLogsInZone('UTC'),
         beforeQuery: async (folder, logs) => {
           for (const log of logs) await log.timeIndex();
           rmSync(folder.at('gone/zookeeper.log'));
@@ -226,14 +226,14 @@ gone/zookeeper.log unreadable: cannot be read: no such file
 });
 
 describe('the window of a correlation', () => {
-  const busy = `
+  const busyLogs = `
 // zookeeper: a/zookeeper.log
 ${zookeeperLine('10:00:10,000', 'pivot<|>')}// zookeeper: b/zookeeper.log
 ${zookeeperLine('10:00:08,000', 'far', 'WARN')}${zookeeperLine('10:00:09,000', 'two')}${zookeeperLine('10:00:09,900', 'near')}${zookeeperLine('10:00:10,300', 'four')}${zookeeperLine('10:00:12,000', 'worst', 'ERROR')}`;
 
   it('contains exactly the records within its width', () =>
     checkAround(
-      busy,
+      busyLogs,
       `
 at a/zookeeper.log:1 10:00:10.000 UTC: pivot
 b/zookeeper.log before: 0.1 s before
@@ -241,12 +241,12 @@ b/zookeeper.log before: 0.1 s before
   · −0.100 s :3 INFO near
     +0.300 s :4 INFO four
 `,
-      { ...everywhere('UTC'), options: { windowMs: 1000 } },
+      { ...allLogsInZone('UTC'), options: { windowMs: 1000 } },
     ));
 
   it('prefers warnings and keeps the nearest record if there are too many, and counts the rest', () =>
     checkAround(
-      busy,
+      busyLogs,
       `
 at a/zookeeper.log:1 10:00:10.000 UTC: pivot
 b/zookeeper.log before: 0.1 s before
@@ -255,23 +255,26 @@ b/zookeeper.log before: 0.1 s before
     +2.000 s :5 ERROR worst
     and 2 more
 `,
-      { ...everywhere('UTC'), options: { maxPerLog: 3 } },
+      { ...allLogsInZone('UTC'), options: { maxPerLog: 3 } },
     ));
 
   it('keeps the nearest record if there is room for only one', () =>
     checkAround(
-      busy,
+      busyLogs,
       `
 at a/zookeeper.log:1 10:00:10.000 UTC: pivot
 b/zookeeper.log before: 0.1 s before
   · −0.100 s :3 INFO near
     and 4 more
 `,
-      { ...everywhere('UTC'), options: { maxPerLog: 1 } },
+      { ...allLogsInZone('UTC'), options: { maxPerLog: 1 } },
     ));
 
-  it('is described in words', async () => {
-    const { answer } = await correlateAround(busy, { ...everywhere('UTC'), options: { windowMs: 90_000 } });
+  it('comes with a description of its width', async () => {
+    const { answer } = await correlateAround(busyLogs, {
+      ...allLogsInZone('UTC'),
+      options: { windowMs: 90_000 },
+    });
     const { from, to, reason } = answer.window;
     assert.deepEqual([to - from, answer.pivot.instant - from, reason], [180_000, 90_000, '±1 min 30 s']);
     assert.equal(answer.scope.reason, 'the logs of this test');
@@ -317,7 +320,7 @@ at a/zookeeper.log:1 03:00:00.500 +02:00: pivot
 b/zookeeper.log before: 1 s before, the last entry in this log
   · −1.000 s :1 INFO other
 `,
-      everywhere('Europe/Berlin'),
+      allLogsInZone('Europe/Berlin'),
     );
     await checkAround(
       spring('01:59:59,500', '03:00:00,500'),
@@ -326,7 +329,7 @@ at a/zookeeper.log:1 01:59:59.500 +01:00: pivot
 b/zookeeper.log after: 1 s after, the first entry in this log
   · +1.000 s :1 INFO other
 `,
-      everywhere('Europe/Berlin'),
+      allLogsInZone('Europe/Berlin'),
     );
   });
 });

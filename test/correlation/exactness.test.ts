@@ -10,8 +10,8 @@ import { type GeneratedLog, generateLog, type LogOptions } from '../reading/gene
 import { LogFolder } from '../support/logFolder.ts';
 import { scopeOf } from '../support/workspace.ts';
 
-const INSTANTS = 1_500;
-const WINDOW = 300;
+const PIVOT_COUNT = 1_500;
+const WINDOW_MS = 300;
 const HOUR = 3_600_000;
 
 /** A few MB in total, covering every way in which a log's timestamps can differ from true time. */
@@ -35,12 +35,12 @@ const LOGS: Readonly<Record<string, LogOptions>> = {
 };
 
 /** A log's records in order of their stamps. */
-interface Sorted {
+interface SortedRecords {
   readonly stamps: Float64Array;
   readonly lines: readonly number[];
 }
 
-function sorted({ records }: GeneratedLog): Sorted {
+function sortRecords({ records }: GeneratedLog): SortedRecords {
   const order = [...records].sort((a, b) => a.stamp - b.stamp || a.line - b.line);
   return {
     stamps: Float64Array.from(order, ({ stamp }) => stamp),
@@ -49,7 +49,7 @@ function sorted({ records }: GeneratedLog): Sorted {
 }
 
 /** The first index in an ascending column whose value is not below `value`. */
-function firstFrom(column: Float64Array, value: number): number {
+function lowerBound(column: Float64Array, value: number): number {
   let [low, high] = [0, column.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -60,15 +60,15 @@ function firstFrom(column: Float64Array, value: number): number {
 }
 
 /** Compares a log's answer with all its records. */
-function check({ stamps, lines }: Sorted, pivot: number, answer: LogHits): void {
-  const after = firstFrom(stamps, pivot);
+function check({ stamps, lines }: SortedRecords, pivot: number, answer: LogHits): void {
+  const after = lowerBound(stamps, pivot);
   const min = Math.min(pivot - (stamps[after - 1] ?? -Infinity), (stamps[after] ?? Infinity) - pivot);
   assert.equal(answer.provisional, undefined);
   assert.equal(Math.abs(answer.nearest?.deltaMs ?? NaN), min);
   assert.equal(answer.landing === 'exact', min === 0);
   const nearest = lines.indexOf(answer.nearest!.line!);
   assert.equal(Math.abs(stamps[nearest]! - pivot), min, 'the line that is named has that stamp');
-  const [from, to] = [firstFrom(stamps, pivot - WINDOW), firstFrom(stamps, pivot + WINDOW + 1)];
+  const [from, to] = [lowerBound(stamps, pivot - WINDOW_MS), lowerBound(stamps, pivot + WINDOW_MS + 1)];
   assert.equal(answer.hits.length + answer.more, to - from, 'all records in the window are counted');
   if (answer.more === 0) {
     assert.deepEqual(
@@ -82,41 +82,44 @@ function check({ stamps, lines }: Sorted, pivot: number, answer: LogHits): void 
  * Times throughout the logs and beyond them. A third are where a clock was changed, and some are exactly on a
  * record.
  */
-function moments(logs: readonly GeneratedLog[]): number[] {
+function pivotTimes(logs: readonly GeneratedLog[]): number[] {
   const random = seeded(105);
   const all = logs.flatMap(({ records }) => records.map(({ stamp }) => stamp));
   const [min, max] = [all.reduce((a, b) => Math.min(a, b)), all.reduce((a, b) => Math.max(a, b))];
-  const set = logs.flatMap(({ records }, at) =>
+  const stepStamps = logs.flatMap(({ records }, at) =>
     (Object.values(LOGS)[at]!.steps ?? []).map(
       ([share]) => records[Math.floor(share * records.length)]!.stamp,
     ),
   );
-  return Array.from({ length: INSTANTS }, (_, at) => {
-    if (at % 3 === 0) return set[randomInt(random, 0, set.length - 1)]! + randomInt(random, -5_000, 5_000);
+  return Array.from({ length: PIVOT_COUNT }, (_, at) => {
+    if (at % 3 === 0)
+      return stepStamps[randomInt(random, 0, stepStamps.length - 1)]! + randomInt(random, -5_000, 5_000);
     if (at % 3 === 1) return all[randomInt(random, 0, all.length - 1)]!;
     return randomInt(random, min - 60_000, max + 60_000);
   });
 }
 
 describe('a correlation of indexed logs', () => {
-  it(`matches a naive reading of all records at ${INSTANTS} times`, async () => {
+  it(`matches a naive reading of all records at ${PIVOT_COUNT} times`, async () => {
     const folder = new LogFolder();
-    const written = new Map(Object.entries(LOGS).map(([name, traits]) => [name, generateLog(traits)]));
-    for (const [name, { bytes }] of written) writeFileSync(folder.at(`${name}.log`), bytes);
-    const uris = [...written.keys()].map((name) => folder.uri(`${name}.log`));
+    const generated = new Map(Object.entries(LOGS).map(([name, traits]) => [name, generateLog(traits)]));
+    for (const [name, { bytes }] of generated) writeFileSync(folder.at(`${name}.log`), bytes);
+    const uris = [...generated.keys()].map((name) => folder.uri(`${name}.log`));
     const { logs } = await new LogCatalogue().findAll(uris);
     assert.equal(logs.length, uris.length);
-    const truths = new Map([...written].map(([name, log]) => [folder.uri(`${name}.log`), sorted(log)]));
+    const expectedRecords = new Map(
+      [...generated].map(([name, log]) => [folder.uri(`${name}.log`), sortRecords(log)]),
+    );
     const scope = scopeOf(logs, parseSettings({ zones: { '*': 'UTC' } }));
-    for (const [at, moment] of moments([...written.values()]).entries()) {
+    for (const [at, moment] of pivotTimes([...generated.values()]).entries()) {
       const time = new Date(moment).toISOString();
       // Returning all hits takes most of the time. They are counted either way.
       const maxPerLog = at % 25 === 0 ? 60 : 1;
-      const answer = await correlateLogs({ time }, scope, { windowMs: WINDOW, maxPerLog });
+      const answer = await correlateLogs({ time }, scope, { windowMs: WINDOW_MS, maxPerLog });
       assert.equal(answer.pivot.instant, moment);
       for (const logAnswer of answer.logs) {
         try {
-          check(truths.get(logAnswer.uri)!, moment, logAnswer);
+          check(expectedRecords.get(logAnswer.uri)!, moment, logAnswer);
         } catch (error) {
           throw new Error(`${logAnswer.uri} around ${time}: ${(error as Error).message}`, { cause: error });
         }

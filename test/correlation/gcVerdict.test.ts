@@ -39,19 +39,19 @@ async function checkText(
 }
 
 /** A pause as JDK 8 logs it, with its start in seconds after 10:32. */
-const legacy = (second: string, ms: number, head = 'Full GC (Ergonomics)'): string =>
-  `2023-10-24T10:32:${second}+0800: 5.000: [${head} [PSYoungGen: 10K->1K(20K)] [ParOldGen: 20K->20K(40K)] 30K->21K(60K), [Metaspace: 5K->5K(9K)], ${(ms / 1000).toFixed(7)} secs] [Times: user=0.00 sys=0.00, real=${(ms / 1000).toFixed(2)} secs]\n`;
+const jdk8Pause = (second: string, ms: number, kind = 'Full GC (Ergonomics)'): string =>
+  `2023-10-24T10:32:${second}+0800: 5.000: [${kind} [PSYoungGen: 10K->1K(20K)] [ParOldGen: 20K->20K(40K)] 30K->21K(60K), [Metaspace: 5K->5K(9K)], ${(ms / 1000).toFixed(7)} secs] [Times: user=0.00 sys=0.00, real=${(ms / 1000).toFixed(2)} secs]\n`;
 /** A pause as JDK 17 logs it, with its end. */
-const unified = (second: string, ms: number, kind = 'Pause Full (Ergonomics)', id = 1): string =>
+const jdk17Pause = (second: string, ms: number, kind = 'Pause Full (Ergonomics)', id = 1): string =>
   `[2023-10-24T10:32:${second}+0800][5.000s][info][gc] GC(${id}) ${kind} 100M->20M(300M) ${ms.toFixed(3)}ms\n`;
 const gc = (node: string, text: string, name = 'gc.log'): string => `// gc: ${node}/${name}\n${text}`;
 
 describe('the GC verdict', () => {
   it('takes the timestamp as the start of a pause in JDK 8, and as its end in later versions', () =>
     checkText(
-      gc('node7', legacy('30.156', 210)) +
-        gc('node8', unified('30.366', 210)) +
-        gc('node9', unified('33.000', 500)),
+      gc('node7', jdk8Pause('30.156', 210)) +
+        gc('node8', jdk17Pause('30.366', 210)) +
+        gc('node9', jdk17Pause('33.000', 500)),
       `
 node7 paused: 0.21 s Full GC (Ergonomics), ended 1.3 s before
 node8 paused: 0.21 s Full GC (Ergonomics), ended 1.3 s before
@@ -61,9 +61,9 @@ node9 paused: 0.5 s Full GC (Ergonomics), started 0.834 s after
 
   it('lists a server and its pauses once if its logs were collected twice', () =>
     checkText(
-      gc('node8', unified('30.366', 210)) +
-        gc('zk-bj-08', unified('30.366', 210), 'gc.log') +
-        gc('zk-bj-08', unified('33.000', 500), 'gc.log.1'),
+      gc('node8', jdk17Pause('30.366', 210)) +
+        gc('zk-bj-08', jdk17Pause('30.366', 210), 'gc.log') +
+        gc('zk-bj-08', jdk17Pause('33.000', 500), 'gc.log.1'),
       `
 node8 paused: 0.5 s Full GC (Ergonomics), started 0.834 s after; 0.21 s Full GC (Ergonomics), ended 1.3 s before
 node9 unknown: no GC log found for this server
@@ -75,8 +75,8 @@ node9 unknown: no GC log found for this server
 
   it('says that there was no pause, and names the last one before', () =>
     checkText(
-      gc('node7', legacy('01.000', 1200) + legacy('50.000', 3)) +
-        gc('node8', unified('20.000', 49.9) + unified('31.000', 12) + unified('40.000', 20)),
+      gc('node7', jdk8Pause('01.000', 1200) + jdk8Pause('50.000', 3)) +
+        gc('node8', jdk17Pause('20.000', 49.9) + jdk17Pause('31.000', 12) + jdk17Pause('40.000', 20)),
       `
 node7 none: no pause over 50 ms within ±5 s; the previous pause (1.2 s Full GC (Ergonomics)) ended 29.5 s before
 node8 none: no pause over 50 ms within ±5 s
@@ -84,13 +84,13 @@ node9 unknown: no GC log found for this server
 `,
     ));
 
-  it('names nodes without a GC log, and logs that do not cover the moment', () =>
+  it('names servers without a GC log, and logs that do not cover the time', () =>
     checkText(
-      gc('node7', legacy('01.000', 20) + legacy('10.000', 20)) +
-        gc('node8', unified('55.000', 20) + unified('58.000', 20)) +
-        gc('node10', unified('28.000', 20) + unified('29.500', 20)) +
-        gc('node2', unified('03.000', 20), 'gc.log.0') +
-        gc('node2', unified('53.000', 20), 'gc.log'),
+      gc('node7', jdk8Pause('01.000', 20) + jdk8Pause('10.000', 20)) +
+        gc('node8', jdk17Pause('55.000', 20) + jdk17Pause('58.000', 20)) +
+        gc('node10', jdk17Pause('28.000', 20) + jdk17Pause('29.500', 20)) +
+        gc('node2', jdk17Pause('03.000', 20), 'gc.log.0') +
+        gc('node2', jdk17Pause('53.000', 20), 'gc.log'),
       `
 node2 unknown: no GC log covers this time: gc.log.0 ends 28.7 s earlier, gc.log starts 21.3 s later
 node7 unknown: no GC log covers this time: gc.log ends 21.7 s earlier
@@ -104,11 +104,11 @@ node10 unknown: no pause over 50 ms within ±5 s, but gc.log covers only the pre
     checkText(
       gc(
         'node8',
-        unified('27.000', 100, 'Pause Young (Normal)', 1) +
-          unified('28.000', 300, 'Pause Young (Normal)', 2) +
-          unified('32.000', 800, 'Pause Full (Ergonomics)', 3) +
-          unified('34.000', 200, 'Pause Young (Normal)', 4) +
-          unified('59.000', 1, 'Pause Young (Normal)', 5),
+        jdk17Pause('27.000', 100, 'Pause Young (Normal)', 1) +
+          jdk17Pause('28.000', 300, 'Pause Young (Normal)', 2) +
+          jdk17Pause('32.000', 800, 'Pause Full (Ergonomics)', 3) +
+          jdk17Pause('34.000', 200, 'Pause Young (Normal)', 4) +
+          jdk17Pause('59.000', 1, 'Pause Young (Normal)', 5),
       ),
       `
 node8 paused: 0.8 s Full GC (Ergonomics), covers this time (from 0.466 s before to 0.334 s after); 0.3 s Young GC, ended 3.666 s before; 0.2 s Young GC, started 2.134 s after; and 1 more (1.4 s in total)
@@ -118,7 +118,7 @@ node9 unknown: no GC log found for this server
 
   it('reports a one-minute pause that began long before the window', () =>
     checkText(
-      gc('node8', legacy('00.000', 5) + legacy('05.000', 45_000) + legacy('55.000', 5)),
+      gc('node8', jdk8Pause('00.000', 5) + jdk8Pause('05.000', 45_000) + jdk8Pause('55.000', 5)),
       `
 node8 paused: 45 s Full GC (Ergonomics), covers this time (from 26.7 s before to 18.3 s after)
 node9 unknown: no GC log found for this server
@@ -152,15 +152,15 @@ node9 unknown: no GC log found for this server
         '[2023-10-24T10:32:31.000+0800][5.100s][info][safepoint] Safepoint "G1CollectForAllocation", Time since last: 1000000 ns, Reaching safepoint: 80000000 ns, At safepoint: 520000000 ns, Total: 600000000 ns\n' +
         '[2023-10-24T10:32:59.000+0800][9.100s][info][gc] GC(2) Pause Young (Normal) 100M->20M(300M) 1.000ms\n',
     );
-    const [eight] = await verdicts(log);
+    const [server8] = await verdicts(log);
     assert.deepEqual(
-      eight?.pauses.map(({ from, to }) => to - from),
+      server8?.pauses.map(({ from, to }) => to - from),
       [600],
     );
   });
 
   it('reads each block of a log once', async () => {
-    const folder = new LogFolder({ 'node8/gc.log': legacy('30.156', 210) + legacy('50.000', 5) });
+    const folder = new LogFolder({ 'node8/gc.log': jdk8Pause('30.156', 210) + jdk8Pause('50.000', 5) });
     const found = await new LogCatalogue().find(folder.uri('node8/gc.log'));
     assert.ok(isLog(found));
     let reads = 0;
@@ -180,8 +180,8 @@ describe('attributing a pause', () => {
   it('does not take the pause of another JVM on the host for that of the server', () =>
     checkText(
       `// zookeeper: host4/logs/zookeeper.log\n${server}` +
-        gc('host4/logs', unified('20.000', 3) + unified('40.000', 4), 'zookeeper-gc.log') +
-        gc('host4/logs', unified('32.366', 2_000), 'broker-gc.log'),
+        gc('host4/logs', jdk17Pause('20.000', 3) + jdk17Pause('40.000', 4), 'zookeeper-gc.log') +
+        gc('host4/logs', jdk17Pause('32.366', 2_000), 'broker-gc.log'),
       `
 host4 none: no pause over 50 ms within ±5 s (zookeeper-gc.log); another JVM on the same host (broker-gc.log): 2 s Full GC (Ergonomics), covers this time (from 1.3 s before to 0.7 s after)
 node9 unknown: no GC log found for this server
@@ -200,7 +200,7 @@ node9 unknown: no GC log found for this server
 `,
     ));
 
-  it('finds the report in the log that follows the pause, and reads no other log', async () => {
+  it("finds the pause monitor's line in the rotated file after the pause, and reads no later file", async () => {
     const paused = (time: string): string =>
       `2023-10-24 ${time} [myid:4] - WARN  [JvmPauseMonitor:JvmPauseMonitor$JVMMonitor@198] - Detected pause in JVM or host machine (eg GC): pause of approximately 60000ms\n`;
     const names = ['zookeeper.log.2', 'zookeeper.log.1', 'zookeeper.log'];

@@ -23,7 +23,7 @@ import { LogFolder } from '../support/logFolder.ts';
 const RECORDED = join(import.meta.dirname, '../../samples/recorded/incident');
 
 /** Correlates from a 1-based line of a log in a folder. */
-async function around(folder: string, file: string, line: number): Promise<Correlation> {
+async function correlateFrom(folder: string, file: string, line: number): Promise<Correlation> {
   const workspace = new Workspace({ unsaved: () => undefined });
   workspace.folders = [pathToFileURL(folder).href];
   workspace.settings = DEFAULT_SETTINGS;
@@ -35,13 +35,13 @@ async function around(folder: string, file: string, line: number): Promise<Corre
 }
 
 /** Correlates from the first line of `zk-1/zookeeper.log`. */
-const among = (files: Record<string, string>): Promise<Correlation> =>
-  around(new LogFolder(files).path, 'zk-1/zookeeper.log', 1);
+const correlateFiles = (files: Record<string, string>): Promise<Correlation> =>
+  correlateFrom(new LogFolder(files).path, 'zk-1/zookeeper.log', 1);
 
 const nameOf = (uri: string): string => uri.split('/').slice(-2).join('/');
 const keyLabels = (answer: Correlation): string[] =>
   (answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer));
-const otherNames = (answer: Correlation, unfolded: string[] = []): string[] =>
+const otherLogNames = (answer: Correlation, unfolded: string[] = []): string[] =>
   groupOtherLogs(answer, new Set(unfolded)).shown.map((log) =>
     'parts' in log ? log.words : nameOf(log.uri),
   );
@@ -51,9 +51,9 @@ const pause = (end: string, ms: number): string =>
   `[2023-10-24T${end}+0000][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) ${ms}.000ms\n`;
 
 describe('the key lines of a read timeout', () => {
-  const request = around(RECORDED, 'zk-5/zookeeper.log', 286);
+  const request = correlateFrom(RECORDED, 'zk-5/zookeeper.log', 286);
 
-  it('are five in time order, each with distance, server, place and message', async () => {
+  it('are five lines in time order, each with time difference, server, location and message', async () => {
     const answer = await request;
     assert.equal(correlationTitle(answer), 'Around 17:49:46.803 +08:00 · server 5 (leader)');
     assert.deepEqual(keyLabels(answer), [
@@ -71,18 +71,18 @@ describe('the key lines of a read timeout', () => {
 
   it('are the same in the terminal and in Copy Evidence', async () => {
     const answer = await request;
-    const places = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
-    assert.deepEqual(formatEvidence(answer, 'text', nameOf).match(/(?<=^ {14})\S+:\d+/gm), places);
+    const locations = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
+    assert.deepEqual(formatEvidence(answer, 'text', nameOf).match(/(?<=^ {14})\S+:\d+/gm), locations);
     const copied = formatEvidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
     assert.deepEqual(
-      copied?.filter((place) => places.includes(place)),
-      places,
+      copied?.filter((location) => locations.includes(location)),
+      locations,
     );
   });
 
   it('are followed by each other log once, with copies and silent logs folded', async () => {
     const answer = await request;
-    assert.deepEqual(otherNames(answer), [
+    assert.deepEqual(otherLogNames(answer), [
       'capture/quorum.pcap',
       'version-2/log.100000001',
       'apps/backup-b.log',
@@ -90,7 +90,7 @@ describe('the key lines of a read timeout', () => {
     ]);
     const { silent, copies } = groupOtherLogs(answer, new Set());
     assert.equal(copies.length, 5);
-    assert.equal(otherNames(answer, [HIDDEN_LOGS]).length, 4 + copies.length + silent.length);
+    assert.equal(otherLogNames(answer, [HIDDEN_LOGS]).length, 4 + copies.length + silent.length);
   });
 });
 
@@ -116,29 +116,33 @@ describe('ranking', () => {
   const pivot = { 'zk-1/zookeeper.log': zookeeperLine('10:00:10,000', 'something odd', 'WARN') };
 
   it('puts an ERROR above nearer lines, and a DEBUG line last', async () => {
-    const answer = await among({
+    const answer = await correlateFiles({
       ...pivot,
       'zk-2/zookeeper.log': zookeeperLine('10:00:10,001', 'a detail', 'DEBUG'),
       'zk-3/zookeeper.log': zookeeperLine('10:00:10,500', 'business as usual'),
       'zk-4/zookeeper.log': zookeeperLine('10:00:13,000', 'an unknown failure', 'ERROR'),
     });
     assert.deepEqual(answer.keyLines?.map(shortMessage), ['an unknown failure']);
-    assert.deepEqual(otherNames(answer), ['zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
+    assert.deepEqual(otherLogNames(answer), ['zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
     const { keyLines: _unknownYet, ...first } = answer;
-    assert.deepEqual(otherNames(first), ['zk-4/zookeeper.log', 'zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
+    assert.deepEqual(otherLogNames(first), [
+      'zk-4/zookeeper.log',
+      'zk-3/zookeeper.log',
+      'zk-2/zookeeper.log',
+    ]);
   });
 
   it('keeps sub-second pauses out of the key lines, and below other logs', async () => {
-    const answer = await among({
+    const answer = await correlateFiles({
       ...pivot,
       'zk-2/zookeeper.log': zookeeperLine('10:00:14,000', 'business as usual'),
       'zk-2/gc.log': pause('10:00:08.000', 600) + pause('10:00:09.900', 700),
     });
     assert.deepEqual(answer.keyLines, []);
-    assert.deepEqual(otherNames(answer), ['zk-2/zookeeper.log', 'zk-2/gc.log']);
+    assert.deepEqual(otherLogNames(answer), ['zk-2/zookeeper.log', 'zk-2/gc.log']);
   });
 
-  it('folds GC logs with short pauses only where the pick is long', async () => {
+  it('folds GC logs that have only short pauses if the list is long', async () => {
     const servers = (count: number): Record<string, string> =>
       Object.fromEntries(
         Array.from({ length: count }, (_, index): [string, string][] => [
@@ -146,13 +150,13 @@ describe('ranking', () => {
           [`zk-${index + 2}/gc.log`, pause(`10:00:09.00${index}`, 20)],
         ]).flat(),
       );
-    const long = otherNames(await among({ ...pivot, ...servers(6) }));
+    const long = otherLogNames(await correlateFiles({ ...pivot, ...servers(6) }));
     assert.deepEqual(long.slice(6), ['6 GC logs show no long pause near this time']);
-    assert.equal(otherNames(await among({ ...pivot, ...servers(2) })).length, 4);
+    assert.equal(otherLogNames(await correlateFiles({ ...pivot, ...servers(2) })).length, 4);
   });
 
   it('takes the longest of many pauses of one server', async () => {
-    const answer = await among({
+    const answer = await correlateFiles({
       ...pivot,
       'zk-2/zookeeper.log': zookeeperLine('10:00:14,500', 'business as usual'),
       'zk-2/gc.log': pause('10:00:07.000', 1100) + pause('10:00:09.500', 2000) + pause('10:00:13.000', 1200),
@@ -171,7 +175,7 @@ describe('a line that reports a duration', () => {
   const order = ({ logs: all }: Correlation): string[] => all.map(({ uri }) => nameOf(uri));
 
   it('ranks the pause of its own server first, then an overlapping pause of another', async () => {
-    const answer = await among({
+    const answer = await correlateFiles({
       ...logs(FSYNC),
       'zk-1/gc.log': pause('10:00:09.900', 250),
       'zk-2/gc.log': pause('10:00:09.990', 380),
@@ -187,26 +191,26 @@ describe('a line that reports a duration', () => {
     );
   });
 
-  it('finds the GC behind the slow ping of the sample', async () => {
-    const answer = await around(join(RECORDED, '../../incident'), 'zk-8-node-141/zookeeper.log', 91);
+  it('finds the GC pause that caused the slow ping in the sample', async () => {
+    const answer = await correlateFrom(join(RECORDED, '../../incident'), 'zk-8-node-141/zookeeper.log', 91);
     assert.equal(order(answer)[0], 'zk-8-node-141/gc.log.0.current');
     assert.deepEqual(keyLabels(answer), ['−465 ms  server 8  gc.log.0.current:137']);
   });
 
   it('does not promote a pause that ended before the duration began', async () => {
-    const answer = await among({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.500', 450) });
+    const answer = await correlateFiles({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.500', 450) });
     assert.deepEqual(order(answer), ['zk-2/zookeeper.log', 'zk-1/gc.log']);
     assert.deepEqual([answer.overlappingPauses, answer.keyLines, causeLinesOf(answer)], [undefined, [], []]);
   });
 
   it('does not call a small overlap the cause', async () => {
-    const answer = await among({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.800', 60) });
+    const answer = await correlateFiles({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.800', 60) });
     assert.deepEqual(keyLabels(answer), ['−260 ms  zk-1  gc.log:1']);
     assert.deepEqual(causeLinesOf(answer), []);
   });
 
   it('does not rank a pause monitor line against itself', async () => {
-    const answer = await among(
+    const answer = await correlateFiles(
       logs('Detected pause in JVM or host machine (eg GC): pause of approximately 2000ms', 'JvmPauseMonitor'),
     );
     assert.equal(answer.window.reason, '±5 s around the reported duration of 2 s');
@@ -214,7 +218,10 @@ describe('a line that reports a duration', () => {
   });
 
   it('promotes nothing for a line without a duration', async () => {
-    const answer = await among({ ...logs('something odd'), 'zk-1/gc.log': pause('10:00:09.900', 250) });
+    const answer = await correlateFiles({
+      ...logs('something odd'),
+      'zk-1/gc.log': pause('10:00:09.900', 250),
+    });
     assert.deepEqual(order(answer), ['zk-2/zookeeper.log', 'zk-1/gc.log']);
   });
 });

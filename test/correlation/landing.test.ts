@@ -27,26 +27,26 @@ const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 
-describe('the explanation of a landing', () => {
-  it('exact', () => {
+describe("the description of a log's nearest record", () => {
+  it('is "exact" within the resolution of the log', () => {
     checkLanding({ before: 0, after: 700 }, 'exact: same millisecond');
     checkLanding({ before: 0.4, after: 700 }, 'exact: same millisecond');
     checkLanding({ before: 999, after: 1, resolution: 1000 }, 'exact: same second');
   });
 
-  it('before and after', () => {
+  it('is "before" or "after", whichever record is nearer', () => {
     checkLanding({ before: 600, after: 2000 }, 'before: 0.6 s before');
     checkLanding({ before: 2000, after: 600 }, 'after: 0.6 s after');
     checkLanding({ before: 600, after: 600 }, 'before: 0.6 s before');
     checkLanding({ before: 9 * HOUR, after: 5000 }, 'after: 5 s after');
   });
 
-  it('before and after at an end of the log', () => {
+  it('says if that record is the first or last of the log', () => {
     checkLanding({ before: 600 }, 'before: 0.6 s before, the last entry in this log');
     checkLanding({ after: 600 }, 'after: 0.6 s after, the first entry in this log');
   });
 
-  it('silent', () => {
+  it('is "silent" if the log has no record in the window', () => {
     checkLanding(
       { before: 19_170, after: 17_860 },
       'silent: nothing logged for 37 s: the previous entry is 19.2 s earlier, the next is 17.9 s later',
@@ -57,10 +57,10 @@ describe('the explanation of a landing', () => {
     );
   });
 
-  it('ends-before', () =>
+  it('is "ends-before" if the log ends before the window', () =>
     checkLanding({ before: 12 * MINUTE }, 'ends-before: ends 12 min earlier (10:20:14 +08:00)'));
 
-  it('starts-after', () =>
+  it('is "starts-after" if the log starts after the window', () =>
     checkLanding(
       { after: 3 * HOUR, pivot: '2023-10-24T10:40:02+08:00' },
       'starts-after: starts 3 h later (13:40:02 +08:00)',
@@ -71,7 +71,7 @@ describe('the explanation of a landing', () => {
     checkLanding({ after: 52 * HOUR }, 'starts-after: starts 2 d 4 h later (2023-10-26 14:32:14 +08:00)');
   });
 
-  it('no-time', () =>
+  it('is "no-time" if the log has no dates', () =>
     checkAround(
       `
 // zookeeper: node8/zookeeper.log
@@ -106,7 +106,7 @@ describe('formatting a time span', () => {
     [187_200_000, '2 d 4 h'],
     [-600, '0.6 s'],
   ];
-  for (const [ms, words] of spans) it(`${ms} ms is ${words}`, () => assert.equal(formatSpan(ms), words));
+  for (const [ms, text] of spans) it(`${ms} ms is ${text}`, () => assert.equal(formatSpan(ms), text));
 
   const deltas: [number, string][] = [
     [0, '±0'],
@@ -116,8 +116,7 @@ describe('formatting a time span', () => {
     [-10_700, '−10.7 s'],
     [724_000, '+12 min 4 s'],
   ];
-  for (const [ms, words] of deltas)
-    it(`${ms} ms away is ${words}`, () => assert.equal(formatDelta(ms), words));
+  for (const [ms, text] of deltas) it(`${ms} ms away is ${text}`, () => assert.equal(formatDelta(ms), text));
 
   it('never shows 60 seconds or 60 minutes', () => {
     assert.equal(formatSpan(59_980), '1 min');

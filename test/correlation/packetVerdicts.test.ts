@@ -12,7 +12,7 @@ async function verdictsAt(time: string, ...paths: readonly string[]): Promise<Pa
 }
 
 /** The verdicts for 00:50:15 from the captures of some hosts. */
-async function words(captures: Readonly<Record<string, string>>): Promise<string[]> {
+async function verdictTexts(captures: Readonly<Record<string, string>>): Promise<string[]> {
   const folder = new ArchiveFolder();
   for (const [host, packets] of Object.entries(captures))
     folder.write(`${host}/trace.pcap`, captureOf(packets));
@@ -30,7 +30,7 @@ const pings = (count: number): string =>
       `00:50:${String(5 + at).padStart(2, '0')}.000001 ${LEADER} > ${FOLLOWER} [P.] seq ${20 * at} PING 0x1`,
   ).join('\n');
 
-const inOrder = (...lines: readonly string[]): string =>
+const sortedByTime = (...lines: readonly string[]): string =>
   lines
     .flatMap((line) => line.split('\n'))
     .sort()
@@ -38,34 +38,37 @@ const inOrder = (...lines: readonly string[]): string =>
 
 describe('packets around trouble', () => {
   it('show a frozen process by the ACKs of its kernel', async () => {
-    const packets = inOrder(
+    const packets = sortedByTime(
       pings(14),
       `00:50:08.000100 ${FOLLOWER} > ${LEADER} [P.] seq 1 PING 0x1`,
       `00:50:10.000100 ${FOLLOWER} > ${LEADER} [.] seq 21`,
       `00:50:12.000100 ${FOLLOWER} > ${LEADER} [.] seq 21 win 0`,
       `00:50:17.500100 ${FOLLOWER} > ${LEADER} [P.] seq 21 PING 0x1`,
     );
-    assert.deepEqual(await words({ 'zk-5': packets }), [
+    assert.deepEqual(await verdictTexts({ 'zk-5': packets }), [
       'The process of 10.0.0.3:43002 paused or froze. It sent no data for 9.5 s, while its host sent 2 TCP ACKs, 1 of them with a zero window.',
     ]);
   });
 
-  const unheard = inOrder(pings(14), `00:50:08.000100 ${FOLLOWER} > ${LEADER} [P.] seq 1 PING 0x1`);
+  const followerGoesSilent = sortedByTime(
+    pings(14),
+    `00:50:08.000100 ${FOLLOWER} > ${LEADER} [P.] seq 1 PING 0x1`,
+  );
 
   it('show that a whole host was silent, which may be due to the link', async () => {
-    assert.deepEqual(await words({ 'zk-5': unheard }), [
+    assert.deepEqual(await verdictTexts({ 'zk-5': followerGoesSilent }), [
       'No packets from 10.0.0.3:43002 reached 10.0.0.5:2888 for at least 10 s. Either the link or the host was down.',
     ]);
   });
 
   it('show a cut link if both sides have a capture', async () => {
-    const atFollower = inOrder(
+    const atFollower = sortedByTime(
       `00:50:08.000001 ${LEADER} > ${FOLLOWER} [P.] seq 60 PING 0x1`,
       `00:50:08.000100 ${FOLLOWER} > ${LEADER} [P.] seq 1 PING 0x1`,
       `00:50:09.000100 ${FOLLOWER} > ${LEADER} [P.] seq 21 REQUEST session 0x1`,
       `00:50:17.000100 ${FOLLOWER} > ${LEADER} [P.] seq 21 REQUEST session 0x1`,
     );
-    const verdicts = await words({ 'zk-5': unheard, 'zk-3': atFollower });
+    const verdicts = await verdictTexts({ 'zk-5': followerGoesSilent, 'zk-3': atFollower });
     assert.equal(verdicts.length, 1);
     assert.match(
       verdicts[0] ?? '',
@@ -73,15 +76,15 @@ describe('packets around trouble', () => {
     );
   });
 
-  it('do not blame a side that nobody could send to', async () => {
-    const full = inOrder(
+  it('do not blame a sender whose peer has a zero window', async () => {
+    const zeroWindow = sortedByTime(
       `00:50:05.000001 ${LEADER} > ${FOLLOWER} [P.] seq 1 PING 0x1`,
       ...[6, 8].map(
         (second) => `00:50:0${second}.000001 ${FOLLOWER} > ${LEADER} [P.] seq ${second * 20} win 0 PING 0x1`,
       ),
       `00:50:16.000001 ${FOLLOWER} > ${LEADER} [P.] seq 180 win 0 PING 0x1`,
     );
-    const verdicts = await words({ 'zk-5': full });
+    const verdicts = await verdictTexts({ 'zk-5': zeroWindow });
     assert.ok(!verdicts.some((verdict) => verdict.includes(`${LEADER} paused or froze`)), verdicts.join());
   });
 });

@@ -85,13 +85,16 @@ describe('clocks, measured from one real election', () => {
 
 describe('the time zone of a log next to a tcpmon export', () => {
   /** Lines of server 9. Its learner's socket disappears from the export at 02:32:31 UTC. */
-  const lost = (port: number, time: string): string =>
+  const readTimeout = (port: number, time: string): string =>
     `2023-10-24T${time} [myid:] - ERROR [LearnerHandler-/10.255.0.141:${port}:LearnerHandler@615] - Unexpected exception causing shutdown while sock still open\n` +
     'java.net.SocketTimeoutException: Read timed out\n' +
     '        at java.net.SocketInputStream.socketRead0(Native Method) ~[?:1.8.0_131]\n';
-  const log = lost(33556, '07:01:13,084') + lost(41168, '10:32:31,666') + lost(56950, '10:32:42,971');
-  const GONE = Date.parse('2023-10-24T02:32:31Z') / 1000;
-  const seconds = (until: number, port: number): string =>
+  const log =
+    readTimeout(33556, '07:01:13,084') +
+    readTimeout(41168, '10:32:31,666') +
+    readTimeout(56950, '10:32:42,971');
+  const SOCKET_GONE_AT = Date.parse('2023-10-24T02:32:31Z') / 1000;
+  const tcpmonUntil = (until: number, port: number): string =>
     Array.from({ length: 30 }, (_, index) =>
       tcpmonLine(until - 29 + index).replaceAll('41168', String(port)),
     ).join('');
@@ -110,7 +113,7 @@ describe('the time zone of a log next to a tcpmon export', () => {
     ).zoneTold;
 
   it('is inferred from a connection that ends in both', async () => {
-    const exported = seconds(GONE, 41168) + seconds(GONE + 30, 40000);
+    const exported = tcpmonUntil(SOCKET_GONE_AT, 41168) + tcpmonUntil(SOCKET_GONE_AT + 30, 40000);
     const zone = await measuredZone(exported);
     assert.equal(zone?.name, '+08:00');
     assert.match(
@@ -125,8 +128,14 @@ describe('the time zone of a log next to a tcpmon export', () => {
   });
 
   it('is not inferred if the export ends at that time or the connection continues', async () => {
-    assert.equal(await measuredZone(seconds(GONE, 41168)), undefined);
-    assert.equal(await measuredZone(seconds(GONE + 600, 41168) + seconds(GONE + 700, 40000)), undefined);
-    assert.equal(await measuredZone(seconds(GONE, 4116) + seconds(GONE + 30, 40000)), undefined);
+    assert.equal(await measuredZone(tcpmonUntil(SOCKET_GONE_AT, 41168)), undefined);
+    assert.equal(
+      await measuredZone(tcpmonUntil(SOCKET_GONE_AT + 600, 41168) + tcpmonUntil(SOCKET_GONE_AT + 700, 40000)),
+      undefined,
+    );
+    assert.equal(
+      await measuredZone(tcpmonUntil(SOCKET_GONE_AT, 4116) + tcpmonUntil(SOCKET_GONE_AT + 30, 40000)),
+      undefined,
+    );
   });
 });

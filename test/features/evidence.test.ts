@@ -28,8 +28,8 @@ async function checkEvidence(
   query = QUERY,
 ): Promise<void> {
   const { answer, folder } = await correlateAround(text, query);
-  const found = formatEvidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
-  assert.equal(`\n${found}`, expected);
+  const output = formatEvidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
+  assert.equal(`\n${output}`, expected);
 }
 
 describe('the evidence of a correlation', () => {
@@ -96,12 +96,12 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
   it('lists only the key lines in Markdown, in time order, if they are known', async () => {
     const { answer, folder } = await correlateAround(LOGS, QUERY);
     const line = { uri: folder.uri('node8/zookeeper.log'), line: 1, text: '******* GOODBYE ********' };
-    const proof = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
+    const keyLine = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
     const title = 'server 8 timed out waiting for server 9';
-    const known = { ...answer, keyLines: [{ ...proof, title, deltaMs: 20, count: 1 }] };
-    const found = formatEvidence(known, 'markdown', (uri) => relative(folder.path, fileURLToPath(uri)));
+    const enriched = { ...answer, keyLines: [{ ...keyLine, title, deltaMs: 20, count: 1 }] };
+    const output = formatEvidence(enriched, 'markdown', (uri) => relative(folder.path, fileURLToPath(uri)));
     assert.equal(
-      found,
+      output,
       `### Around 2023-10-24 10:32:31.666 +08:00
 
 | Time | Event | Line | Log text |
@@ -145,16 +145,16 @@ a torn<|> line
       turns: [{ deltaMs: 34, role: 'looking' }],
     };
     const logs = answer.logs.map((log) => (log.node === 'node8' ? { ...log, member } : log));
-    const known = { ...answer, logs: [...logs, ...logs.slice(0, 1)] };
+    const enriched = { ...answer, logs: [...logs, ...logs.slice(0, 1)] };
     const nameOf = (uri: string): string => relative(folder.path, fileURLToPath(uri));
-    const text = formatEvidence(known, 'text', nameOf);
+    const text = formatEvidence(enriched, 'text', nameOf);
     assert.match(
       text,
       /^8 · 10\.0\.0\.8 \[31m · follower · node8\/zookeeper\.log:2 {2}20 ms after\n {2}time zone UTC [^\n]*\n {2}server 8 becomes looking \+0\.034 s$/m,
     );
     assert.equal(text.match(/becomes/g)?.length, 1, 'shown once for all logs of a server');
     assert.match(
-      formatEvidence(known, 'markdown', nameOf),
+      formatEvidence(enriched, 'markdown', nameOf),
       /^#### 8 · 10\.0\.0\.8 \\\[31m · follower · node8\/zookeeper\.log:2 · 20 ms after$/m,
     );
   });

@@ -21,7 +21,7 @@ const explained = async (text: string): Promise<string> =>
   asMarkdown(await explain({ text, source: 'selection' }, DEFAULT_SETTINGS, {}));
 
 describe('explaining a text', () => {
-  it('gives the answer, the evidence by its line, and the steps', async () =>
+  it('gives the cause, the evidence with its line number, and the advice', async () =>
     assert.match(
       await explained(REFUSED),
       /10\.0\.0\.1:2181.* refused the connection[^]*selection:2[^]*What to do/,
@@ -149,7 +149,7 @@ describe('pasted lines of a server', () => {
     assert.match(await full('SyncThread:2'), /Server 2 ran out of disk space/);
   });
 
-  it('may be a part of the report of a JVM without threads', async () =>
+  it('may be part of the error report of a JVM that cannot create threads', async () =>
     assert.match(
       await explained('# Cannot create worker GC thread. Out of system resources.\n'),
       /update Docker/,
@@ -164,7 +164,7 @@ describe('pasted lines of a server', () => {
     assert.match(await explained(texts.join('').replaceAll('\n', ' ')), /10:01:00[^]*10:03:00/);
   });
 
-  describe('on one line', () => {
+  describe('joined into one line', () => {
     const joined = [1, 2, 3, 4]
       .map(
         (n) =>
@@ -232,7 +232,7 @@ describe('pasted lines of a server', () => {
       /Something new.*is not known/,
     ));
 
-  it('show TLS on the plain port in one line, but not for another length', async () => {
+  it('show TLS on the plain text port if the length is that of a TLS handshake, but not otherwise', async () => {
     const error = (length: number): Promise<string> =>
       explained(
         line('WARN ', 'NIOServerCnxn', `Exception causing close of session 0x0: Len error ${length}`),
@@ -241,7 +241,7 @@ describe('pasted lines of a server', () => {
     assert.match(await error(0x61626364), /did not send a valid session request/);
   });
 
-  it('are explained on standard output if they show no trouble', async () =>
+  it('are explained in the terminal even if they show no trouble', async () =>
     assert.match(
       (await runCli(['incidents', '-'], { input: OLD_CLIENT })).out,
       /^“Connection request.* is harmless/,
@@ -262,7 +262,7 @@ describe('pasted lines of a server', () => {
       /could not start/,
     ));
 
-  it("are not ClickHouse Keeper's", async () =>
+  it("are recognised as not ZooKeeper's if they come from ClickHouse Keeper", async () =>
     assert.match(
       await explained('2026.03.02 10:01:00.100000 [ 7 ] {} <Warning> RaftInstance: Election timeout\n'),
       /ClickHouse Keeper/,
@@ -278,8 +278,8 @@ describe('pasted lines of a client', () => {
       /had no connection/,
     ));
 
-  it('give the errors of other libraries', async () => {
-    for (const [text, words] of [
+  it('are recognised from other client libraries too', async () => {
+    for (const [text, expected] of [
       [
         '2026/03/02 10:01:00 Failed to connect to zk1:2181: dial tcp zk1:2181: connection refused',
         /refused the/,
@@ -316,7 +316,7 @@ describe('pasted lines of a client', () => {
         /same id/,
       ],
     ] as const)
-      assert.match(await explained(`${text}\n`), words);
+      assert.match(await explained(`${text}\n`), expected);
   });
 
   it("pair ClickHouse's first address with its first error", async () =>

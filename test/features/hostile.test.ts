@@ -20,10 +20,10 @@ const normalisedMarkdown = (markdown: string): string => normalised(visibleLines
 describe('log text in Markdown', () => {
   it('is shown literally', () => {
     for (const text of HOSTILE)
-      for (const lead of ['', 'before ', '1. ', '  ']) {
-        const markdown = escapeMarkdown(lead + text);
+      for (const prefix of ['', 'before ', '1. ', '  ']) {
+        const markdown = escapeMarkdown(prefix + text);
         assertHarmless(markdown);
-        assert.equal(normalisedMarkdown(markdown), normalised(lead + text));
+        assert.equal(normalisedMarkdown(markdown), normalised(prefix + text));
         assert.doesNotMatch(htmlOf(markdown), /<(?!\/?p>)/, 'nothing but a paragraph');
       }
   });
@@ -37,7 +37,7 @@ describe('log text in Markdown', () => {
     }
   });
 
-  it('cannot break out of its place in a card', () => {
+  it('cannot break out of its cell in a hover', () => {
     for (const text of HOSTILE) {
       const markdown = card(text, text, [[text, text]], [text]);
       assertHarmless(markdown);
@@ -66,10 +66,10 @@ describe('log text in Markdown', () => {
 const VISIBLE_FORMAT_CHARACTERS = /[\u0600-\u0605\u06dd\u070f\u0890\u0891\u08e2]/;
 
 /** The number of positions hovered on each line. */
-const PARTS = 12;
+const POSITIONS_PER_LINE = 12;
 
 describe('hovers on a malicious log', () => {
-  const places: Readonly<Record<string, (text: string) => string>> = {
+  const linesByField: Readonly<Record<string, (text: string) => string>> = {
     'a message': (text) =>
       `2023-10-24 10:32:31,666 [myid:9] - WARN  [main:QuorumPeer@1000] - session 0x2001776d0d90000 ${text}\n`,
     'a thread': (text) =>
@@ -89,16 +89,19 @@ tcp,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.1:1,Hostname=a,Process=cmd:java;pid:1;f
 `,
   };
 
-  for (const [place, linesOf] of Object.entries(places)) {
-    it(`are harmless with hostile text in ${place}`, async () => {
+  for (const [field, linesOf] of Object.entries(linesByField)) {
+    it(`are harmless with hostile text in ${field}`, async () => {
       const harmless = linesOf('10.0.0.1:1').repeat(100);
       const log = harmless + HOSTILE_LINES.map(linesOf).join('');
       const at = await hoverProvider(new Map([['node9/some.log', log]]), 'node9/some.log');
       const seen = new Set<string>();
       for (const [line, { length }] of log.split('\n').entries()) {
         if (line < harmless.split('\n').length) continue;
-        for (let part = 0; part < PARTS; part++)
-          seen.add(at(line, Math.floor((part / PARTS) * length))?.replace(`${LINK}?${line}`, LINK) ?? '');
+        for (let part = 0; part < POSITIONS_PER_LINE; part++)
+          seen.add(
+            at(line, Math.floor((part / POSITIONS_PER_LINE) * length))?.replace(`${LINK}?${line}`, LINK) ??
+              '',
+          );
       }
       for (const markdown of seen) assertHarmless(markdown, [LINK]);
       assert.ok(seen.size > 5, `${seen.size} hovers`);

@@ -11,7 +11,7 @@ const message = (text: string, thread = 'main:QuorumPeer'): string => `
 `;
 
 describe('a hover on a session id', () => {
-  const reading = `
+  const expectedHover = `
 Session 0x2001776d0d90000 = 0x02 001776d0d9 0000
 myid | 0x02 | 2
 timestamp | 0x001776d0d9 | host uptime 4 d 13:21:02.681 when the server took its role (not a date)
@@ -33,7 +33,7 @@ counter | 0x0000 | 0`;
     'recognised by its length alone': 'found <|>0x2001776d0d90000 somewhere',
   };
   for (const [form, text] of Object.entries(forms)) {
-    it(form, () => checkHover(message(text), reading));
+    it(form, () => checkHover(message(text), expectedHover));
   }
 
   it('decodes a negative number as an id of a server above 127', () =>
@@ -70,11 +70,11 @@ myid | 0xff | unknown: ZooKeeper 3.4.5 and earlier write ff here…`,
 java.io.IOException: session <|>0x2001776d0d90000 is gone
 	at a.B.c(B.java:1)
 `,
-      reading,
+      expectedHover,
     ));
 
-  for (const place of ['Expiring<|> session 0x2001776d0d90000', 'session 0x2001776d0d90000<|>', '']) {
-    it(`is absent next to an id: ${place}`, () => checkHover(message(place || '<|> '), undefined));
+  for (const text of ['Expiring<|> session 0x2001776d0d90000', 'session 0x2001776d0d90000<|>', '']) {
+    it(`is absent next to an id: ${text}`, () => checkHover(message(text || '<|> '), undefined));
   }
 });
 
@@ -121,7 +121,7 @@ java.net.SocketTimeoutException: Read timed out
 // gc: node7/gc.log
 [2023-10-23T22:00:00.000-0400][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms
 `;
-  const reading = `
+  const expectedHover = `
 2023-10-24 10:32:31.666 +08:00 · Tuesday
 UTC | 02:32:31.666 UTC
 -04:00 | 2023-10-23 22:32:31.666 -04:00
@@ -132,13 +132,13 @@ Correlate around this line`;
   it('shows the time in all time zones, and the gaps to neighbouring records', () =>
     checkHover(
       logs('<|>2023-10-24 10:32:31,666 [myid:9] - WARN  [main:QuorumPeer@1000] - Exception'),
-      reading,
+      expectedHover,
     ));
 
   it('works on the last digit', () =>
     checkHover(
       logs('2023-10-24 10:32:31,66<|>6 [myid:9] - WARN  [main:QuorumPeer@1000] - Exception'),
-      reading,
+      expectedHover,
     ));
 
   it('says when a clock is corrected', () =>
@@ -312,7 +312,7 @@ describe('a hover on a part of a ZooKeeper message', () => {
   const NOTIFICATION =
     'Notification: my state:LOOKING; n.sid:1, n.state:FOLLOWING, n.leader:200, n.round:0x1a, n.peerEpoch:0x2, n.zxid:0x100000003, message format version:0x2, n.config version:0x0';
   const at = (text: string, word: string): string => text.replace(word, `<|>${word}`);
-  const words: Record<string, [text: string, expected: string]> = {
+  const cases: Record<string, [text: string, expected: string]> = {
     'the address of a learner': [
       fromClass('LearnerHandler', '******* GOODBYE <|>/10.255.0.141:41168 ********'),
       'Address 10.255.0.141:41168\nRole | a learner of this leader\nPort | 41168 (ephemeral port)\nThis address and port also identify the connection in packet captures, ss and tcpmon.',
@@ -398,7 +398,7 @@ describe('a hover on a part of a ZooKeeper message', () => {
     ],
     'many bytes': [fromClass('Unheard', 'a packet of <|>1048576 bytes'), '1048576 bytes\nEquals | 1 MiB'],
   };
-  for (const [name, [text, expected]] of Object.entries(words)) it(name, () => checkHover(text, expected));
+  for (const [name, [text, expected]] of Object.entries(cases)) it(name, () => checkHover(text, expected));
 
   for (const text of [
     'version <|>3.5.9.1 of x',

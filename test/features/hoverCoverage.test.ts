@@ -26,7 +26,7 @@ const EXPLAINABLE = {
   'names of fields': /(?<![\w./$-])(?!type=)[A-Za-z][\w.]*(?==)|\bn\.\w+|KeeperErrorCode/g,
 } as const;
 
-const FRAME = /^\s*(?:at [\w$.<>/@-]+\(|\.\.\. \d+ )|^\s+\S+\.go:\d+/;
+const STACK_FRAME = /^\s*(?:at [\w$.<>/@-]+\(|\.\.\. \d+ )|^\s+\S+\.go:\d+/;
 
 /** Whether a duration or size is small enough to read without converting its unit. */
 const isSmall = (word: string): boolean => {
@@ -36,18 +36,18 @@ const isSmall = (word: string): boolean => {
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 
-/** This fixture has deliberately torn lines and lines of other formats, so it is not counted. */
-const TORN = 'torn-and-mixed.log';
+/** This fixture has deliberately broken lines and lines of other formats, so it is not counted. */
+const DAMAGED_FIXTURE = 'torn-and-mixed.log';
 
-interface Count {
+interface Coverage {
   all: number;
   missed: string[];
 }
 
-function count(folder: string): Map<string, Count> {
-  const counts = new Map<string, Count>();
+function measureCoverage(folder: string): Map<string, Coverage> {
+  const counts = new Map<string, Coverage>();
   for (const name of readdirSync(join(FIXTURES, folder)).filter((file) => /\.(?:log|txt)$/.test(file))) {
-    if (name === TORN) continue;
+    if (name === DAMAGED_FIXTURE) continue;
     const text = readFileSync(join(FIXTURES, folder, name), 'utf8');
     const dialect = detect(headOf(text))?.dialect;
     if (!dialect) continue;
@@ -58,17 +58,17 @@ function count(folder: string): Map<string, Count> {
       offsets: lines.map(() => 0),
     })) {
       const recordLines = lines.slice(first, endLine + 1);
-      recordLines.forEach((plain, index) => {
-        if (FRAME.test(plain)) return;
+      recordLines.forEach((line, index) => {
+        if (STACK_FRAME.test(line)) return;
         const tokens = dialect.tokens(recordLines, index, first);
         for (const [kind, pattern] of Object.entries(EXPLAINABLE)) {
           const counted = counts.get(kind) ?? { all: 0, missed: [] };
           counts.set(kind, counted);
-          for (const { 0: word, index: at } of plain.matchAll(pattern)) {
-            const found = tokens.some(({ start, end }) => start <= at && at < end);
-            if (!found && isSmall(word)) continue;
+          for (const { 0: word, index: at } of line.matchAll(pattern)) {
+            const hasHover = tokens.some(({ start, end }) => start <= at && at < end);
+            if (!hasHover && isSmall(word)) continue;
             counted.all++;
-            if (!found) counted.missed.push(`${name}:${first + index + 1} ${word}`);
+            if (!hasHover) counted.missed.push(`${name}:${first + index + 1} ${word}`);
           }
         }
       });
@@ -87,7 +87,7 @@ describe('hover coverage of the tokens that need an explanation', () => {
       let all = 0;
       const missed: string[] = [];
       for (const folder of new Set([id, languageId])) {
-        for (const [kind, counted] of count(folder)) {
+        for (const [kind, counted] of measureCoverage(folder)) {
           all += counted.all;
           missed.push(...counted.missed.map((word) => `${kind}: ${word}`));
         }

@@ -15,8 +15,8 @@ async function answerOf(folder: Pick<LogFolder, 'uri'>, zone = '+08:00'): Promis
   return nodes(await workspace.snapshot());
 }
 
-/** Formats a place as its path relative to the folder and its 1-based line. */
-const placeText = (folder: LogFolder, { uri, line = NaN }: { uri: string; line?: number }): string =>
+/** Formats a location as its path relative to the folder and its 1-based line. */
+const locationText = (folder: LogFolder, { uri, line = NaN }: { uri: string; line?: number }): string =>
   `${decodeURIComponent(uri.slice(folder.uri().length + 1))}:${line + 1}`;
 
 const at = (time: string): number => Date.parse(`2023-10-24T${time}+08:00`);
@@ -41,24 +41,24 @@ describe('the list of servers', () => {
         [9, 'node9', ['10.255.0.143'], 1],
       ],
     );
-    const [, eight, nine] = all;
-    assert.ok(eight && nine);
-    assert.deepEqual(eight.versions, { zookeeper: ['3.8.0-5a02a05'], jdk: ['17.0.15'] });
-    assert.deepEqual([eight.tickTime, eight.initLimit, eight.syncLimit], [2000, 10, 5]);
+    const [, server8, server9] = all;
+    assert.ok(server8 && server9);
+    assert.deepEqual(server8.versions, { zookeeper: ['3.8.0-5a02a05'], jdk: ['17.0.15'] });
+    assert.deepEqual([server8.tickTime, server8.initLimit, server8.syncLimit], [2000, 10, 5]);
     assert.deepEqual(
-      [eight.client, eight.quorum, eight.election],
+      [server8.client, server8.quorum, server8.election],
       ['10.255.0.141:2181', '10.255.0.141:2888', '10.255.0.141:3888'],
     );
-    assert.equal(eight.zone?.name, '+08:00');
-    assert.deepEqual(rolesOf(eight), [
+    assert.equal(server8.zone?.name, '+08:00');
+    assert.deepEqual(rolesOf(server8), [
       'starting 0–0',
       'looking 0–5.1',
       'following 5.1–151.687 epoch 273',
       'looking 151.687–151.7',
     ]);
-    assert.deepEqual(rolesOf(nine), ['starting 0.05–0.05', 'looking 0.05–5', 'leading 5–180 epoch 273']);
-    const evidence = eight.evidence.map(
-      ({ what, value, at: place }) => `${what} ${value} ${placeText(folder, place)}`,
+    assert.deepEqual(rolesOf(server9), ['starting 0.05–0.05', 'looking 0.05–5', 'leading 5–180 epoch 273']);
+    const evidence = server8.evidence.map(
+      ({ what, value, at: location }) => `${what} ${value} ${locationText(folder, location)}`,
     );
     for (const fact of [
       'myid 8 node8/log/zookeeper.log:2',
@@ -68,10 +68,10 @@ describe('the list of servers', () => {
       'seen 10.255.0.141 node9/zookeeper.log:9',
     ])
       assert.ok(evidence.includes(fact), `${fact} in ${evidence.join('\n')}`);
-    assert.deepEqual([conflictTexts(eight), conflictTexts(nine)], [[], []]);
+    assert.deepEqual([conflictTexts(server8), conflictTexts(server9)], [[], []]);
   });
 
-  it('identifies the servers of loose logs, and assigns an export by its address', async () => {
+  it('identifies the servers of logs in one folder, and assigns a tcpmon export by its address', async () => {
     const folder = new LogFolder({
       'a.log': incident['node9/zookeeper.log'],
       'b.log': incident['node8/log/zookeeper.log'],
@@ -86,7 +86,7 @@ describe('the list of servers', () => {
       all.map(({ myid, name, logs }) => [
         myid,
         name,
-        logs.map((uri) => placeText(folder, { uri }).split(':')[0]),
+        logs.map((uri) => locationText(folder, { uri }).split(':')[0]),
       ]),
       [
         [2, 'server 2', []],
@@ -95,7 +95,7 @@ describe('the list of servers', () => {
       ],
     );
     assert.deepEqual(
-      others.map((uri) => placeText(folder, { uri }).split(':')[0]),
+      others.map((uri) => locationText(folder, { uri }).split(':')[0]),
       ['scrap.txt'],
     );
     assert.equal(all[2]?.syncLimit, 5, 'the only configuration applies to all servers');
@@ -128,7 +128,9 @@ describe('the list of servers', () => {
       'zk-a also has myid 8, but different addresses',
     ]);
     assert.deepEqual(
-      all[1]?.conflicts.map(({ at: places }) => places.map((place) => placeText(folder, place))),
+      all[1]?.conflicts.map(({ at: locations }) =>
+        locations.map((location) => locationText(folder, location)),
+      ),
       [
         ['zk-b/zookeeper.log:8', 'zk-b/zookeeper.log:2'],
         ['zk-b/myid:1', 'zk-b/zookeeper.log:2'],

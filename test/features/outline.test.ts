@@ -12,13 +12,13 @@ import { dialectOf } from '../support/section.ts';
 
 /** Returns `line-line name` for each entry, with 1-based lines. Nested entries are indented. */
 async function outline(format: LogFormat, text: string): Promise<string[]> {
-  return shown(await documentSymbols(lineSource(text), dialectOf(format, text)));
+  return formatSymbols(await documentSymbols(lineSource(text), dialectOf(format, text)));
 }
 
-function shown(symbols: readonly DocumentSymbol[], depth = 0): string[] {
+function formatSymbols(symbols: readonly DocumentSymbol[], depth = 0): string[] {
   return symbols.flatMap(({ name, range, children = [] }) => [
     `${'  '.repeat(depth)}${range.start.line + 1}-${range.end.line + 1} ${name}`,
-    ...shown(children, depth + 1),
+    ...formatSymbols(children, depth + 1),
   ]);
 }
 
@@ -28,14 +28,21 @@ async function folds(format: LogFormat, text: string): Promise<string[]> {
   return ranges.map(({ startLine, endLine }) => `${startLine + 1}-${endLine + 1}`);
 }
 
-const young = (second: string): string =>
+const youngGc = (second: string): string =>
   `2023-10-25T09:34:${second}.761+0000: 3181.004: [GC (Allocation Failure) [PSYoungGen: 232448K->147728K(412160K)] 1461234K->1376394K(1640960K), 0.0120000 secs] [Times: user=0.04 sys=0.00, real=0.01 secs]`;
-const full =
+const fullGc =
   '2023-10-25T09:34:55.761+0000: 3181.004: [Full GC (Ergonomics) [PSYoungGen: 232448K->147728K(412160K)] [ParOldGen: 1228786K->1228665K(1228800K)] 1461234K->1376394K(1640960K), [Metaspace: 16501K->16501K(1064960K)], 1.1882767 secs] [Times: user=3.84 sys=0.30, real=1.19 secs]';
 
 describe('the outline of a log', () => {
   it('lists Full GCs and long pauses with their own lines', async () => {
-    const text = [young('50'), full, young('57'), full.replace('34:55', '34:59'), young('59'), ''].join('\n');
+    const text = [
+      youngGc('50'),
+      fullGc,
+      youngGc('57'),
+      fullGc.replace('34:55', '34:59'),
+      youngGc('59'),
+      '',
+    ].join('\n');
     assert.deepEqual(await outline(gc, text), [
       '2-2 Full GC (Ergonomics) 1.188 s',
       '4-4 Full GC (Ergonomics) 1.188 s',
@@ -43,8 +50,8 @@ describe('the outline of a log', () => {
   });
 
   it('does not depend on batch boundaries', async () => {
-    const quiet = Array.from({ length: 1_234 }, (_, index) => young(String(10 + (index % 40))));
-    const text = [...quiet, full, ...quiet, full, ...quiet].join('\n');
+    const quiet = Array.from({ length: 1_234 }, (_, index) => youngGc(String(10 + (index % 40))));
+    const text = [...quiet, fullGc, ...quiet, fullGc, ...quiet].join('\n');
     assert.deepEqual(await outline(gc, text), [
       '1235-1235 Full GC (Ergonomics) 1.188 s',
       '2470-2470 Full GC (Ergonomics) 1.188 s',
@@ -88,7 +95,7 @@ describe('the outline of a log', () => {
       (await documentSymbols(lineSource(text), dialectOf(format, text))).map(
         ({ detail }) => /^\d\d:\S+/.exec(detail ?? '')?.[0],
       );
-    assert.deepEqual(await times(gc, full.replace('+0000', '+0800')), ['09:34:55']);
+    assert.deepEqual(await times(gc, fullGc.replace('+0000', '+0800')), ['09:34:55']);
     const message = '2023-10-24 10:32:31,666 [myid:9] - INFO  [main:QuorumPeer@1] - LOOKING';
     assert.deepEqual(await times(zookeeper, message), ['10:32:31']);
     const uptime = '[5.000s][info][gc] GC(1) Pause Full (Allocation Failure) 10M->2M(30M) 900.0ms';
@@ -96,7 +103,7 @@ describe('the outline of a log', () => {
   });
 
   it('can be cancelled', async () => {
-    const text = [young('50'), full].join('\n');
+    const text = [youngGc('50'), fullGc].join('\n');
     const abort = new AbortController();
     abort.abort();
     await assert.rejects(documentSymbols(lineSource(text), dialectOf(gc, text), abort.signal), {
@@ -118,8 +125,8 @@ describe('the folding ranges of a log', () => {
   });
 
   it('cover GC records that wrap over several lines', async () => {
-    const wrapped = full.replace(' [ParOldGen', '\n [ParOldGen');
-    assert.deepEqual(await folds(gc, [young('50'), wrapped, young('57')].join('\n')), ['2-3']);
+    const wrapped = fullGc.replace(' [ParOldGen', '\n [ParOldGen');
+    assert.deepEqual(await folds(gc, [youngGc('50'), wrapped, youngGc('57')].join('\n')), ['2-3']);
   });
 
   it('cover all lines of one second if timestamps are whole seconds', async () => {

@@ -24,13 +24,13 @@ function payload(ids: readonly bigint[]): string {
 
 const line = (time: string, className: string, message: string): string =>
   `2023-10-27T${time} [myid:] - WARN  [QuorumPeer[myid=8](plain=10.0.0.8:2181)(secure=disabled):${className}@1] - ${message}\n`;
-const sent = (ids: readonly bigint[], time = '15:40:54,695', gap = ' '): string =>
+const pingWriteLine = (ids: readonly bigint[], time = '15:40:54,695', gap = ' '): string =>
   line(
     time,
     'Learner',
     `Learner ping writePacket() takes 0ms, data${gap}len: ${12 * ids.length}, view: 0ms, data: ${payload(ids)}`,
   );
-const TAKES = line('15:40:55,163', 'Follower', 'Follower ping() takes 468');
+const SLOW_PING_LINE = line('15:40:55,163', 'Follower', 'Follower ping() takes 468');
 
 /** A GC log with pauses that end at these times. */
 const gcLog = (...pauses: readonly (readonly [end: string, ms: number])[]): string =>
@@ -40,8 +40,8 @@ const gcLog = (...pauses: readonly (readonly [end: string, ms: number])[]): stri
         `[2023-10-27T${end}+0800][info][gc] GC(${at}) Pause Young (Allocation Failure) 100M->20M(300M) ${ms}.000ms\n`,
     )
     .join('');
-const BEFORE = ['15:30:00.000', 5] as const;
-const AFTER = ['15:50:00.000', 5] as const;
+const EARLIER_GC = ['15:30:00.000', 5] as const;
+const LATER_GC = ['15:50:00.000', 5] as const;
 
 async function hover(log: string, word: string, others: Record<string, string> = {}): Promise<string[]> {
   const editor = await openEditor({ 'zk-8/zookeeper.log': log, ...others }, { clientCommands: true });
@@ -51,7 +51,7 @@ async function hover(log: string, word: string, others: Record<string, string> =
 }
 
 describe('the hover on a ping payload', () => {
-  const hoverOn = (ids: readonly bigint[]): Promise<string[]> => hover(sent(ids), payload(ids));
+  const hoverOn = (ids: readonly bigint[]): Promise<string[]> => hover(pingWriteLine(ids), payload(ids));
 
   it('counts the ids that share a Java hash, and lists those first', async () => {
     const [title, note, , ...rows] = await hoverOn([...consecutive(288), ...colliding(12)]);
@@ -76,28 +76,28 @@ describe('the hover on a ping payload', () => {
 });
 
 describe('the hover on the duration of a ping', () => {
-  const LOG = sent([...consecutive(3), ...colliding(2)]) + TAKES;
+  const LOG = pingWriteLine([...consecutive(3), ...colliding(2)]) + SLOW_PING_LINE;
   const SESSIONS = '5 sessions, 2 share a Java hash';
   const withGc = (gc: string): Promise<string[]> => hover(LOG, 'Follower ping', { 'zk-8/gc.log': gc });
 
   it('names the GC pause that covers it', async () => {
-    const [title, pause] = await withGc(gcLog(BEFORE, ['15:40:55.160', 460], AFTER));
+    const [title, pause] = await withGc(gcLog(EARLIER_GC, ['15:40:55.160', 460], LATER_GC));
     assert.equal(title, 'Ping took 468 ms · covered by a GC pause');
     assert.equal(pause, 'GC | Young GC (Allocation Failure) · 0.46 s · zk-8/gc.log:2');
   });
 
   it('says how much of it a shorter pause explains', async () => {
-    const [title] = await withGc(gcLog(BEFORE, ['15:40:54.795', 900], AFTER));
+    const [title] = await withGc(gcLog(EARLIER_GC, ['15:40:54.795', 900], LATER_GC));
     assert.equal(title, `Ping took 468 ms · only 100 ms of it in a GC pause · ${SESSIONS}`);
   });
 
   it('counts the sessions if no pause covers it', async () => {
-    const [title] = await withGc(gcLog(BEFORE, ['15:40:54.000', 900], AFTER));
+    const [title] = await withGc(gcLog(EARLIER_GC, ['15:40:54.000', 900], LATER_GC));
     assert.equal(title, `Ping took 468 ms · no GC pause · ${SESSIONS}`);
   });
 
   it('does not rule out a pause if the GC log ends earlier', async () => {
-    const [title, pause] = await withGc(gcLog(['15:20:00.000', 5], BEFORE));
+    const [title, pause] = await withGc(gcLog(['15:20:00.000', 5], EARLIER_GC));
     assert.equal(title, `Ping took 468 ms · no GC data for this time · ${SESSIONS}`);
     assert.match(pause ?? '', /cannot be ruled out/);
   });
@@ -105,27 +105,30 @@ describe('the hover on the duration of a ping', () => {
   it('finds a pause among quoted GC lines, but does not rule one out from them', async () => {
     const inNotes = async (gc: string): Promise<string | undefined> => {
       const fence = (lines: string): string => `\`\`\`\n[root@zk-8 ~]$ cat\n${lines}\`\`\`\n`;
-      const editor = await openEditor({ 'notes.md': fence(TAKES) + fence(gc) });
+      const editor = await openEditor({ 'notes.md': fence(SLOW_PING_LINE) + fence(gc) });
       editors.push(editor);
       return (await editor.hover('notes.md', 2, 'Follower ping')).split('\n')[0];
     };
     assert.equal(
-      await inNotes(gcLog(BEFORE, ['15:40:55.160', 460], AFTER)),
+      await inNotes(gcLog(EARLIER_GC, ['15:40:55.160', 460], LATER_GC)),
       'Ping took 468 ms · covered by a GC pause',
     );
-    assert.equal(await inNotes(gcLog(BEFORE, AFTER)), 'Ping took 468 ms · no GC data for this time');
+    assert.equal(await inNotes(gcLog(EARLIER_GC, LATER_GC)), 'Ping took 468 ms · no GC data for this time');
   });
 
   it('ignores the pauses of other servers', async () => {
     const [title] = await hover(LOG, 'Follower ping', {
-      'zk-9/zookeeper.log': TAKES.replaceAll('myid=8', 'myid=9').replace('10.0.0.8', '10.0.0.9'),
-      'zk-9/gc.log': gcLog(BEFORE, ['15:40:55.160', 460], AFTER),
+      'zk-9/zookeeper.log': SLOW_PING_LINE.replaceAll('myid=8', 'myid=9').replace('10.0.0.8', '10.0.0.9'),
+      'zk-9/gc.log': gcLog(EARLIER_GC, ['15:40:55.160', 460], LATER_GC),
     });
     assert.equal(title, `Ping took 468 ms · no GC data for this time · ${SESSIONS}`);
   });
 
   it('finds a payload that was wrapped onto a second line', async () => {
-    const [title] = await hover(sent(consecutive(4), undefined, '\n') + TAKES, 'Follower ping');
+    const [title] = await hover(
+      pingWriteLine(consecutive(4), undefined, '\n') + SLOW_PING_LINE,
+      'Follower ping',
+    );
     assert.equal(title, 'Ping took 468 ms · no GC data for this time · 4 sessions, none share a Java hash');
   });
 
@@ -135,7 +138,10 @@ describe('the hover on the duration of a ping', () => {
   });
 
   it('does not use the payload of an earlier ping', async () => {
-    const [title, , row] = await hover(sent(consecutive(4), '15:40:53,695') + TAKES, 'Follower ping');
+    const [title, , row] = await hover(
+      pingWriteLine(consecutive(4), '15:40:53,695') + SLOW_PING_LINE,
+      'Follower ping',
+    );
     assert.equal(title, 'Ping took 468 ms · no GC data for this time');
     assert.equal(row, 'Payload | Not logged for this ping, so its sessions are unknown.');
   });

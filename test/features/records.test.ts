@@ -103,7 +103,7 @@ java.net.SocketTimeoutException: Read timed out
       node: 'node9',
     });
     assert.match(message, /Full GC/);
-    const promisify = {
+    const expectedFields = {
       cause: 'Ergonomics',
       collection: 'Pause Full',
       full: true,
@@ -115,7 +115,7 @@ java.net.SocketTimeoutException: Read timed out
       afterKb: 20_480,
       capacityKb: 307_200,
     };
-    assert.deepEqual({ ...fields, ...promisify }, fields);
+    assert.deepEqual({ ...fields, ...expectedFields }, fields);
   });
 
   it('has no instant for a GC log with uptime only', async () => {

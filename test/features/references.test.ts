@@ -1,16 +1,23 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { after, describe, it } from 'node:test';
-import { MAX_PLACES, findReferences } from '../../server/src/features/navigation/references.ts';
+import { MAX_REFERENCES, findReferences } from '../../server/src/features/navigation/references.ts';
 import type { LogFile } from '../../server/src/files/logFile.ts';
 import { CELL_BYTES } from '../../server/src/reading/indexing/idFilters.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { countedLog } from '../support/countedLog.ts';
 import { tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { passes, logAt, session, zxid, ranges, plainSearch } from './referencesHelpers.ts';
+import {
+  threadedReader,
+  openLog,
+  sessionTarget,
+  zxidTarget,
+  ranges,
+  plainSearch,
+} from './referencesHelpers.ts';
 
-after(() => passes.dispose());
+after(() => threadedReader.dispose());
 
 const ID = 0x2001776d0d90000n;
 const NEGATIVE = 0xfe01776d0d90000an;
@@ -58,8 +65,9 @@ function boundaryLog(): string {
       for (let remaining = randomInt(random, 0, 40); remaining > 0; remaining--)
         push(zookeeperLine('10:32:31,666', oneOf(random, lines)));
     const last = zookeeperLine('10:32:31,777', oneOf(random, lines));
-    const room = cell * CELL_BYTES - randomInt(random, 0, Buffer.byteLength(last)) - size;
-    if (room > 0) push(zookeeperLine('10:32:31,700', 'x'.repeat(997)).repeat(Math.floor(room / 1060)));
+    const bytesToBoundary = cell * CELL_BYTES - randomInt(random, 0, Buffer.byteLength(last)) - size;
+    if (bytesToBoundary > 0)
+      push(zookeeperLine('10:32:31,700', 'x'.repeat(997)).repeat(Math.floor(bytesToBoundary / 1060)));
     push(
       `${'y'.repeat(Math.max(0, cell * CELL_BYTES - randomInt(random, 0, Buffer.byteLength(last)) - size))}\n`,
     );
@@ -70,11 +78,11 @@ function boundaryLog(): string {
 
 describe('the references to an id in a large log', () => {
   const targets = [
-    session(ID),
-    session(NEGATIVE),
-    session(0x1001776d0d90000n),
-    zxid(ZXID),
-    zxid(0x11100000003n),
+    sessionTarget(ID),
+    sessionTarget(NEGATIVE),
+    sessionTarget(0x1001776d0d90000n),
+    zxidTarget(ZXID),
+    zxidTarget(0x11100000003n),
   ];
 
   it('match a plain search, with and without the id index, and after the log has grown', async () => {
@@ -89,20 +97,20 @@ describe('the references to an id in a large log', () => {
           target.spellings[0],
         );
     };
-    const log = await logAt(uri);
+    const log = await openLog(uri);
     assert.equal(await log.search?.knownIds(), undefined);
     await check(log);
     await log.search?.indexIds();
     assert.ok(await log.search?.knownIds());
     await check(log);
-    assert.ok(ranges(await findReferences([log], session(ID))).length > 20);
+    assert.ok(ranges(await findReferences([log], sessionTarget(ID))).length > 20);
     appendFileSync(
       folder.at('zookeeper.log'),
       messages(ID)
         .map((message) => zookeeperLine('11:00:00,000', message))
         .join(''),
     );
-    const longer = await logAt(uri);
+    const longer = await openLog(uri);
     await longer.timeIndex();
     assert.ok(await longer.search?.knownIds(), 'the id index grows with the log');
     await check(longer);
@@ -117,28 +125,28 @@ describe('the references to an id in a large log', () => {
       line.repeat(20_000),
     ];
     const uri = folder.write('zookeeper.log', text.join(''));
-    const log = await logAt(uri);
+    const log = await openLog(uri);
     await log.search?.indexIds();
     const counted = countedLog(log);
-    assert.deepEqual(ranges(await findReferences([counted.log], session(ID))), ['40000:82-99']);
+    assert.deepEqual(ranges(await findReferences([counted.log], sessionTarget(ID))), ['40000:82-99']);
     assert.ok(counted.read() < 3 * CELL_BYTES, `${counted.read()} bytes`);
   });
 
   it('are not searched for in logs without ids', async () => {
     const folder = new LogFolder();
-    const log = await logAt(folder.write('metrics.txt', tcpmonLine(1_698_143_551).repeat(50)));
+    const log = await openLog(folder.write('metrics.txt', tcpmonLine(1_698_143_551).repeat(50)));
     let isRead = false;
     const watched: LogFile = { ...log, read: (use) => ((isRead = true), log.read(use)) };
-    assert.deepEqual(await findReferences([watched], session(ID)), []);
+    assert.deepEqual(await findReferences([watched], sessionTarget(ID)), []);
     assert.equal(isRead, false);
   });
 
   it('are limited in number, and the search can be cancelled', async () => {
     const folder = new LogFolder();
     const line = zookeeperLine('10:32:31,666', messages(ID)[0] ?? '');
-    const log = await logAt(folder.write('zookeeper.log', line.repeat(32_000)));
-    assert.equal((await findReferences([log], session(ID))).length, MAX_PLACES);
+    const log = await openLog(folder.write('zookeeper.log', line.repeat(32_000)));
+    assert.equal((await findReferences([log], sessionTarget(ID))).length, MAX_REFERENCES);
     const control = { signal: AbortSignal.abort(new Error('enough')) };
-    await assert.rejects(findReferences([log], session(ID), undefined, control), /enough/);
+    await assert.rejects(findReferences([log], sessionTarget(ID), undefined, control), /enough/);
   });
 });

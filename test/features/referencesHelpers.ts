@@ -11,16 +11,16 @@ import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { bundle } from '../support/bundles.ts';
 
 /** Reads in threads, as the language server does. */
-export const passes = new LogReader(bundle('indexer.js'));
+export const threadedReader = new LogReader(bundle('indexer.js'));
 
-export async function logAt(uri: string, reader = passes): Promise<LogFile> {
+export async function openLog(uri: string, reader = threadedReader): Promise<LogFile> {
   const log = await openLogFile(uri, reader);
   return isLog(log) ? log : assert.fail(log.reason);
 }
 
-export const session = (id: bigint): SearchTarget =>
+export const sessionTarget = (id: bigint): SearchTarget =>
   searchTargetOf({ kind: 'session', id, start: 0, end: 0 }) ?? assert.fail();
-export const zxid = (zxid: bigint): SearchTarget =>
+export const zxidTarget = (zxid: bigint): SearchTarget =>
   searchTargetOf({ kind: 'zxid', zxid, start: 0, end: 0 }) ?? assert.fail();
 
 export const ranges = (found: Awaited<ReturnType<typeof findReferences>>): string[] =>

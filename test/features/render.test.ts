@@ -29,7 +29,7 @@ import { assertHarmless } from '../support/markdown.ts';
 
 const AT = Date.parse('2024-03-05T02:47:21Z');
 const server = { node: 'zk-1', myid: 1 };
-const place = { uri: 'zk-1/zookeeper.log', line: 427 };
+const location = { uri: 'zk-1/zookeeper.log', line: 427 };
 
 const cause: IncidentCause = {
   id: 'dns/peer-unresolved',
@@ -56,7 +56,7 @@ const incident: Incident = {
   title: 'DNS · server 1',
   effect: 'quorum kept · rejoined after 35 s',
   lines: [
-    { ...place, instant: AT, level: 'WARN', title: 'a lookup failed', text: 'no such host', count: 16 },
+    { ...location, instant: AT, level: 'WARN', title: 'a lookup failed', text: 'no such host', count: 16 },
   ],
 };
 
@@ -68,7 +68,7 @@ const problem: Problem = {
   cause: { ...cause, id: 'connection-limit/per-address', fix: 'Raise maxClientCnxns.' },
   words: 'Server 1 refused 67 connections.',
   title: 'Too many connections',
-  lines: [{ ...place, instant: AT, text: 'Too many connections' }],
+  lines: [{ ...location, instant: AT, text: 'Too many connections' }],
 };
 
 const pattern: Pattern = {
@@ -78,10 +78,10 @@ const pattern: Pattern = {
   from: AT,
   to: AT + 5_000,
   servers: [server],
-  at: { ...place, line: 7 },
+  at: { ...location, line: 7 },
 };
 
-const judged = {
+const unknownVerdict = {
   before: 0,
   after: 1,
   verdict: 'unknown',
@@ -169,7 +169,9 @@ Problems
   });
 
   it('explain a line that is not a warning', () => {
-    const lines = [{ ...place, instant: AT, level: 'INFO', title: 'server 1 rejoined', text: 'FOLLOWING' }];
+    const lines = [
+      { ...location, instant: AT, level: 'INFO', title: 'server 1 rejoined', text: 'FOLLOWING' },
+    ];
     assert.match(textOf({ incidents: [{ ...incident, lines }] }), /FOLLOWING {2}← server 1 rejoined\n/);
   });
 
@@ -181,7 +183,7 @@ Problems
 
   it('quote a change without its host', () => {
     const command = { text: 'reboot', host: 'zk-1' };
-    const changes = [{ ...place, instant: AT, words: 'reboot on zk-1', command, ...judged }];
+    const changes = [{ ...location, instant: AT, words: 'reboot on zk-1', command, ...unknownVerdict }];
     assert.match(textOf({ changes }), /zk-1 · Effect unknown\.\n.*:428 {2}reboot\n/);
   });
 
@@ -216,7 +218,7 @@ Problems
     assert.deepEqual(text.match(/(?<=9× {2})\w+/g), ['Fresh', 'Gave', 'Gave', 'Gave', 'Gave']);
     assert.match(text, /\nWhat repeats\n.* {2}new in incident 1 · WARN · server 1 · until .*02:47:26/);
     assert.match(textOf({ incidents: [] }), /What repeats/);
-    const quoted = [{ ...pattern, at: place, count: 1 }];
+    const quoted = [{ ...pattern, at: location, count: 1 }];
     assert.doesNotMatch(textOf({ incidents: [], problems: [problem], patterns: quoted }), /What repeats/);
   });
 });
@@ -270,7 +272,7 @@ describe('a report', () => {
     incidents.push(
       paused(5, 1_000, { title: 'Packet loss · server 1', cause: { ...cause, id: 'network/packet-loss' } }),
     );
-    const changes = [{ ...place, instant: AT + 3.5 * MINUTE, words: 'reboot', ...judged }];
+    const changes = [{ ...location, instant: AT + 3.5 * MINUTE, words: 'reboot', ...unknownVerdict }];
     const text = asMarkdown(
       reportPageOf(reportOf({ incidents, changes, recurrences: [recurrenceOf(4)] }), String),
     );
@@ -323,7 +325,7 @@ describe('a report', () => {
 
   it('copies one incident for a ticket, and says if a secret was masked', () => {
     const copied = (text: string): string => {
-      const incidents = [paused(1, 9_000, { lines: [{ ...place, instant: AT, text }] })];
+      const incidents = [paused(1, 9_000, { lines: [{ ...location, instant: AT, text }] })];
       return asMarkdown(reportTicketOf(reportOf({ incidents, notes: [maskedNote()] }), String), 3);
     };
     assert.match(
@@ -342,7 +344,7 @@ describe('hostile log text in any field', () => {
       const texts = {
         words: sentence,
         title: sentence,
-        lines: [{ ...place, instant: AT, title: sentence, text }],
+        lines: [{ ...location, instant: AT, title: sentence, text }],
       };
       const unknown = { ...cause, id: 'unknown/x', fix: sentence };
       const alsoSeen = [{ ...cause, words: `also: ${sentence}` }];
@@ -351,14 +353,14 @@ describe('hostile log text in any field', () => {
           incidents: [{ ...incident, ...texts, cause: unknown, alsoSeen }],
           problems: [{ ...problem, ...texts, cause: unknown }],
           patterns: [{ ...pattern, template: text }],
-          changes: [{ ...place, instant: AT, words: text, heading: text, ...judged }],
+          changes: [{ ...location, instant: AT, words: text, heading: text, ...unknownVerdict }],
           recurrences: [
             {
               ...recurrenceOf(1),
               example: 0,
               words: sentence,
               title: sentence,
-              inCommon: [{ words: sentence, at: place }],
+              inCommon: [{ words: sentence, at: location }],
             },
           ],
         },

@@ -27,12 +27,12 @@ interface Manifest {
 
 const { contributes } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
 const scopes: Readonly<Record<string, readonly string[]>> = contributes.semanticTokenScopes[0]?.scopes ?? {};
-const isOwnClient = semanticTokenCapabilities(true).legend.tokenTypes;
+const OWN_TYPES = semanticTokenCapabilities(true).legend.tokenTypes;
 
 /** Kinds that require parsing values. A grammar may colour them as any number, or not at all. */
-const BEYOND_GRAMMARS = new Set<string>(['session', 'zxid', 'notable', 'severe']);
+const SEMANTIC_ONLY_KINDS = new Set<string>(['session', 'zxid', 'notable', 'severe']);
 
-interface Painted {
+interface GrammarSpan {
   readonly start: number;
   readonly end: number;
   readonly scopes: readonly string[];
@@ -42,7 +42,7 @@ interface Painted {
  * Returns the spans that a grammar colours on each line, except those that look like plain text in every
  * theme.
  */
-async function grammarColours(format: Format, text: string): Promise<Painted[][]> {
+async function grammarColours(format: Format, text: string): Promise<GrammarSpan[][]> {
   const grammar = await grammarOf(format);
   return tokenise(grammar, text).map(({ tokens }) => {
     let at = 0;
@@ -74,13 +74,13 @@ function dialectOf(text: string, format?: Format): Dialect {
 }
 
 /** Whether a theme gives a semantic token the same colour as the grammar's span. */
-const isSame = ({ kind }: Colour, painted: Painted): boolean =>
+const hasSameColour = ({ kind }: Colour, span: GrammarSpan): boolean =>
   (scopes[typeOf(kind)] ?? []).some((wanted) =>
-    painted.scopes.some((scope) => scope === wanted || scope.startsWith(`${wanted}.`)),
+    span.scopes.some((scope) => scope === wanted || scope.startsWith(`${wanted}.`)),
   );
 
 const typeOf = (kind: string): string =>
-  isOwnClient[COLOUR_KINDS.findIndex((candidate) => candidate === kind)] ?? '';
+  OWN_TYPES[COLOUR_KINDS.findIndex((candidate) => candidate === kind)] ?? '';
 
 describe('the semantic tokens', () => {
   for (const format of formats) {
@@ -91,29 +91,35 @@ describe('the semantic tokens', () => {
         const byGrammar = await grammarColours(format, text);
         const byEngine = dialectOf(text, format).colours!(lines);
         const differences: string[] = [];
-        let painted = 0;
+        let spanCount = 0;
         lines.forEach((line, index) => {
           const colours = byEngine[index] ?? [];
           for (const part of byGrammar[index] ?? []) {
-            painted++;
-            const over = colours.filter(({ start, end }) => start < part.end && end > part.start);
-            const known = over.some(({ kind }) => BEYOND_GRAMMARS.has(kind));
-            const whole = over.length === 1 && over[0]!.start <= part.start && over[0]!.end >= part.end;
-            if (known || (whole && isSame(over[0]!, part))) continue;
+            spanCount++;
+            const overlapping = colours.filter(({ start, end }) => start < part.end && end > part.start);
+            const isSemanticOnly = overlapping.some(({ kind }) => SEMANTIC_ONLY_KINDS.has(kind));
+            const whole =
+              overlapping.length === 1 &&
+              overlapping[0]!.start <= part.start &&
+              overlapping[0]!.end >= part.end;
+            if (isSemanticOnly || (whole && hasSameColour(overlapping[0]!, part))) continue;
             differences.push(
-              `${index + 1}: "${line.slice(part.start, part.end)}" ${part.scopes.join(' ')} is ${over.map(({ kind, start, end }) => `${kind} ${line.slice(start, end)}`).join(', ') || 'nothing'}`,
+              `${index + 1}: "${line.slice(part.start, part.end)}" ${part.scopes.join(' ')} is ${overlapping.map(({ kind, start, end }) => `${kind} ${line.slice(start, end)}`).join(', ') || 'nothing'}`,
             );
           }
           for (const { start, end, kind } of colours) {
-            const under = (byGrammar[index] ?? []).some((part) => part.start < end && part.end > start);
-            if (under || BEYOND_GRAMMARS.has(kind) || line.slice(start, end).trim() === '') continue;
+            const hasGrammarColour = (byGrammar[index] ?? []).some(
+              (part) => part.start < end && part.end > start,
+            );
+            if (hasGrammarColour || SEMANTIC_ONLY_KINDS.has(kind) || line.slice(start, end).trim() === '')
+              continue;
             differences.push(
               `${index + 1}: "${line.slice(start, end)}" is ${kind}, and nothing to the grammar`,
             );
           }
         });
         assert.deepEqual(differences, []);
-        assert.ok(painted > lines.length, `${painted} parts`);
+        assert.ok(spanCount > lines.length, `${spanCount} parts`);
       });
     }
   }
@@ -123,10 +129,10 @@ describe('the semantic token types', () => {
   it('are declared for VS Code, each with scopes', () => {
     assert.deepEqual(
       contributes.semanticTokenTypes.map(({ id }) => id),
-      isOwnClient,
+      OWN_TYPES,
     );
-    assert.deepEqual(Object.keys(scopes), isOwnClient);
-    for (const [type, ofType] of Object.entries(scopes)) assert.ok(ofType.length > 0, type);
+    assert.deepEqual(Object.keys(scopes), OWN_TYPES);
+    for (const [type, typeScopes] of Object.entries(scopes)) assert.ok(typeScopes.length > 0, type);
   });
 
   it("are enabled regardless of the theme's semantic highlighting setting", () => {
@@ -156,10 +162,10 @@ async function tokensOf(text: string, from = 0, to = text.split('\n').length - 1
   let line = 0;
   let start = 0;
   for (let at = 0; at < data.length; at += 5) {
-    const [down = 0, right = 0, length = 0, type = 0] = data.slice(at, at + 4);
-    line += down;
-    start = down > 0 ? right : start + right;
-    all.push(`${line} ${lines[line]!.slice(start, start + length)}: ${isOwnClient[type] ?? ''}`);
+    const [deltaLine = 0, deltaStart = 0, length = 0, type = 0] = data.slice(at, at + 4);
+    line += deltaLine;
+    start = deltaLine > 0 ? deltaStart : start + deltaStart;
+    all.push(`${line} ${lines[line]!.slice(start, start + length)}: ${OWN_TYPES[type] ?? ''}`);
   }
   return all;
 }

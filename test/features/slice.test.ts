@@ -38,7 +38,7 @@ async function editorWith(editor: EditorOptions = {}): Promise<Client> {
   return client;
 }
 
-const refusal =
+const refusedWith =
   (message: RegExp) =>
   (error: ResponseError): true => {
     assert.equal(error.code, LSPErrorCodes.RequestFailed);
@@ -61,24 +61,24 @@ const record = (index: number): string =>
         time(index),
         `Expiring session 0x2001776d0d9${(index + 0x1000).toString(16)}, timeout of 4000ms exceeded`,
       );
-const LARGE = Array.from({ length: RECORDS }, (_, index) => record(index)).join('');
-const LINES = LARGE.split('\n').slice(0, -1);
+const LARGE_LOG = Array.from({ length: RECORDS }, (_, index) => record(index)).join('');
+const LINES = LARGE_LOG.split('\n').slice(0, -1);
 const SIZE = 128 * 1024;
 
 const logs = (): LogFolder =>
   new LogFolder({
-    'node1/zookeeper.log': LARGE,
+    'node1/zookeeper.log': LARGE_LOG,
     'node1/gc.log': gcLog('2023-10-24T10:20:00.000+0800'),
     'node2/zookeeper.log': zookeeperLine('10:20:00,000', 'LOOKING'),
     'node2/gc.log': gcLog('2023-10-24T10:20:00.000+0800'),
   });
 
-const ask = (client: Client, params: SliceParams): Promise<SliceAnswer> =>
+const requestSlice = (client: Client, params: SliceParams): Promise<SliceAnswer> =>
   client.connection.sendRequest(requests.slice, { bytes: SIZE, ...params });
 
 /** Opens a slice as an editor would. */
-async function opened(client: Client, params: SliceParams): Promise<SliceAnswer> {
-  const answer = await ask(client, params);
+async function openSlice(client: Client, params: SliceParams): Promise<SliceAnswer> {
+  const answer = await requestSlice(client, params);
   await client.open(answer.uri, answer.text);
   return answer;
 }
@@ -90,14 +90,14 @@ describe('a slice', () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
     const source = folder.uri('node1/zookeeper.log');
-    const answer = await ask(client, { source, at: { line: 9_000 } });
+    const answer = await requestSlice(client, { source, at: { line: 9_000 } });
     const { fromLine, toLine } = answer.slice;
     assert.deepEqual(linesOf(answer), LINES.slice(fromLine, toLine));
     assert.ok(fromLine < 8_900 && toLine > 9_100 && toLine - fromLine < 1_500);
     assert.equal(answer.languageId, 'zookeeper-log');
     assert.deepEqual([answer.line, answer.isStart, answer.isEnd, answer.notes], [9_000, false, false, []]);
     const byte = Buffer.byteLength(LINES.slice(0, 9_000).join('\n')) + 1;
-    const byByte = await ask(client, { source, at: { byte } });
+    const byByte = await requestSlice(client, { source, at: { byte } });
     assert.deepEqual([byByte.line, byByte.uri], [9_000, answer.uri]);
     const shown = `(lines ${(fromLine + 1).toLocaleString('en-US')}–${toLine.toLocaleString('en-US')})`;
     assert.ok(decodeURIComponent(answer.uri).includes(`/node1/zookeeper.log ${shown}?`), answer.uri);
@@ -108,15 +108,17 @@ describe('a slice', () => {
     const client = await editorWith({ folders: [folder] });
     const source = folder.uri('node1/zookeeper.log');
     for (const step of ['earlier', 'later'] as const) {
-      let answer = await ask(client, { source, at: { line: 9_000 } });
+      let answer = await requestSlice(client, { source, at: { line: 9_000 } });
       for (let steps = 0; !(step === 'earlier' ? answer.isStart : answer.isEnd); steps++) {
         assert.ok(steps < 100);
-        const next: SliceAnswer = await ask(client, { slice: answer.uri, step });
-        const [was, is] = [answer.slice, next.slice];
-        assert.ok(step === 'earlier' ? is.fromLine < was.fromLine : is.toLine > was.toLine);
-        assert.ok(is.fromLine <= was.toLine && was.fromLine <= is.toLine, 'they touch');
-        assert.equal(next.line, step === 'earlier' ? was.fromLine - 1 : was.toLine);
-        assert.deepEqual(linesOf(next), LINES.slice(is.fromLine, is.toLine));
+        const next: SliceAnswer = await requestSlice(client, { slice: answer.uri, step });
+        const [previous, current] = [answer.slice, next.slice];
+        assert.ok(
+          step === 'earlier' ? current.fromLine < previous.fromLine : current.toLine > previous.toLine,
+        );
+        assert.ok(current.fromLine <= previous.toLine && previous.fromLine <= current.toLine, 'they touch');
+        assert.equal(next.line, step === 'earlier' ? previous.fromLine - 1 : previous.toLine);
+        assert.deepEqual(linesOf(next), LINES.slice(current.fromLine, current.toLine));
         answer = next;
       }
       assert.ok(step === 'earlier' ? answer.slice.fromLine === 0 : answer.slice.toLine === LINES.length);
@@ -127,7 +129,7 @@ describe('a slice', () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
     const source = folder.uri('node1/zookeeper.log');
-    const truth = LINES.findIndex((line) => line.includes('10:20:00,000'));
+    const expected = LINES.findIndex((line) => line.includes('10:20:00,000'));
     const instant = Date.UTC(2023, 9, 24, 2, 20);
     for (const at of [
       { time: '2023-10-24 10:20:00' },
@@ -136,21 +138,21 @@ describe('a slice', () => {
       { time: '2023-10-23T22:20:00.000-04:00' },
       { instant },
     ]) {
-      const answer = await ask(client, { source, at });
-      assert.deepEqual([answer.line, answer.words], [truth, undefined], JSON.stringify(at));
+      const answer = await requestSlice(client, { source, at });
+      assert.deepEqual([answer.line, answer.words], [expected, undefined], JSON.stringify(at));
     }
-    const between = await ask(client, { source, at: { instant: instant + 30 } });
-    assert.deepEqual([between.line, between.words, between.isFar], [truth, '30 ms before', undefined]);
+    const between = await requestSlice(client, { source, at: { instant: instant + 30 } });
+    assert.deepEqual([between.line, between.words, between.isFar], [expected, '30 ms before', undefined]);
   });
 
   it('says when the time is outside the log, and shows the nearest end', async () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
     const source = folder.uri('node1/zookeeper.log');
-    const late = await ask(client, { source, at: { time: '2023-10-24 13:00:00' } });
+    const late = await requestSlice(client, { source, at: { time: '2023-10-24 13:00:00' } });
     assert.match(late.words ?? '', /^ends 2 h 26 min earlier \(10:33:19 \+08:00\)/);
     assert.deepEqual([late.isFar, late.isEnd, late.line], [true, true, LINES.length - 1]);
-    const early = await ask(client, { source, at: { time: '2023-10-24 08:00:00' } });
+    const early = await requestSlice(client, { source, at: { time: '2023-10-24 08:00:00' } });
     assert.match(early.words ?? '', /^starts 2 h later/);
     assert.deepEqual([early.isFar, early.isStart, early.line], [true, true, 0]);
   });
@@ -160,41 +162,41 @@ describe('a slice', () => {
     folder.write('node1/uptime.log', uptimeGcLog.replace('Using Serial', 'Using Parallel'));
     folder.write('lonely/gc.log', uptimeGcLog);
     folder.write('notes.txt', 'nothing\n');
-    folder.write('locked.log', LARGE.slice(0, 1_000));
+    folder.write('locked.log', LARGE_LOG.slice(0, 1_000));
     const client = await editorWith({ folders: [folder] });
     const source = folder.uri('node1/zookeeper.log');
     const at = { line: 0 };
     await assert.rejects(
-      ask(client, { source, at: { time: 'noon' } }),
-      refusal(/"noon" is not a date and time/),
+      requestSlice(client, { source, at: { time: 'noon' } }),
+      refusedWith(/"noon" is not a date and time/),
     );
     await assert.rejects(
-      ask(client, { source: folder.uri('lonely/gc.log'), at: { time: '2023-10-24 10:20:00' } }),
-      refusal(/lonely.gc\.log has only JVM uptimes.*Open it around a line instead\./),
+      requestSlice(client, { source: folder.uri('lonely/gc.log'), at: { time: '2023-10-24 10:20:00' } }),
+      refusedWith(/lonely.gc\.log has only JVM uptimes.*Open it around a line instead\./),
     );
-    assert.ok((await ask(client, { source: folder.uri('lonely/gc.log'), at })).isStart);
+    assert.ok((await requestSlice(client, { source: folder.uri('lonely/gc.log'), at })).isStart);
     await assert.rejects(
-      ask(client, { source: folder.uri('gone.log'), at }),
-      refusal(/gone\.log: cannot be read: no such file\./),
-    );
-    await assert.rejects(
-      ask(client, { source: folder.uri('notes.txt'), at }),
-      refusal(/notes\.txt: not a supported log file/),
+      requestSlice(client, { source: folder.uri('gone.log'), at }),
+      refusedWith(/gone\.log: cannot be read: no such file\./),
     );
     await assert.rejects(
-      ask(client, { slice: 'log-lens-slice:/a.log' }),
-      refusal(/is not a valid log slice/),
+      requestSlice(client, { source: folder.uri('notes.txt'), at }),
+      refusedWith(/notes\.txt: not a supported log file/),
+    );
+    await assert.rejects(
+      requestSlice(client, { slice: 'log-lens-slice:/a.log' }),
+      refusedWith(/is not a valid log slice/),
     );
     const range = { fromByte: 0, toByte: 5e8, fromLine: 0, toLine: 1, sum: 0 };
     await assert.rejects(
-      ask(client, { slice: sliceUri({ source, ...range }, '') }),
-      refusal(/is not a valid log slice/),
+      requestSlice(client, { slice: sliceUri({ source, ...range }, '') }),
+      refusedWith(/is not a valid log slice/),
     );
     if (process.getuid?.() !== 0) {
       chmodSync(folder.at('locked.log'), 0);
       await assert.rejects(
-        ask(client, { source: folder.uri('locked.log'), at }),
-        refusal(/permission denied/),
+        requestSlice(client, { source: folder.uri('locked.log'), at }),
+        refusedWith(/permission denied/),
       );
     }
   });
@@ -211,13 +213,16 @@ describe('a slice', () => {
 
   it('handles CRLF and a last line without a line break', async () => {
     const folder = new LogFolder({
-      'zookeeper.log': LARGE.slice(0, 400_000)
+      'zookeeper.log': LARGE_LOG.slice(0, 400_000)
         .replaceAll('\n', '\r\n')
         .replace(/[\r\n]*$/, ''),
     });
     const client = await editorWith({ folders: [folder] });
     const all = readFileSync(folder.at('zookeeper.log'), 'utf8').split('\r\n');
-    const answer = await ask(client, { source: folder.uri('zookeeper.log'), at: { line: all.length - 1 } });
+    const answer = await requestSlice(client, {
+      source: folder.uri('zookeeper.log'),
+      at: { line: all.length - 1 },
+    });
     assert.ok(answer.isEnd && !answer.isStart);
     assert.deepEqual(answer.text.split('\r\n'), all.slice(answer.slice.fromLine));
     assert.equal(answer.slice.toLine, all.length);
@@ -225,17 +230,17 @@ describe('a slice', () => {
 
   it('says when a record or a line is too long for it', async () => {
     const frame = '\tat org.apache.zookeeper.server.quorum.QuorumPeer.run(QuorumPeer.java:1539)\n';
-    const head = zookeeperLine('10:00:00,000', 'first');
+    const firstLine = zookeeperLine('10:00:00,000', 'first');
     const folder = new LogFolder({
-      'record.log': `${head}${head}${frame.repeat(20_000)}${head}`,
-      'line.log': `${head}${zookeeperLine('10:00:00,001', 'x'.repeat(1_000_000))}${head}`,
+      'record.log': `${firstLine}${firstLine}${frame.repeat(20_000)}${firstLine}`,
+      'line.log': `${firstLine}${zookeeperLine('10:00:00,001', 'x'.repeat(1_000_000))}${firstLine}`,
     });
     const client = await editorWith({ folders: [folder] });
-    const inRecord = await ask(client, { source: folder.uri('record.log'), at: { line: 10_000 } });
+    const inRecord = await requestSlice(client, { source: folder.uri('record.log'), at: { line: 10_000 } });
     assert.deepEqual(inRecord.notes, ['This log entry is too long for a slice. Only part of it is shown.']);
-    const inLine = await ask(client, { source: folder.uri('line.log'), at: { line: 1 } });
+    const inLine = await requestSlice(client, { source: folder.uri('line.log'), at: { line: 1 } });
     assert.deepEqual(inLine.notes, ['Line 2 is too long for a slice. Only its beginning is shown.']);
-    const again = await ask(client, { slice: inLine.uri });
+    const again = await requestSlice(client, { slice: inLine.uri });
     assert.deepEqual([again.text, again.notes], [inLine.text, inLine.notes]);
   });
 });
@@ -253,20 +258,20 @@ describe('in a slice', () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder], clientCommands: true });
     const source = folder.uri('node1/zookeeper.log');
-    const answer = await opened(client, { source, at: { line: traceLine } });
+    const answer = await openSlice(client, { source, at: { line: traceLine } });
     return { client, folder, source, answer, at: traceLine - answer.slice.fromLine };
   }
 
   it("a hover matches that of the whole log, and links to the slice's line", async () => {
     const { client, source, answer, at } = await inSlice();
-    await client.open(source, LARGE);
-    const here = await client.hover(answer.uri, at, 3);
-    const there = await client.hover(source, traceLine, 3);
+    await client.open(source, LARGE_LOG);
+    const fromSlice = await client.hover(answer.uri, at, 3);
+    const fromLog = await client.hover(source, traceLine, 3);
     const link = /\(command:[^)]*\)/;
-    assert.equal(here?.replace(link, ''), there?.replace(link, ''));
-    assert.match(here ?? '', /\+08:00 from the nearby JVM GC log/);
+    assert.equal(fromSlice?.replace(link, ''), fromLog?.replace(link, ''));
+    assert.match(fromSlice ?? '', /\+08:00 from the nearby JVM GC log/);
     const argument = JSON.parse(
-      decodeURIComponent(/command:[^?]*\?([^)]*)/.exec(here ?? '')?.[1] ?? ''),
+      decodeURIComponent(/command:[^?]*\?([^)]*)/.exec(fromSlice ?? '')?.[1] ?? ''),
     ) as unknown;
     assert.deepEqual(argument, [{ uri: answer.uri, line: at }]);
     const session = await client.hover(answer.uri, at - 1, LINES[traceLine - 1]!.indexOf('0x20') + 4);
@@ -294,20 +299,25 @@ describe('in a slice', () => {
       context: { diagnostics: [] },
     });
     assert.deepEqual(action?.command?.arguments, [{ uri: answer.uri, line: at }]);
-    await client.open(source, LARGE);
+    await client.open(source, LARGE_LOG);
     const colours = async (uri: string, line: number): Promise<SemanticTokens> =>
       client.connection.sendRequest('textDocument/semanticTokens/range', {
         textDocument: { uri },
         range: { start: { line, character: 0 }, end: { line: line + 3, character: 0 } },
       });
-    const here = (await colours(answer.uri, at)).data;
-    const there = (await colours(source, traceLine)).data;
-    assert.ok(here.length > 0);
+    const fromSlice = (await colours(answer.uri, at)).data;
+    const fromLog = (await colours(source, traceLine)).data;
+    assert.ok(fromSlice.length > 0);
     // The first number is the line, relative to the start of the document.
-    assert.deepEqual([(here[0] ?? 0) + answer.slice.fromLine, ...here.slice(1)], there);
-    const lensed = await editorWith({ clientCommands: true, settings: { codeLens: { enabled: true } } });
-    await lensed.open(answer.uri, answer.text);
-    const lenses: CodeLens[] = await lensed.connection.sendRequest('textDocument/codeLens', { textDocument });
+    assert.deepEqual([(fromSlice[0] ?? 0) + answer.slice.fromLine, ...fromSlice.slice(1)], fromLog);
+    const editorWithLenses = await editorWith({
+      clientCommands: true,
+      settings: { codeLens: { enabled: true } },
+    });
+    await editorWithLenses.open(answer.uri, answer.text);
+    const lenses: CodeLens[] = await editorWithLenses.connection.sendRequest('textDocument/codeLens', {
+      textDocument,
+    });
     assert.ok(lenses.some(({ command }) => (command!.arguments![0] as { line: number }).line === at));
     assert.equal((lenses[0]!.command!.arguments![0] as { uri: string }).uri, answer.uri);
   });
@@ -315,23 +325,23 @@ describe('in a slice', () => {
   it('a correlation uses the line of the original log, and never lists a slice', async () => {
     const { client, source, answer, at } = await inSlice();
     await client.connection.sendNotification('logLens/openTabs', { uris: [answer.uri] });
-    const here = (await client.execute('logLens.correlate', {
+    const fromSlice = (await client.execute('logLens.correlate', {
       uri: answer.uri,
       line: at + 2,
       scope: 'workspace',
     })) as Correlation;
-    const there = (await client.execute('logLens.correlate', {
+    const fromLog = (await client.execute('logLens.correlate', {
       uri: source,
       line: traceLine + 2,
       scope: 'workspace',
     })) as Correlation;
-    assert.deepEqual(here, there);
+    assert.deepEqual(fromSlice, fromLog);
     assert.deepEqual(
-      [here.pivot.uri, here.pivot.line, here.pivot.endLine],
+      [fromSlice.pivot.uri, fromSlice.pivot.line, fromSlice.pivot.endLine],
       [source, traceLine, traceLine + 2],
     );
-    assert.equal(here.logs.length, 3);
-    assert.ok(!JSON.stringify(here).includes('log-lens-slice'));
+    assert.equal(fromSlice.logs.length, 3);
+    assert.ok(!JSON.stringify(fromSlice).includes('log-lens-slice'));
     const last = (await client.execute('logLens.correlate', {
       uri: answer.uri,
       line: answer.slice.toLine - answer.slice.fromLine,
@@ -380,7 +390,7 @@ describe('in a slice', () => {
 
   it('requests still work after the log has grown, and the last slice reports the growth', async () => {
     const { client, folder, source, answer, at } = await inSlice();
-    const end = await ask(client, { source, at: { line: LINES.length - 1 } });
+    const end = await requestSlice(client, { source, at: { line: LINES.length - 1 } });
     const state = (slice: SliceAnswer): Promise<SliceState> =>
       client.connection.sendRequest(requests.sliceState, { slice: slice.uri, isEnd: slice.isEnd });
     assert.deepEqual(await state(end), { state: 'same' });
@@ -393,7 +403,7 @@ describe('in a slice', () => {
       line: at,
     })) as Correlation;
     assert.equal(correlation.pivot.line, traceLine);
-    const later = await ask(client, { slice: end.uri, step: 'later' });
+    const later = await requestSlice(client, { slice: end.uri, step: 'later' });
     assert.equal(linesOf(later).at(-1), record(RECORDS).trimEnd());
   });
 
@@ -404,21 +414,23 @@ describe('in a slice', () => {
     const search: SearchPastParams = { uri: answer.uri, line: at, text: 'Expiring', hours: 1 };
     const replacements = [
       // Rotated: the same size, but other lines.
-      Buffer.from(LARGE.replaceAll('4000ms', '6000ms')),
+      Buffer.from(LARGE_LOG.replaceAll('4000ms', '6000ms')),
       // Truncated, as by copytruncate.
-      Buffer.from(LARGE.slice(0, 2_000)),
+      Buffer.from(LARGE_LOG.slice(0, 2_000)),
       // The same bytes at the same offset, but earlier lines were joined.
-      Buffer.from(LARGE.slice(0, 100_000).replaceAll('\n', ' ').replace(/ $/, '\n') + LARGE.slice(100_000)),
+      Buffer.from(
+        LARGE_LOG.slice(0, 100_000).replaceAll('\n', ' ').replace(/ $/, '\n') + LARGE_LOG.slice(100_000),
+      ),
     ];
     for (const bytes of replacements) {
       writeFileSync(folder.at('node1/zookeeper.log'), bytes);
       assert.equal((await state()).state, 'replaced');
-      const words = refusal(/zookeeper\.log was replaced after this slice was read/);
-      await assert.rejects(client.execute('logLens.correlate', { uri: answer.uri, line: at }), words);
-      await assert.rejects(client.execute('logLens.records', { uri: answer.uri }), words);
-      await assert.rejects(ask(client, { slice: answer.uri }), words);
-      await assert.rejects(ask(client, { slice: answer.uri, step: 'later' }), words);
-      await assert.rejects(client.connection.sendRequest(requests.searchPast, search), words);
+      const isRefused = refusedWith(/zookeeper\.log was replaced after this slice was read/);
+      await assert.rejects(client.execute('logLens.correlate', { uri: answer.uri, line: at }), isRefused);
+      await assert.rejects(client.execute('logLens.records', { uri: answer.uri }), isRefused);
+      await assert.rejects(requestSlice(client, { slice: answer.uri }), isRefused);
+      await assert.rejects(requestSlice(client, { slice: answer.uri, step: 'later' }), isRefused);
+      await assert.rejects(client.connection.sendRequest(requests.searchPast, search), isRefused);
     }
     rmSync(folder.at('node1/zookeeper.log'));
     const gone = await state();
@@ -426,7 +438,7 @@ describe('in a slice', () => {
     assert.match(gone.words ?? '', /can no longer be read: no such file/);
     await assert.rejects(
       client.execute('logLens.correlate', { uri: answer.uri, line: at }),
-      refusal(/cannot be read: no such file/),
+      refusedWith(/cannot be read: no such file/),
     );
   });
 });
@@ -454,13 +466,13 @@ describe('a search back in time', () => {
     const uri = folder.uri('node1/zookeeper.log');
     const line = LINES.findIndex((text) => text.includes('10:20:00,000'));
     const found = await search(client, { uri, line, text: 'following the leader', hours: 1 });
-    const truth = LINES.flatMap((text, at) =>
+    const expected = LINES.flatMap((text, at) =>
       at <= line && text.includes('following the leader') ? [at] : [],
     );
-    assert.ok(truth.length === 12);
+    assert.ok(expected.length === 12);
     assert.deepEqual(
       found.matches.map((match) => match.line),
-      truth.reverse(),
+      expected.reverse(),
     );
     assert.equal(found.to, Date.UTC(2023, 9, 24, 2, 20));
     assert.equal(found.zoneOffsetMinutes, 480);
@@ -468,7 +480,7 @@ describe('a search back in time', () => {
     const tenth = await search(client, { uri, line, text: 'following the leader', hours: 0.1 });
     assert.deepEqual(
       tenth.matches.map((match) => match.line),
-      truth.filter((at) => LINES[at]! >= '2023-10-24 10:14:00,000'),
+      expected.filter((at) => LINES[at]! >= '2023-10-24 10:14:00,000'),
     );
   });
 
@@ -531,7 +543,7 @@ describe('a search back in time', () => {
         zookeeperLine('12:00:01,000', 'rare: later'),
     });
     const client = await editorWith({ folders: [folder] });
-    const { uri } = await ask(client, { source: folder.uri('zookeeper.log'), at: { line: 3 } });
+    const { uri } = await requestSlice(client, { source: folder.uri('zookeeper.log'), at: { line: 3 } });
     const found = await search(client, { uri, line: 3, text: 'rare', hours: 1 });
     assert.deepEqual(
       found.matches.map(({ line }) => line),
@@ -542,7 +554,7 @@ describe('a search back in time', () => {
     assert.equal(found.source, folder.uri('zookeeper.log'));
     await assert.rejects(
       search(client, { uri, line: 3, text: ' ', hours: 1 }),
-      refusal(/Enter the text to search for/),
+      refusedWith(/Enter the text to search for/),
     );
   });
 
@@ -558,7 +570,7 @@ describe('a search back in time', () => {
     const next = { block: 3, bytesDone: 0, fingerprint: 'another' };
     await assert.rejects(
       client.connection.sendRequest(requests.searchPast, { ...params, next }),
-      refusal(/changed during the search/),
+      refusedWith(/changed during the search/),
     );
   });
 });
@@ -569,8 +581,8 @@ describe('an editor can request', () => {
     folder.write('notes.txt', 'nothing\n');
     const client = await editorWith({ folders: [folder] });
     const uri = folder.uri('node1/zookeeper.log');
-    const showing: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri });
-    assert.deepEqual(showing, { bytes: LARGE.length, isText: true });
+    const info: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri });
+    assert.deepEqual(info, { bytes: LARGE_LOG.length, isText: true });
     for (const line of [0, 1, 9_000, LINES.length - 1]) {
       const byte = LINES.slice(0, line).reduce((sum, text) => sum + text.length + 1, 0);
       const found: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri, byte });
@@ -578,7 +590,7 @@ describe('an editor can request', () => {
     }
     const past: LogDisplayInfo = await client.connection.sendRequest(requests.showing, {
       uri,
-      byte: LARGE.length,
+      byte: LARGE_LOG.length,
     });
     assert.equal(past.line, undefined);
     const named: NamedLog[] = await client.connection.sendRequest(requests.logs, {});
@@ -588,7 +600,7 @@ describe('an editor can request', () => {
     );
     assert.deepEqual(
       [named[1]?.uri, named[1]?.bytes, named[1]?.format],
-      [uri, LARGE.length, 'ZooKeeper server log'],
+      [uri, LARGE_LOG.length, 'ZooKeeper server log'],
     );
   });
 });

@@ -35,7 +35,7 @@ async function editor(): Promise<TestEditor> {
 }
 
 describe('an endpoint in a server log', () => {
-  it('shows from packets who fell silent, whose kernel answered and who closed', async () => {
+  it('shows from a capture which side stopped sending, whose kernel sent ACKs, and who closed', async () => {
     const text = await (await editor()).hover('zk-5/zookeeper.log', 0, LEARNER);
     const rows = text.split('\n').filter((row) => /^(?:Packets|Closed|Captured|Connection)/.test(row));
     assert.deepEqual(rows, [
@@ -53,6 +53,6 @@ describe('an endpoint in a server log', () => {
 
   it('is found in captures', async () => {
     const found = await (await editor()).references('zk-5/zookeeper.log', 0, LEARNER);
-    assert.equal(found.filter((place) => place.startsWith('zk-5/trace.txt')).length, 9);
+    assert.equal(found.filter((location) => location.startsWith('zk-5/trace.txt')).length, 9);
   });
 });

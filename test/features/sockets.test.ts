@@ -1,14 +1,19 @@
 import assert from 'node:assert/strict';
 import { after, describe, it } from 'node:test';
 import type { DocumentHighlight } from 'vscode-languageserver/node';
-import { editors, editor, searched, zk, goodbye, END } from './socketsHelpers.ts';
+import { editors, editor, plainSearch, handlerLine, goodbye, LEARNER_END } from './socketsHelpers.ts';
 
 after(() => editors.forEach(({ client }) => client.dispose()));
 const connectedLine = (time: string, end: string): string =>
-  zk(time, `LearnerHandler-/${end}`, 'Follower sid: 8 : info : 10.255.0.141:2888:3888:participant', 'INFO ');
+  handlerLine(
+    time,
+    `LearnerHandler-/${end}`,
+    'Follower sid: 8 : info : 10.255.0.141:2888:3888:participant',
+    'INFO ',
+  );
 
 /** Converts a time on 2023-10-26 in +08:00 to Unix seconds. */
-const second = (time: string): number => Date.parse(`2023-10-26T${time}+08:00`) / 1000;
+const unixSeconds = (time: string): number => Date.parse(`2023-10-26T${time}+08:00`) / 1000;
 
 /** Returns the tcpmon lines of a socket for one second. */
 function tcp(
@@ -37,15 +42,20 @@ const leader = '::ffff:10.255.0.143:2888';
 const follower = '::ffff:10.255.0.141:42652';
 
 /** Two servers and one connection. The leader's export has a gap from 17:55:35 to 17:55:39. */
-function twoNodes(): Record<string, string> {
-  let nine = '';
-  for (let at = second('17:55:20'); at <= second('17:55:44'); at++) {
-    if (at >= second('17:55:35') && at < second('17:55:40')) continue;
-    const steps = [second('17:55:25'), second('17:55:42')].filter((step) => step <= at).length;
-    nine += tcp('*:22', '*:*', at, { State: '"TCP_LISTEN"', RecvQ: 0 });
-    nine += tcp('[::ffff:10.255.0.143]:2888', '[::ffff:10.255.0.141]:42652', at, established(487 + steps));
+function twoServers(): Record<string, string> {
+  let server9Samples = '';
+  for (let at = unixSeconds('17:55:20'); at <= unixSeconds('17:55:44'); at++) {
+    if (at >= unixSeconds('17:55:35') && at < unixSeconds('17:55:40')) continue;
+    const steps = [unixSeconds('17:55:25'), unixSeconds('17:55:42')].filter((step) => step <= at).length;
+    server9Samples += tcp('*:22', '*:*', at, { State: '"TCP_LISTEN"', RecvQ: 0 });
+    server9Samples += tcp(
+      '[::ffff:10.255.0.143]:2888',
+      '[::ffff:10.255.0.141]:42652',
+      at,
+      established(487 + steps),
+    );
   }
-  const eight = [second('17:55:43'), second('17:55:44'), second('17:55:45')]
+  const server8Samples = [unixSeconds('17:55:43'), unixSeconds('17:55:44'), unixSeconds('17:55:45')]
     .map((at, index) =>
       tcp(follower, leader, at, {
         ...established(0),
@@ -55,15 +65,15 @@ function twoNodes(): Record<string, string> {
     .join('');
   return {
     'node9/zookeeper.log': [
-      connectedLine('2023-10-25T09:00:00,000', END),
-      goodbye('2023-10-25T10:00:00,000', END),
-      connectedLine('2023-10-26T17:51:50,100', END),
+      connectedLine('2023-10-25T09:00:00,000', LEARNER_END),
+      goodbye('2023-10-25T10:00:00,000', LEARNER_END),
+      connectedLine('2023-10-26T17:51:50,100', LEARNER_END),
       goodbye('2023-10-26T17:51:46,625', '10.255.0.141:37630'),
-      goodbye('2023-10-26T17:55:44,304', END),
+      goodbye('2023-10-26T17:55:44,304', LEARNER_END),
     ].join(''),
-    'node9/tcpmon.txt': nine,
-    'node8/tcpmon.txt': eight,
-    'node8/zookeeper.log': zk(
+    'node9/tcpmon.txt': server9Samples,
+    'node8/tcpmon.txt': server8Samples,
+    'node8/zookeeper.log': handlerLine(
       '2023-10-26T17:55:44,888',
       'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)',
       'Exception when following the leader',
@@ -74,7 +84,7 @@ function twoNodes(): Record<string, string> {
 
 describe('an endpoint', () => {
   it('has a hover with the state and retransmissions of both ends', async () => {
-    const { hover } = await editor(twoNodes());
+    const { hover } = await editor(twoServers());
     const text = await hover('node9/zookeeper.log', 4, '10.255.0.141');
     assert.match(text, /^Leader's handler for one learner · 2 TCP retransmissions\n/);
     assert.match(text, /10\.255\.0\.141:42652 ↔ 10\.255\.0\.143:2888/);
@@ -90,26 +100,26 @@ describe('an endpoint', () => {
   });
 
   it('has the same hover in the other export', async () => {
-    const { hover } = await editor(twoNodes());
+    const { hover } = await editor(twoServers());
     const text = await hover('node8/tcpmon.txt', 0, 'LocalAddr');
     assert.match(text, /Local address 10\.255\.0\.141:42652/);
     assert.match(text, /At 10\.255\.0\.143 \| ESTABLISHED.*at 17:55:43/);
   });
 
   it('says when no export covers the time or has the connection', async () => {
-    const { hover } = await editor(twoNodes());
+    const { hover } = await editor(twoServers());
     assert.match(
-      await hover('node9/zookeeper.log', 0, END),
+      await hover('node9/zookeeper.log', 0, LEARNER_END),
       /Connection \| no tcpmon export covers 08:59:00 to 09:00:10 \+08:00/,
     );
-    const files = twoNodes();
+    const files = twoServers();
     files['node9/zookeeper.log']! += goodbye('2023-10-26T17:55:44,400', '10.255.0.141:50000');
     const other = await (await editor(files)).hover('node9/zookeeper.log', 5, '10.255.0.141');
     assert.match(other, /not found in .*node9\/tcpmon\.txt from 17:54:44 to 17:55:54 \+08:00/);
     assert.match(other, /ss -4, which omits/);
-    const alone = await editor({ 'zookeeper.log': goodbye('2023-10-26T17:55:44,304', END) });
+    const alone = await editor({ 'zookeeper.log': goodbye('2023-10-26T17:55:44,304', LEARNER_END) });
     assert.match(
-      await alone.hover('zookeeper.log', 0, END),
+      await alone.hover('zookeeper.log', 0, LEARNER_END),
       /no tcpmon data or packet capture for this connection/,
     );
   });
@@ -119,12 +129,13 @@ describe('an endpoint', () => {
       'tcp.port == 2888 && tcp.port == 42652 && ip.addr == 10.255.0.143 && ip.addr == 10.255.0.141 && ' +
       'frame.time_epoch >= 1698314084.304 && frame.time_epoch <= 1698314154.304';
     assert.equal(Date.parse('2023-10-26T17:55:44.304+08:00'), 1698314144304);
-    const plain = await editor(twoNodes());
-    assert.ok((await plain.hover('node9/zookeeper.log', 4, END)).includes(filter));
-    const ours = await editor(twoNodes(), true);
-    await ours.hover('node9/zookeeper.log', 4, END);
-    const at = (twoNodes()['node9/zookeeper.log']!.split('\n')[4] ?? '').indexOf(END);
-    const markdown = (await ours.client.hover(ours.folder.uri('node9/zookeeper.log'), 4, at)) ?? '';
+    const plain = await editor(twoServers());
+    assert.ok((await plain.hover('node9/zookeeper.log', 4, LEARNER_END)).includes(filter));
+    const withCommands = await editor(twoServers(), true);
+    await withCommands.hover('node9/zookeeper.log', 4, LEARNER_END);
+    const at = (twoServers()['node9/zookeeper.log']!.split('\n')[4] ?? '').indexOf(LEARNER_END);
+    const markdown =
+      (await withCommands.client.hover(withCommands.folder.uri('node9/zookeeper.log'), 4, at)) ?? '';
     const [, query = ''] =
       /\[Copy Wireshark filter\]\(command:logLens\.copyWiresharkFilter\?([^)]+)\)/.exec(markdown) ?? [];
     assert.deepEqual(JSON.parse(decodeURIComponent(query)), [
@@ -140,13 +151,13 @@ describe('an endpoint', () => {
   });
 
   it('is found wherever a plain search finds it, and highlighted in its own log', async () => {
-    const files = twoNodes();
+    const files = twoServers();
     const { references, client, folder } = await editor(files);
     // A Wireshark row has the port and the address in separate columns.
-    const expected = ['notes.txt:0', ...searched(files, '10.255.0.141', 42652)].sort();
-    assert.deepEqual(await references('node9/zookeeper.log', 4, END), expected);
+    const expected = ['notes.txt:0', ...plainSearch(files, '10.255.0.141', 42652)].sort();
+    assert.deepEqual(await references('node9/zookeeper.log', 4, LEARNER_END), expected);
     assert.deepEqual(await references('node8/tcpmon.txt', 0, 'LocalAddr'), expected);
-    assert.ok(expected.some((place) => place.startsWith('node8/tcpmon')) && expected.length > 100);
+    assert.ok(expected.some((location) => location.startsWith('node8/tcpmon')) && expected.length > 100);
     const marked = await client.connection.sendRequest<DocumentHighlight[]>(
       'textDocument/documentHighlight',
       {
@@ -154,7 +165,7 @@ describe('an endpoint', () => {
         position: { line: 4, character: 70 },
       },
     );
-    const inLog = expected.filter((place) => place.startsWith('node9/zookeeper.log'));
+    const inLog = expected.filter((location) => location.startsWith('node9/zookeeper.log'));
     assert.deepEqual(
       [...new Set(marked.map(({ range }) => `node9/zookeeper.log:${range.start.line}`))],
       inLog,
@@ -162,21 +173,21 @@ describe('an endpoint', () => {
   });
 
   it('is defined at the start of its connection, not at an earlier use of its ports', async () => {
-    const { definition } = await editor(twoNodes());
-    assert.deepEqual(await definition('node9/zookeeper.log', 4, END), ['node9/zookeeper.log:2']);
+    const { definition } = await editor(twoServers());
+    assert.deepEqual(await definition('node9/zookeeper.log', 4, LEARNER_END), ['node9/zookeeper.log:2']);
     assert.deepEqual(await definition('node8/tcpmon.txt', 5, 'LocalAddr'), ['node9/zookeeper.log:2']);
-    assert.deepEqual(await definition('node9/zookeeper.log', 1, END), ['node9/zookeeper.log:0']);
+    assert.deepEqual(await definition('node9/zookeeper.log', 1, LEARNER_END), ['node9/zookeeper.log:0']);
     assert.deepEqual(await definition('node9/zookeeper.log', 4, 'GOODBYE'), []);
   });
 
   it('lists which of several connections had retransmissions', async () => {
-    const files = twoNodes();
-    files['node9/zookeeper.log']! += zk(
+    const files = twoServers();
+    files['node9/zookeeper.log']! += handlerLine(
       '2023-10-26T17:55:44,500',
       'main',
       'binding to port /10.255.0.143:2888',
     );
-    for (let at = second('17:55:40'); at <= second('17:55:44'); at++)
+    for (let at = unixSeconds('17:55:40'); at <= unixSeconds('17:55:44'); at++)
       files['node9/tcpmon.txt']! += tcp(leader, '::ffff:10.255.0.97:51000', at, established(3));
     const text = await (await editor(files)).hover('node9/zookeeper.log', 5, '10.255.0.143:2888');
     assert.match(text, /Connections \| 2 recorded from/);

@@ -12,7 +12,7 @@ export async function editor(
 }
 
 /** Returns `name:line` for each line on which a plain search finds an address and port in any notation. */
-export function searched(files: Record<string, string>, host: string, port: number): string[] {
+export function plainSearch(files: Record<string, string>, host: string, port: number): string[] {
   const wanted = new RegExp(`(?<![\\d.])${host.replaceAll('.', '\\.')}(?:\\]:|:|_)${port}(?!\\d)`);
   return Object.entries(files)
     .flatMap(([name, text]) =>
@@ -21,9 +21,9 @@ export function searched(files: Record<string, string>, host: string, port: numb
     .sort();
 }
 
-export const zk = (time: string, thread: string, message: string, level = 'WARN '): string =>
+export const handlerLine = (time: string, thread: string, message: string, level = 'WARN '): string =>
   `${time} [myid:] - ${level} [${thread}:LearnerHandler@630] - ${message}\n`;
 export const goodbye = (time: string, end: string): string =>
-  zk(time, `LearnerHandler-/${end}`, `******* GOODBYE /${end} ********`);
+  handlerLine(time, `LearnerHandler-/${end}`, `******* GOODBYE /${end} ********`);
 
-export const END = '10.255.0.141:42652';
+export const LEARNER_END = '10.255.0.141:42652';

@@ -46,7 +46,7 @@ describe('two recordings in one folder', () => {
     }
   });
 
-  it('have their own servers and leaders in Nodes', async () => {
+  it('have their own servers and leaders in the list of servers', async () => {
     const snapshot = await snapshotOf(folder);
     const answer = await nodes(snapshot);
     assert.deepEqual(
@@ -93,7 +93,7 @@ describe('two recordings in one folder', () => {
     );
   });
 
-  it("are correlated within the line's own ensemble, also after an early answer", async () => {
+  it("are correlated within the line's own ensemble, also if the first answer came before the servers were known", async () => {
     const snapshot = await snapshotOf(folder);
     const early = await correlate(snapshot, { uri, line, windowMs: 5_000 });
     const completed = await withMembers(early, await snapshot.ensemble());

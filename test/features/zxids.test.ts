@@ -8,7 +8,7 @@ const HEX = '11100200bfb';
 const DECIMAL = BigInt(`0x${HEX}`).toString();
 
 /** Every message in which ZooKeeper prints a zxid, with the class that logs it. */
-const PRINTED: readonly (readonly [className: string, message: string])[] = [
+const ZXID_MESSAGES: readonly (readonly [className: string, message: string])[] = [
   ['FastLeaderElection', `New election. My id = 9, proposed zxid=0x${HEX}`],
   ['FastLeaderElection', `New election. My id =  9, Proposed zxid = ${DECIMAL}`],
   ['FastLeaderElection', `New election: ${DECIMAL}`],
@@ -84,7 +84,7 @@ const PRINTED: readonly (readonly [className: string, message: string])[] = [
   ['FileSnap', `Reading snapshot /data/version-2/snapshot.${HEX}.gz`],
 ];
 /** The same digits within other numbers. */
-const OTHERS = [
+const NEAR_MISSES = [
   `Getting a diff from the leader 0x${HEX}1`,
   `Getting a diff from the leader 0x1${HEX}`,
   `Current zxid 1${DECIMAL} is <= 5 for 1`,
@@ -102,17 +102,17 @@ async function editor(files: Readonly<Record<string, string>>): Promise<TestEdit
 
 describe('a zxid', () => {
   it('is found in every form that any version prints, without false matches', async () => {
-    const printed = PRINTED.map(([className, message], index) =>
+    const printed = ZXID_MESSAGES.map(([className, message], index) =>
       zookeeperLine(`10:32:31,${String(100 + index)}`, message).replace('QuorumPeer@', `${className}@`),
     );
-    const others = OTHERS.map((message) => zookeeperLine('10:32:32,000', message));
+    const others = NEAR_MISSES.map((message) => zookeeperLine('10:32:32,000', message));
     const { references } = await editor({
       'node9/zookeeper.log': zookeeperLine('10:32:31,000', `Getting a diff from the leader 0x${HEX}`),
       'node8/zookeeper.log': [...printed, ...others].join(''),
     });
     assert.deepEqual(
       await references('node9/zookeeper.log', 0, '0x'),
-      [...PRINTED.map((_, index) => `node8/zookeeper.log:${index}`), 'node9/zookeeper.log:0'].sort(),
+      [...ZXID_MESSAGES.map((_, index) => `node8/zookeeper.log:${index}`), 'node9/zookeeper.log:0'].sort(),
     );
   });
 

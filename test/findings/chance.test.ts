@@ -16,8 +16,11 @@ function randomFrom(seed: number): () => number {
   };
 }
 
-/** Compares 3 to 12 occurrences at random times with 300 messages: random, periodic and in bursts. `planted` adds one that precedes each. */
-function namedIn(seed: number, planted = false): string[] {
+/**
+ * Returns the messages reported as precursors of 3 to 12 occurrences at random times. There are 300 unrelated
+ * messages: random, periodic and in bursts. `planted` adds one that really precedes each occurrence.
+ */
+function precursorsFound(seed: number, planted = false): string[] {
   const random = randomFrom(seed);
   const randomTimes = (count: number): number[] => Array.from({ length: count }, () => random() * SPAN.to);
   const starts = randomTimes(3 + (seed % 10)).sort((a, b) => a - b);
@@ -38,33 +41,33 @@ function namedIn(seed: number, planted = false): string[] {
     starts.map((from) => ({ from, to: from + 10_000 })),
     SPAN,
   );
-  const sighted = messages.map(({ name, times }) => ({
+  const sampled = messages.map(({ name, times }) => ({
     name,
     times: times.sort((a, b) => a - b),
     covered: [SPAN],
     readMs: 60_000,
   }));
-  return findPrecursors(sighted, comparison).map(({ message }) => message.name);
+  return findPrecursors(sampled, comparison).map(({ message }) => message.name);
 }
 
 describe('occurrences at random times', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 
   it('have a message in common in at most 5 of 100 tries', (test) => {
-    const wrong = seeds.filter((seed) => namedIn(seed).length > 0);
+    const wrong = seeds.filter((seed) => precursorsFound(seed).length > 0);
     test.diagnostic(`${wrong.length} of 100 tries name a message`);
     assert.ok(wrong.length <= 5, `seeds ${wrong.join()}`);
   });
 
-  it('have a message that precedes each of them in common in at least 90', (test) => {
-    const found = seeds.filter((seed) => namedIn(seed, true)[0] === 'planted');
+  it('have a planted precursor in common in at least 90 of 100 tries', (test) => {
+    const found = seeds.filter((seed) => precursorsFound(seed, true)[0] === 'planted');
     test.diagnostic(`${found.length} of 100 tries name the planted message`);
     assert.ok(found.length >= 90, String(found.length));
   });
 });
 
-describe('the chance', () => {
-  it('agrees with counting by hand', () => {
+describe('the probability functions', () => {
+  it('agree with values calculated by hand', () => {
     assert.equal(chanceOfAtMost(1, 4, 0.5).toFixed(4), (5 / 16).toFixed(4));
     assert.equal(
       chanceOfExcess({ hits: 3, total: 4 }, { hits: 1, total: 4 }).toFixed(4),

@@ -4,7 +4,7 @@ import type { Change } from '../../server/src/protocol/incidents.ts';
 import { diagnose, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 
-const BEFORE = [400, 1_100, 1_500, 2_300, 2_900, 3_400];
+const EARLIER_DROPOUTS = [400, 1_100, 1_500, 2_300, 2_900, 3_400];
 const notes = notesWithCommand(3_600, 'Pinned the interrupts', 'systemctl restart irqbalance');
 
 async function changeWith(
@@ -12,7 +12,7 @@ async function changeWith(
   end: number,
   ...options: string[]
 ): Promise<Change | undefined> {
-  const files = { ...logsWith([...BEFORE, ...after].map(dropsOut), end), 'notes.md': notes };
+  const files = { ...logsWith([...EARLIER_DROPOUTS, ...after].map(dropsOut), end), 'notes.md': notes };
   return (await diagnose(files, ['--zone', 'UTC', ...options])).changes?.[0];
 }
 
@@ -57,7 +57,7 @@ describe('a change', () => {
 
   it('is judged only up to the next one', async () => {
     const files = {
-      ...logsWith([...BEFORE, 4_000, 4_700].map(dropsOut), 9_000),
+      ...logsWith([...EARLIER_DROPOUTS, 4_000, 4_700].map(dropsOut), 9_000),
       'notes.md': notes + notesWithCommand(4_800, 'Cable', 'sysctl -w a=1'),
     };
     const { changes = [] } = await diagnose(files);
@@ -73,7 +73,7 @@ describe('a change', () => {
   it('gets no credit if the server stays out of the quorum after it', async () => {
     const looking = [3_590, 5_000, 7_100].map((seconds) => `${timeAt(seconds)} INFO QuorumPeer: LOOKING`);
     const { changes } = await diagnose({
-      ...logsWith([...BEFORE.map(dropsOut), ...looking], 7_200),
+      ...logsWith([...EARLIER_DROPOUTS.map(dropsOut), ...looking], 7_200),
       'notes.md': notes,
     });
     assert.equal(
@@ -82,7 +82,7 @@ describe('a change', () => {
     );
   });
 
-  it('after the last log line is kept', async () => {
+  it('is listed even if it comes after the last log line', async () => {
     const change = await changeWith([], 3_480);
     assert.deepEqual(
       [change?.verdict, change?.verdictWords],
@@ -95,7 +95,7 @@ describe('a change', () => {
       `${timeAt(seconds)} WARN Follower: Exception when following the leader\n--`;
     const log = serverLog(
       1,
-      ...BEFORE.map(lost),
+      ...EARLIER_DROPOUTS.map(lost),
       `${timeAt(30_000)} WARN NIOServerCnxn: Unexpected exception`,
     );
     const { changes } = await diagnose({ 'zk-1/grep.log': log, 'notes.md': notes });
@@ -112,7 +112,7 @@ ${timeAt(seconds)}.600 INFO Environment: Server environment:os.memory.max=${heap
 ${follows(timeAt(seconds + 2))}`;
   const files = logsWith([run(600, 5, 990), run(1_200, 5, 981), run(1_800, 10, 1_980)], 3_600);
 
-  it('with another setting or heap is a change', async () => {
+  it('counts as a change if a setting or the heap size differs afterwards', async () => {
     const { changes = [] } = await diagnose(files);
     assert.deepEqual(
       changes.map(({ words }) => words),
@@ -120,7 +120,7 @@ ${follows(timeAt(seconds + 2))}`;
     );
   });
 
-  it('that the notes record is planned, needs no advice and comes last', async () => {
+  it('is planned if the notes record it, and then needs no advice and comes last', async () => {
     const { incidents, summary, changes } = await diagnose({
       ...files,
       'notes.md': notesWithCommand(1_799, 'More heap', 'systemctl restart zookeeper'),
@@ -137,7 +137,7 @@ ${follows(timeAt(seconds + 2))}`;
     assert.match(changes?.[0]?.logged ?? '', /syncLimit 5 → 10/);
   });
 
-  it('is not planned by a command for another service or host', async () => {
+  it('does not count as planned if the command is for another service or host', async () => {
     for (const text of [
       notesWithCommand(1_799, 'A', 'systemctl restart irqbalance'),
       notesWithCommand(1_799, 'B', 'systemctl restart zookeeper', 'zk-2'),

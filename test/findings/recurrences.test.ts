@@ -7,8 +7,8 @@ import { LogFolder } from '../support/logFolder.ts';
 import { timeAt, dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
 import { runCli } from '../support/terminal.ts';
 
-const TIMES = [410, 1_130, 1_420, 2_610, 3_050];
-const dropouts = logsWith(TIMES.map(dropsOut), 3_600);
+const DROPOUT_TIMES = [410, 1_130, 1_420, 2_610, 3_050];
+const dropouts = logsWith(DROPOUT_TIMES.map(dropsOut), 3_600);
 const logins = Array.from(
   { length: 170 },
   (_, index) => [index * 21, `systemd[1]: Started Session ${index} of user probe.`] as const,
@@ -43,9 +43,9 @@ describe('repeats', () => {
     assert.match(summary[0]?.words ?? '', /This happened twice\.$/);
   });
 
-  it('beyond the limit fit on a screen, with the true count first', async () => {
+  it('fit on a screen even beyond the limit on incidents, with the true count first', async () => {
     const lines = Array.from({ length: 3_000 }, (_, index) => dropsOut((index + 1) * 600));
-    const dated = (text: string): string => {
+    const withAdvancingDates = (text: string): string => {
       let [day, last] = [2, ''];
       return text.replaceAll(/^2026-03-02 (\d\d)/gm, (_, hour: string) => {
         [day, last] = [hour < last ? day + 1 : day, hour];
@@ -54,7 +54,7 @@ describe('repeats', () => {
     };
     const files = logsWith(lines, 3_001 * 600);
     const text = await printed({
-      'zk-1/zookeeper.log': dated(files['zk-1/zookeeper.log'] ?? ''),
+      'zk-1/zookeeper.log': withAdvancingDates(files['zk-1/zookeeper.log'] ?? ''),
     });
     assert.match(
       text,
@@ -66,7 +66,7 @@ describe('repeats', () => {
 
 describe('what the occurrences have in common', () => {
   it('is a message that comes before them, and not one that comes all the time', async () => {
-    const scans = [...TIMES, 2_000].map(
+    const scans = [...DROPOUT_TIMES, 2_000].map(
       (seconds, index) => [seconds - 2, `backup[${900 + index}]: freezing volume ${index}`] as const,
     );
     const { inCommon } = await recurrenceIn({ ...dropouts, 'zk-1/messages': syslog([...logins, ...scans]) });
@@ -81,14 +81,16 @@ describe('what the occurrences have in common', () => {
     assert.match(inCommon[0]?.at?.uri ?? '', /zk-1\/messages$/);
   });
 
-  it('is nothing that the dropouts themselves cause', async () => {
-    const alarms = TIMES.map((seconds) => [seconds + 1, 'monitor[7]: port 2181 does not answer'] as const);
+  it('is not a message that the dropouts themselves cause', async () => {
+    const alarms = DROPOUT_TIMES.map(
+      (seconds) => [seconds + 1, 'monitor[7]: port 2181 does not answer'] as const,
+    );
     const { inCommon } = await recurrenceIn({ ...dropouts, 'zk-1/messages': syslog([...logins, ...alarms]) });
     assert.deepEqual(inCommon, []);
   });
 
-  it('is a snapshot, whatever its words', async () => {
-    const lines = TIMES.flatMap((seconds) => [
+  it('is a snapshot, although its zxid and file name differ each time', async () => {
+    const lines = DROPOUT_TIMES.flatMap((seconds) => [
       `${timeAt(seconds - 12)} INFO FileTxnSnapLog: Snapshotting: 0x10000${seconds} to /data/version-2/snapshot.10000${seconds}`,
       dropsOut(seconds),
     ]);
@@ -97,7 +99,7 @@ describe('what the occurrences have in common', () => {
   });
 
   it('is a slow ping', async () => {
-    const lines = TIMES.flatMap((seconds) => [
+    const lines = DROPOUT_TIMES.flatMap((seconds) => [
       `${timeAt(seconds - 3)} WARN Follower: Follower ping() takes 468`,
       dropsOut(seconds),
     ]);
@@ -110,7 +112,7 @@ describe('what the occurrences have in common', () => {
   it('is a TCP retransmission', async () => {
     const samples = Array.from({ length: 1_800 }, (_, index) => {
       const seconds = 2 * index;
-      const total = TIMES.filter((start) => start - 8 <= seconds).length;
+      const total = DROPOUT_TIMES.filter((start) => start - 8 <= seconds).length;
       const time = Date.parse(`2026-03-02T${timeAt(seconds)}Z`) / 1000;
       return `tcp,LocalAddr=10.0.0.1:40000,PeerAddr=10.0.0.3:2888,Hostname=zk-1,Process=java RetransTotal=${total} ${time}\n`;
     });
@@ -119,20 +121,20 @@ describe('what the occurrences have in common', () => {
   });
 
   it('is the follower, if it drops out under different leaders', async () => {
-    const looks = `${timeAt(2_000)} INFO QuorumPeer: LOOKING`;
+    const lookingLine = `${timeAt(2_000)} INFO QuorumPeer: LOOKING`;
     const log = (myid: number, ...lines: string[]): string =>
       serverLog(myid, starts(timeAt(0)), ...lines, runs(timeAt(3_600)));
     const { recurrences } = await diagnose({
       'zk-1/zookeeper.log': log(
         1,
         follows(timeAt(2)),
-        ...TIMES.slice(0, 3).map(dropsOut),
-        looks,
+        ...DROPOUT_TIMES.slice(0, 3).map(dropsOut),
+        lookingLine,
         follows(timeAt(2_001)),
-        ...TIMES.slice(3).map(dropsOut),
+        ...DROPOUT_TIMES.slice(3).map(dropsOut),
       ),
-      'zk-2/zookeeper.log': log(2, follows(timeAt(2)), looks, leads(timeAt(2_001), 2)),
-      'zk-3/zookeeper.log': log(3, leads(timeAt(2)), looks, follows(timeAt(2_001))),
+      'zk-2/zookeeper.log': log(2, follows(timeAt(2)), lookingLine, leads(timeAt(2_001), 2)),
+      'zk-3/zookeeper.log': log(3, leads(timeAt(2)), lookingLine, follows(timeAt(2_001))),
     });
     assert.match(
       recurrences[0]?.inCommon[0]?.words ?? '',
@@ -140,9 +142,9 @@ describe('what the occurrences have in common', () => {
     );
   });
 
-  it('is an interval only if the gaps are alike', () => {
+  it('is a regular interval only if the gaps are similar', () => {
     assert.equal(regularIntervalMs([0, 75, 150, 255, 330, 420, 480]), 80);
-    assert.equal(regularIntervalMs(TIMES), undefined);
+    assert.equal(regularIntervalMs(DROPOUT_TIMES), undefined);
     assert.equal(regularIntervalMs([0, 80, 150, 240]), undefined);
   });
 

@@ -73,13 +73,13 @@ describe('the summary', () => {
 
   it('has one entry for a setting that all servers share, whichever server it affects', () => {
     const servers = [1, 2, 3].map((myid) => ({ node: `zk-${myid}`, myid }));
-    const hits = (named: (first: (typeof servers)[number]) => typeof servers): Incident[] =>
+    const incidentOnEach = (blamedServers: (first: (typeof servers)[number]) => typeof servers): Incident[] =>
       servers.map((first) => {
-        const hit = incident('config-mismatch/short-timeout', { first });
-        return { ...hit, cause: { ...hit.cause, servers: named(first) } };
+        const base = incident('config-mismatch/short-timeout', { first });
+        return { ...base, cause: { ...base.cause, servers: blamedServers(first) } };
       });
-    assert.equal(orderOf(hits(() => servers)).length, 1);
-    assert.equal(orderOf(hits((first) => [first])).length, 3);
+    assert.equal(orderOf(incidentOnEach(() => servers)).length, 1);
+    assert.equal(orderOf(incidentOnEach((first) => [first])).length, 3);
   });
 
   it('ranks an unexplained dropout above a problem that is only possible', () => {

@@ -5,7 +5,7 @@ import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
 import { visibleLines } from '../support/markdown.ts';
-import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, placeOf, TIMED_OUT } from './notes.ts';
+import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, positionOf, TIMED_OUT } from './notes.ts';
 
 const LOGS = {
   'zk-b/zookeeper.log': `${LOST_LEADER}\n`,
@@ -32,15 +32,15 @@ async function openNotes(context: TestContext, logs = {}, text = NOTES): Promise
   return {
     client,
     uri,
-    async hover(what) {
-      const { line, character } = placeOf(what, text);
+    async hover(target) {
+      const { line, character } = positionOf(target, text);
       const markdown = await client.hover(uri, line, character);
       return markdown && visibleLines(markdown).join('\n');
     },
-    correlate: (what) =>
+    correlate: (target) =>
       client.execute('logLens.correlate', {
         uri,
-        line: placeOf(what, text).line,
+        line: positionOf(target, text).line,
         provisional: false,
       }) as Promise<Correlation>,
   };
@@ -120,8 +120,8 @@ describe('Correlate from a quoted line', () => {
     const { pivot, logs } = await (await openNotes(context)).correlate('GOODBYE /');
     assert.equal(pivot.node, 'zk-c');
     assert.deepEqual(logs.map(({ node, nearest }) => [node, nearest?.line]).sort(), [
-      ['zk-b', placeOf(LOST_LEADER).line],
-      ['zk-b', placeOf(FULL_GC).line],
+      ['zk-b', positionOf(LOST_LEADER).line],
+      ['zk-b', positionOf(FULL_GC).line],
     ]);
   });
 

@@ -4,7 +4,7 @@ import { groupOtherLogs, HIDDEN_LOGS, lineLabel } from '../../client/src/views/p
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
-import { GOODBYE, LOST_LEADER, placeOf } from './notes.ts';
+import { GOODBYE, LOST_LEADER, positionOf } from './notes.ts';
 
 const FENCE = '```';
 
@@ -15,7 +15,7 @@ const excerpt = (host: string, line: string): string =>
 const onDay = (myid: number, day: string): string =>
   excerpt(`zk-${myid}`, LOST_LEADER.replace('03-05', `03-${day}`).replace('myid=2', `myid=${myid}`));
 
-const FAR = [onDay(4, '01'), onDay(5, '09'), onDay(6, '19')];
+const OTHER_DAYS = [onDay(4, '01'), onDay(5, '09'), onDay(6, '19')];
 
 async function correlateIn(context: TestContext, excerpts: readonly string[]): Promise<Correlation> {
   const text = [excerpt('zk-c', GOODBYE), ...excerpts].join('\n');
@@ -26,11 +26,11 @@ async function correlateIn(context: TestContext, excerpts: readonly string[]): P
   await client.connection.sendNotification('textDocument/didOpen', {
     textDocument: { uri, languageId: 'markdown', version: 1, text },
   });
-  const { line } = placeOf(GOODBYE, text);
+  const { line } = positionOf(GOODBYE, text);
   return (await client.execute('logLens.correlate', { uri, line, provisional: false })) as Correlation;
 }
 
-/** The labels of the pick's rows that lead to a line. */
+/** The labels of the Quick Pick rows that lead to a line. */
 const rowsOf = (answer: Correlation, unfolded: readonly string[] = []): string[] => [
   ...(answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer)),
   ...groupOtherLogs(answer, new Set(unfolded)).shown.flatMap((row) =>
@@ -40,13 +40,13 @@ const rowsOf = (answer: Correlation, unfolded: readonly string[] = []): string[]
 
 describe('the rows of Correlate in notes', () => {
   it('are the excerpts that are near, with their line in the notes', async (context) => {
-    const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...FAR]);
+    const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
     assert.deepEqual(rowsOf(answer), ['+268 ms  server 2  notes.md:8']);
-    assert.equal(groupOtherLogs(answer, new Set()).silent.length, FAR.length);
+    assert.equal(groupOtherLogs(answer, new Set()).silent.length, OTHER_DAYS.length);
   });
 
   it('include the excerpts of other days once those are unfolded', async (context) => {
-    const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...FAR]);
+    const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
     assert.deepEqual(
       rowsOf(answer, [HIDDEN_LOGS])
         .map((label) => /notes\.md:\d+$/.exec(label)?.[0] ?? label)
@@ -57,7 +57,7 @@ describe('the rows of Correlate in notes', () => {
 
   it('keep an excerpt that only an assumed time zone puts hours away', async (context) => {
     const shifted = excerpt('zk-b', LOST_LEADER.replace('T09', 'T17'));
-    const rows = rowsOf(await correlateIn(context, [shifted, ...FAR]));
+    const rows = rowsOf(await correlateIn(context, [shifted, ...OTHER_DAYS]));
     assert.equal(rows.length, 1);
     assert.match(rows[0] ?? '', /^\+8 h.* {2}server 2 {2}notes\.md:8$/);
   });

@@ -40,7 +40,7 @@ ${FENCE}
 `;
 
 /** The 0-based line and column of a text in the notes. */
-export function placeOf(text: string, notes = NOTES): { line: number; character: number } {
+export function positionOf(text: string, notes = NOTES): { line: number; character: number } {
   const lines = notes.split('\n');
   const line = lines.findIndex((candidate) => candidate.includes(text));
   return { line, character: (lines[line] ?? '').indexOf(text) + 1 };

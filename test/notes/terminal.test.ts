@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
-import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, placeOf, TIMED_OUT } from './notes.ts';
+import { FULL_GC, GOODBYE, LOST_LEADER, NOTES, positionOf, TIMED_OUT } from './notes.ts';
 
 /** Formats each record of some notes as `line node format time`. */
 async function recordsOf(notes: string | Uint8Array): Promise<string[]> {
@@ -22,10 +22,10 @@ async function recordsOf(notes: string | Uint8Array): Promise<string[]> {
 
 describe('Markdown notes in the terminal', () => {
   const expected = [
-    `${placeOf(TIMED_OUT).line + 1} zk-c zookeeper 01:15:12.040`,
-    `${placeOf(GOODBYE).line + 1} zk-c zookeeper 01:15:12.042`,
-    `${placeOf(LOST_LEADER).line + 1} zk-b zookeeper 01:15:12.310`,
-    `${placeOf(FULL_GC).line + 1} zk-b gc 01:15:01.900`,
+    `${positionOf(TIMED_OUT).line + 1} zk-c zookeeper 01:15:12.040`,
+    `${positionOf(GOODBYE).line + 1} zk-c zookeeper 01:15:12.042`,
+    `${positionOf(LOST_LEADER).line + 1} zk-b zookeeper 01:15:12.310`,
+    `${positionOf(FULL_GC).line + 1} zk-b gc 01:15:01.900`,
   ];
 
   it('have their records at the lines of the notes, on the hosts of the prompts', async () =>

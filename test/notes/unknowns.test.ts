@@ -4,22 +4,22 @@ import { describe, it } from 'node:test';
 import type { Correlation, NodesAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
-import { FULL_GC, GOODBYE, LOST_LEADER, placeOf } from './notes.ts';
+import { FULL_GC, GOODBYE, LOST_LEADER, positionOf } from './notes.ts';
 
 const block = (...lines: readonly string[]): string => `\`\`\`\n${lines.join('\n')}\n\`\`\`\n\n`;
 
 const shortGc = (time: string): string =>
   `[2024-03-05T${time}.000+0800][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 3.000ms`;
-const AROUND = [shortGc('09:14:00'), shortGc('09:16:00')];
+const SURROUNDING_GCS = [shortGc('09:14:00'), shortGc('09:16:00')];
 
-async function ask(notes: string, ...args: readonly string[]): Promise<string> {
+async function runOnNotes(notes: string, ...args: readonly string[]): Promise<string> {
   const folder = new LogFolder();
   folder.write('notes.md', notes);
   return (await runCli([...args, 'notes.md'], { cwd: folder.path })).out;
 }
 
 const correlate = (notes: string, ...args: readonly string[]): Promise<string> =>
-  ask(notes, 'correlate', '--at', `notes.md:${placeOf(LOST_LEADER, notes).line + 1}`, ...args);
+  runOnNotes(notes, 'correlate', '--at', `notes.md:${positionOf(LOST_LEADER, notes).line + 1}`, ...args);
 
 async function verdictsIn(notes: string): Promise<string[]> {
   const { gc = [] } = JSON.parse(await correlate(notes, '--json')) as Correlation;
@@ -28,9 +28,10 @@ async function verdictsIn(notes: string): Promise<string[]> {
 
 describe('quoted GC lines', () => {
   it('do not rule out a pause between them', async () =>
-    assert.deepEqual(await verdictsIn(block('ops@zk-b:~$', LOST_LEADER) + block('ops@zk-b:~$', ...AROUND)), [
-      'zk-b unknown: the notes quote only some lines of the GC log',
-    ]));
+    assert.deepEqual(
+      await verdictsIn(block('ops@zk-b:~$', LOST_LEADER) + block('ops@zk-b:~$', ...SURROUNDING_GCS)),
+      ['zk-b unknown: the notes quote only some lines of the GC log'],
+    ));
 
   it('show a pause', async () => {
     const [verdict] = await verdictsIn(block('ops@zk-b:~$', LOST_LEADER) + block('ops@zk-b:~$', FULL_GC));
@@ -40,16 +41,19 @@ describe('quoted GC lines', () => {
 
 describe('excerpts that identify no server', () => {
   const notes =
-    block('ops@zk-b:~$', LOST_LEADER) + block(GOODBYE) + block('me@laptop:~$', ...AROUND) + block(FULL_GC);
+    block('ops@zk-b:~$', LOST_LEADER) +
+    block(GOODBYE) +
+    block('me@laptop:~$', ...SURROUNDING_GCS) +
+    block(FULL_GC);
 
   it('are not listed as servers', async () => {
-    const { nodes, others } = JSON.parse(await ask(notes, 'nodes', '--json')) as NodesAnswer;
+    const { nodes, others } = JSON.parse(await runOnNotes(notes, 'nodes', '--json')) as NodesAnswer;
     assert.deepEqual(
       nodes.map(({ name }) => name),
       ['zk-b'],
     );
     assert.equal(others.length, 3);
-    assert.match(await ask(notes, 'nodes'), /unidentified servers\n {2}notes\.md:7\n/);
+    assert.match(await runOnNotes(notes, 'nodes'), /unidentified servers\n {2}notes\.md:7\n/);
   });
 
   it('get a GC verdict only if they have a pause', async () =>

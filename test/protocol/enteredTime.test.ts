@@ -3,13 +3,13 @@ import { it } from 'node:test';
 import { parseEnteredTime, type LogTimes } from '../../server/src/protocol/enteredTime.ts';
 
 const at = (time: string): number => Date.parse(`${time}+08:00`);
-const here: LogTimes = {
+const logTimes: LogTimes = {
   span: { from: at('2023-10-24T22:00:30'), to: at('2023-10-25T14:59:59') },
   zoneOffsetMinutes: 480,
 };
-const same = { name: 'Asia/Shanghai', reason: 'used by all logs', assumed: false };
+const sharedZone = { name: 'Asia/Shanghai', reason: 'used by all logs', assumed: false };
 
-function read(entered: string, zone: typeof same | null = null, times = here): string {
+function read(entered: string, zone: typeof sharedZone | null = null, times = logTimes): string {
   const answer = parseEnteredTime(entered, zone, times);
   return 'time' in answer ? answer.time : answer.problem;
 }
@@ -22,9 +22,9 @@ it('a time without a date or time zone is completed from the logs', () => {
   assert.equal(read('2023-10-25 09:17:48 +0300'), '2023-10-25T09:17:48+0300');
 });
 
-it('a time zone that all logs share is left to the server', () => {
-  assert.equal(read('2023-10-25 14:17', same), '2023-10-25T14:17');
-  assert.equal(read('14:17', same), '2023-10-25T14:17+08:00');
+it('a time zone that all logs share is left for the language server to apply', () => {
+  assert.equal(read('2023-10-25 14:17', sharedZone), '2023-10-25T14:17');
+  assert.equal(read('14:17', sharedZone), '2023-10-25T14:17+08:00');
 });
 
 it('missing or invalid parts are reported', () => {
@@ -33,6 +33,6 @@ it('missing or invalid parts are reported', () => {
   assert.match(read('2023-10-25 14:17', null, {}), /several time zones/);
   assert.match(read('14:17 UTC', null, {}), /^Add the date/);
   assert.match(read('18:00'), /^No log covers/);
-  const long = { ...here, span: { from: at('2023-10-20T00:00'), to: at('2023-10-25T00:00') } };
+  const long = { ...logTimes, span: { from: at('2023-10-20T00:00'), to: at('2023-10-25T00:00') } };
   assert.match(read('14:17', null, long), /several days/);
 });

@@ -24,7 +24,7 @@ describe('a Wireshark display filter', () => {
     assert.equal(wiresharkFilter({ frame: 14_755 }), 'frame.number == 14755');
   });
 
-  const refused: readonly (readonly [what: string, asked: unknown])[] = [
+  const invalidSelections: readonly (readonly [what: string, asked: unknown])[] = [
     ['nothing', undefined],
     ['a text', 'tcp.port == 1'],
     ['no endpoint', { ends: [], ...times }],
@@ -39,6 +39,6 @@ describe('a Wireshark display filter', () => {
     ['an invalid time', { ends: [leader], from: NaN, to: 5 }],
     ['a time that ends before it begins', { ends: [leader], from: 5, to: 4 }],
   ];
-  for (const [what, question] of refused)
-    it(`is not built from ${what}`, () => assert.equal(wiresharkFilter(question), undefined));
+  for (const [what, selection] of invalidSelections)
+    it(`is not built from ${what}`, () => assert.equal(wiresharkFilter(selection), undefined));
 });

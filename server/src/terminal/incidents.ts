@@ -1,4 +1,4 @@
-import { hasKnownLines, noKnownLines } from '../features/incidents/explain.ts';
+import { hasKnownLines, noKnownLinesText } from '../features/incidents/explain.ts';
 import { incidents as incidentsIn } from '../features/incidents/incidents.ts';
 import { findingBlocks } from '../features/render/findingBlocks.ts';
 import { answerHeading, outputStyleFor, omissionBlocks } from '../features/render/incidentBlocks.ts';
@@ -61,7 +61,7 @@ async function printAnswer(
     for (const note of notes) warn(note);
   } else {
     // If pasted lines show no incident or problem, print the notes that explain them.
-    const texts = (await hasKnownLines(answer, snapshot)) ? notes : [noKnownLines()];
+    const texts = (await hasKnownLines(answer, snapshot)) ? notes : [noKnownLinesText()];
     print(asText([...texts.map((text) => ({ text })), ...blocks]));
   }
 }

@@ -4,7 +4,7 @@ import { hasSecret, maskSecrets } from '../../log/secrets.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import { TooManyFiles } from '../../workspace/workspace.ts';
-import { noKnownLines } from '../incidents/explain.ts';
+import { noKnownLinesText } from '../incidents/explain.ts';
 import { markLogText } from '../render/assistant.ts';
 import { maskedNote } from '../render/secrets.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
@@ -54,7 +54,7 @@ export async function ask(
         text:
           pastedText === undefined
             ? markLogText([t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim())
-            : noKnownLines(),
+            : noKnownLinesText(),
       };
     const text = markLogText(await toolHandlers[tool](context, validatedInput));
     const shouldMask = snapshot.settings.masksSecrets && hasSecret(text);

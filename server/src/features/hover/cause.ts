@@ -19,8 +19,8 @@ import { commandLink } from '../text/markdown.ts';
 const cachedIncidents = cached((snapshot: Snapshot) => incidents(snapshot).catch(() => undefined));
 
 /**
- * Finds the incident or problem for which a record is the deciding line, a repeat of that line, or the sign
- * of a known bug. Large logs are not analysed for this.
+ * Finds the incident or problem whose cause a record proves. A repeat of that line, or the signature of a
+ * known bug, counts too. Large logs are not analysed for this.
  */
 export async function findCauseOf(
   record: LogRecord,
@@ -31,14 +31,14 @@ export async function findCauseOf(
   if (!isSmall && !incidentsIfReady(snapshot)) return undefined;
   const { incidents: all = [], problems = [] } = (await cachedIncidents(snapshot)) ?? {};
   const template = maskedText(textOfRecord(record));
-  return [...all, ...problems].findLast((found) => {
-    const { cause, lines, from, to } = found;
+  return [...all, ...problems].findLast((finding) => {
+    const { cause, lines, from, to } = finding;
     if (isSameLine({ uri, line: record.line }, cause.knownBug?.at)) return true;
     if (isUnknownCause(cause) || cause.at?.uri !== uri) return false;
     if (cause.at.line === record.line) return true;
-    const deciding = lines.find((line) => line.uri === uri && line.line === cause.at?.line);
-    const isDuring = from <= at && (at <= to || 'open' in found);
-    return isDuring && deciding?.count !== undefined && maskedText(deciding.text) === template;
+    const decidingLine = lines.find((line) => line.uri === uri && line.line === cause.at?.line);
+    const isDuring = from <= at && (at <= to || 'open' in finding);
+    return isDuring && decidingLine?.count !== undefined && maskedText(decidingLine.text) === template;
   });
 }
 
@@ -48,14 +48,14 @@ export async function findCauseOf(
  */
 export function withCause(
   explanation: Explanation,
-  found: Incident | Problem,
+  finding: Incident | Problem,
   hasPage: boolean,
 ): Explanation {
-  const { title, cause } = found;
+  const { title, cause } = finding;
   return {
     ...explanation,
     ...(hasPage && {
-      links: [`[${t('Details')}](${commandLink('logLens.showSummary', pageTargetOf(found))})`],
+      links: [`[${t('Details')}](${commandLink('logLens.showSummary', pageTargetOf(finding))})`],
     }),
     rows: [
       [t('Cause'), title],
@@ -73,8 +73,8 @@ const MAX_ADVICE_LENGTH = 240;
 function adviceRows(steps: readonly Step[]): Explanation['rows'] {
   const [first] = steps;
   if (!first) return [];
-  const whole = sentences(...steps.map(stepText));
-  if (steps.length === 1 || whole.length <= MAX_ADVICE_LENGTH) return [[t('What to do'), whole]];
+  const fullAdvice = sentences(...steps.map(stepText));
+  if (steps.length === 1 || fullAdvice.length <= MAX_ADVICE_LENGTH) return [[t('What to do'), fullAdvice]];
   const more = t('The list of incidents has all {0} steps.', steps.length);
   return [[t('What to do'), sentences(first.risk === undefined && first.words, more)]];
 }

@@ -4,24 +4,24 @@ import { type Endpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { offsetLabel } from '../../log/zone.ts';
 import type { ConnectionDetails } from './across.ts';
 import {
-  namesOf,
+  logNamesText,
   notReadRow,
   formatSecond,
   type DisplayOptions,
   sideRows,
-  stepText,
+  retransmittedText,
 } from './connectionSide.ts';
 import type { PopupRow } from './popup.ts';
 
-/** Further connections are only counted. */
+/** The maximum number of connections listed. The others are only counted. */
 const MAX_SHOWN = 12;
 
 /** Returns hover rows and notes with the measurements of an endpoint's connections. */
 export function connectionRows(
-  around: ConnectionDetails,
+  details: ConnectionDetails,
   display: DisplayOptions,
 ): { rows: PopupRow[]; notes: string[] } {
-  const { connections, measuring, covering, skipped, at, skippedNote } = around;
+  const { connections, measuring, covering, skipped, at, skippedNote } = details;
   const notes = [
     ...skipped.map(({ log, reason }) => t('{0} was skipped: {1}.', display.nameOf(log.uri), reason)),
     ...(skippedNote === '' ? [] : [t('{0}.', skippedNote)]),
@@ -30,30 +30,34 @@ export function connectionRows(
   if (!first)
     return { rows: [[t('Connection'), t('no tcpmon data or packet capture for this connection')]], notes };
   const title = t(first.recognition.format.title);
-  const span = describeSpan(around, display);
+  const span = describeSpan(details, display);
   if (covering.length === 0) return { rows: [[t('Connection'), t('no {0} covers {1}', title, span)]], notes };
   const [only, ...others] = connections;
   if (!only) {
-    const absences = new Set(covering.flatMap(({ dialect }) => dialect.connections?.whyMissing ?? []));
-    const logs = namesOf(covering, display);
-    const words = around.isCut
+    const reasonsMissing = new Set(covering.flatMap(({ dialect }) => dialect.connections?.whyMissing ?? []));
+    const logs = logNamesText(covering, display);
+    const text = details.isCut
       ? t('not found in {0} from {1} (only part of the data was searched)', logs, span)
       : t('not found in {0} from {1}', logs, span);
-    return { rows: [[t('Connection'), words]], notes: [...[...absences].map((text) => t(text)), ...notes] };
+    return {
+      rows: [[t('Connection'), text]],
+      notes: [...[...reasonsMissing].map((text) => t(text)), ...notes],
+    };
   }
   if (others.length === 0) {
     const [near, far] = only.sides;
-    const ends = near.local.host === far.local.host ? formatEndpoint : ({ host }: Endpoint): string => host;
+    const endLabel =
+      near.local.host === far.local.host ? formatEndpoint : ({ host }: Endpoint): string => host;
     // The side with more retransmissions comes first, because that is what the user looks for.
     const inOrder = near.retransmitted.length < far.retransmitted.length ? [far, near] : [near, far];
     const rows: PopupRow[] = [
       [t('Connection'), `${formatEndpoint(near.local)} ↔ ${formatEndpoint(far.local)}`],
-      ...inOrder.flatMap((side) => sideRows(side, t('At {0}', ends(side.local)), { at, title }, display)),
+      ...inOrder.flatMap((side) => sideRows(side, t('At {0}', endLabel(side.local)), { at, title }, display)),
     ];
     return { rows, notes };
   }
   return {
-    rows: multipleConnectionRows(around, span, display),
+    rows: multipleConnectionRows(details, span, display),
     notes: [...notes, t('Hover over the peer address of a connection to see its details.')],
   };
 }
@@ -67,11 +71,11 @@ function multipleConnectionRows(
   display: DisplayOptions,
 ): PopupRow[] {
   const retransmitting = connections.flatMap(({ sides: [near, far] }): PopupRow[] => {
-    const steps = [near, far].filter(({ retransmitted }) => retransmitted.length > 0);
-    return steps.map((side) => [
+    const retransmittingSides = [near, far].filter(({ retransmitted }) => retransmitted.length > 0);
+    return retransmittingSides.map((side) => [
       t('From {0}', formatEndpoint(side.local)),
       t('to {end}: {segments}', {
-        segments: stepText(side, display),
+        segments: retransmittedText(side, display),
         end: formatEndpoint(side === near ? far.local : near.local),
       }),
     ]);

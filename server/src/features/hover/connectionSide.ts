@@ -7,7 +7,7 @@ import { formatTime } from '../../log/zone.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { PopupRow } from './popup.ts';
 
-/** Further steps and intervals are only counted. */
+/** The maximum number of increases or intervals listed. The others are only counted. */
 const MAX_SHOWN = 12;
 const SECOND = 1000;
 
@@ -29,7 +29,7 @@ export function sideRows(
     const why =
       logs.length === 0
         ? t('no {0} from this host covers this time', title)
-        : t('socket not found in {0}', namesOf(logs, display));
+        : t('socket not found in {0}', logNamesText(logs, display));
     return [[label, why]];
   }
   const nearest = samples.findLast((sample) => sample.at <= at) ?? samples[0];
@@ -38,7 +38,7 @@ export function sideRows(
     const values = valueText(nearest.values) || t('no values reported');
     rows.push([label, measuredAt(values, nearest.at, at, display)]);
   }
-  rows.push([t('Retransmitted'), stepText(side, display)]);
+  rows.push([t('Retransmitted'), retransmittedText(side, display)]);
   if (side.beganAgain.length > 0) {
     const times = side.beganAgain.map((resetAt) => formatSecond(resetAt, display.zone)).join(t(', '));
     rows.push([t('New connection'), t('the counter was reset at {0}', times)]);
@@ -79,12 +79,15 @@ function valueText(values: ConnectionValues): string {
       ? undefined
       : t('last data received {0} earlier', formatSpan(lastReceivedMs)),
   ]
-    .filter((word) => word !== undefined)
+    .filter((text) => text !== undefined)
     .join(' · ');
 }
 
 /** Describes how many segments were retransmitted in which seconds, or why that is unknown. */
-export function stepText({ samples, retransmitted }: ConnectionSide, { zone }: DisplayOptions): string {
+export function retransmittedText(
+  { samples, retransmitted }: ConnectionSide,
+  { zone }: DisplayOptions,
+): string {
   const counts = samples.flatMap(({ values }) => values.retransmitted ?? []);
   const [first, last] = [counts[0], counts.at(-1)];
   if (first === undefined || last === undefined) return t('not reported');
@@ -95,23 +98,23 @@ export function stepText({ samples, retransmitted }: ConnectionSide, { zone }: D
       : t('none in these samples; {0} since the connection opened', last);
   }
   const total = retransmitted.reduce((sum, { by }) => sum + by, 0);
-  const steps = retransmitted.map(
+  const increases = retransmitted.map(
     ({ from, to, by }) => `${formatSecond(from, zone)}–${formatSecond(to, zone)} +${by}`,
   );
-  const shown = truncatedList(steps, MAX_SHOWN);
+  const shown = truncatedList(increases, MAX_SHOWN);
   return total === 1
     ? t('1 segment ({0} → {1}): {2}', first, last, shown)
     : t('{0} segments ({1} → {2}): {3}', total, first, last, shown);
 }
 
 function intervalText(intervals: readonly Interval[], { zone }: DisplayOptions): string {
-  const words = intervals.map(({ from, to }) =>
+  const texts = intervals.map(({ from, to }) =>
     from === to ? formatSecond(from, zone) : `${formatSecond(from, zone)}–${formatSecond(to, zone)}`,
   );
-  return truncatedList(words, MAX_SHOWN);
+  return truncatedList(texts, MAX_SHOWN);
 }
 
-export const namesOf = (logs: readonly LogFile[], { nameOf }: DisplayOptions): string =>
+export const logNamesText = (logs: readonly LogFile[], { nameOf }: DisplayOptions): string =>
   truncatedList(
     logs.map(({ uri }) => nameOf(uri)),
     3,

@@ -25,7 +25,7 @@ export interface HoverContext {
   readonly popup?: Popup | undefined;
 }
 
-/** What the logs show about the hovered session, and the links it may offer. */
+/** The logs' information about the hovered session, and the links that the hover may offer. */
 export interface HoverSessions {
   /** Undefined until the servers are known. */
   readonly answer: SessionAnswer | undefined;
@@ -33,9 +33,9 @@ export interface HoverSessions {
   readonly isPartial?: boolean;
   /** How many logs could not be searched. */
   readonly skippedLogs: number;
-  /** Present if the editor has the commands. */
+  /** Builders of command links. Present if the editor has the commands. */
   readonly links?: {
-    /** Columns count UTF-16 units. */
+    /** Links to all references to the id at this position. `character` counts UTF-16 units. */
     references(line: number, character: number): string;
     history(id: string): string;
     copy(text: string): string;

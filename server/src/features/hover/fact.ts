@@ -4,16 +4,19 @@ import type { Explanation } from '../../log/token.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
-import { changeSince } from './change.ts';
 import type { HoverContext } from './context.ts';
 import { explainPing } from './ping.ts';
 import { type Popup, renderCard, type PopupRow } from './popup.ts';
+import { describeValueChange } from './valueChange.ts';
 
 /**
  * Renders a format's explanation of a token. Returns undefined if it depends on the time zone or on other
  * lines.
  */
-export function explainTimeless(explanation: Explanation, popup: Popup | undefined): string | undefined {
+export function explainWithoutContext(
+  explanation: Explanation,
+  popup: Popup | undefined,
+): string | undefined {
   const { eventPeriod, at, series, ping } = explanation;
   return eventPeriod || at !== undefined || series || ping ? undefined : renderCard(explanation, popup);
 }
@@ -26,14 +29,14 @@ const momentText = (moment: Instant, zone: string): string =>
 export function explainFact(
   explanation: Explanation,
   line: number,
-  place: RecordWithNeighbours | undefined,
+  recordContext: RecordWithNeighbours | undefined,
   context: HoverContext,
 ): string {
   const { clock, dialect } = context;
   const { rows, eventPeriod, at, series, ping } = explanation;
-  const dated = dialect.timeBase === 'utc' || dialect.timeBase === 'local';
+  const isDated = dialect.timeBase === 'utc' || dialect.timeBase === 'local';
   const times: [string, string][] =
-    eventPeriod && dated
+    eventPeriod && isDated
       ? [
           [t('Started'), momentText(clock.toInstant(eventPeriod.start), clock.zone.name)],
           [t('Ended'), momentText(clock.toInstant(eventPeriod.end), clock.zone.name)],
@@ -41,7 +44,7 @@ export function explainFact(
       : [];
   const { zone, undated } = clock;
   if (at !== undefined) {
-    if (dated) times.push([t('Date and time'), formatMoment(clock.toInstant(at), zone.name)]);
+    if (isDated) times.push([t('Date and time'), formatMoment(clock.toInstant(at), zone.name)]);
     else if (undated !== undefined) times.push([t('Date and time'), t('unknown: {0}', undated)]);
   }
   if (times.length > 0 && zone.plusMinusMs !== undefined)
@@ -51,14 +54,19 @@ export function explainFact(
         ? t('{0} {1} (assumed)', zoneLabel(zone.name), zone.reason)
         : t('{zone} {reason}', { zone: zoneLabel(zone.name), reason: zone.reason }),
     ]);
-  const change = series && changeSince(series, line, context);
+  const change = series && describeValueChange(series, line, context);
   const changes: [string, string][] = change === undefined ? [] : [[t('Change'), change]];
-  const answer = ping && place && explainPing(ping, place.record, context);
+  const pingCard = ping && recordContext && explainPing(ping, recordContext.record, context);
   // The meaning of a message is the main answer, so it comes before the times.
-  const lead = rows[0]?.[0] === t('Meaning') ? 1 : 0;
-  const details: PopupRow[] = [...rows.slice(0, lead), ...times, ...rows.slice(lead), ...changes];
+  const meaningRowCount = rows[0]?.[0] === t('Meaning') ? 1 : 0;
+  const details: PopupRow[] = [
+    ...rows.slice(0, meaningRowCount),
+    ...times,
+    ...rows.slice(meaningRowCount),
+    ...changes,
+  ];
   return renderCard(
-    { ...explanation, ...answer, rows: [...(answer?.rows ?? []), ...details] },
+    { ...explanation, ...pingCard, rows: [...(pingCard?.rows ?? []), ...details] },
     context.popup,
   );
 }

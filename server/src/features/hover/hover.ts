@@ -3,7 +3,7 @@ import type { Token } from '../../log/token.ts';
 import { type RecordWithNeighbours, tokenAt } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import { explainEndpoint } from './endpoint.ts';
-import { explainFact, explainTimeless } from './fact.ts';
+import { explainFact, explainWithoutContext } from './fact.ts';
 import type { Popup } from './popup.ts';
 import { explainSession } from './session.ts';
 import { explainTimestamp } from './timestamp.ts';
@@ -11,17 +11,17 @@ import { explainTouches } from './touches.ts';
 import { explainZxid } from './zxid.ts';
 
 /**
- * Explains the token at a position as Markdown, or returns undefined if there is none. Pass `tokenInPlace` if
+ * Explains the token at a position as Markdown, or returns undefined if there is none. Pass `locatedToken` if
  * it is known.
  */
 export function hover(
   context: HoverContext,
   position: Position,
-  tokenInPlace = tokenAt(context.source, context.dialect, position),
+  locatedToken = tokenAt(context.source, context.dialect, position),
 ): Hover | undefined {
-  if (!tokenInPlace) return undefined;
-  const { token, recordContext } = tokenInPlace;
-  return hoverOn(token, position.line, render(token, position.line, recordContext, context));
+  if (!locatedToken) return undefined;
+  const { token, recordContext } = locatedToken;
+  return toHover(token, position.line, render(token, position.line, recordContext, context));
 }
 
 /**
@@ -37,12 +37,12 @@ export function zoneIndependentHover(
     token.kind === 'touches'
       ? explainTouches(token.touches, popup)
       : token.kind === 'fact'
-        ? explainTimeless(token.explanation, popup)
+        ? explainWithoutContext(token.explanation, popup)
         : undefined;
-  return text === undefined ? undefined : hoverOn(token, line, text);
+  return text === undefined ? undefined : toHover(token, line, text);
 }
 
-const hoverOn = (token: Token, line: number, value: string): Hover => ({
+const toHover = (token: Token, line: number, value: string): Hover => ({
   contents: { kind: 'markdown', value },
   range: { start: { line, character: token.start }, end: { line, character: token.end } },
 });

@@ -12,12 +12,15 @@ import { pingSummary } from './touches.ts';
 
 /** A pause covers a ping if it takes up this share of the ping's duration. */
 const COVERING_SHARE = 0.8;
-/** Lines above a ping's duration that are searched for its payload. */
+/** The number of lines searched for a ping's payload, above the line with its duration. */
 const MAX_LINES_ABOVE = 200;
 /** A payload's timestamp may precede the start of the ping by this much, because both are rounded. */
 const SLACK_MS = 5;
 
-/** Answers what delayed a ping: whether a pause covers it and, unless one does, which sessions it carried. */
+/**
+ * Explains what delayed a ping: whether a pause covers it and, if none does, which sessions its payload
+ * listed.
+ */
 export function explainPing(
   ping: TimedPing,
   record: RecordWithNeighbours['record'],
@@ -52,22 +55,24 @@ function gcFinding(gc: PingGc | 'reading', nameOf: (uri: string) => string): GcF
   if (gc === 'reading')
     return { remark: '', row: ['GC', t('The logs are still being read. Hover again in a moment.')] };
   const { verdict, span, isApproximate } = gc;
-  const qualified = (words: string): string => (isApproximate ? t('probably {0}', words) : words);
+  const withCertainty = (text: string): string => (isApproximate ? t('probably {0}', text) : text);
   const pauses = (verdict?.pauses ?? []).filter((pause) => overlap(pause, span) > 0);
   const [longest] = [...pauses].sort((a, b) => overlap(b, span) - overlap(a, span));
   if (longest) {
     const isGc = verdict?.logs.includes(longest.uri);
     const pausedMs = Math.round(pauses.reduce((sum, pause) => sum + overlap(pause, span), 0));
     const covers = pausedMs >= COVERING_SHARE * (span.to - span.from);
-    const what = isGc ? t('a GC pause') : t('a JVM pause');
-    const remark = covers ? t('covered by {0}', what) : t('only {0} ms of it in {1}', pausedMs, what);
-    const place = `${nameOf(longest.uri)}:${longest.line + 1}`;
-    const words = `${longest.text} · ${formatSpan(longest.to - longest.from)} · ${place}`;
-    return { remark: qualified(remark), row: [isGc ? 'GC' : t('Pause'), words], covers };
+    const pauseKind = isGc ? t('a GC pause') : t('a JVM pause');
+    const remark = covers
+      ? t('covered by {0}', pauseKind)
+      : t('only {0} ms of it in {1}', pausedMs, pauseKind);
+    const location = `${nameOf(longest.uri)}:${longest.line + 1}`;
+    const text = `${longest.text} · ${formatSpan(longest.to - longest.from)} · ${location}`;
+    return { remark: withCertainty(remark), row: [isGc ? 'GC' : t('Pause'), text], covers };
   }
   if (verdict && verdict.verdict !== 'unknown')
     return {
-      remark: qualified(t('no GC pause')),
+      remark: withCertainty(t('no GC pause')),
       row: ['GC', t("This server's GC log shows no pause of {0} ms or more during the ping.", MIN_PAUSE_MS)],
     };
   return {
@@ -87,11 +92,11 @@ const overlap = ({ from, to }: Pause, span: Interval): number =>
 /** Finds the payload that was logged during a ping: in its own record, or in one above. Pasted records may be wrapped. */
 function payloadOf(
   { durationMs }: TimedPing,
-  { line: head, endLine, stamp: end }: RecordWithNeighbours['record'],
+  { line: recordLine, endLine, stamp: end }: RecordWithNeighbours['record'],
   { source, dialect }: HoverContext,
 ): { readonly touches: readonly SessionTouch[]; readonly line: number } | undefined {
-  const first = Math.max(0, head - MAX_LINES_ABOVE);
-  const lines = source.lines(first, Math.min(endLine, head + 1) + 1);
+  const first = Math.max(0, recordLine - MAX_LINES_ABOVE);
+  const lines = source.lines(first, Math.min(endLine, recordLine + 1) + 1);
   for (let index = lines.length - 1; index >= 0; index--) {
     const token = dialect.ids?.(lines[index] ?? '').find(({ kind }) => kind === 'touches');
     if (token?.kind !== 'touches') continue;

@@ -2,12 +2,14 @@ import { textWidth } from '../../protocol/textWidth.ts';
 import { card } from '../text/markdown.ts';
 import { shortened } from '../text/shortened.ts';
 
-/** Present for VS Code, whose hover is 750 × 250 px and scrolls beyond that. */
+/**
+ * Options for a hover of limited size. Used for VS Code, whose hover is 750 × 250 px and scrolls beyond that.
+ */
 export interface Popup {
   readonly copyLink: (text: string) => string;
 }
 
-/** A row marked `optional` is the first to go when space runs out. */
+/** A row of a hover. Rows marked `optional` are dropped first when space runs out. */
 export type PopupRow = readonly [label: string, value: string, optional?: 'optional'];
 
 /** The content of a hover. All of it is plain text except `links` and `footer`, which are Markdown. */
@@ -23,7 +25,7 @@ export interface Card {
 }
 
 /** Renders a card as Markdown. For a popup it is cut down until it needs no scrolling. */
-export function renderCard(whole: Card, popup: Popup | undefined): string {
+export function renderCard(fullCard: Card, popup: Popup | undefined): string {
   const {
     title,
     remark = '',
@@ -32,7 +34,7 @@ export function renderCard(whole: Card, popup: Popup | undefined): string {
     optionalNotes = [],
     links,
     footer,
-  } = popup ? fitted(whole) : whole;
+  } = popup ? fitToPopup(fullCard) : fullCard;
   const body = card(title, remark, rows, [...optionalNotes, ...notes], links);
   return footer === undefined ? body : `${body}\n\n${footer}`;
 }
@@ -56,8 +58,8 @@ const REDUCTIONS: readonly ((content: Card) => Card | undefined)[] = [
   withoutLast,
 ];
 
-function fitted(whole: Card): Card {
-  let content: Card = { ...whole, title: shortened(whole.title, COLUMNS) };
+function fitToPopup(fullCard: Card): Card {
+  let content: Card = { ...fullCard, title: shortened(fullCard.title, COLUMNS) };
   for (const reduce of REDUCTIONS) {
     while (heightOf(content) > MAX_HEIGHT_PX) {
       const smaller = reduce(content);
@@ -73,9 +75,9 @@ function heightOf(content: Card): number {
   const heading = [title, remark, ...links.map((link) => link.split('](', 1)[0])].join(' · ');
   const width = valueColumns(rows);
   const heights = [
-    FRAME_PX + LINE_PX * linesOf(heading, COLUMNS),
-    ...rows.map(([, value]) => ROW_GAP_PX + LINE_PX * linesOf(value, width)),
-    ...[...optionalNotes, ...notes].map((note) => PARAGRAPH_GAP_PX + LINE_PX * linesOf(note, COLUMNS)),
+    FRAME_PX + LINE_PX * lineCountOf(heading, COLUMNS),
+    ...rows.map(([, value]) => ROW_GAP_PX + LINE_PX * lineCountOf(value, width)),
+    ...[...optionalNotes, ...notes].map((note) => PARAGRAPH_GAP_PX + LINE_PX * lineCountOf(note, COLUMNS)),
     footer === undefined ? 0 : PARAGRAPH_GAP_PX + LINE_PX,
   ];
   return heights.reduce((sum, height) => sum + height);
@@ -84,9 +86,10 @@ function heightOf(content: Card): number {
 /** The width of a text in a proportional font, where digits and capitals are a fifth wider than average. */
 const widthOf = (text: string): number => textWidth(text) + (text.match(/[\dA-Z]/g)?.length ?? 0) / 5;
 
-const linesOf = (text: string, columns: number): number => Math.max(1, Math.ceil(widthOf(text) / columns));
+const lineCountOf = (text: string, columns: number): number =>
+  Math.max(1, Math.ceil(widthOf(text) / columns));
 
-const cut = (text: string, columns: number): string =>
+const truncate = (text: string, columns: number): string =>
   shortened(text, Math.floor((columns * textWidth(text)) / widthOf(text)));
 
 const valueColumns = (rows: readonly PopupRow[]): number =>
@@ -99,7 +102,7 @@ function withoutOptional(content: Card): Card | undefined {
   return last < 0 ? undefined : { ...content, rows: rows.filter((_, index) => index !== last) };
 }
 
-/** Puts short rows that follow each other on one line. */
+/** Joins consecutive short rows into one line. */
 function withRowsJoined(content: Card): Card | undefined {
   const width = valueColumns(content.rows);
   const rows: PopupRow[] = [];
@@ -112,22 +115,29 @@ function withRowsJoined(content: Card): Card | undefined {
   return rows.length < content.rows.length ? { ...content, rows } : undefined;
 }
 
-/** Cuts the last of the longest texts by a line, but not below `minLines`. */
+/**
+ * Shortens the longest text by one line, but not below `minLines`. Of several equally long texts, the last is
+ * shortened.
+ */
 function withLongestCut(content: Card, minLines: number): Card | undefined {
   const { rows, notes = [] } = content;
   const width = valueColumns(rows);
   const lines = [
-    ...rows.map(([, value]) => linesOf(value, width)),
-    ...notes.map((note) => linesOf(note, COLUMNS)),
+    ...rows.map(([, value]) => lineCountOf(value, width)),
+    ...notes.map((note) => lineCountOf(note, COLUMNS)),
   ];
   const longest = Math.max(0, ...lines);
   if (longest <= minLines) return undefined;
-  const at = lines.lastIndexOf(longest);
-  const kept = Math.min(longest - 1, Math.floor(MAX_HEIGHT_PX / LINE_PX));
+  const longestIndex = lines.lastIndexOf(longest);
+  const keptLines = Math.min(longest - 1, Math.floor(MAX_HEIGHT_PX / LINE_PX));
   return {
     ...content,
-    rows: rows.map((row, index) => (index === at ? [row[0], cut(row[1], kept * width)] : row)),
-    notes: notes.map((note, index) => (rows.length + index === at ? cut(note, kept * COLUMNS) : note)),
+    rows: rows.map((row, index) =>
+      index === longestIndex ? [row[0], truncate(row[1], keptLines * width)] : row,
+    ),
+    notes: notes.map((note, index) =>
+      rows.length + index === longestIndex ? truncate(note, keptLines * COLUMNS) : note,
+    ),
   };
 }
 

@@ -9,13 +9,13 @@ import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import { shortened } from '../text/shortened.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
 
-/** Columns for a host's name, and for its address. */
+/** The maximum width in columns of a host's name, and of its address. */
 const MAX_NAME_WIDTH = 30;
-/** Columns for the session's fate: two lines at most. */
-const MAX_FATE_WIDTH = 180;
+/** The maximum width in columns of the session's outcome, which is two lines. */
+const MAX_OUTCOME_WIDTH = 180;
 
 /** The position of an id. Columns count UTF-16 units. */
-interface IdPlace {
+interface IdPosition {
   readonly line: number;
   readonly character: number;
   readonly record: RecordWithNeighbours['record'] | undefined;
@@ -26,8 +26,10 @@ type SessionContext = Pick<HoverContext, 'sessions' | 'dialect' | 'correlateLink
   readonly clock: Clock | undefined;
 };
 
-/** Explains a session id: myid, timestamp and counter first, then its fate in one line. */
-export function explainSession(id: bigint, place: IdPlace, context: SessionContext): string {
+/**
+ * Explains a session id: myid, timestamp and counter first, then one line on what happened to the session.
+ */
+export function explainSession(id: bigint, position: IdPosition, context: SessionContext): string {
   const { sessions, clock, dialect } = context;
   const answer = sessions?.answer ?? sessionAnswer(id);
   if (answer.clock === 'unknown') return card(t('Session {0}', answer.id), '', [], [answer.reason]);
@@ -37,31 +39,39 @@ export function explainSession(id: bigint, place: IdPlace, context: SessionConte
     inlineCode(hex),
     escapeMarkdown(meaning),
   ]);
-  const stamp = dialect.timeBase === 'utc' || dialect.timeBase === 'local' ? place.record?.stamp : undefined;
+  const stamp =
+    dialect.timeBase === 'utc' || dialect.timeBase === 'local' ? position.record?.stamp : undefined;
   const isDated = stamp !== undefined && Number.isFinite(stamp);
-  const readerAt = isDated ? clock?.toInstant(stamp) : undefined;
-  const fate = outcomeLine(answer, zone, readerAt);
-  const summary = [fate && shortened(fate, MAX_FATE_WIDTH), hashWarning(answer), readingStatus(sessions)];
-  const isOnDatedLine = isDated && place.record?.line === place.line;
+  const hoveredAt = isDated ? clock?.toInstant(stamp) : undefined;
+  const outcome = outcomeLine(answer, zone, hoveredAt);
+  const summary = [
+    outcome && shortened(outcome, MAX_OUTCOME_WIDTH),
+    hashWarning(answer),
+    readingStatus(sessions),
+  ];
+  const isOnDatedLine = isDated && position.record?.line === position.line;
   return [
     `**${escapeMarkdown(decodedTitle(answer))}**`,
     '---',
     table(['', '', ''], parts),
     summary.flatMap((line) => (line ? escapeMarkdown(line) : [])).join('  \n'),
-    footer(answer, place, isOnDatedLine ? context.correlateLink?.(place.line) : undefined, sessions),
+    footer(answer, position, isOnDatedLine ? context.correlateLink?.(position.line) : undefined, sessions),
   ]
     .filter(Boolean)
     .join('\n\n');
 }
 
-/** Says why the fate may be incomplete, or that no log has the session. */
+/** Says why the outcome may be incomplete, or that no log mentions the session. */
 function readingStatus(sessions: HoverSessions | undefined): string | undefined {
   if (!sessions) return undefined;
   if (!sessions.answer) return t('The logs are still being read.');
   const { logs } = sessions.answer;
-  const length = logs?.pending.length ?? 0;
-  if (length > 0)
-    return t(length === 1 ? 'One log is still being read.' : '{0} logs are still being read.', length);
+  const pendingCount = logs?.pending.length ?? 0;
+  if (pendingCount > 0)
+    return t(
+      pendingCount === 1 ? 'One log is still being read.' : '{0} logs are still being read.',
+      pendingCount,
+    );
   if (sessions.isPartial) return t('The logs are still being read.');
   if (!logs) return undefined;
   if (sessions.skippedLogs > 0) return t('Logs not searched: {0}', sessions.skippedLogs);
@@ -69,17 +79,20 @@ function readingStatus(sessions: HoverSessions | undefined): string | undefined 
   return (logs.seen ?? sessions.answer.client) ? undefined : t('Not found in the logs.');
 }
 
-/** Links, or a hint for editors without our commands. An id outside a dated line is correlated at the session's end, or at its first line. */
+/**
+ * Returns the links, or a hint for editors without our commands. If the id is not on a dated line, the
+ * Correlate link uses the session's end, or else its first mention.
+ */
 function footer(
   { id, logs }: SessionAnswer,
-  { line, character }: IdPlace,
+  { line, character }: IdPosition,
   correlateHere: string | undefined,
   sessions: HoverSessions | undefined,
 ): string {
   const links = sessions?.links;
   if (!links) return logs?.seen ? t('Full history: {0}', inlineCode(`log-lens session ${id} FOLDER`)) : '';
-  const elsewhere = logs && (endingStepOf(logs.life) ?? logs.seen?.first);
-  const correlate = correlateHere ?? (elsewhere && links.correlate(elsewhere.uri, elsewhere.line));
+  const fallbackLine = logs && (endingStepOf(logs.life) ?? logs.seen?.first);
+  const correlate = correlateHere ?? (fallbackLine && links.correlate(fallbackLine.uri, fallbackLine.line));
   return [
     `[${t('History')}](${links.history(id)})`,
     `[${t('References')}](${links.references(line, character)})`,

@@ -12,7 +12,7 @@ import { renderCard, type PopupRow } from './popup.ts';
  */
 export function explainTimestamp(
   stamp: Stamp,
-  place: RecordWithNeighbours | undefined,
+  recordContext: RecordWithNeighbours | undefined,
   context: HoverContext,
 ): string {
   const { clock, zones, correlateLink, dialect } = context;
@@ -32,7 +32,7 @@ export function explainTimestamp(
   const moment = clock.toInstant(stamp);
   const logZone = clock.zone;
   const rows: PopupRow[] = [];
-  if (offsetLabel(moment, logZone.name) !== 'UTC') rows.push(['UTC', utcSeenFrom(moment, logZone.name)]);
+  if (offsetLabel(moment, logZone.name) !== 'UTC') rows.push(['UTC', formatUtc(moment, logZone.name)]);
   for (const zone of new Set(zones)) {
     if (zone !== logZone.name && offsetLabel(moment, zone) !== 'UTC')
       rows.push([zone, formatMoment(moment, zone), 'optional']);
@@ -44,16 +44,16 @@ export function explainTimestamp(
   const { offsetMs } = clock.uncorrected ?? clock;
   if (offsetMs !== 0) rows.push([t('Clock'), t('{0} ahead (corrected)', formatDelta(offsetMs))]);
   if (clock.error) rows.push([t('Clock'), clock.error.notes.join(' ')]);
-  const distances = neighbours(moment, context.isExcerpt ? undefined : place, context);
+  const distances = describeGaps(moment, context.isExcerpt ? undefined : recordContext, context);
   if (distances) rows.push([t('Gaps'), distances]);
-  const link = place && correlateLink?.(place.record.line);
+  const link = recordContext && correlateLink?.(recordContext.record.line);
   const footer = link ? { footer: `[${t('Correlate around this line')}](${link})` } : {};
   const heading = { title: formatMoment(moment, logZone.name), remark: t(weekday(moment, logZone.name)) };
   return renderCard({ ...heading, rows, ...footer }, context.popup);
 }
 
 /** Formats an instant in UTC, with the date if that differs from the date in `zone`. */
-function utcSeenFrom(moment: Instant, zone: string): string {
+function formatUtc(moment: Instant, zone: string): string {
   const utc = formatMoment(moment, 'UTC');
   return utc.slice(0, 10) === formatMoment(moment, zone).slice(0, 10) ? formatTime(moment, 'UTC') : utc;
 }
@@ -64,18 +64,18 @@ const formatDistance = (ms: number): string =>
     ? formatDelta(ms)
     : `${ms < 0 ? '−' : '+'}${(Math.abs(ms) / 1000).toFixed(3)} s`;
 
-function neighbours(
+function describeGaps(
   moment: Instant,
-  place: RecordWithNeighbours | undefined,
+  recordContext: RecordWithNeighbours | undefined,
   { clock }: HoverContext,
 ): string | undefined {
   const distance = (stamp: Stamp | undefined): number | undefined =>
     stamp === undefined || !Number.isFinite(stamp) ? undefined : clock.toInstant(stamp) - moment;
-  const previous = distance(place?.previous?.stamp);
-  const next = distance(place?.next?.stamp);
-  const words = [
+  const previous = distance(recordContext?.previous?.stamp);
+  const next = distance(recordContext?.next?.stamp);
+  const texts = [
     previous === undefined ? undefined : t('{0} since the previous entry', formatDistance(-previous)),
     next === undefined ? undefined : t('{0} until the next entry', formatDistance(next).replace(/^\+/, '')),
   ].filter((text) => text !== undefined);
-  return words.length === 0 ? undefined : words.join(' · ');
+  return texts.length === 0 ? undefined : texts.join(' · ');
 }

@@ -8,13 +8,16 @@ import { formatHash } from '../sessions/decodedId.ts';
 import { escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import type { Popup } from './popup.ts';
 
-/** Sessions listed in VS Code's hover, and in that of other editors. */
+/** The maximum number of sessions listed in VS Code's hover, and in that of other editors. */
 const MAX_ROWS_IN_POPUP = 4;
 const MAX_ROWS = 20;
 /** Java 8 turns a HashMap bucket with more entries than this into a tree. */
 const TREEIFY_THRESHOLD = 8;
 
-/** Explains a learner's reply to a ping: how many sessions it lists, and how many of them share a Java hash. Those come first. */
+/**
+ * Explains a learner's reply to a ping, which lists the sessions it touched. Sessions that share a Java hash
+ * are counted and listed first.
+ */
 export function explainTouches(touches: readonly SessionTouch[], popup?: Popup): string {
   const groups = hashCollisions(touches.map(({ session }) => session));
   const ranks = new Map(groups.flat().map((id, rank) => [id, rank]));
@@ -33,7 +36,7 @@ export function explainTouches(touches: readonly SessionTouch[], popup?: Popup):
     heading.join(' · '),
     '---',
     escapeMarkdown(collisionNote(groups)),
-    table(spaced(columns), listed.map(rowOf).map(spaced)),
+    table(withColumnGaps(columns), listed.map(rowOf).map(withColumnGaps)),
   ].join('\n\n');
 }
 
@@ -64,7 +67,7 @@ function collisionNote(groups: readonly (readonly bigint[])[]): string {
 }
 
 /** VS Code leaves almost no space between columns. */
-const spaced = (cells: readonly string[]): string[] =>
+const withColumnGaps = (cells: readonly string[]): string[] =>
   cells.map((cell, column) => (column < cells.length - 1 ? `${cell}&nbsp;` : cell));
 
 function rowOf({ session, timeoutMs }: SessionTouch): string[] {

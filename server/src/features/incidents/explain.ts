@@ -14,22 +14,22 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { incidents } from './incidents.ts';
 
-export const noKnownLines = (): string =>
+export const noKnownLinesText = (): string =>
   t(
     'No line of a ZooKeeper server or client was recognised in this text. Include whole lines, with the exception and its stack trace.',
   );
 
-/** The reason for a refusal is looked for in so many lines. */
+/** The number of lines examined to explain why a text was not recognised. */
 const MAX_EXAMINED_LINES = 1_000;
 
-/** Whether a text has any line that an answer can be about. */
+/** Whether a text has any line of a ZooKeeper server or client. */
 export async function hasKnownLines(
   { servers, problems }: IncidentsAnswer,
   snapshot: Snapshot,
   { signal }: TaskControl = {},
 ): Promise<boolean> {
-  const texts = [snapshot, ...standInsOf(snapshot).map((standIn) => standIn.snapshot)];
-  const ensembles = await Promise.all(texts.map((text) => text.ensemble(signal)));
+  const snapshots = [snapshot, ...standInsOf(snapshot).map((standIn) => standIn.snapshot)];
+  const ensembles = await Promise.all(snapshots.map((candidate) => candidate.ensemble(signal)));
   return (
     snapshot.logs.length + servers + problems.length > 0 || ensembles.some(({ clients }) => clients?.length)
   );
@@ -51,7 +51,7 @@ export async function explain(
   if (!(await hasKnownLines(answer, snapshot, control))) {
     const cause = causeOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
-    return { title, blocks: [{ text: noKnownLines() }, ...reasons] };
+    return { title, blocks: [{ text: noKnownLinesText() }, ...reasons] };
   }
   const { shown, notes } = await prepareForDisplay(answer, snapshot);
   return {

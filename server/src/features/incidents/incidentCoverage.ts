@@ -14,22 +14,22 @@ interface TimeRange {
 }
 
 /** The counts in an answer. */
-interface Outcome {
+interface AnswerCounts {
   readonly incidents: number;
   readonly problems: number;
   readonly omissions: number;
 }
 
-/** Says which servers and times an answer covers, and what the logs cannot show. `requestedSpan` is the requested time range. */
-export function coverageNotes(cluster: Cluster, outcome: Outcome, requestedSpan: TimeRange): string[] {
-  const count = outcome.incidents;
+/** Says which servers and times an answer covers, and what the logs cannot show. */
+export function coverageNotes(cluster: Cluster, counts: AnswerCounts, requestedSpan: TimeRange): string[] {
+  const count = counts.incidents;
   const { servers, span } = cluster;
   if (!span && count === 0 && clientsWithoutServerLogs(cluster).length > 0)
-    return clientNotes(cluster, outcome);
+    return clientNotes(cluster, counts);
   if (!span) return [noSpanNote(cluster, count)];
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
-  const complete = servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
-  if (count > 0 || complete.length === 0 || complete.length < servers.length) return notes;
+  const withCompleteLogs = servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
+  if (count > 0 || withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;
   const unproven = servers.filter(
     ({ periods }) =>
       !periods.some(isServing) &&
@@ -40,30 +40,30 @@ export function coverageNotes(cluster: Cluster, outcome: Outcome, requestedSpan:
       ...notes,
       t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
     ];
-  return [...notes, ...allClearNotes(cluster, span, requestedSpan, outcome)];
+  return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
 }
 
 /** Logs that were collected together begin and end within this time of each other. */
-const TOGETHER_MS = 60_000;
+const COLLECTION_SKEW_MS = 60_000;
 
 /** Says in which part of the requested time the logs of all servers show no incident. */
 function allClearNotes(
   cluster: Cluster,
   span: Interval,
   requestedSpan: TimeRange,
-  outcome: Outcome,
+  counts: AnswerCounts,
 ): string[] {
   const { servers, ensemble } = cluster;
   const moment = (at: number): string => formatMoment(instant(at), mostCommonZone(ensemble));
   if (requestedSpan.from > span.to || requestedSpan.to < span.from)
     return [t('The logs cover only {0} to {1}.', moment(span.from), moment(span.to))];
-  const shown = servers.map((server) => ({ server, ...availableSpan(server) }));
-  const from = Math.max(requestedSpan.from, ...shown.map((entry) => entry.from));
-  const to = Math.min(requestedSpan.to, ...shown.map((entry) => entry.to));
-  const partial = shown.filter(
+  const availability = servers.map((server) => ({ server, ...availableSpan(server) }));
+  const from = Math.max(requestedSpan.from, ...availability.map((entry) => entry.from));
+  const to = Math.min(requestedSpan.to, ...availability.map((entry) => entry.to));
+  const partial = availability.filter(
     (entry) =>
-      entry.from > Math.max(requestedSpan.from, span.from + TOGETHER_MS) ||
-      entry.to < Math.min(requestedSpan.to, span.to - TOGETHER_MS),
+      entry.from > Math.max(requestedSpan.from, span.from + COLLECTION_SKEW_MS) ||
+      entry.to < Math.min(requestedSpan.to, span.to - COLLECTION_SKEW_MS),
   );
   return [
     ...partial.map((entry) =>
@@ -76,16 +76,16 @@ function allClearNotes(
     ),
     from >= to
       ? t('No incident found, but the logs do not show that all servers were available in that time.')
-      : allClear(cluster, moment(from), moment(to), outcome),
+      : allClearText(cluster, moment(from), moment(to), counts),
   ];
 }
 
-function allClear({ servers, size }: Cluster, from: string, to: string, outcome: Outcome): string {
-  if (outcome.omissions > 0)
+function allClearText({ servers, size }: Cluster, from: string, to: string, counts: AnswerCounts): string {
+  if (counts.omissions > 0)
     return t('No incident found between {0} and {1}, but the analysis is incomplete.', from, to);
   if (size > servers.length)
     return t('No outage of {0} found between {1} and {2}.', formatServerList(servers), from, to);
-  return outcome.problems > 0
+  return counts.problems > 0
     ? t('No server dropped out between {0} and {1}, but there are problems.', from, to)
     : t('No incident found between {0} and {1}.', from, to);
 }
@@ -108,8 +108,8 @@ function availableSpan({ periods }: Server): TimeRange {
   };
 }
 
-/** Says what the logs of clients can show without those of the servers. */
-function clientNotes(cluster: Cluster, { problems }: Outcome): string[] {
+/** Returns the notes for an answer that is based on client logs alone. */
+function clientNotes(cluster: Cluster, { problems }: AnswerCounts): string[] {
   const notices = clientsWithoutServerLogs(cluster).flatMap((client) => client.notices);
   const isWithoutSasl =
     notices.some(({ kind }) => kind === 'sasl-not-configured') &&
@@ -199,19 +199,19 @@ function missingLogNotes({ servers, serversWithoutLogs, size, ensemble }: Cluste
 const hasServerLog = ({ node }: Member): boolean => node.logs.some(({ dialect }) => dialect.catalogue);
 
 function excerptNotes({ servers, excerptLogs }: Cluster): string[] {
-  const sparse = servers.filter(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
-  if (excerptLogs.excerpts.length > 0 && sparse.length === servers.length)
+  const excerptServers = servers.filter(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
+  if (excerptLogs.excerpts.length > 0 && excerptServers.length === servers.length)
     return [
       t(
         'These logs are excerpts, or have only warnings and errors. They may not show every incident, or every server of the ensemble.',
       ),
     ];
-  return sparse.length === 0
+  return excerptServers.length === 0
     ? []
     : [
         t(
           'The logs of {0} are excerpts, or have only warnings and errors. They may not show every incident.',
-          formatServerList(sparse),
+          formatServerList(excerptServers),
         ),
       ];
 }

@@ -9,12 +9,12 @@ import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';
 
 const MAX_NOTES = 5;
-const MAX_QUOTE = 100;
+const MAX_QUOTE_LENGTH = 100;
 /** In a paste of so few records, each was chosen on purpose. */
 const FEW_RECORDS = 3;
 
-/** Trouble that ZooKeeper logs at level INFO. */
-const NOTABLE: ReadonlySet<string | undefined> = new Set<MessageKind>([
+/** Kinds of messages that indicate trouble although ZooKeeper logs them at level INFO. */
+const NOTABLE_KINDS: ReadonlySet<string | undefined> = new Set<MessageKind>([
   'snapshot-invalid',
   'session-expired',
   'session-refused',
@@ -23,20 +23,21 @@ const NOTABLE: ReadonlySet<string | undefined> = new Set<MessageKind>([
 ]);
 
 /**
- * Explains the lines of a short excerpt, and says which are harmless. This is the answer if they show no
- * trouble.
+ * Explains the lines of a short excerpt, and says which are harmless. Used if no incident or problem was
+ * found.
  */
 export async function lineNotes(cluster: Cluster): Promise<string[]> {
-  // Whoever pastes a whole start asks about its warnings too.
+  // A user who pastes a whole server start also wants its warnings explained.
   const isPasted = isPastedText(cluster);
   const logs = (isPasted ? cluster.servers : shortExcerpts(cluster)).flatMap((server) => server.logs);
   const records = (await Promise.all(logs.map(({ log }) => allRecords(log)))).flat();
   const warnings = records.filter(({ level }) => weightOf(level) >= weightOf('WARN'));
   const others = records.filter(
-    (record) => !warnings.includes(record) && (NOTABLE.has(record.kind) || whyHarmless(record) !== undefined),
+    (record) =>
+      !warnings.includes(record) && (NOTABLE_KINDS.has(record.kind) || whyHarmless(record) !== undefined),
   );
   const chosen = [...warnings, ...others, ...(records.length <= FEW_RECORDS ? records : [])];
-  const notes = new Map<string, { readonly words: string; readonly isHarmless: boolean }>();
+  const notes = new Map<string, { readonly text: string; readonly isHarmless: boolean }>();
   for (const record of chosen) {
     const reason = whyHarmless(record);
     const meaning =
@@ -48,15 +49,18 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
         ? t('This message is not known, so it may or may not matter.')
         : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
-    const quote = quoteLog(shortened(textOfRecord(record), MAX_QUOTE));
-    const words = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
-    notes.set(meaning, { words, isHarmless: reason !== undefined });
+    const quote = quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));
+    const text = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
+    notes.set(meaning, { text, isHarmless: reason !== undefined });
   }
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
-  return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ words }) => words)];
+  return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ text }) => text)];
 }
 
-/** From 3.5, a server starts without a client port. Its server.N line may give one, which only a later line shows. */
+/**
+ * Warns of a missing client port. From 3.5, a server starts without one. Its server.N line may set one, which
+ * only a later log line shows.
+ */
 function clientPortNotes(records: readonly LogRecord[]): string[] {
   const isUnset = (key: string): boolean => records.some(({ message }) => message === `${key} is not set`);
   const isBound = records.some(({ kind }) => kind === 'client-port-bound');
@@ -80,7 +84,7 @@ function whyClosed({ kind, message, fields }: LogRecord): string | undefined {
     : t('The server closed a client connection because of this error.');
 }
 
-/** Explains the expiry of a session whose last line before it shows that the client closed its connection. */
+/** Explains a session's expiry if the previous line about it shows that the client closed its connection. */
 function whyExpired(expiry: LogRecord, records: readonly LogRecord[]): string | undefined {
   const id = expiry.kind === 'session-expired' ? expiry.fields['sessionId'] : undefined;
   const last = records.findLast(

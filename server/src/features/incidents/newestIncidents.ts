@@ -9,7 +9,10 @@ import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import { Snapshot } from '../../workspace/snapshot.ts';
 import { incidentOf, toProtocolSpan } from './incidents.ts';
 
-/** Smaller logs are read whole in about the time that analysing their newest part takes. */
+/**
+ * The amount of unread logs from which the newest incidents are shown first. Smaller logs are read completely
+ * in about the same time.
+ */
 const MIN_UNREAD_BYTES = 1e9;
 /** How much of each server's logs is read. */
 const NEWEST_BYTES = 64 << 20;
@@ -41,11 +44,11 @@ export async function newestIncidents(
     { ...snapshot.context, servers: { serverOfLog: undefined }, complete: undefined },
   );
   await readServerLogs(newest);
-  const oldest = parts.flatMap(({ logs, isCut }) => (isCut ? logs.slice(-1) : []));
-  const found = await mapConcurrently(await newest.ensembles(control.signal), 1, async (ensemble) => {
+  const truncatedLogs = parts.flatMap(({ logs, isCut }) => (isCut ? logs.slice(-1) : []));
+  const results = await mapConcurrently(await newest.ensembles(control.signal), 1, async (ensemble) => {
     const { cluster, serverIncidents } = await findIncidents(ensemble, control);
     const { roster, clocks } = cluster.ensemble;
-    const starts = oldest.map(({ uri }) => {
+    const starts = truncatedLogs.map(({ uri }) => {
       const first = roster.factsByLog.get(uri)?.first;
       return (first === undefined ? undefined : clocks.get(uri)?.toInstant(first)) ?? -Infinity;
     });
@@ -54,10 +57,10 @@ export async function newestIncidents(
     return { incidents, offset: toProtocolSpan(cluster).zoneOffsetMinutes };
   });
   return {
-    incidents: found
+    incidents: results
       .flatMap(({ incidents }) => incidents)
       .map(({ from, kind, title, words }) => ({ from, kind, title, words }))
       .sort((a, b) => a.from - b.from),
-    zoneOffsetMinutes: found[0]?.offset ?? 0,
+    zoneOffsetMinutes: results[0]?.offset ?? 0,
   };
 }

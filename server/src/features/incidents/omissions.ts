@@ -29,7 +29,7 @@ export function withLaterOmissions(
 ): Notes {
   const later = cluster.omissions
     .within(span)
-    .filter(({ note }) => !omissions.some((words) => words.startsWith(note)))
+    .filter(({ note }) => !omissions.some((text) => text.startsWith(note)))
     .map((omission) => omissionText(omission, mostCommonZone(cluster.ensemble)));
   const all = [...later, ...omissions];
   return { ...(all.length > 0 && { omissions: all }), notes: [...later, ...notes] };

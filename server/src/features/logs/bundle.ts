@@ -31,9 +31,9 @@ export async function openBundle(
   params: BundleParams,
   control: TaskControl = {},
 ): Promise<OpenedBundle> {
-  const place = placeOf(params);
-  const { file } = place;
-  return withPlainErrors(workspace, place, control, async () => {
+  const location = locationOf(params);
+  const { file } = location;
+  return withReadableErrors(workspace, location, control, async () => {
     const { bundles } = workspace.catalogue;
     const { files } = await bundles.list({ file, inside: [] }, control);
     const inside = await findLogsInArchives(bundles, { named: [file] }, control);
@@ -56,7 +56,7 @@ export async function openBundle(
 
 /** Closes an archive and removes its logs from the workspace. */
 export function closeBundle(workspace: Workspace, params: BundleParams): null {
-  const { file } = placeOf(params);
+  const { file } = locationOf(params);
   workspace.openBundles = workspace.openBundles.filter((open) => open !== file);
   return null;
 }
@@ -67,22 +67,22 @@ export async function listBundle(
   params: BundleParams,
   control: TaskControl = {},
 ): Promise<BundleEntry[]> {
-  const place = placeOf(params);
-  return withPlainErrors(workspace, place, control, async () => {
-    const { outer, path } = splitPlace(place);
+  const location = locationOf(params);
+  return withReadableErrors(workspace, location, control, async () => {
+    const { outer, path } = splitLocation(location);
     const { files } = await workspace.catalogue.bundles.list(outer, control);
-    const start = path === '' ? '' : `${path}/`;
+    const prefix = path === '' ? '' : `${path}/`;
     const entries = new Map<string, BundleEntry>();
     for (const [name, volume] of files) {
-      if (!name.startsWith(start)) continue;
-      const rest = name.slice(start.length);
+      if (!name.startsWith(prefix)) continue;
+      const rest = name.slice(prefix.length);
       const slash = rest.indexOf('/');
       const child = slash < 0 ? rest : rest.slice(0, slash);
       if (slash < 0 && entries.has(child)) continue;
       const kind = slash >= 0 ? 'folder' : BUNDLE_EXTENSION.test(child) ? 'bundle' : 'file';
-      const inside = [...outer.inside, `${start}${child}`, ...(kind === 'bundle' ? [''] : [])];
+      const inside = [...outer.inside, `${prefix}${child}`, ...(kind === 'bundle' ? [''] : [])];
       const bytes = kind === 'file' ? volume.size : 0;
-      entries.set(child, { uri: bundleUri({ file: place.file, inside }), name: child, kind, bytes });
+      entries.set(child, { uri: bundleUri({ file: location.file, inside }), name: child, kind, bytes });
     }
     const rank = ({ kind }: BundleEntry): number => (kind === 'folder' ? 0 : 1);
     return [...entries.values()].sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
@@ -95,9 +95,9 @@ export async function statBundle(
   params: BundleParams,
   control: TaskControl = {},
 ): Promise<BundleStat> {
-  const place = placeOf(params);
-  return withPlainErrors(workspace, place, control, async () => {
-    const { outer, path } = splitPlace(place);
+  const location = locationOf(params);
+  return withReadableErrors(workspace, location, control, async () => {
+    const { outer, path } = splitLocation(location);
     const { files, changedMs } = await workspace.catalogue.bundles.list(outer, control);
     const file = files.get(path);
     if (file) return { kind: 'file', bytes: file.size, changedMs };
@@ -115,9 +115,9 @@ export async function readBundle(
   params: BundleReadParams,
   control: TaskControl = {},
 ): Promise<BundleBytes> {
-  const place = placeOf(params);
-  return withPlainErrors(workspace, place, control, async () => {
-    const volume = await workspace.catalogue.bundles.contentOf(place, control);
+  const location = locationOf(params);
+  return withReadableErrors(workspace, location, control, async () => {
+    const volume = await workspace.catalogue.bundles.contentOf(location, control);
     return volume.withSource(async ({ source }) => {
       const bytes = new Uint8Array(Math.max(0, Math.min(params.bytes, MAX_BYTES, source.size - params.from)));
       const read = await source.read(bytes, params.from);
@@ -126,24 +126,24 @@ export async function readBundle(
   });
 }
 
-function placeOf({ uri }: BundleParams): BundleLocation {
-  const place = parseBundleUri(uri);
-  if (place) return place;
+function locationOf({ uri }: BundleParams): BundleLocation {
+  const location = parseBundleUri(uri);
+  if (location) return location;
   if (uri.startsWith('file:'))
     return parseBundleUri(bundleUri({ file: uri, inside: [''] })) as BundleLocation;
   throw new CannotAnswer(t("{0}: only archives on this machine's disk can be opened.", uri));
 }
 
-/** Splits a place into the innermost archive and the path within it. */
-const splitPlace = ({ file, inside }: BundleLocation): { outer: BundleLocation; path: string } => ({
+/** Splits a location into the innermost archive and the path within it. */
+const splitLocation = ({ file, inside }: BundleLocation): { outer: BundleLocation; path: string } => ({
   outer: { file, inside: inside.slice(0, -1) },
   path: (inside.at(-1) ?? '').replace(/\/$/, ''),
 });
 
 /** Runs `answer`, and turns its errors into {@link CannotAnswer} with the name of the file. */
-async function withPlainErrors<Result>(
+async function withReadableErrors<Result>(
   workspace: Workspace,
-  place: BundleLocation,
+  location: BundleLocation,
   { signal }: TaskControl,
   answer: () => Promise<Result>,
 ): Promise<Result> {
@@ -151,7 +151,7 @@ async function withPlainErrors<Result>(
     return await answer();
   } catch (error) {
     signal?.throwIfAborted();
-    throw new CannotAnswer(t('{0}: {1}.', workspace.shownPath(bundleUri(place)), readingProblem(error)), {
+    throw new CannotAnswer(t('{0}: {1}.', workspace.shownPath(bundleUri(location)), readingProblem(error)), {
       cause: error,
     });
   }

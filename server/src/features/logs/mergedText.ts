@@ -5,7 +5,7 @@ import { visibleText } from '../../protocol/visibleText.ts';
 export const transactionKey = ({ kind, stamp, message }: LogRecord): string | undefined =>
   kind === 'transaction' ? `${stamp} ${message}` : undefined;
 
-const PLAIN: readonly (readonly [RegExp, string])[] = [
+const ASCII_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g, ' '],
   [/[\u2010-\u2015\u2212]/g, '-'],
   [/[\u00b4\u2018-\u201b\u2032]/g, "'"],
@@ -26,8 +26,8 @@ const PLAIN: readonly (readonly [RegExp, string])[] = [
  */
 export function asciiPunctuation(text: string): string {
   if (!/[^ -~]/.test(text)) return text;
-  return PLAIN.reduce((plain, [marks, ascii]) => plain.replace(marks, ascii), visibleText(text)).replace(
-    /[\uff01-\uff5e]/g,
-    (wide) => wide.normalize('NFKC'),
-  );
+  return ASCII_REPLACEMENTS.reduce(
+    (plain, [pattern, ascii]) => plain.replace(pattern, ascii),
+    visibleText(text),
+  ).replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'));
 }

@@ -16,26 +16,26 @@ export async function documentHighlights(
   target: SearchTarget,
   signal?: AbortSignal,
 ): Promise<DocumentHighlight[]> {
-  const places: DocumentHighlight[] = [];
+  const highlights: DocumentHighlight[] = [];
   for (let from = 0; from < source.lineCount; from += BATCH_LINES) {
     signal?.throwIfAborted();
     for (const [index, text] of source
       .lines(from, Math.min(source.lineCount, from + BATCH_LINES))
       .entries()) {
-      const columns = target.spellings.flatMap((form) => columnsOf(text, form));
+      const columns = target.spellings.flatMap((spelling) => columnsOf(text, spelling));
       if (columns.length === 0) continue;
       const line = from + index;
       for (const { start, end } of mentionsOn(text, dialect, target, columns)) {
-        places.push({ range: { start: { line, character: start }, end: { line, character: end } } });
+        highlights.push({ range: { start: { line, character: start }, end: { line, character: end } } });
       }
     }
     await new Promise((resolve) => setImmediate(resolve));
   }
-  return places;
+  return highlights;
 }
 
-function columnsOf(text: string, form: string): number[] {
+function columnsOf(text: string, spelling: string): number[] {
   const columns: number[] = [];
-  for (let at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + 1)) columns.push(at);
+  for (let at = text.indexOf(spelling); at >= 0; at = text.indexOf(spelling, at + 1)) columns.push(at);
   return columns;
 }

@@ -12,7 +12,7 @@ import { mentionsOn, type SearchTarget } from './searchTarget.ts';
 /** The number of logs searched concurrently. */
 const CONCURRENCY = 4;
 /** The maximum number of results. */
-export const MAX_PLACES = 20_000;
+export const MAX_REFERENCES = 20_000;
 /** How long to work before yielding to other requests. */
 const WORK_MS = 8;
 
@@ -45,24 +45,24 @@ export async function findReferences(
   report: (batch: Location[]) => void = () => undefined,
   control: TaskControl = {},
 ): Promise<Location[]> {
-  const needles = target.spellings.map((form) => encoder.encode(form));
+  const needles = target.spellings.map((spelling) => encoder.encode(spelling));
   const indexKey =
     target.id !== undefined && isIndexedId(target.id, target.spellings) ? target.id : target.endpoint;
-  const read = new Map<LogFile, number>();
+  const bytesRead = new Map<LogFile, number>();
   let count = 0;
   const byLog = await mapConcurrently(logs, CONCURRENCY, async (log) => {
-    const places: Location[] = [];
-    if (target.id !== undefined && !log.dialect.ids) return places;
+    const locations: Location[] = [];
+    if (target.id !== undefined && !log.dialect.ids) return locations;
     const progress = (bytes: number): void => {
-      read.set(log, bytes);
-      control.progress?.([...read.values()].reduce((sum, size) => sum + size, 0));
+      bytesRead.set(log, bytes);
+      control.progress?.([...bytesRead.values()].reduce((sum, size) => sum + size, 0));
     };
     const collect = async (lines: readonly FoundLine[]): Promise<boolean> => {
-      if (count > MAX_PLACES) return false;
-      const here = await placesOn(log, lines, target, places.at(-1)?.range.start);
-      count += here.length;
-      for (const place of here) places.push(place);
-      if (here.length > 0) report(here);
+      if (count > MAX_REFERENCES) return false;
+      const batchLocations = await locationsOn(log, lines, target, locations.at(-1)?.range.start);
+      count += batchLocations.length;
+      for (const location of batchLocations) locations.push(location);
+      if (batchLocations.length > 0) report(batchLocations);
       return true;
     };
     try {
@@ -71,33 +71,35 @@ export async function findReferences(
       control.signal?.throwIfAborted();
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     }
-    return places;
+    return locations;
   });
   // A search for one id is usually followed by another, so build the index now.
   if (target.id !== undefined) for (const log of logs) void log.search?.indexIds().catch(() => undefined);
-  return byLog.flat().slice(0, MAX_PLACES);
+  return byLog.flat().slice(0, MAX_REFERENCES);
 }
 
-async function placesOn(
+async function locationsOn(
   log: LogFile,
   lines: readonly FoundLine[],
   target: SearchTarget,
   last: Position | undefined,
 ): Promise<Location[]> {
-  const places: Location[] = [];
-  let before = last;
+  const locations: Location[] = [];
+  let previous = last;
   let workStart = performance.now();
   for (const hit of lines) {
-    const text = hit.bytes ? textOf(hit.bytes, hit.offset) : await log.read((source) => lineOf(source, hit));
+    const text = hit.bytes
+      ? decodeLine(hit.bytes, hit.offset)
+      : await log.read((source) => readWholeLine(source, hit));
     if (!text) continue;
-    const columns = hit.matchOffsets.map((place) => text.columnOf(place));
+    const columns = hit.matchOffsets.map((offset) => text.columnOf(offset));
     for (const { start, end } of mentionsOn(text.line, log.dialect, target, columns)) {
       const { line } = hit;
       // A line at the end of a chunk may be reported in two parts, with the same match in both.
-      const isRepeated = before?.line === line && before.character >= start;
+      const isRepeated = previous?.line === line && previous.character >= start;
       if (isRepeated) continue;
-      before = { line, character: start };
-      places.push({
+      previous = { line, character: start };
+      locations.push({
         uri: log.uri,
         range: { start: { line, character: start }, end: { line, character: end } },
       });
@@ -106,7 +108,7 @@ async function placesOn(
     await new Promise((resolve) => setImmediate(resolve));
     workStart = performance.now();
   }
-  return places;
+  return locations;
 }
 
 interface LineText {
@@ -115,18 +117,18 @@ interface LineText {
   columnOf(offset: number): number;
 }
 
-function textOf(bytes: Uint8Array, lineOffset: number): LineText {
+function decodeLine(bytes: Uint8Array, lineOffset: number): LineText {
   const line = decoder.decode(bytes);
-  const isPlain = line.length === bytes.length;
+  const isSingleByte = line.length === bytes.length;
   return {
     line: line.replace(/\r$/, ''),
     columnOf: (offset) =>
-      isPlain ? offset - lineOffset : decoder.decode(bytes.subarray(0, offset - lineOffset)).length,
+      isSingleByte ? offset - lineOffset : decoder.decode(bytes.subarray(0, offset - lineOffset)).length,
   };
 }
 
 /** Reads the whole of a partly reported line. Returns undefined if it is too long. */
-async function lineOf(
+async function readWholeLine(
   source: ByteSource,
   { offset, matchOffsets }: FoundLine,
 ): Promise<LineText | undefined> {
@@ -137,7 +139,7 @@ async function lineOf(
     const all = bytes.subarray(0, await source.read(bytes, offset));
     const lineFeed = all.indexOf(LF, before);
     if (lineFeed < 0 && all.length === size && size < 2 * MAX_FOUND_LINE_BYTES) continue;
-    return textOf(lineFeed < 0 ? all : all.subarray(0, lineFeed), offset);
+    return decodeLine(lineFeed < 0 ? all : all.subarray(0, lineFeed), offset);
   }
 }
 
@@ -154,15 +156,15 @@ export async function referencesInNotes(
   signal?: AbortSignal,
 ): Promise<Location[]> {
   if (!inNotes) return [];
-  const places: Location[] = [];
+  const locations: Location[] = [];
   for (const { uri, lines } of await notesAmong(foreign, signal)) {
     for (const [line, text] of lines.entries())
       for (const { start, end } of inNotes(text))
-        places.push({
+        locations.push({
           uri,
           range: { start: { line, character: start }, end: { line, character: end } },
         });
     await new Promise((resolve) => setImmediate(resolve));
   }
-  return places;
+  return locations;
 }

@@ -53,18 +53,18 @@ export function searchTargetOf(token: Token): SearchTarget | undefined {
 }
 
 /**
- * Finds the tokens on a line that refer to the target. `within` has the UTF-16 columns at which a spelling
+ * Finds the tokens on a line that refer to the target. `columns` has the UTF-16 columns at which a spelling
  * was found.
  */
 export function mentionsOn(
   line: string,
   dialect: Dialect,
   target: SearchTarget,
-  within: readonly number[],
+  columns: readonly number[],
 ): { start: number; end: number }[] {
   const tokens = target.id === undefined ? dialect.tokens([line], 0) : (dialect.ids?.(line) ?? []);
   return tokens.filter(
     (token) =>
-      within.some((column) => token.start <= column && column < token.end) && target.isNamedBy(token),
+      columns.some((column) => token.start <= column && column < token.end) && target.isNamedBy(token),
   );
 }

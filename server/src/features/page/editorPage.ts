@@ -16,7 +16,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
 import { findingPage } from './findingPage.ts';
-import { stripAround } from './strip.ts';
+import { roleChartAround } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 
 /** Writes a page for the editor with the report's renderer, and links its evidence and commands. Rejects with the signal's reason. */
@@ -37,9 +37,9 @@ export async function editorPage(
   };
   if ('session' in about) return renderPage(await sessionPage(about.session, snapshot, nameOf, signal), uris);
   const zone = offsetText(zoneOffsetMinutes);
-  const zoned = outputStyleFor(zone, nameOf);
-  // The time under the title names the zone.
-  const layout: OutputStyle = { ...zoned, time: (at) => zoned.time(at).split(' ', 1).join() };
+  const zonedStyle = outputStyleFor(zone, nameOf);
+  // Times omit the time zone, because the one under the title shows it.
+  const layout: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
   const { shown, notes } = await prepareForDisplay(about, snapshot);
   let page: Page;
   if ('summary' in shown) page = summaryPage(shown.summary, zone, layout);
@@ -51,7 +51,7 @@ export async function editorPage(
     );
   else {
     const { incident } = shown;
-    const strip = await stripAround(incident, zone, snapshot, { signal });
+    const strip = await roleChartAround(incident, zone, snapshot, { signal });
     page = findingPage(
       incidentEntry(incident, layout),
       layout.moment(incident.from),

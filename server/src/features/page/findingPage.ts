@@ -1,21 +1,24 @@
 import type { OutputBlock, Entry, Page } from '../render/blocks.ts';
 import { quoteSection } from '../render/incidentBlocks.ts';
 
-/** The page of one entry. Cause, impact and advice come first, so that they fit a small window. `between` follows, then the evidence, then `last`. */
+/**
+ * Builds the page of one incident, problem or recurrence. Cause, impact and advice come before the evidence,
+ * so that they fit a small window.
+ */
 export const findingPage = (
   entry: Entry,
-  began: string,
-  between: readonly OutputBlock[] = [],
-  last: readonly OutputBlock[] = [],
+  startText: string,
+  beforeEvidence: readonly OutputBlock[] = [],
+  afterEvidence: readonly OutputBlock[] = [],
 ): Page => ({
   title: entry.title,
   blocks: [
-    ...(began === '' ? [] : [{ text: began }]),
+    ...(startText === '' ? [] : [{ text: startText }]),
     { entry: { ...entry, lead: '', fields: entry.fields.filter((field) => !('quotes' in field)) } },
-    ...between,
+    ...beforeEvidence,
     ...entry.fields.flatMap((field) =>
       'quotes' in field ? quoteSection(field.heading ?? field.label, field.quotes) : [],
     ),
-    ...last,
+    ...afterEvidence,
   ],
 });

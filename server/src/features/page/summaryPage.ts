@@ -6,16 +6,19 @@ import { changeBlocks, findingBlocks, recurrenceEntry } from '../render/findingB
 import { answerHeading, nextTimeBlocks, omissionBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
 import { findingPage } from './findingPage.ts';
 
-/** The first page: what matters most, what recurs and whether a change helped, then the rest. Evidence starts collapsed. */
+/**
+ * Builds the summary page: the most important findings, recurrences and the effect of changes, then the rest.
+ * Evidence starts collapsed.
+ */
 export function summaryPage(answer: IncidentsAnswer, zone: string, style: OutputStyle): Page {
-  const layout = toTheSecond(style);
+  const layout = withWholeSeconds(style);
   const { recurrences } = answer;
   const changes = recurrences.length > 0 ? changeBlocks(answer, layout) : [];
   const blocks = findingBlocks(changes.length > 0 ? { ...answer, changes: [] } : answer, layout);
   if (changes.length > 0) {
-    const next = blocks.findIndex((block) => 'entry' in block) + recurrences.length;
-    const heading = 'entry' in (blocks[next] ?? {}) ? [{ heading: t('Other incidents') }] : [];
-    blocks.splice(next, 0, ...changes, ...heading);
+    const insertAt = blocks.findIndex((block) => 'entry' in block) + recurrences.length;
+    const heading = 'entry' in (blocks[insertAt] ?? {}) ? [{ heading: t('Other incidents') }] : [];
+    blocks.splice(insertAt, 0, ...changes, ...heading);
   }
   return {
     title: t('Summary'),
@@ -28,19 +31,20 @@ export function summaryPage(answer: IncidentsAnswer, zone: string, style: Output
   };
 }
 
-/** The page of a cause that recurs, with the changes that were tried against it. */
+/** Builds the page of a recurring cause, with the changes that were tried against it. */
 export function recurrencePage(answer: IncidentsAnswer, index: number, layout: OutputStyle): Page {
   const recurrence = answer.recurrences[index];
   if (!recurrence) throw new CannotAnswer(t('No incident found in these logs.'));
   const entry = recurrenceEntry(recurrence, answer, layout);
-  const most = Math.max(...answer.recurrences.map(({ incidents }) => incidents.length));
+  const maxOccurrences = Math.max(...answer.recurrences.map(({ incidents }) => incidents.length));
   // A verdict is about the most frequent recurrence.
-  const changes = recurrence.incidents.length === most ? changeBlocks(answer, toTheSecond(layout)) : [];
+  const changes =
+    recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(layout)) : [];
   return findingPage({ ...entry, text: recurrence.words }, entry.lead, changes, nextTimeBlocks([recurrence]));
 }
 
 /** Writes moments without milliseconds, and without the time zone, which the top of the page names. */
-const toTheSecond = (layout: OutputStyle): OutputStyle => ({
+const withWholeSeconds = (layout: OutputStyle): OutputStyle => ({
   ...layout,
   moment: (at) => layout.moment(at).replace(/\.\d+ .*/, ''),
 });

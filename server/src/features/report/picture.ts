@@ -83,27 +83,27 @@ function drawLane(
     top: number,
     height: number,
     style: string,
-    words: string,
+    tooltip: string,
   ): string => {
     const x = scale(from);
     const width = Math.max(MIN_WIDTH, scale(to) - x);
-    return `<rect x="${x.toFixed(1)}" y="${top}" width="${width.toFixed(1)}" height="${height}" ${style}><title>${escapeHtml(words)}</title></rect>`;
+    return `<rect x="${x.toFixed(1)}" y="${top}" width="${width.toFixed(1)}" height="${height}" ${style}><title>${escapeHtml(tooltip)}</title></rect>`;
   };
   const bands = roles
     .filter(({ role }) => role !== 'unknown')
     .map(({ from, to, role, serving }) => {
       const fill = serving ? FILLS[role] : role === 'down' ? 'url(#down)' : 'url(#away)';
       const roleText = serving ? roleLabel(role) : t('{0}, not serving', roleLabel(role));
-      const words = t('{0} for {1}', roleText, formatSpan(to - from));
-      return box(from, to, y, BAND_HEIGHT, `fill="${fill ?? 'url(#away)'}"`, words);
+      const tooltip = t('{0} for {1}', roleText, formatSpan(to - from));
+      return box(from, to, y, BAND_HEIGHT, `fill="${fill ?? 'url(#away)'}"`, tooltip);
     });
-  const pauseBars = still.map(({ from, to, words }) => {
+  const pauseBars = still.map(({ from, to, words: tooltip }) => {
     const label = formatSpan(Math.round((to - from) / 100) * 100);
     const [x, end] = [scale(from), scale(to)];
     const fits = end - x > label.length * LETTER_WIDTH + 8;
     const text = fits ? `<text x="${(x + 5).toFixed(1)}" y="${y + 13}">${label}</text>` : '';
     const style = 'fill="var(--page)" stroke="var(--still)" stroke-width="2"';
-    return `${box(from, to, y, BAND_HEIGHT, style, words)}${text}`;
+    return `${box(from, to, y, BAND_HEIGHT, style, tooltip)}${text}`;
   });
   const marks = lines.map(({ instant, title, text }) =>
     box(
@@ -146,8 +146,8 @@ function drawAxis({ from, to, zone }: Picture, scale: Scale, y: number): string 
   for (let at = Math.ceil((from + shift) / step) * step - shift; at <= to; at += step) {
     const x = scale(at).toFixed(1);
     const [time = ''] = formatTime(at as Instant, zone).split(' ');
-    const words = step >= 24 * HOUR ? new Date(at + shift).toISOString().slice(0, 10) : time.slice(0, 8);
-    const label = step < SECOND ? time : words;
+    const shortLabel = step >= 24 * HOUR ? new Date(at + shift).toISOString().slice(0, 10) : time.slice(0, 8);
+    const label = step < SECOND ? time : shortLabel;
     const middle = Math.min(scale(at), WIDTH - (label.length * LETTER_WIDTH) / 2).toFixed(1);
     ticks.push(
       `<path d="M${x} ${HEADER_HEIGHT - 8}V${y + 4}" stroke="var(--line)"/><text x="${middle}" y="${y + 17}" text-anchor="middle" fill="var(--soft)">${label}</text>`,
@@ -169,6 +169,6 @@ const LEGEND_ENTRY_WIDTH = 130;
 
 const legend = (): string =>
   LEGEND_ENTRIES.map(
-    ([words, style], index) =>
-      `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(words)}</text>`,
+    ([label, style], index) =>
+      `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(label)}</text>`,
   ).join('');

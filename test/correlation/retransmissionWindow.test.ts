@@ -6,44 +6,44 @@ import {
   LEARNER,
   SOCKET,
   RETRANSMITTED,
-  second,
+  unixSeconds,
   CONFIG,
-  incident,
-  answerOf,
+  incidentFolder,
+  correlateSecondTimeout,
   retransmissions,
-} from './seedIncidentHelpers.ts';
+} from './retransmissionWindowHelpers.ts';
 
-describe('the incident of the notes, from the timeout at 10:32:31.666', () => {
-  it('shows the retransmissions from 10:31:49 on, of the socket that the timeout was on', async () => {
-    const folder = incident();
+describe('the window of a read timeout that follows TCP retransmissions', () => {
+  it('extends back to the first retransmission on the connection that timed out', async () => {
+    const folder = incidentFolder();
     folder.write(`${LEADER}/tcpmon.txt`, tcpmon());
-    const answer = await answerOf(folder);
+    const answer = await correlateSecondTimeout(folder);
     const found = retransmissions(answer);
     const own = found.filter(({ text }) => text.includes(SOCKET));
     assert.deepEqual(
       own.map(({ instant }) => instant / 1000),
-      RETRANSMITTED.map(second),
+      RETRANSMITTED.map(unixSeconds),
     );
     // Another learner's retransmission is shown if it falls in the window, but does not widen it.
     assert.deepEqual(
       found.filter((hit) => !own.includes(hit)).map(({ instant }) => instant / 1000),
-      [second('02:32:10')],
+      [unixSeconds('02:32:10')],
     );
   });
 
   it('is not widened by much earlier trouble on a socket with the same address', async () => {
-    const folder = incident();
+    const folder = incidentFolder();
     const early = tcpmon().replaceAll(
       / 16981147(\d\d)$/gm,
-      (_, two: string) => ` ${1698114700 + Number(two) - 100}`,
+      (_, lastDigits: string) => ` ${1698114700 + Number(lastDigits) - 100}`,
     );
     folder.write(`${LEADER}/tcpmon.txt`, early);
     const { window } = await correlateAt(folder, `${LEADER}/zookeeper.log`, 3);
     assert.equal(window.reason, '10 s before: tickTime 2000 × syncLimit 5');
   });
 
-  it("is also found from the learner's log, which has no address, by another server's quorum port", async () => {
-    const folder = incident();
+  it("is also extended from the learner's log, where the leader's quorum port identifies the connection", async () => {
+    const folder = incidentFolder();
     folder.write(`${LEADER}/tcpmon.txt`, tcpmon());
     folder.write(`${LEADER}/myid`, '9\n');
     const servers = 'server.8=10.255.0.141:2888:3888\nserver.9=10.255.0.143:2888:3888\n';
@@ -63,12 +63,12 @@ describe('the incident of the notes, from the timeout at 10:32:31.666', () => {
 
 /** Two quorum sockets of the leader, second by second as tcpmon exports them. */
 function tcpmon(): string {
-  const rises = new Set(RETRANSMITTED.map(second));
+  const rises = new Set(RETRANSMITTED.map(unixSeconds));
   const lines: string[] = [];
   let [own, other] = [487, 12];
-  for (let at = second('02:31:20'); at <= second('02:32:50'); at++) {
+  for (let at = unixSeconds('02:31:20'); at <= unixSeconds('02:32:50'); at++) {
     own += rises.has(at) ? 1 : 0;
-    other += at === second('02:31:30') || at === second('02:32:10') ? 1 : 0;
+    other += at === unixSeconds('02:31:30') || at === unixSeconds('02:32:10') ? 1 : 0;
     for (const [peer, total] of [
       ['::ffff:10.255.0.141:41168', own],
       ['::ffff:10.255.0.109:55012', other],

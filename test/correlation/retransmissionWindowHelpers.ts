@@ -7,38 +7,37 @@ export const LEADER = 'dogfood-idc-elf-19-43';
 export const LEARNER = 'dogfood-idc-elf-19-41';
 export const SOCKET = '10.255.0.143:2888 → 10.255.0.141:41168';
 /**
- * When the socket's RetransTotal rose according to the notes: the end of each such second, on 2023-10-24 in
- * UTC.
+ * The seconds in which the socket's RetransTotal rose. Each time is the end of such a second, on 2023-10-24
+ * in UTC.
  */
 export const RETRANSMITTED = ['02:31:50', '02:31:53', '02:31:55', '02:32:02', '02:32:21'];
-export const second = (time: string): number => Date.parse(`2023-10-24T${time}Z`) / 1000;
+export const unixSeconds = (time: string): number => Date.parse(`2023-10-24T${time}Z`) / 1000;
 
-const lost = (time: string, port: number): string =>
+const readTimeout = (time: string, port: number): string =>
   `2023-10-24T${time} [myid:] - ERROR [LearnerHandler-/10.255.0.141:${port}:LearnerHandler@615] - Unexpected exception causing shutdown while sock still open
 java.net.SocketTimeoutException: Read timed out
         at java.net.SocketInputStream.socketRead0(Native Method) ~[?:1.8.0_131]
 `;
-/** The lines of the notes, without the separators of grep. */
-const ZOOKEEPER =
-  lost('07:01:13,084', 33556) +
-  lost('10:32:31,666', 41168) +
-  lost('10:32:42,971', 56950) +
-  lost('10:36:22,892', 57366) +
-  lost('10:39:17,733', 41480);
+/** The leader's log: five read timeouts of the same learner. */
+const LEADER_LOG =
+  readTimeout('07:01:13,084', 33556) +
+  readTimeout('10:32:31,666', 41168) +
+  readTimeout('10:32:42,971', 56950) +
+  readTimeout('10:36:22,892', 57366) +
+  readTimeout('10:39:17,733', 41480);
 
 /**
- * The notes do not give tickTime and syncLimit. Two timeouts of one learner are 11.3 s apart, so the timeout
- * is no longer than that; the usual 2000 × 5 fits. The first retransmission is 42 s before: the window
- * reaches it because it belongs to the same connection, not because the timeout is as long.
+ * The usual timing, 2000 × 5 = 10 s. It fits the log, in which two timeouts are 11.3 s apart. The first
+ * retransmission is 42 s before the timeout, and is in the window only because it is on the same connection.
  */
 export const CONFIG = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n';
 
-export function incident(): LogFolder {
-  return new LogFolder({ [`${LEADER}/zookeeper.log`]: ZOOKEEPER, [`${LEADER}/zoo.cfg`]: CONFIG });
+export function incidentFolder(): LogFolder {
+  return new LogFolder({ [`${LEADER}/zookeeper.log`]: LEADER_LOG, [`${LEADER}/zoo.cfg`]: CONFIG });
 }
 
 /** Correlates from the incident's second timeout. */
-export async function answerOf(folder: LogFolder): Promise<Correlation> {
+export async function correlateSecondTimeout(folder: LogFolder): Promise<Correlation> {
   const answer = await correlateAt(folder, `${LEADER}/zookeeper.log`, 3);
   assert.equal(answer.pivot.instant, Date.parse('2023-10-24T02:32:31.666Z'));
   assert.equal(

@@ -5,10 +5,10 @@ import { detect } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
 /** The stack trace lengths of the records: none, within the first read, and far beyond it. */
-const TRACES = [0, 0, 3, 30, 0, 250, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 12, 500, 1];
+const TRACE_LENGTHS = [0, 0, 3, 30, 0, 250, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 12, 500, 1];
 
 it('a record and its neighbours are found, however long they are', () => {
-  const lines = TRACES.flatMap((length, second) => [
+  const lines = TRACE_LENGTHS.flatMap((length, second) => [
     zookeeperLine(`10:32:${String(second).padStart(2, '0')},666`, 'Unexpected exception').trimEnd(),
     ...Array.from({ length }, (_, depth) => `\tat org.example.Call.depth(Call.java:${depth})`),
   ]);
@@ -16,16 +16,16 @@ it('a record and its neighbours are found, however long they are', () => {
   assert.ok(dialect?.headerShape);
   const source = { lineCount: lines.length, lines: (from: number, to: number) => lines.slice(from, to) };
   const all = dialect.read({ firstLine: 0, lines, offsets: lines.map(() => 0) });
-  assert.equal(all.length, TRACES.length);
-  all.forEach(({ line, endLine }, at) => {
+  assert.equal(all.length, TRACE_LENGTHS.length);
+  all.forEach(({ line, endLine }, index) => {
     for (const requestedLine of new Set([line, Math.floor((line + endLine) / 2), endLine])) {
       const found = recordAtLine(source, dialect, requestedLine);
       assert.deepEqual(
         [found?.previous?.line, found?.record.line, found?.record.endLine],
-        [all[at - 1]?.line, line, endLine],
+        [all[index - 1]?.line, line, endLine],
         `of line ${requestedLine}`,
       );
-      assert.equal(found?.next?.line, all[at + 1]?.line, `what follows line ${requestedLine}`);
+      assert.equal(found?.next?.line, all[index + 1]?.line, `what follows line ${requestedLine}`);
     }
   });
 });

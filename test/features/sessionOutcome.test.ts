@@ -6,15 +6,15 @@ import { ids, sessionLogs } from '../support/sessionLogs.ts';
 const editors: TestEditor[] = [];
 after(() => editors.forEach(({ client }) => client.dispose()));
 
-const NINE = 'node9/zookeeper.log';
+const SERVER_9_LOG = 'node9/zookeeper.log';
 
-/** Returns the fate line from the hover on a session's first mention in the log of server 9. */
-async function fate(id: string, files: Record<string, string>): Promise<string | undefined> {
+/** Returns the outcome line from the hover on a session's first mention in the log of server 9. */
+async function outcomeOf(id: string, files: Record<string, string>): Promise<string | undefined> {
   const editor = await openEditor(files, { clientCommands: true });
   editors.push(editor);
   await editor.client.execute('logLens.incidents', {});
-  const line = (files[NINE] ?? '').split('\n').findIndex((text) => text.includes(id));
-  const rows = (await editor.hover(NINE, line, id)).split('\n');
+  const line = (files[SERVER_9_LOG] ?? '').split('\n').findIndex((text) => text.includes(id));
+  const rows = (await editor.hover(SERVER_9_LOG, line, id)).split('\n');
   assert.equal(rows.at(-1), 'History · References · Correlate · Copy');
   return rows[4];
 }
@@ -22,39 +22,42 @@ async function fate(id: string, files: Record<string, string>): Promise<string |
 const fullGc = (end: string, ms: number): string =>
   `[2023-10-24T${end}+0800][info][gc] GC(1) Pause Full (Ergonomics) 100M->20M(300M) ${ms}.000ms\n`;
 
-describe('the fate of a session in its hover', () => {
+describe('the outcome of a session in its hover', () => {
   const MOVED = 'Created 10:30:11 · moved to server 9 · expired 10:35:00';
   const STAYED = 'Created 10:30:11 · expired 10:35:00';
-  const staying = { ...sessionLogs, [NINE]: sessionLogs[NINE].replace(/.*Revalidating client.*\n/, '') };
+  const staying = {
+    ...sessionLogs,
+    [SERVER_9_LOG]: sessionLogs[SERVER_9_LOG].replace(/.*Revalidating client.*\n/, ''),
+  };
 
   it('has no cause if the logs show none', async () => {
-    assert.equal(await fate(ids.expired, sessionLogs), MOVED);
+    assert.equal(await outcomeOf(ids.expired, sessionLogs), MOVED);
   });
 
   it('names a pause of its server that covers its timeout', async () => {
     const files = { ...staying, 'node8/gc.log': fullGc('10:35:01.000', 5200) };
-    assert.equal(await fate(ids.expired, files), `${STAYED}: server 8 paused for 5.2 s (Full GC)`);
+    assert.equal(await outcomeOf(ids.expired, files), `${STAYED}: server 8 paused for 5.2 s (Full GC)`);
   });
 
   it('does not blame the server that its client had left', async () => {
     const files = { ...sessionLogs, 'node8/gc.log': fullGc('10:35:01.000', 5200) };
-    assert.equal(await fate(ids.expired, files), MOVED);
+    assert.equal(await outcomeOf(ids.expired, files), MOVED);
   });
 
   it('does not blame a pause that began after its client fell silent', async () => {
     const files = { ...staying, 'node8/gc.log': fullGc('10:35:09.000', 10_000) };
-    assert.equal(await fate(ids.expired, files), STAYED);
+    assert.equal(await outcomeOf(ids.expired, files), STAYED);
   });
 
-  it('doubts an expiry by a leader that was about to step down', async () => {
-    const alone = { [NINE]: sessionLogs[NINE] };
-    assert.equal(await fate(ids.falselyExpired, alone), 'Created 10:30:12 · possibly expired 10:40:10');
+  it('calls an expiry uncertain if the leader was about to step down', async () => {
+    const alone = { [SERVER_9_LOG]: sessionLogs[SERVER_9_LOG] };
+    assert.equal(await outcomeOf(ids.falselyExpired, alone), 'Created 10:30:12 · possibly expired 10:40:10');
   });
 
   it('has dates for days other than that of the hovered line', async () => {
-    const later = sessionLogs[NINE].replace(/2023-10-24(?= 10:(?:35|40))/g, '2023-10-25');
+    const later = sessionLogs[SERVER_9_LOG].replace(/2023-10-24(?= 10:(?:35|40))/g, '2023-10-25');
     assert.equal(
-      await fate(ids.expired, { [NINE]: later }),
+      await outcomeOf(ids.expired, { [SERVER_9_LOG]: later }),
       'Created 10:30:11 · expired 2023-10-25 10:35:00',
     );
   });

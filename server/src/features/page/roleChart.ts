@@ -10,18 +10,18 @@ import { drawPicture } from '../report/picture.ts';
 import { rolesIn } from '../servers/serverRoles.ts';
 
 /** The margin before and after an incident: a share of its length, with a minimum. */
-const AROUND = 0.2;
-const MIN_AROUND_MS = 2_000;
+const MARGIN_SHARE = 0.2;
+const MIN_MARGIN_MS = 2_000;
 
 /** Draws the roles of the servers around an incident. Returns nothing if no log shows a role. */
-export async function stripAround(
+export async function roleChartAround(
   incident: Incident,
   zone: string,
   snapshot: Snapshot,
   control: TaskControl,
 ): Promise<OutputBlock[]> {
-  const ms = Math.max(MIN_AROUND_MS, AROUND * (incident.to - incident.from));
-  const span = { from: instant(incident.from - ms), to: instant(incident.to + ms) };
+  const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (incident.to - incident.from));
+  const span = { from: instant(incident.from - marginMs), to: instant(incident.to + marginMs) };
   for (const part of await snapshot.ensembles(control.signal)) {
     const { cluster, serverIncidents } = await findIncidents(part, control);
     if (cluster.ensemble.name !== incident.ensemble) continue;

@@ -11,7 +11,7 @@ const BATCH_LINES = 2_000;
  * Describes how a value changed since the previous one. Returns undefined if none is within {@link
  * MAX_LINES_ABOVE} lines. If records are out of order, the latest earlier value is used.
  */
-export function changeSince(
+export function describeValueChange(
   series: SeriesValue,
   line: number,
   { source, dialect }: HoverContext,
