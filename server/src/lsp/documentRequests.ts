@@ -101,13 +101,13 @@ export async function detect({ editor }: Context, { uri }: DetectionParams): Pro
   const slice = parseSliceUri(uri);
   const log = await editor.workspace.catalogue.find(slice?.source ?? uri);
   if (!isLog(log)) return { reason: log.reason, clues: [] };
-  const clockedDocument = await withClock(
+  const documentWithClock = await withClock(
     { uri, source, log, dialect: log.dialect },
     await editor.workspace.quickSnapshot(log),
   );
   // The first lines of a slice are not those of its log.
   const firstLines = slice ? { lineCount: 0, lines: () => [] } : source;
-  return clockedDocument ? detection(log, firstLines, clockedDocument.clock) : null;
+  return documentWithClock ? detection(log, firstLines, documentWithClock.clock) : null;
 }
 
 /**
@@ -119,12 +119,12 @@ export async function cursorAt(
   params: CursorParams,
 ): Promise<CursorAnswer | null> {
   const document = await documentInLog(editor, params.uri, params.line);
-  const clockedDocument =
+  const documentWithClock =
     document && (await withClock(document, await editor.workspace.quickSnapshot(document.log)));
-  if (!clockedDocument) return null;
-  const { snapshot } = clockedDocument;
+  if (!documentWithClock) return null;
+  const { snapshot } = documentWithClock;
   if (!snapshot.ensembleIfBuilt) background.whenIdle('servers', () => followUp.findServers(snapshot));
-  const servers = snapshot.forLog(clockedDocument.log.uri).ensembleIfBuilt;
-  const member = servers?.memberOf(clockedDocument.log.readAs ?? clockedDocument.log.uri);
-  return cursor({ ...clockedDocument, member, addresses: servers?.addresses }, params);
+  const servers = snapshot.forLog(documentWithClock.log.uri).ensembleIfBuilt;
+  const member = servers?.memberOf(documentWithClock.log.readAs ?? documentWithClock.log.uri);
+  return cursor({ ...documentWithClock, member, addresses: servers?.addresses }, params);
 }

@@ -43,25 +43,28 @@ async function explainAt(editor: Editor, { textDocument, position }: HoverParams
     popup,
   );
   if (zoneIndependent) return zoneIndependent;
-  const clockedDocument = await withClock(document, await editor.workspace.quickSnapshot(document.log));
-  const clockedToken = clockedDocument && tokenAt(clockedDocument.source, clockedDocument.dialect, position);
-  if (!clockedToken) return null;
+  const documentWithClock = await withClock(document, await editor.workspace.quickSnapshot(document.log));
+  // Find the token again, because the document's dialect may have changed now that its clock is known.
+  const finalToken =
+    documentWithClock && tokenAt(documentWithClock.source, documentWithClock.dialect, position);
+  if (!finalToken) return null;
   const context: HoverContext = {
-    ...clockedDocument,
+    ...documentWithClock,
     popup,
-    isExcerpt: clockedDocument.log.quoted !== undefined,
+    isExcerpt: documentWithClock.log.quoted !== undefined,
     across: await acrossLogs(
-      clockedDocument.snapshot,
+      documentWithClock.snapshot,
       hasLinks ? copyFilterLink : undefined,
-      { uri: clockedDocument.log.uri, clock: clockedDocument.clock },
-      clockedToken,
+      { uri: documentWithClock.log.uri, clock: documentWithClock.clock },
+      finalToken,
     ),
-    ...(clockedDocument.dialect.connections?.segment
-      ? { frame: lineInLog(clockedDocument.uri, position.line) + 1 }
+    // In a decoded capture, line N is the packet that Wireshark calls frame N.
+    ...(documentWithClock.dialect.connections?.segment
+      ? { frame: lineInLog(documentWithClock.uri, position.line) + 1 }
       : {}),
-    ...(hasLinks ? { correlateLink: (line: number) => correlateLink(clockedDocument.uri, line) } : {}),
+    ...(hasLinks ? { correlateLink: (line: number) => correlateLink(documentWithClock.uri, line) } : {}),
   };
-  return hover(context, position, withCauseExplanation(clockedToken, cause, hasLinks)) ?? null;
+  return hover(context, position, withCauseExplanation(finalToken, cause, hasLinks)) ?? null;
 }
 
 /** How long a hover on a message waits to learn whether it is the evidence for a cause, in ms. */
@@ -76,6 +79,7 @@ async function causeAt(
   { token, recordContext }: LocatedToken,
   { line }: Position,
 ): Promise<Incident | Problem | undefined> {
+  // A `fact` token is a part of the line with a ready explanation, such as a known message or exception.
   if (token.kind !== 'fact' || !recordContext || !document.dialect.catalogue) return undefined;
   const { line: firstLine, endLine } = recordContext.record;
   const lines = document.source.lines(firstLine, endLine + 1);
@@ -84,13 +88,13 @@ async function causeAt(
   if (!record || text === undefined) return undefined;
   const recordText = [record.message, record.fields['exception'], ...(record.causes ?? [])].join('\n');
   if (!recordText.includes(text.replace(/^Caused by: /, ''))) return undefined;
-  const clockedDocument = await withClock(document, await editor.workspace.quickSnapshot(document.log));
-  if (!clockedDocument) return undefined;
-  const inLog = { ...record, line: lineInLog(clockedDocument.uri, record.line) };
+  const documentWithClock = await withClock(document, await editor.workspace.quickSnapshot(document.log));
+  if (!documentWithClock) return undefined;
+  const inLog = { ...record, line: lineInLog(documentWithClock.uri, record.line) };
   return findCauseOf(
     inLog,
-    { uri: clockedDocument.log.uri, at: clockedDocument.clock.toInstant(record.stamp) },
-    clockedDocument.snapshot,
+    { uri: documentWithClock.log.uri, at: documentWithClock.clock.toInstant(record.stamp) },
+    documentWithClock.snapshot,
   );
 }
 
@@ -98,12 +102,12 @@ async function causeAt(
 const withCauseExplanation = (
   located: LocatedToken,
   cause: Incident | Problem | undefined,
-  hasPage: boolean,
+  linksToPage: boolean,
 ): LocatedToken =>
   cause && located.token.kind === 'fact'
     ? {
         ...located,
-        token: { ...located.token, explanation: withCause(located.token.explanation, cause, hasPage) },
+        token: { ...located.token, explanation: withCause(located.token.explanation, cause, linksToPage) },
       }
     : located;
 

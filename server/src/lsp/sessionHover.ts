@@ -17,7 +17,7 @@ const MAX_WAIT_MS = 70;
 
 /** The information about a session that has been found so far. */
 interface SessionInfo extends Omit<HoverSessions, 'links'> {
-  readonly clockedDocument?: DocumentWithClock | undefined;
+  readonly documentWithClock?: DocumentWithClock | undefined;
 }
 
 const NO_INFO: SessionInfo = { answer: undefined, skippedLogs: 0 };
@@ -36,13 +36,13 @@ export async function sessionHover(
 ): Promise<Hover | null> {
   const { uri } = document;
   const answers = answersByEditor(editor);
-  const { clockedDocument, ...info } =
+  const { documentWithClock, ...info } =
     (await answers.within(
       requestedAt + MAX_WAIT_MS - performance.now(),
       [id, uri, document.log, editor.workspace.settings],
       (offer) => lookUp(id, document, editor, offer),
     )) ?? NO_INFO;
-  const { dialect } = clockedDocument ?? document;
+  const { dialect } = documentWithClock ?? document;
   const located = tokenAt(document.source, dialect, { line, character });
   if (!located) return null;
   const links = {
@@ -56,7 +56,7 @@ export async function sessionHover(
     { line, character: located.token.start, record: located.recordContext?.record },
     {
       dialect,
-      clock: clockedDocument?.clock,
+      clock: documentWithClock?.clock,
       ...(editor.hasOurCommands && editor.supportsMarkdown
         ? {
             sessions: { ...info, links },
@@ -83,12 +83,12 @@ async function lookUp(
   offer: (partial: SessionInfo) => void,
 ): Promise<SessionInfo> {
   const snapshot = await workspace.quickSnapshot(document.log);
-  const clockedDocument = await withClock(document, snapshot);
-  offer({ ...NO_INFO, clockedDocument });
+  const documentWithClock = await withClock(document, snapshot);
+  offer({ ...NO_INFO, documentWithClock });
   const catalogue = await snapshot.sessionsSoon();
-  if (!catalogue) return { ...NO_INFO, clockedDocument };
+  if (!catalogue) return { ...NO_INFO, documentWithClock };
   const answer = sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf });
-  const info = { clockedDocument, answer, skippedLogs: catalogue.skipped.length };
+  const info = { documentWithClock, answer, skippedLogs: catalogue.skipped.length };
   offer({ ...info, isPartial: true });
   // The history is useful even without the causes.
   const explained = await withDisruptions(answer, snapshot, MAX_ANALYSED_BYTES).catch(() => answer);

@@ -35,12 +35,12 @@ class CounterLines {
   read(reader: ProtobufReader, tag: number): boolean {
     const index = (tag & 7) === VARINT ? this.#indexByField.get(tag >>> 3) : undefined;
     if (index === undefined) return false;
-    const value = reader.smallNumber();
+    const value = reader.smallVarint();
     this.#values[index] = value;
     if (value < 0)
       this.#bigValues.set(
         index,
-        tag >>> 3 === MAX_CONNECTIONS_FIELD ? reader.bigSigned() : reader.bigUnsigned(),
+        tag >>> 3 === MAX_CONNECTIONS_FIELD ? reader.int64AsBigInt() : reader.uint64AsBigInt(),
       );
     return true;
   }

@@ -137,7 +137,7 @@ export class FramePrinter {
     for (let items = 0; reader.pos < end;) {
       const offset = reader.pos;
       const tag = reader.uint32();
-      if (tag === SECOND_TAG) second = Number(reader.bigSigned());
+      if (tag === SECOND_TAG) second = Number(reader.int64AsBigInt());
       else if (tag === ITEM_TAG && kind !== 3) {
         parts.addItem(offset, printer.measure(reader, reader.nestedEnd(end), SUFFIX_BYTES));
         if ((++items & 255) === 0) await yielder.yieldIfDue();

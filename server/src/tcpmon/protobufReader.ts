@@ -57,7 +57,7 @@ export class ProtobufReader extends BinaryReader {
   }
 
   /** Reads a varint of at most seven bytes. For a longer or negative one, it returns -1 without advancing. */
-  smallNumber(): number {
+  smallVarint(): number {
     let value = 0;
     let scale = 1;
     for (let at = this.pos; at < this.pos + 7; at++) {
@@ -72,11 +72,11 @@ export class ProtobufReader extends BinaryReader {
     return -1;
   }
 
-  bigUnsigned(): bigint {
+  uint64AsBigInt(): bigint {
     return BigInt(this.uint64());
   }
 
-  bigSigned(): bigint {
+  int64AsBigInt(): bigint {
     return BigInt(this.int64());
   }
 }

@@ -133,7 +133,8 @@ export class SocketPrinter implements ItemPrinter {
           break;
         case FieldKind.int64:
           // Byte counts are unsigned, but the send queue is an int64.
-          this.#int64[tag >>> 3] = tag >>> 3 === SEND_QUEUE_SLOT ? reader.bigSigned() : reader.bigUnsigned();
+          this.#int64[tag >>> 3] =
+            tag >>> 3 === SEND_QUEUE_SLOT ? reader.int64AsBigInt() : reader.uint64AsBigInt();
           break;
         case FieldKind.flag:
           numbers[tag >>> 3] = reader.bool() ? 1 : 0;
@@ -217,7 +218,7 @@ export class SocketPrinter implements ItemPrinter {
         nameEnd = reader.nestedEnd(end);
         name = reader.pos;
         reader.pos = nameEnd;
-      } else if (tag === tagOf(2, VARINT)) expiry = reader.bigUnsigned();
+      } else if (tag === tagOf(2, VARINT)) expiry = reader.uint64AsBigInt();
       else if (tag === tagOf(3, VARINT)) retrans = reader.uint32();
       else reader.skipField(tag, end);
     }

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { skippedArchives, findLogsInArchives, notOpenedText } from '../files/archives/bundleDiscovery.ts';
+import { findLogsInArchives, notOpenedText, skippedArchives } from '../files/archives/bundleDiscovery.ts';
 import type { Bundles } from '../files/archives/bundles.ts';
 import { expandPath, isArchiveName } from '../files/discover.ts';
 import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts';
@@ -32,7 +32,7 @@ export const isPipe = (path: string): boolean => statSync(path, { throwIfNoEntry
 export interface FilesUnderPath {
   readonly uris: readonly string[];
   readonly unusable: readonly Unusable[];
-  /** Uris of notes. */
+  /** The uris of Markdown notes, which may quote logs. */
   readonly notes: readonly string[];
   /** True if the limit on the number of files was reached. */
   readonly isTruncated: boolean;
@@ -58,6 +58,7 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     };
   }
   const bundlePath = parseBundleUri(uri);
+  // The path names one entry of an archive.
   if (bundlePath && bundlePath.inside.join('') !== '')
     return { uris: [uri], unusable: [], notes: [], isTruncated: false, leftOut: [] };
   const { uris, isTruncated, archives, notes, deniedFolders, links } = await expandPath(
@@ -66,17 +67,17 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     throw new UsageError(`${path}: ${readingProblem(error)}`);
   });
   const isNamedArchive = bundlePath !== undefined || (uris[0] === uri && isArchiveName(basename(path)));
-  const inside = await findLogsInArchives(
+  const inArchives = await findLogsInArchives(
     bundles,
     isNamedArchive ? { named: uris } : { named: [], others: archives },
   );
-  for (const { uri: archive, reason } of inside.notes) warn(t('{0}: {1}', displayPath(archive), reason));
-  if (inside.notOpened.length > 0) warn(t('{0}: {1}', path, notOpenedText(inside.notOpened.length)));
+  for (const { uri: archive, reason } of inArchives.notes) warn(t('{0}: {1}', displayPath(archive), reason));
+  if (inArchives.notOpened.length > 0) warn(t('{0}: {1}', path, notOpenedText(inArchives.notOpened.length)));
   return {
-    uris: [...(isNamedArchive ? [] : uris), ...inside.uris],
-    unusable: [...inside.unusable, ...deniedFolders.map(deniedFolder)],
+    uris: [...(isNamedArchive ? [] : uris), ...inArchives.uris],
+    unusable: [...inArchives.unusable, ...deniedFolders.map(deniedFolder)],
     notes,
     isTruncated,
-    leftOut: [...skippedArchives(inside), ...links],
+    leftOut: [...skippedArchives(inArchives), ...links],
   };
 }
