@@ -7,13 +7,18 @@ import { isClockWrong, messageText, skewText } from '../../server/src/workspace/
 import { seeded, randomInt } from '../log/random.ts';
 
 /** How far a server's clock is ahead at a true moment. */
-type Ahead = (at: number) => number;
+type ClockOffset = (at: number) => number;
 
 /**
  * Messages between servers at random times, with timestamps from their own clocks. Each arrives 1 to 400 ms
  * after it was sent.
  */
-function messages(seed: number, clocks: readonly Ahead[], count: number, spanMs: number): ServerTrace[] {
+function messages(
+  seed: number,
+  clocks: readonly ClockOffset[],
+  count: number,
+  spanMs: number,
+): ServerTrace[] {
   const random = seeded(seed);
   return Array.from({ length: count }, (_, index) => {
     const from = randomInt(random, 0, clocks.length - 1);
@@ -42,7 +47,7 @@ function skewOf(skews: Skews, node: number, index = 0): { from: number; to: numb
   );
 }
 
-const holds = ({ from, to }: { from: number; to: number }, truth: number, width: number): void => {
+const assertContains = ({ from, to }: { from: number; to: number }, truth: number, width: number): void => {
   assert.ok(from <= truth && truth <= to, `${truth} in ${from} to ${to}`);
   assert.ok(to - from <= width, `${from} to ${to}`);
 };
@@ -62,7 +67,7 @@ describe('the measured skews', () => {
         ),
       );
       assert.deepEqual([skews.moves, skews.outliers, skews.slack], [[], [], 0]);
-      for (const [node, ms] of truth.entries()) if (node > 0) holds(skewOf(skews, node), ms, 150);
+      for (const [node, ms] of truth.entries()) if (node > 0) assertContains(skewOf(skews, node), ms, 150);
       const evidence = skews.evidence(1, 0);
       assert.ok(evidence.length >= 2);
     }
@@ -71,11 +76,11 @@ describe('the measured skews', () => {
   it('are unbounded without messages', () => {
     const silent = skewsFrom(3, messages(1, [() => 0, () => 5_000], 50, 60_000));
     assert.deepEqual(skewOf(silent, 2), { from: -Infinity, to: Infinity });
-    holds(skewOf(silent, 1), 5_000, 300);
+    assertContains(skewOf(silent, 1), 5_000, 300);
   });
 
   it('are split at a clock step, with the times between which it happened', () => {
-    const step: Ahead = (at) => (at < 1_800_000 ? 200 : -2_800);
+    const step: ClockOffset = (at) => (at < 1_800_000 ? 200 : -2_800);
     const skews = skewsFrom(4, messages(5, [() => 0, step, () => 50, () => -900], 800, 3_600_000));
     assert.equal(skews.moves.length, 1);
     const [move] = skews.moves;
@@ -83,33 +88,33 @@ describe('the measured skews', () => {
     assert.ok(move.after <= 1_800_200 && move.before >= 1_797_200, `${move.after} ${move.before}`);
     assert.ok(move.before - move.after < 60_000);
     assert.ok(move.atLeast < -2_000 && move.atLeast >= -3_800, `${move.atLeast}`);
-    holds(skewOf(skews, 1, 0), 200, 150);
-    holds(skewOf(skews, 1, 1), -2_800, 150);
-    holds(skewOf(skews, 3), -900, 150);
+    assertContains(skewOf(skews, 1, 0), 200, 150);
+    assertContains(skewOf(skews, 1, 1), -2_800, 150);
+    assertContains(skewOf(skews, 3), -900, 150);
   });
 
   it('ignore a message that contradicts all others', () => {
-    const sound = messages(9, [() => 0, () => 3_200, () => -400], 300, 3_600_000);
+    const consistent = messages(9, [() => 0, () => 3_200, () => -400], 300, 3_600_000);
     const [cause, effect] = messages(10, [() => 0, () => 0], 1, 1_000);
     const wrong = [
       { ...cause!, key: 'wrong', node: 0, at: 1_800_000 },
       { ...effect!, key: 'wrong', node: 1, at: 1_740_000 },
     ];
-    const skews = skewsFrom(3, [...sound, ...wrong]);
+    const skews = skewsFrom(3, [...consistent, ...wrong]);
     assert.deepEqual(skews.moves, []);
     assert.deepEqual(
-      skews.outliers.map((misfit) => misfit.cause.key),
+      skews.outliers.map((outlier) => outlier.cause.key),
       ['wrong'],
     );
-    holds(skewOf(skews, 1), 3_200, 150);
+    assertContains(skewOf(skews, 1), 3_200, 150);
   });
 
   it('are widened to allow for clock drift', () => {
-    const drift: Ahead = (at) => (at / 3_600_000) * 60;
+    const drift: ClockOffset = (at) => (at / 3_600_000) * 60;
     const skews = skewsFrom(3, messages(11, [() => 0, drift, () => 0], 4_000, 3_600_000));
     assert.deepEqual(skews.moves, []);
     assert.ok(skews.slack > 20 && skews.slack <= 64, `${skews.slack}`);
-    for (const truth of [10, 30, 50]) holds(skewOf(skews, 1), truth, 80);
+    for (const truth of [10, 30, 50]) assertContains(skewOf(skews, 1), truth, 80);
   });
 
   it('ignore a message with two possible senders', () => {
@@ -134,11 +139,11 @@ describe('bounds on differences', () => {
     assert.deepEqual(closure.chain(2, 0), []);
   });
 
-  it('that contradict each other have no solution, and the smallest slack is found', () => {
-    const against = [...edges, { from: 2, to: 0, atMost: -30 }];
-    assert.equal(closureOf(3, against), undefined);
+  it('have no solution if they contradict each other, and the smallest slack that resolves that is found', () => {
+    const contradictory = [...edges, { from: 2, to: 0, atMost: -30 }];
+    assert.equal(closureOf(3, contradictory), undefined);
     assert.equal(minSlack(3, edges), 0);
-    assert.equal(minSlack(3, against), 6);
+    assert.equal(minSlack(3, contradictory), 6);
   });
 });
 
@@ -155,9 +160,14 @@ describe('the description of a skew', () => {
   });
 
   it('calls a clock wrong only if that is proven and large enough to matter', () => {
-    const off = [{ from: 3_195, to: 3_205 }, { from: -300, to: -101 }, { from: 200 }, { from: 50, to: 300 }];
-    const not = [{ from: -4, to: 300 }, { from: 20, to: 60 }, { to: 300 }, {}];
-    assert.deepEqual([...off, ...not].map(isClockWrong), [
+    const wrongClocks = [
+      { from: 3_195, to: 3_205 },
+      { from: -300, to: -101 },
+      { from: 200 },
+      { from: 50, to: 300 },
+    ];
+    const acceptableClocks = [{ from: -4, to: 300 }, { from: 20, to: 60 }, { to: 300 }, {}];
+    assert.deepEqual([...wrongClocks, ...acceptableClocks].map(isClockWrong), [
       true,
       true,
       true,

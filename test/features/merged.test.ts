@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { merged } from '../../server/src/features/logs/merged.ts';
+import { mergeLogs } from '../../server/src/features/logs/merged.ts';
 import { asciiPunctuation } from '../../server/src/features/logs/mergedText.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
@@ -31,7 +31,7 @@ describe('merged logs', () => {
       zones: [{ pattern: '*', value: '+08:00' }],
     });
     const around = Date.parse('2023-10-24T10:32:31.687+08:00');
-    const answer = await merged(snapshot, { from: around - 1_000, to: around + 1_000, around });
+    const answer = await mergeLogs(snapshot, { from: around - 1_000, to: around + 1_000, around });
     assert.deepEqual(answer.notes, ['2023-10-24, times in +08:00. Click a time to open its line.']);
     const lines = answer.text.split('\n');
     assert.deepEqual(lines, [
@@ -59,7 +59,7 @@ describe('merged logs', () => {
   it('show a transaction once, and use only ASCII in our own text', async () => {
     const { snapshot } = await openPaths([SAMPLE], DEFAULT_SETTINGS);
     const around = Date.parse('2026-12-25T17:49:45.795+08:00');
-    const { text, notes } = await merged(snapshot, { from: around - 15_000, to: around + 15_000, around });
+    const { text, notes } = await mergeLogs(snapshot, { from: around - 15_000, to: around + 15_000, around });
     const [line = '', ...copies] = text.split('\n').filter((row) => row.includes('zxid 0x100000076'));
     assert.match(line, / 5 servers +log\.100000001:118 +INFO +closeSession/);
     assert.deepEqual(copies, []);
@@ -90,7 +90,7 @@ describe('merged logs', () => {
       ...DEFAULT_SETTINGS,
       zones: [{ pattern: '*', value: 'UTC' }],
     });
-    const { text, cutAt } = await merged(snapshot, { from, to: from + 60_000, around: from });
+    const { text, cutAt } = await mergeLogs(snapshot, { from, to: from + 60_000, around: from });
     const numbers = text.split('\n').map((line) => Number(line.split('number ')[1]));
     assert.deepEqual(numbers, [...Array(20_000).keys()]);
     assert.equal(cutAt, from + 20_000);

@@ -120,12 +120,12 @@ const MARGIN_MS = 300_000;
 /** Finds the incidents of the latest outages in a span. `all` are in the order of their ends. */
 async function incidentsWithin(
   requestedSpan: Span,
-  all: readonly ServerOutage[],
+  clusterIncidents: readonly ServerOutage[],
   { all: withExcerpts, complete: cluster }: Clusters,
 ): Promise<Omit<ClusterIncidents, 'within'>> {
-  const fromRoles = selectOutages(requestedSpan, all);
+  const fromRoles = selectOutages(requestedSpan, clusterIncidents);
   const roleIncidents = await incidentsOf(
-    [...fromRoles.analysed, ...(await findStalls(cluster, all))],
+    [...fromRoles.analysed, ...(await findStalls(cluster, clusterIncidents))],
     cluster,
   );
   const excerpts = await findExcerptOutages(
@@ -164,10 +164,12 @@ async function incidentsWithin(
  */
 function selectOutages(
   requestedSpan: Span,
-  all: readonly ServerOutage[],
+  clusterIncidents: readonly ServerOutage[],
 ): { analysed: ServerOutage[]; omitted: ServerOutage[]; count: number } {
   const near = (marginMs: number): ServerOutage[] =>
-    all.filter(({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs);
+    clusterIncidents.filter(
+      ({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs,
+    );
   const inside = near(0);
   const omitted = inside.slice(0, -MAX_OUTAGES);
   const analysed = omitted.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);

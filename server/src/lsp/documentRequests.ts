@@ -15,7 +15,7 @@ import { cursor } from '../features/document/cursor.ts';
 import { documentSymbols } from '../features/document/documentSymbols.ts';
 import { foldingRanges } from '../features/document/foldingRanges.ts';
 import { allSemanticTokens, semanticTokens } from '../features/document/semanticTokens.ts';
-import { addressesWithinTimeout } from '../features/hover/acrossLogs.ts';
+import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
 import { isLog } from '../files/logFile.ts';
 import {

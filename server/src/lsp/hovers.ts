@@ -1,9 +1,9 @@
 import { type Hover, type HoverParams, MarkupContent, type Position } from 'vscode-languageserver/node';
 import { tokenAt } from '../features/document/lineSource.ts';
-import { acrossLogs } from '../features/hover/acrossLogs.ts';
 import { findCauseOf, withCause } from '../features/hover/cause.ts';
 import type { HoverContext } from '../features/hover/context.ts';
 import { hover, zoneIndependentHover } from '../features/hover/hover.ts';
+import { queryOtherLogs } from '../features/hover/queryOtherLogs.ts';
 import { copyFilterLink, copyLink, correlateLink } from '../features/text/markdown.ts';
 import { plainText, tablesAsLists } from '../features/text/plainText.ts';
 import { parseSliceUri } from '../protocol/documentUris.ts';
@@ -52,7 +52,7 @@ async function explainAt(editor: Editor, { textDocument, position }: HoverParams
     ...documentWithClock,
     popup,
     isExcerpt: documentWithClock.log.quoted !== undefined,
-    across: await acrossLogs(
+    across: await queryOtherLogs(
       documentWithClock.snapshot,
       hasLinks ? copyFilterLink : undefined,
       { uri: documentWithClock.log.uri, clock: documentWithClock.clock },

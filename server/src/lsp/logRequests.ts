@@ -17,7 +17,7 @@ import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
 import { locationsInOtherLogs } from '../features/correlate/locationsInOtherLogs.ts';
 import { inventory } from '../features/logs/inventory.ts';
 import { readRecords } from '../features/logs/records.ts';
-import { unreadIn } from '../features/logs/unread.ts';
+import { listUnreadFiles } from '../features/logs/unread.ts';
 import { asHtml } from '../features/render/html.ts';
 import { asMarkdown } from '../features/render/markdown.ts';
 import { reportPageOf, reportTicketOf } from '../features/report/page.ts';
@@ -278,7 +278,7 @@ async function sessionsIn(
   const catalogue = await snapshot.sessions.all({ signal });
   const uris = catalogue.pending.map(({ uri }) => uri);
   if (uris.length > 0) void followUp.notifyWhenSessionsRead(snapshot, uris);
-  return { catalogue, nameOf: snapshot.nameOf, unread: unreadIn(snapshot), snapshot };
+  return { catalogue, nameOf: snapshot.nameOf, unread: listUnreadFiles(snapshot), snapshot };
 }
 
 /** Finds sessions by the prefix of their id. */

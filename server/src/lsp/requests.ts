@@ -2,7 +2,7 @@ import { type CodeActionParams } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
 import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../features/logs/bundle.ts';
-import { merged } from '../features/logs/merged.ts';
+import { mergeLogs } from '../features/logs/merged.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice } from '../features/slices/slice.ts';
@@ -109,7 +109,7 @@ export const requests: Readonly<Record<string, Request>> = {
   ),
   [customRequests.report]: request(reportText),
   [customRequests.merged]: request(async ({ editor }, params: MergedParams, signal) =>
-    merged(await editor.workspace.snapshot(undefined, signal), params, { signal }),
+    mergeLogs(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
   [customRequests.timeline]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
     timeline(await editor.workspace.snapshot(undefined, signal), { signal }, choice),

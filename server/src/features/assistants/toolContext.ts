@@ -6,7 +6,7 @@ import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { FileNames } from '../../workspace/fileNames.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { unreadIn } from '../logs/unread.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
 import { markedReason } from '../render/assistant.ts';
 import { readRoles } from '../servers/nodes.ts';
 
@@ -66,7 +66,7 @@ const MAX_REASON = 120;
 
 /** Lists in one line the files that look like logs but were not read. Returns '' if there are none. */
 export function unreadNote(context: ToolContext): string {
-  const unread = unreadIn(context.snapshot);
+  const unread = listUnreadFiles(context.snapshot);
   if (unread.length === 0) return '';
   const listed = unread
     .slice(0, MAX_UNREAD)

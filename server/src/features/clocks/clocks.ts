@@ -19,7 +19,7 @@ import { zoneByMessages, zoneBySockets } from '../../workspace/clocks/zoneEviden
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { unreadIn } from '../logs/unread.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
 import { shiftedBy, withClockSteps } from './clockSteps.ts';
 import { messageTitle } from './messageNames.ts';
 
@@ -50,7 +50,7 @@ export async function clocks(snapshot: Snapshot, signal?: AbortSignal): Promise<
       ...new Set(answers.flatMap(({ notes }) => notes)),
       ...(skippedNote === '' ? [] : [t('{0}.', skippedNote)]),
     ],
-    unread: unreadIn(snapshot),
+    unread: listUnreadFiles(snapshot),
   };
 }
 

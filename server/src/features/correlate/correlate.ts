@@ -12,7 +12,7 @@ import { waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { unreadIn } from '../logs/unread.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
 import { correlateInEnsemble } from './correlateInEnsemble.ts';
 
 /**
@@ -49,7 +49,7 @@ export async function correlate(
   );
   const shouldReport = ({ uri }: UnreadFile): boolean =>
     !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
-  const unread = unreadIn(snapshot).filter(shouldReport);
+  const unread = listUnreadFiles(snapshot).filter(shouldReport);
   return { ...(await withMembers(answer, snapshot.ensembleIfBuilt)), unread };
 }
 

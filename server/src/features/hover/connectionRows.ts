@@ -2,7 +2,6 @@ import { t } from '@vscode/l10n';
 import type { ConnectionsAround } from '../../correlation/connections/connectionsAround.ts';
 import { type Endpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { offsetLabel } from '../../log/zone.ts';
-import type { ConnectionDetails } from './across.ts';
 import {
   logNamesText,
   notReadRow,
@@ -11,6 +10,7 @@ import {
   sideRows,
   retransmittedText,
 } from './connectionSide.ts';
+import type { ConnectionDetails } from './otherLogsInfo.ts';
 import type { PopupRow } from './popup.ts';
 
 /** The maximum number of connections listed. The others are only counted. */

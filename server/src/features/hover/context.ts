@@ -2,7 +2,7 @@ import type { Clock } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import type { LineSource } from '../document/lineSource.ts';
-import type { AcrossLogs } from './across.ts';
+import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import type { Popup } from './popup.ts';
 
 /** The document and log of a hover, and what other logs add to it. */
@@ -21,7 +21,7 @@ export interface HoverContext {
   /** The 1-based number of the packet on this line. Present only in a capture. */
   readonly frame?: number;
   /** What the other logs show about an endpoint or a zxid. */
-  readonly across?: AcrossLogs;
+  readonly across?: OtherLogsInfo;
   readonly popup?: Popup | undefined;
 }
 

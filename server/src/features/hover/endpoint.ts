@@ -6,10 +6,10 @@ import type { Token } from '../../log/token.ts';
 import { wiresharkFilter } from '../../protocol/wireshark.ts';
 import { addressOwnerText } from '../../workspace/nodes/addressBook.ts';
 import { escapeMarkdown, inlineCode } from '../text/markdown.ts';
-import type { ConnectionDetails } from './across.ts';
 import { connectionRows } from './connectionRows.ts';
 import type { DisplayOptions } from './connectionSide.ts';
 import type { HoverContext } from './context.ts';
+import type { ConnectionDetails } from './otherLogsInfo.ts';
 import { packetRows } from './packetRows.ts';
 import { type Card, renderCard, type PopupRow } from './popup.ts';
 
@@ -30,7 +30,7 @@ export function explainEndpoint(
   if (!across || stamp === undefined || !Number.isFinite(stamp) || !isDated)
     return renderCard(token.explanation, popup);
   const { connection, nameOf, filterLink, server } = across;
-  const owner: PopupRow[] = server ? [[t('Belongs to'), addressOwnerText(server)]] : [];
+  const ownerRows: PopupRow[] = server ? [[t('Belongs to'), addressOwnerText(server)]] : [];
   const details =
     connection === undefined
       ? { rows: [], notes: [] }
@@ -40,20 +40,24 @@ export function explainEndpoint(
             notes: [],
           }
         : connectionDetailRows(connection, { zone: clock.zone.name, nameOf });
-  const shared = LOOPBACK.test(token.endpoint.host)
+  const loopbackNotes = LOOPBACK.test(token.endpoint.host)
     ? [t("This is a loopback address. The same address in another host's logs refers to a different socket.")]
     : [];
   const content: Card = {
     title,
     remark: typeof connection === 'object' ? retransmissionText(connection) : '',
-    rows: [...owner, ...rows.map(([label, value]): PopupRow => [label, value, 'optional']), ...details.rows],
+    rows: [
+      ...ownerRows,
+      ...rows.map(([label, value]): PopupRow => [label, value, 'optional']),
+      ...details.rows,
+    ],
     optionalNotes: notes,
-    notes: [...details.notes, ...shared],
+    notes: [...details.notes, ...loopbackNotes],
   };
-  const other =
+  const peerEnd =
     token.peer ?? (typeof connection === 'object' ? otherEnd(connection, token.endpoint) : undefined);
   const { from, to } = connectionWindowAround(clock.toInstant(stamp));
-  const packets = { ends: [...(other ? [other] : []), token.endpoint], from, to };
+  const packets = { ends: [...(peerEnd ? [peerEnd] : []), token.endpoint], from, to };
   const filter = wiresharkFilter(packets);
   if (filter === undefined) return renderCard(content, popup);
   const zone = escapeMarkdown(clock.zone.name);
@@ -65,18 +69,21 @@ export function explainEndpoint(
     if (!clock.zone.assumed) return renderCard({ ...content, links }, popup);
     return renderCard({ ...content, footer: t('{0} (assuming time zone {1})', link, zone) }, popup);
   }
-  const words = clock.zone.assumed
+  const footerText = clock.zone.assumed
     ? t('Wireshark filter (assuming time zone {0}): {1}', zone, inlineCode(filter))
     : t('Wireshark filter: {0}', inlineCode(filter));
-  return renderCard({ ...content, footer: words }, popup);
+  return renderCard({ ...content, footer: footerText }, popup);
 }
 
-/** Counts the retransmissions around the line in both directions, by tcpmon or else by a capture; '' if none was seen. */
+/**
+ * Describes the number of retransmissions in both directions, from tcpmon or else from a capture. Returns ''
+ * if there were none.
+ */
 function retransmissionText({ connections, packets }: ConnectionDetails): string {
   const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
-  const steps = connections.flatMap(({ sides }) => sides).flatMap(({ retransmitted }) => retransmitted);
+  const increases = connections.flatMap(({ sides }) => sides).flatMap(({ retransmitted }) => retransmitted);
   const count =
-    sum(steps.map(({ by }) => by)) ||
+    sum(increases.map(({ by }) => by)) ||
     sum(packets?.sides.map(({ retransmissionCount }) => retransmissionCount) ?? []);
   if (count === 0) return '';
   return count === 1 ? t('1 TCP retransmission') : t('{0} TCP retransmissions', count);

@@ -2,10 +2,10 @@ import type { Instant } from '../../log/instant.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 
 /** What the logs show of a leader's epoch. */
-export interface EpochReading {
+export interface EpochInfo {
   readonly epoch: number;
   /** The leaders of the epoch. There is more than one only if logs contradict each other. */
-  readonly led: readonly {
+  readonly leaders: readonly {
     readonly member: Member;
     readonly from: Instant;
     readonly to: Instant;
@@ -15,18 +15,18 @@ export interface EpochReading {
     readonly beganBefore: boolean;
   }[];
   /** When the first server followed in this epoch, if a log shows it. */
-  readonly followed?: Instant;
+  readonly firstFollowedAt?: Instant;
   /** The lowest and highest epoch in the logs. Present only if this epoch is not in them. */
-  readonly known?: { readonly min: number; readonly max: number };
+  readonly knownRange?: { readonly min: number; readonly max: number };
   /** The number of logs of which only the ends were read. */
-  readonly pending: number;
+  readonly pendingLogs: number;
 }
 
 /** Finds the leader of an epoch, and when the epoch began. */
-export function epochIn({ members, partlyReadLogs }: Ensemble, epoch: number): EpochReading {
+export function findEpoch({ members, partlyReadLogs }: Ensemble, epoch: number): EpochInfo {
   const periods = members.flatMap((member) => member.periods.map((period) => ({ member, period })));
   const epochPeriods = periods.filter(({ period }) => period.epoch === epoch);
-  const led = epochPeriods
+  const leaders = epochPeriods
     .filter(({ period }) => period.role === 'leading')
     .map(({ member, period: { from, to, servingFrom, beganBefore } }) => ({
       member,
@@ -36,24 +36,24 @@ export function epochIn({ members, partlyReadLogs }: Ensemble, epoch: number): E
       ...(servingFrom === undefined ? {} : { servingFrom }),
     }))
     .sort((a, b) => a.from - b.from);
-  const followed = epochPeriods
+  const firstFollowedAt = epochPeriods
     .filter(({ period }) => period.role === 'following' || period.role === 'observing')
     .map(({ period }) => period.servingFrom ?? period.from)
     .sort((a, b) => a - b)[0];
-  const all = periods.flatMap(({ period }) => period.epoch ?? []);
+  const allEpochs = periods.flatMap(({ period }) => period.epoch ?? []);
   return {
     epoch,
-    led,
-    ...(followed === undefined ? {} : { followed }),
-    ...(epochPeriods.length === 0 && all.length > 0
-      ? { known: { min: Math.min(...all), max: Math.max(...all) } }
+    leaders,
+    ...(firstFollowedAt === undefined ? {} : { firstFollowedAt }),
+    ...(epochPeriods.length === 0 && allEpochs.length > 0
+      ? { knownRange: { min: Math.min(...allEpochs), max: Math.max(...allEpochs) } }
       : {}),
-    pending: partlyReadLogs.length,
+    pendingLogs: partlyReadLogs.length,
   };
 }
 
 /** Formats a server's known id, address and name without duplicates: `9 · 10.255.0.143 · node9`. */
-export function shownMember({ node: { myid, addresses, name } }: Member): string {
-  const words = [myid === undefined ? '' : String(myid), addresses[0] ?? '', name];
-  return [...new Set(words.filter(Boolean))].join(' · ');
+export function formatMember({ node: { myid, addresses, name } }: Member): string {
+  const parts = [myid === undefined ? '' : String(myid), addresses[0] ?? '', name];
+  return [...new Set(parts.filter(Boolean))].join(' · ');
 }

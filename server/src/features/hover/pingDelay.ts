@@ -5,7 +5,7 @@ import type { TimedPing } from '../../log/token.ts';
 import type { GcVerdict } from '../../protocol/correlation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
-/** What the GC logs of a server show for the time that one of its pings took. */
+/** The GC pauses of a server during one of its pings. */
 export interface PingGc {
   readonly span: Interval;
   /** Undefined if no logs of that server are known. */
@@ -22,14 +22,14 @@ export async function gcDuringPing(
   end: Stamp,
 ): Promise<PingGc> {
   await snapshot.ensemble();
-  const all = (await snapshot.complete()).forLog(uri);
-  const ensemble = await all.ensemble();
+  const ensembleSnapshot = (await snapshot.complete()).forLog(uri);
+  const ensemble = await ensembleSnapshot.ensemble();
   const owner = ensemble.memberOf(uri);
-  // Notes and excerpts quote several servers, so the line's own myid comes first.
+  // Notes and excerpts may quote several servers, so the myid on the line takes precedence.
   const member =
     myid === undefined || (owner && (owner.node.myid ?? myid) === myid) ? owner : ensemble.memberWithId(myid);
   const uris = new Set(member?.node.logs.map((log) => log.uri));
-  const logs = (await all.datedLogs()).filter(({ log }) => uris.has(log.uri));
+  const logs = (await ensembleSnapshot.datedLogs()).filter(({ log }) => uris.has(log.uri));
   const to = clock.toInstant(end);
   const span = { from: shift(to, -durationMs), to };
   const [verdict] = await gcVerdicts(

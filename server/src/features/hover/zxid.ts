@@ -3,49 +3,49 @@ import { readZxid } from '../../cluster/ids.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { HoverContext } from './context.ts';
-import { type EpochReading, shownMember } from './epoch.ts';
+import { type EpochInfo, formatMember } from './epoch.ts';
 import { renderCard } from './popup.ts';
 
 /** Explains a zxid: its epoch, with the leader and start time, and its counter. */
 export function explainZxid(zxid: bigint, { across, clock, popup }: HoverContext): string {
-  const reading = readZxid(zxid);
-  const special = zxid >= 0xffff_ffff_ffff_fffen;
-  const epochFacts = across?.epoch;
-  const rows: [string, string][] = special
+  const decoded = readZxid(zxid);
+  const isSpecialValue = zxid >= 0xffff_ffff_ffff_fffen;
+  const epochInfo = across?.epoch;
+  const rows: [string, string][] = isSpecialValue
     ? []
     : [
-        [t('Epoch'), `${reading.epoch} (0x${reading.epoch.toString(16)})`],
-        [t('Counter'), `${reading.counter} (0x${reading.counter.toString(16)})`],
-        ...(epochFacts ? epochRows(epochFacts, clock.zone.name) : []),
+        [t('Epoch'), `${decoded.epoch} (0x${decoded.epoch.toString(16)})`],
+        [t('Counter'), `${decoded.counter} (0x${decoded.counter.toString(16)})`],
+        ...(epochInfo ? epochRows(epochInfo, clock.zone.name) : []),
       ];
-  const remark = special ? '' : t('epoch {0}, counter {1}', reading.epoch, reading.counter);
+  const remark = isSpecialValue ? '' : t('epoch {0}, counter {1}', decoded.epoch, decoded.counter);
   return renderCard(
-    { title: `zxid ${reading.zxid}`, remark, rows, notes: reading.note ? [reading.note] : [] },
+    { title: `zxid ${decoded.zxid}`, remark, rows, notes: decoded.note ? [decoded.note] : [] },
     popup,
   );
 }
 
-function epochRows(epochFacts: EpochReading | 'reading', zone: string): [string, string][] {
-  if (epochFacts === 'reading')
+function epochRows(epochInfo: EpochInfo | 'reading', zone: string): [string, string][] {
+  if (epochInfo === 'reading')
     return [[t('Epoch started'), t('The logs are still being read. Hover again in a moment.')]];
-  if (epochFacts.led.length > 0) {
-    return epochFacts.led.flatMap((leadership): [string, string][] => [
-      [t('Leader'), shownMember(leadership.member)],
+  if (epochInfo.leaders.length > 0) {
+    return epochInfo.leaders.flatMap((leadership): [string, string][] => [
+      [t('Leader'), formatMember(leadership.member)],
       [t('Epoch started'), startText(leadership, zone)],
       [t('Epoch last seen'), formatMoment(leadership.to, zone)],
     ]);
   }
-  const withPending = (words: string): string =>
-    epochFacts.pending > 0 ? t('{0} (logs read only in part: {1})', words, epochFacts.pending) : words;
-  if (epochFacts.followed !== undefined)
+  const withPending = (text: string): string =>
+    epochInfo.pendingLogs > 0 ? t('{0} (logs read only in part: {1})', text, epochInfo.pendingLogs) : text;
+  if (epochInfo.firstFollowedAt !== undefined)
     return [
       [t('Leader'), withPending(t("unknown: the leader's log for this epoch is missing"))],
-      [t('Epoch started'), t('{0} or earlier', formatMoment(epochFacts.followed, zone))],
+      [t('Epoch started'), t('{0} or earlier', formatMoment(epochInfo.firstFollowedAt, zone))],
     ];
-  return [[t('Epoch started'), withPending(unknownText(epochFacts))]];
+  return [[t('Epoch started'), withPending(unknownText(epochInfo))]];
 }
 
-function startText({ from, servingFrom, beganBefore }: EpochReading['led'][number], zone: string): string {
+function startText({ from, servingFrom, beganBefore }: EpochInfo['leaders'][number], zone: string): string {
   if (beganBefore) return t("before {0}, when the leader's log begins", formatMoment(from, zone));
   return servingFrom === undefined
     ? t('{0} (leader elected; the logs do not show when it became available)', formatMoment(from, zone))
@@ -56,9 +56,9 @@ function startText({ from, servingFrom, beganBefore }: EpochReading['led'][numbe
       );
 }
 
-function unknownText({ known }: EpochReading): string {
-  if (!known) return t('unknown: the logs mention no epoch');
-  const { min, max } = known;
+function unknownText({ knownRange }: EpochInfo): string {
+  if (!knownRange) return t('unknown: the logs mention no epoch');
+  const { min, max } = knownRange;
   return min === max
     ? t('unknown: the logs only cover epoch {0}', min)
     : t('unknown: not in the logs, which cover epochs {0} to {1}', min, max);

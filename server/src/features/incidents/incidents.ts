@@ -40,13 +40,13 @@ import { withClientImpact } from '../findings/clientImpact.ts';
 import { withPlannedRestarts } from '../findings/plannedRestarts.ts';
 import { findRecurrences, withComparisons } from '../findings/recurrences.ts';
 import { summarise } from '../findings/summary.ts';
-import { unreadIn } from '../logs/unread.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
 import { expiryProblems } from '../sessions/expiredSessions.ts';
 import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { lineNotes } from './lineNotes.ts';
 import { omissionNotes } from './omissions.ts';
-import { areAllExplained, hasRestart, patternsOf } from './patterns.ts';
+import { areAllExplained, hasRestart, findPatterns } from './patterns.ts';
 import { withUndated } from './undated.ts';
 
 interface IncidentsOptions extends IncidentsParams {
@@ -113,7 +113,7 @@ async function incidentsOfEnsemble(
     isBrief &&
     ((isPastedText(cluster) && found.length === 0) || (areAllExplained(found) && !hasRestart(found)))
       ? { patterns: [], omissions: [] }
-      : await patternsOf(cluster, { incidents: found, problems }, { from, to }, control);
+      : await findPatterns(cluster, { incidents: found, problems }, { from, to }, control);
   const omissions = omissionNotes(requested, { from, to }, [...expiries.omissions, ...repeats.omissions]);
   const outcome = { incidents: found.length, problems: problems.length, omissions: omissions.length };
   return {
@@ -133,7 +133,7 @@ async function incidentsOfEnsemble(
       ...recurring.notes,
       ...coverageNotes(cluster, outcome, { from, to }),
     ],
-    unread: unreadIn(snapshot),
+    unread: listUnreadFiles(snapshot),
     pending,
     // An excerpt that names no server still comes from one.
     servers: Math.max(cluster.servers.length, Math.min(1, cluster.excerptLogs.excerpts.length)),

@@ -33,7 +33,7 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
     problems,
     patterns: patterns.sort((a, b) => a.rank - b.rank).map(({ pattern }) => pattern),
     ensembles: answers.flatMap(({ ensembles }) => ensembles),
-    ...(changes.length > 0 && { changes: recounted(changes, incidents) }),
+    ...(changes.length > 0 && { changes: mergeChanges(changes, incidents) }),
     ...(omissions.length > 0 && { omissions }),
     notes: [
       ...omissions,
@@ -58,7 +58,7 @@ const outagesIn = ({ totalOutages, incidents }: IncidentsAnswer): number =>
  * Removes duplicate changes and recounts the incidents of all ensembles before and after each. A known
  * verdict wins.
  */
-function recounted(changes: readonly Change[], incidents: readonly Incident[]): Change[] {
+function mergeChanges(changes: readonly Change[], incidents: readonly Incident[]): Change[] {
   return [...listsBy(changes, ({ uri, line }) => `${line} ${uri}`).values()]
     .flatMap((copies) => copies.find(({ verdict }) => verdict !== 'unknown') ?? copies.slice(0, 1))
     .sort((a, b) => a.instant - b.instant)

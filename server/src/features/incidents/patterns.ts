@@ -7,14 +7,17 @@ import type { Incident, Pattern, Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
 const MAX_PATTERNS = 20;
-/** A message may come this long before the incident that it announces. */
+/** A message this long before an incident still counts as part of it. */
 const LEAD_MS = 2_000;
 
-/** Patterns help only where no rule knows the cause, or nothing else was found. */
+/** Whether there are incidents and all have a known cause. Patterns of repeated warnings add little then. */
 export const areAllExplained = (incidents: readonly Pick<Incident, 'cause'>[]): boolean =>
   incidents.length > 0 && !incidents.some(({ cause }) => isUnknownCause(cause));
 
-/** A restart explains why a server was out, but not what it logs. */
+/**
+ * Whether an incident is a plain stop or restart. That explains the outage, but not the warnings that the
+ * server logs.
+ */
 export const hasRestart = (incidents: readonly Pick<Incident, 'cause'>[]): boolean =>
   incidents.some(({ cause }) => isOnlyProcessEnd(cause));
 
@@ -27,8 +30,11 @@ interface IncidentsAndProblems {
   readonly problems: readonly Problem[];
 }
 
-/** Whether a pattern is an error that no finding accounts for. A cause accounts for the errors that begin and end with it. */
-export function isUnaccountedError(
+/**
+ * Whether a pattern is an error that no incident or problem explains. An error is explained if it first and
+ * last appears during one of them.
+ */
+export function isUnexplainedError(
   { level, template, from, to }: Pattern,
   { incidents, problems }: IncidentsAndProblems,
 ): boolean {
@@ -40,19 +46,19 @@ export function isUnaccountedError(
 }
 
 /**
- * Lists the errors that no finding accounts for, then the warnings and errors that first appear in an incident, then those that repeat in a
- * span. Rejects with the signal's reason.
+ * Finds the patterns of warnings and errors in a time range. Unexplained errors come first, then messages
+ * that first appear in an incident, then other repeated ones. Rejects with the signal's reason.
  */
-export async function patternsOf(
+export async function findPatterns(
   cluster: Cluster,
   findings: IncidentsAndProblems,
-  asked: { readonly from: number; readonly to: number },
+  requestedSpan: { readonly from: number; readonly to: number },
   control: TaskControl,
 ): Promise<{ patterns: Pattern[]; omissions: Omission[] }> {
   const { incidents } = findings;
-  const { groups, omission } = await groupWarnings(cluster.servers, asked, control);
+  const { groups, omission } = await groupWarnings(cluster.servers, requestedSpan, control);
   // If only a part of the logs was read, a message may have appeared before that part.
-  const isWhole = !omission && asked.from <= (cluster.span?.from ?? Infinity);
+  const isWhole = !omission && requestedSpan.from <= (cluster.span?.from ?? Infinity);
   const patterns = groups.map(({ servers, ...group }): Pattern => {
     const newIn = incidents.findLastIndex(
       ({ ensemble, from, to, open }) =>
@@ -68,10 +74,10 @@ export async function patternsOf(
   const rank = ({ newIn, count, level }: Pattern): number =>
     (newIn === undefined ? 4 : 0) + (count > 1 ? 0 : 2) + (level === 'WARN' ? 1 : 0);
   // A message that each server logs once at startup does not count as repeating.
-  const repeats = ({ count, servers }: Pattern): boolean => count > Math.max(2, servers.length);
-  const errors = new Set(patterns.filter((pattern) => isUnaccountedError(pattern, findings)));
+  const isRepeated = ({ count, servers }: Pattern): boolean => count > Math.max(2, servers.length);
+  const errors = new Set(patterns.filter((pattern) => isUnexplainedError(pattern, findings)));
   const ranked = patterns
-    .filter((pattern) => repeats(pattern) || pattern.newIn !== undefined || errors.has(pattern))
+    .filter((pattern) => isRepeated(pattern) || pattern.newIn !== undefined || errors.has(pattern))
     .sort((a, b) => Number(errors.has(b)) - Number(errors.has(a)) || rank(a) - rank(b) || b.count - a.count)
     .slice(0, MAX_PATTERNS);
   return { patterns: ranked, omissions: omission ? [omission] : [] };

@@ -18,7 +18,7 @@ import { asciiPunctuation, transactionKey } from './mergedText.ts';
 /** The maximum number of records in an answer, and from one log. */
 const MAX_RECORDS = 20_000;
 /** The maximum width of a server name or file name. */
-const MAX_NAME = 28;
+const MAX_NAME_WIDTH = 28;
 /** The width of a time difference: `-12 min 4 s`. */
 const DELTA_WIDTH = 12;
 /** The width of a level, including the spaces after it. */
@@ -33,11 +33,12 @@ const LEVEL_COLOURS: Readonly<Record<string, ColourKind>> = {
 
 interface MergedRecord {
   readonly at: number;
+  /** An index into the list of logs. */
   readonly log: number;
   readonly record: LogRecord;
   /** The record's first line, as written in the log. */
-  readonly head: string;
-  /** The other logs that store the same transaction. */
+  readonly firstLine: string;
+  /** The indexes of the other logs that store the same transaction. */
   copies?: number[];
 }
 
@@ -45,7 +46,7 @@ interface MergedRecord {
  * Answers `logLens/merged` with all records between two instants, one per line, without their own prefixes. A
  * transaction that several servers store appears once. Rejects with the signal's reason.
  */
-export async function merged(
+export async function mergeLogs(
   snapshot: Snapshot,
   { from, to, around }: MergedParams,
   control: TaskControl = {},
@@ -62,22 +63,22 @@ export async function merged(
   const records: MergedRecord[] = [];
   const transactions = new Map<string, MergedRecord>();
   let cutAt = Infinity;
-  const keepFirst = (): void => {
+  const sortAndTruncate = (): void => {
     records.sort((a, b) => a.at - b.at || a.log - b.log || a.record.line - b.record.line);
     cutAt = Math.min(cutAt, records.splice(MAX_RECORDS)[0]?.at ?? Infinity);
   };
   const yielder = new Yielder(control);
   for (const [index, log] of logs.entries()) {
-    if (records.length > 2 * MAX_RECORDS) keepFirst();
+    if (records.length > 2 * MAX_RECORDS) sortAndTruncate();
     await yielder.yieldIfDue();
     try {
       const read = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, control);
-      for (const found of read.records) {
-        const key = transactionKey(found.record);
+      for (const entry of read.records) {
+        const key = transactionKey(entry.record);
         const first = key === undefined ? undefined : transactions.get(key);
         if (first) (first.copies ??= []).push(index);
-        else records.push(found);
-        if (key !== undefined && !first) transactions.set(key, found);
+        else records.push(entry);
+        if (key !== undefined && !first) transactions.set(key, entry);
       }
       cutAt = Math.min(cutAt, read.cutAt);
     } catch (error) {
@@ -85,7 +86,7 @@ export async function merged(
       notes.push(t('{0} was skipped: {1}.', snapshot.nameOf(log.log.uri), readingProblem(error)));
     }
   }
-  keepFirst();
+  sortAndTruncate();
   const shown = records.filter(({ at }) => at < cutAt);
   const sources = sourceColumns(shown, logs, snapshot, (uri) => ensemble.memberOf(uri)?.node.myid);
   const lines: string[] = [];
@@ -93,7 +94,7 @@ export async function merged(
   const places: MergedLog['places'] = [];
   const columns: number[] = [];
   const tokens = new TokenList(true);
-  for (const [index, { at, log, record, head }] of shown.entries()) {
+  for (const [index, { at, log, record, firstLine }] of shown.entries()) {
     await yielder.yieldIfDue();
     const [time = ''] = formatTime(instant(at), zone).split(' ');
     const delta = asciiPunctuation(formatDelta(at - around).replace('±0', '0.000 s'));
@@ -106,9 +107,9 @@ export async function merged(
     if (kind) tokens.add(lines.length, { start: server.length, end: server.length + level.length, kind });
     const [text = '', ...more] = message.split('\n');
     // The original columns are valid only if no character is replaced.
-    const column = text !== '' && asciiPunctuation(text) === text ? head.indexOf(text) : -1;
+    const column = text !== '' && asciiPunctuation(text) === text ? firstLine.indexOf(text) : -1;
     if (column >= 0)
-      for (const span of logs[log]?.log.dialect.colours?.([head])[0] ?? [])
+      for (const span of logs[log]?.log.dialect.colours?.([firstLine])[0] ?? [])
         if (span.start >= column && span.end <= column + text.length)
           tokens.add(lines.length, span, server.length + LEVEL_WIDTH - column);
     lines.push(
@@ -142,8 +143,8 @@ function sourceColumns(
     const { ensembleName } = snapshot.forLog(uri);
     const server = myid === undefined ? (node ?? '') : t('server {0}', myid);
     return {
-      server: shortened(ensembleName === undefined ? server : `${ensembleName}/${server}`),
-      file: shortened(snapshot.nameOf(uri).split(/[\\/]/).at(-1) ?? ''),
+      server: shortenName(ensembleName === undefined ? server : `${ensembleName}/${server}`),
+      file: shortenName(snapshot.nameOf(uri).split(/[\\/]/).at(-1) ?? ''),
     };
   });
   const rows = records.map(({ log, copies = [], record }) => {
@@ -157,9 +158,11 @@ function sourceColumns(
 }
 
 /** Keeps both ends of a long name, because similar names may differ at either end. */
-function shortened(name: string): string {
+function shortenName(name: string): string {
   const plain = asciiPunctuation(name);
-  return plain.length <= MAX_NAME ? plain : `${plain.slice(0, 12)}...${plain.slice(15 - MAX_NAME)}`;
+  return plain.length <= MAX_NAME_WIDTH
+    ? plain
+    : `${plain.slice(0, 12)}...${plain.slice(15 - MAX_NAME_WIDTH)}`;
 }
 
 async function recordsIn(
@@ -192,7 +195,7 @@ async function recordsIn(
       if (record.detail) continue;
       const at = clock.toInstant(record.stamp);
       if (records.length >= MAX_RECORDS) return { records, cutAt: at };
-      records.push({ at, log: index, record, head: lines[0] ?? '' });
+      records.push({ at, log: index, record, firstLine: lines[0] ?? '' });
     }
   return { records, cutAt: Infinity };
 }

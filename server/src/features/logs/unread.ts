@@ -3,24 +3,27 @@ import type { Unusable } from '../../files/logFile.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
-const NAME_OF_LOG = /[^/]\.(?:log|out)\b[^/]*$/;
+const LOG_FILE_NAME = /[^/]\.(?:log|out)\b[^/]*$/;
 
 /** Lists the files that look like logs, archives or supported data but were not read, with the reasons. */
-export const unreadIn = (snapshot: Snapshot): UnreadFile[] =>
-  unreadAmong([...snapshot.unreadable, ...snapshot.foreign], [...snapshot.leftOut, ...undatedIn(snapshot)]);
+export const listUnreadFiles = (snapshot: Snapshot): UnreadFile[] =>
+  unreadAmong([...snapshot.unreadable, ...snapshot.foreign], [...snapshot.leftOut, ...undatedLogs(snapshot)]);
 
-/** Logs without timestamps can be explained on their own, but not placed among dated logs. */
-const undatedIn = ({ logs, others }: Snapshot): UnreadFile[] =>
+/**
+ * Lists the logs without timestamps if there are dated logs too. They can be explained alone, but not aligned
+ * with the others.
+ */
+const undatedLogs = ({ logs, others }: Snapshot): UnreadFile[] =>
   (logs.length > 0 ? others : [])
     .filter(
       ({ uri, recognition, dialect }) =>
-        recognition.standIn && dialect.timeBase === 'none' && NAME_OF_LOG.test(uri),
+        recognition.standIn && dialect.timeBase === 'none' && LOG_FILE_NAME.test(uri),
     )
     .map(({ uri }) => ({ uri, reason: t('the lines have no timestamps') }));
 
 /**
- * Like {@link unreadIn}, for given files. `leftOut` has skipped archive entries. `named` files are listed
- * whatever they look like.
+ * Like {@link listUnreadFiles}, but for the given files. `leftOut` has skipped archive entries. Files that
+ * the user `named` are listed even if they do not look like logs.
  */
 export function unreadAmong(
   files: readonly Unusable[],
@@ -28,7 +31,7 @@ export function unreadAmong(
   named: readonly Unusable[] = [],
 ): UnreadFile[] {
   const unread = files.filter(
-    ({ uri, problem, isKnown, looksLikeLog = isKnown ?? NAME_OF_LOG.test(uri) }) =>
+    ({ uri, problem, isKnown, looksLikeLog = isKnown ?? LOG_FILE_NAME.test(uri) }) =>
       problem === 'unreadable' || looksLikeLog,
   );
   const all = [...leftOut, ...[...unread, ...named].map(({ uri, reason }) => ({ uri, reason }))];

@@ -3,7 +3,7 @@ import type { Token } from '../../log/token.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { sessionDefinition } from '../sessions/sessionDefinition.ts';
-import { firstMention, type NamingRecord } from './firstMention.ts';
+import { firstMention, type ContainingRecord } from './firstMention.ts';
 
 /**
  * Finds where a session was established, or where a connection or transaction first appears.
@@ -13,7 +13,7 @@ import { firstMention, type NamingRecord } from './firstMention.ts';
 export async function definition(
   token: Token,
   snapshot: Snapshot,
-  record: NamingRecord,
+  record: ContainingRecord,
   control: TaskControl = {},
 ): Promise<Location[]> {
   switch (token.kind) {

@@ -26,7 +26,7 @@ interface DatedMention {
 const TIME_WAIT_MS = 60_000;
 
 /** The record that contains a token: its log, and its timestamp if it has one. */
-export interface NamingRecord {
+export interface ContainingRecord {
   readonly log: LogFile;
   readonly stamp: Stamp | undefined;
 }
@@ -35,7 +35,7 @@ export interface NamingRecord {
 export async function firstMention(
   token: Token,
   snapshot: Snapshot,
-  { log, stamp }: NamingRecord,
+  { log, stamp }: ContainingRecord,
   control: TaskControl = {},
 ): Promise<Location[]> {
   const target = searchTargetOf(token);
@@ -58,19 +58,19 @@ export async function firstMention(
 async function earliestMention(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
-  mention: SearchTarget,
+  target: SearchTarget,
   at: Instant | undefined,
   control: TaskControl = {},
 ): Promise<Location | undefined> {
-  const places = await findReferences(logsToSearch(logs), mention, undefined, control);
-  const byLog = groupedBy(places, ({ uri }) => uri);
+  const locations = await findReferences(logsToSearch(logs), target, undefined, control);
+  const byLog = groupedBy(locations, ({ uri }) => uri);
   const matchingLogs = logs.filter(({ uri }) => byLog.has(uri));
   const hasSocketSamples = ({ dialect }: LogFile): boolean => dialect.connections?.reader !== undefined;
   const mentions: DatedMention[] = [];
   for (const log of matchingLogs.filter((candidate) => !hasSocketSamples(candidate)))
     for await (const mention of datedMentions(log, clocks.get(log.uri), byLog.get(log.uri) ?? [], control))
       mentions.push(mention);
-  const endBefore = Math.max(
+  const previousConnectionEnd = Math.max(
     -Infinity,
     ...mentions.flatMap((candidate) =>
       candidate.change === 'ended' && at !== undefined && candidate.at < at - TIME_WAIT_MS
@@ -78,10 +78,11 @@ async function earliestMention(
         : [],
     ),
   );
-  const isThisConnection = (candidate: DatedMention): boolean => candidate.at > endBefore + TIME_WAIT_MS;
+  const isThisConnection = (candidate: DatedMention): boolean =>
+    candidate.at > previousConnectionEnd + TIME_WAIT_MS;
   // Blocks are read in time order, so reading can stop soon after the first mention of this connection.
   for (const log of matchingLogs.filter(hasSocketSamples)) {
-    const first = await earliest(
+    const first = await earliestInLog(
       log,
       clocks.get(log.uri),
       byLog.get(log.uri) ?? [],
@@ -97,27 +98,27 @@ async function earliestMention(
   return (began ?? connectionMentions[0])?.location;
 }
 
-async function earliest(
+async function earliestInLog(
   log: LogFile,
   clock: Clock | undefined,
-  places: readonly Location[],
+  locations: readonly Location[],
   isThisConnection: (mention: DatedMention) => boolean,
   control: TaskControl,
 ): Promise<DatedMention | undefined> {
   let best: DatedMention | undefined;
-  for await (const mention of datedMentions(log, clock, places, control, () => best?.at ?? Infinity))
+  for await (const mention of datedMentions(log, clock, locations, control, () => best?.at ?? Infinity))
     if (isThisConnection(mention) && mention.at < (best?.at ?? Infinity)) best = mention;
   return best;
 }
 
 /**
- * Yields places with the times of their records, block by block in time order, until a block starts after
+ * Yields locations with the times of their records, block by block in time order, until a block starts after
  * `until`.
  */
 async function* datedMentions(
   log: LogFile,
   clock: Clock | undefined,
-  places: readonly Location[],
+  locations: readonly Location[],
   control: TaskControl,
   until: () => number = () => Infinity,
 ): AsyncGenerator<DatedMention> {
@@ -125,33 +126,36 @@ async function* datedMentions(
   if (!clock || (timeBase !== 'utc' && timeBase !== 'local')) return;
   const timeIndex = await log.timeIndex(control);
   const minStampOf = (block: number): number => timeIndex.min[block] ?? Infinity;
-  const blocks = [...groupedBy(places, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
+  const blocks = [...groupedBy(locations, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
     ([a], [b]) => minStampOf(a) - minStampOf(b),
   );
-  for (const [index, blockEntries] of blocks) {
+  for (const [index, blockLocations] of blocks) {
     control.signal?.throwIfAborted();
     const { change } = log.dialect.connections ?? {};
     if (Number.isFinite(minStampOf(index)) && clock.toInstant(stampOf(minStampOf(index))) > until()) return;
     const block = await log.read((source) => readBlock(source, log.dialect, timeIndex, index));
-    for (const location of blockEntries) {
-      const within = location.range.start.line - block.firstLine;
-      const head = block.headerLines.findLastIndex((line) => line <= within);
-      const stamp = block.stamps[head];
+    for (const location of blockLocations) {
+      const lineInBlock = location.range.start.line - block.firstLine;
+      const recordIndex = block.headerLines.findLastIndex((line) => line <= lineInBlock);
+      const stamp = block.stamps[recordIndex];
       if (stamp === undefined || !Number.isFinite(stamp)) continue;
-      const [record] = change ? recordsOf(block, log.dialect, head, head + 1) : [];
+      const [record] = change ? recordsOf(block, log.dialect, recordIndex, recordIndex + 1) : [];
       yield { location, at: clock.toInstant(stampOf(stamp)), ...(record && { change: change?.(record) }) };
     }
     await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
-function groupedBy<Key>(places: readonly Location[], keyOf: (place: Location) => Key): Map<Key, Location[]> {
+function groupedBy<Key>(
+  locations: readonly Location[],
+  keyOf: (location: Location) => Key,
+): Map<Key, Location[]> {
   const groups = new Map<Key, Location[]>();
-  for (const place of places) {
-    const key = keyOf(place);
+  for (const location of locations) {
+    const key = keyOf(location);
     const others = groups.get(key);
-    if (others) others.push(place);
-    else groups.set(key, [place]);
+    if (others) others.push(location);
+    else groups.set(key, [location]);
   }
   return groups;
 }

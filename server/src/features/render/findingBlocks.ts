@@ -14,7 +14,7 @@ import type {
 } from '../../protocol/incidents.ts';
 import { harmOfIncident } from '../findings/harm.ts';
 import { paragraph } from '../findings/sentences.ts';
-import { areAllExplained, isUnaccountedError } from '../incidents/patterns.ts';
+import { areAllExplained, isUnexplainedError } from '../incidents/patterns.ts';
 import { type OutputBlock, type Entry, type LabelledField, listSection, type Quote } from './blocks.ts';
 import {
   adviceField,
@@ -207,7 +207,7 @@ function shownPatterns(
       .map(({ text }) => maskedText(text)),
   );
   const ranked = patterns
-    .filter((pattern) => !isAllExplained || isUnaccountedError(pattern, { incidents, problems }))
+    .filter((pattern) => !isAllExplained || isUnexplainedError(pattern, { incidents, problems }))
     .filter((pattern) => isFull === true || incidents.length > 0 || !isStartupWarning(pattern))
     .filter(({ at, count }) => !quoted.some((line) => isSameLine(at, line) && count <= (line.count ?? 1)))
     .filter(({ template }) => !recurring.has(template))

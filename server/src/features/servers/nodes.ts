@@ -16,7 +16,7 @@ import { lastRole, type RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isUnsynced } from '../../workspace/nodes/unsynced.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { unreadIn } from '../logs/unread.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
 import { clusterHistory, toRecordLocation } from './cluster.ts';
 
 /**
@@ -40,7 +40,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
       ...(snapshot.skippedNote === '' ? [] : [t('{0}.', snapshot.skippedNote)]),
     ],
     pending: partlyReadLogs.map(({ uri }) => uri),
-    unread: unreadIn(snapshot),
+    unread: listUnreadFiles(snapshot),
   };
 }
 

@@ -2,7 +2,7 @@ import type { ConnectionsAround } from '../../correlation/connections/connection
 import type { ConnectionHistory } from '../../facts/links/connectionHistory.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
 import type { AddressOwner } from '../../workspace/nodes/addressBook.ts';
-import type { EpochReading } from './epoch.ts';
+import type { EpochInfo } from './epoch.ts';
 import type { PingGc } from './pingDelay.ts';
 
 /** What the logs show about a connection. `skippedNote` names the logs that were skipped, or is ''. */
@@ -12,14 +12,14 @@ export interface ConnectionDetails extends ConnectionsAround {
   readonly packets?: ConnectionHistory;
 }
 
-/** What the other logs add to a hover. Fields that do not apply to the token are absent. */
-export interface AcrossLogs {
+/** The information from other logs that a hover shows. Fields that do not apply to the token are absent. */
+export interface OtherLogsInfo {
   /** `reading` while the logs are being read. */
   readonly connection?: ConnectionDetails | 'reading';
   /** The server with this address, if known. */
   readonly server?: AddressOwner;
-  readonly epoch?: EpochReading | 'reading';
-  /** Absent for a ping that is shorter than the shortest relevant pause. */
+  readonly epoch?: EpochInfo | 'reading';
+  /** The GC pauses during a ping. Absent if the ping is shorter than the shortest relevant pause. */
   readonly pingGc?: PingGc | 'reading';
   /** Returns the display name of a log. */
   readonly nameOf: (uri: string) => string;

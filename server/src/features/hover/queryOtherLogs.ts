@@ -10,8 +10,8 @@ import { ensembleOfLog } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { tokenAt } from '../document/lineSource.ts';
-import type { AcrossLogs } from './across.ts';
-import { epochIn } from './epoch.ts';
+import { findEpoch } from './epoch.ts';
+import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import { gcDuringPing } from './pingDelay.ts';
 
 /** How long a hover waits for the other logs. Reading continues afterwards, for the next hover. */
@@ -19,15 +19,15 @@ const HOVER_WAIT_MS = 150;
 /** A hover on a ping's duration waits longer, because its whole answer comes from the GC logs. */
 const PING_WAIT_MS = 1_000;
 
-type TokenInPlace = NonNullable<ReturnType<typeof tokenAt>>;
+type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
 
-/** Collects what the other logs show about a token, as far as it is available within a short wait. */
-export async function acrossLogs(
+/** Collects what the other logs show about a token. Results that take too long are marked as `reading`. */
+export async function queryOtherLogs(
   snapshot: Snapshot,
-  filterLink: AcrossLogs['filterLink'],
+  filterLink: OtherLogsInfo['filterLink'],
   log: { readonly uri: string; readonly clock: Clock },
-  { token, recordContext }: TokenInPlace,
-): Promise<AcrossLogs> {
+  { token, recordContext }: LocatedToken,
+): Promise<OtherLogsInfo> {
   const base = {
     nameOf: snapshot.nameOf,
     ...(filterLink ? { filterLink } : {}),
@@ -36,19 +36,19 @@ export async function acrossLogs(
   if (token.kind === 'endpoint' && stamp !== undefined && Number.isFinite(stamp)) {
     const { endpoint: end, peer } = token;
     const at = log.clock.toInstant(stamp);
-    const question = { end, at, ...(peer ? { peer } : {}) };
-    const reading = snapshot.complete().then(async (all) => {
+    const query = { end, at, ...(peer ? { peer } : {}) };
+    const pendingDetails = snapshot.complete().then(async (all) => {
       const dated = await all.datedLogs();
       const logs = dated.map((entry) => entry.log);
       const [around, packets] = await Promise.all([
-        connectionsAround(logs, clocksByUri(dated), question),
+        connectionsAround(logs, clocksByUri(dated), query),
         // An unreadable capture is already reported in the list of logs.
-        connectionHistory(dated, question).catch(() => undefined),
+        connectionHistory(dated, query).catch(() => undefined),
       ]);
       return { ...around, skippedNote: all.skippedNote, ...(packets ? { packets } : {}) };
     });
     const [connection, ensemble] = await Promise.all([
-      resultOrReading(reading),
+      resultOrReading(pendingDetails),
       waitUpTo(HOVER_WAIT_MS, snapshot.ensemble()),
     ]);
     const server =
@@ -60,7 +60,7 @@ export async function acrossLogs(
     const all = await resultOrReading(snapshot.ensemble());
     if (all === 'reading') return { ...base, epoch: all };
     const logEnsemble = ensembleOfLog(all, log.uri);
-    return logEnsemble ? { ...base, epoch: epochIn(logEnsemble, epoch) } : base;
+    return logEnsemble ? { ...base, epoch: findEpoch(logEnsemble, epoch) } : base;
   }
   const ping = token.kind === 'fact' ? token.explanation.ping : undefined;
   if (ping && ping.durationMs >= MIN_PAUSE_MS && stamp !== undefined && Number.isFinite(stamp))
