@@ -17,7 +17,7 @@ import { shiftTimestamps } from '../support/shiftedLog.ts';
 /** Finds the clock steps among timestamps, formatted as `line: size`. */
 function stepsAmong(stamps: readonly number[]): string[] {
   const search = new StepSearch();
-  stamps.forEach((at, line) => search.see(at, line, line * 100));
+  stamps.forEach((at, line) => search.add(at, line, line * 100));
   return search.finish().map(({ line, from, to }: StepBack) => `${line}: ${to - from}`);
 }
 

@@ -94,7 +94,7 @@ it('if there are too many sessions, the most recently mentioned are kept with th
     builder.add({ ids: [id], step: 'established' }, { line, byteOffset: line * 100, stamp: stamp(line) });
   for (let line = 1; line <= 260_000; line++) add(line % 100_000 === 0 ? 1n : BigInt(line), line);
   const table = sessionTable(await builder.finish());
-  assert.ok(table.isCut);
+  assert.ok(table.isTruncated);
   assert.equal(table.get(2n), undefined);
   assert.deepEqual([table.get(1n)?.first.line, table.get(1n)?.lines], [1, 3]);
   for (const line of [200_001, 260_000])

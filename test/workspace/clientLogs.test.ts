@@ -366,6 +366,6 @@ describe('a client application', () => {
 it('ignores session 0x0, which the servers use to remove containers', () => {
   const line = (id: string): string =>
     `2026-03-02T10:01:00.000Z session ${id} cxid 0x0 zxid 0x100000009 delete /a`;
-  assert.deepEqual(transactionSessions.on(line(FIRST_SESSION)), { ids: [BigInt(FIRST_SESSION)] });
-  assert.equal(transactionSessions.on(line('0x0')), undefined);
+  assert.deepEqual(transactionSessions.parseLine(line(FIRST_SESSION)), { ids: [BigInt(FIRST_SESSION)] });
+  assert.equal(transactionSessions.parseLine(line('0x0')), undefined);
 });

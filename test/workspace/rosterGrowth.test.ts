@@ -85,10 +85,10 @@ describe('grouping many logs by server', () => {
   it('handles more facts than a call can take as arguments', () => {
     const groups = groupLogs(generateLogs(2, { traits: ['host'] }));
     const [first, second] = groups;
-    const fact = first?.own[0];
+    const fact = first?.ownFacts[0];
     assert.ok(second && fact);
-    second.own.pop();
-    for (let count = 0; count < 200_000; count++) second.own.push(fact);
+    second.ownFacts.pop();
+    for (let count = 0; count < 200_000; count++) second.ownFacts.push(fact);
     assert.equal(joinGroups(groups, new Map()).length, 1);
   });
 });

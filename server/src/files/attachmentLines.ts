@@ -9,7 +9,7 @@ import type { Attachment, RawLine } from './attachment.ts';
 export interface AttachmentLines {
   readonly lines: readonly RawLine[];
   /** True if earlier lines were dropped because of a limit. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** For a larger file, only the end is read, or only the lines that contain a needle. */
@@ -31,13 +31,14 @@ export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Prom
   });
   return read(async (source) => {
     const isLarge = source.size > MAX_BYTES;
-    if (!('needles' in format)) return { lines: (await lastLines(source)).map(toRawLine), isCut: isLarge };
+    if (!('needles' in format))
+      return { lines: (await lastLines(source)).map(toRawLine), isTruncated: isLarge };
     const { needles } = format;
     // A byte search misses a needle that has a colour code in it, so it is used only for large files.
     const found = (isLarge ? await lastLinesWith(source, needles) : await lastLines(source))
       .map(toRawLine)
       .filter(({ text }) => needles.some((needle) => text.includes(needle)));
-    return { lines: found.slice(-MAX_MATCHES), isCut: found.length > MAX_MATCHES };
+    return { lines: found.slice(-MAX_MATCHES), isTruncated: found.length > MAX_MATCHES };
   });
 }
 

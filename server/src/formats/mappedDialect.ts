@@ -50,7 +50,7 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
     }),
     clues: (lines) => dialect.clues?.(textsOf(lines.map(mapLine))) ?? [],
     ...(sessions && {
-      sessions: { ...sessions, on: (line: string) => sessions.on(mapLine(line).text) },
+      sessions: { ...sessions, parseLine: (line: string) => sessions.parseLine(mapLine(line).text) },
     }),
     ...(makeReader && {
       connections: {

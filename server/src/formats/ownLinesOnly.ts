@@ -20,7 +20,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
     ids: (line) => (isOwn(line) ? (dialect.ids?.(line) ?? []) : []),
     clues: (lines) => dialect.clues?.(lines.filter(isOwn)) ?? [],
     ...(sessions && {
-      sessions: { ...sessions, on: (line) => (isOwn(line) ? sessions.on(line) : undefined) },
+      sessions: { ...sessions, parseLine: (line) => (isOwn(line) ? sessions.parseLine(line) : undefined) },
     }),
     stepAt: (bytes, start, end) =>
       isOwn(textOf(bytes, start, end)) ? (dialect.stepAt?.(bytes, start, end) ?? 0) : 0,

@@ -56,7 +56,7 @@ function createPart(name: string, recognition: Recognised, isOwnHeader: (line: s
         .read({ firstLine, lines, offsets }, memory, purpose)
         .filter(({ line }) => isOwnHeader(lines[line - firstLine] ?? '')),
     ...(sessions && {
-      sessions: { ...sessions, on: (line) => (isOwn(line) ? sessions.on(line) : undefined) },
+      sessions: { ...sessions, parseLine: (line) => (isOwn(line) ? sessions.parseLine(line) : undefined) },
     }),
   };
   return { name, recognition: { ...recognition, dialect }, isOwn };

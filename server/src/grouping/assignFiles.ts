@@ -31,7 +31,7 @@ class FileOwners {
     for (const group of groups) {
       const folders = new Set(group.names);
       for (const name of folders) addTo(this.#byFolder, name, group);
-      const names = [...folders, ...valuesOf(group.own, 'host')].map((name) => name.toLowerCase());
+      const names = [...folders, ...valuesOf(group.ownFacts, 'host')].map((name) => name.toLowerCase());
       for (const name of new Set(names)) if (name.length > 1) addTo(this.#byName, name, group);
     }
     this.#byId = listsBy(groups, idOf);
@@ -42,7 +42,7 @@ class FileOwners {
     const owner = this.#ownerOf(file);
     if (!owner) return false;
     const before = idOf(owner);
-    addGroup(owner, { logs: [], own: file.facts.filter(({ serverId }) => serverId === undefined) });
+    addGroup(owner, { logs: [], ownFacts: file.facts.filter(({ serverId }) => serverId === undefined) });
     const id = idOf(owner);
     if (id === before) return true;
     const others = this.#byId.get(before)?.filter((group) => group !== owner) ?? [];

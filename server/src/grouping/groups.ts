@@ -17,7 +17,7 @@ export interface Group {
   names: string[];
   readonly logs: LogLocation[];
   /** The facts that these logs and the files next to them state about their own server. */
-  readonly own: LocatedFact[];
+  readonly ownFacts: LocatedFact[];
   /** An id that was inferred from something other than its own logs and files. */
   inferred?: { readonly id: number; readonly why: string };
   /** Set if the id that it states most often belongs to another server. */
@@ -33,7 +33,7 @@ export interface LogWithFacts {
   readonly name: string | undefined;
 }
 
-const newGroup = (names: string[] = []): Group => ({ names, logs: [], own: [] });
+const newGroup = (names: string[] = []): Group => ({ names, logs: [], ownFacts: [] });
 
 /** Lists the values of a trait, the most frequent first. */
 export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] {
@@ -45,9 +45,9 @@ export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] 
 }
 
 /** Finds the id that a group's logs and files state most often. Undefined if they state none. */
-export function idOf({ own, inferred, realId }: Group): number | undefined {
+export function idOf({ ownFacts, inferred, realId }: Group): number | undefined {
   if (realId !== undefined) return realId;
-  const [stated] = valuesOf(own, 'myid');
+  const [stated] = valuesOf(ownFacts, 'myid');
   return stated === undefined ? inferred?.id : Number(stated);
 }
 
@@ -67,9 +67,9 @@ export function hostOf(endpoint: string): string | undefined {
 }
 
 /** Returns the hosts on which a group says that it listens. */
-export function ownHosts({ own }: Group): Set<string> {
+export function ownHosts({ ownFacts }: Group): Set<string> {
   const hosts = new Set<string>();
-  for (const { trait, value, serverId } of own) {
+  for (const { trait, value, serverId } of ownFacts) {
     if (serverId !== undefined || (trait !== 'client' && trait !== 'election' && trait !== 'quorum'))
       continue;
     const host = hostOf(value);
@@ -119,15 +119,15 @@ function mergeBySharedFile(groups: readonly Group[]): Group[] {
 /**
  * Adds a group's logs and facts to another. Uses loops, because there may be too many to spread as arguments.
  */
-export function addGroup(into: Group, { logs, own }: Pick<Group, 'logs' | 'own'>): void {
+export function addGroup(into: Group, { logs, ownFacts }: Pick<Group, 'logs' | 'ownFacts'>): void {
   for (const log of logs) into.logs.push(log);
-  for (const fact of own) into.own.push(fact);
+  for (const fact of ownFacts) into.ownFacts.push(fact);
 }
 
 function withLogs(group: Group, logs: readonly LogWithFacts[]): Group {
   for (const { log, facts } of logs) {
     group.logs.push(log);
-    group.own.push(...facts.filter(({ serverId }) => serverId === undefined));
+    group.ownFacts.push(...facts.filter(({ serverId }) => serverId === undefined));
   }
   return group;
 }

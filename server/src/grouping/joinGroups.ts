@@ -16,13 +16,13 @@ export function joinGroups(groups: readonly Group[], configured: ReadonlyMap<num
     else servers.add(group, id, servers.withId(id).find(canMergeWith(group)));
   }
   for (const group of withoutId) {
-    const hosts = valuesOf(group.own, 'host');
+    const hosts = valuesOf(group.ownFacts, 'host');
     const byHost = hosts.length > 1 ? undefined : servers.named([...hosts, ...group.names]);
     if (byHost) {
       servers.add(group, byHost.id, byHost);
       continue;
     }
-    const seen = hosts.length > 1 ? [] : valuesOf(group.own, 'seen');
+    const seen = hosts.length > 1 ? [] : valuesOf(group.ownFacts, 'seen');
     const id = seen.length === 0 ? undefined : configuredAt(seen, configured);
     if (id !== undefined) group.inferred = { id, why: 'one of its addresses is configured for that server' };
     servers.add(group, id, id === undefined ? undefined : only(servers.withId(id)));
@@ -69,7 +69,7 @@ class ServerIndex {
   add(group: Group, id: number | undefined, into: ServerGroup | undefined): void {
     const server = into ?? this.#create(group, id);
     if (into) join(into, group);
-    const hosts = valuesOf(group.own, 'host');
+    const hosts = valuesOf(group.ownFacts, 'host');
     for (const host of hosts) server.hosts.add(host);
     for (const address of ownHosts(group)) server.addresses.add(address);
     for (const name of [...group.names, ...hosts])
@@ -110,7 +110,7 @@ const isOnDisk = ({ logs }: Group): boolean => logs.some(({ uri }) => uri.starts
  * the same time, and must share a host or address if both name any.
  */
 function canMergeWith(group: Group): (server: ServerGroup) => boolean {
-  const identity = { addresses: [...ownHosts(group)], hosts: valuesOf(group.own, 'host') };
+  const identity = { addresses: [...ownHosts(group)], hosts: valuesOf(group.ownFacts, 'host') };
   const activities = activitiesOf(group);
   return ({ addresses, hosts, group: existing }) => {
     const pairs = [[identity.addresses, addresses] as const, [identity.hosts, hosts] as const].filter(

@@ -20,8 +20,8 @@ export function correctWrongIds(groups: readonly Group[]): void {
 }
 
 /** Counts the lines that state an id. A server that really ran with it logs it more than once. */
-const timesStated = (id: number, { own }: Group): number =>
-  own
+const timesStated = (id: number, { ownFacts }: Group): number =>
+  ownFacts
     .filter(
       ({ trait, serverId, value }) => trait === 'myid' && serverId === undefined && Number(value) === id,
     )
@@ -31,7 +31,7 @@ const timesStated = (id: number, { own }: Group): number =>
  * Lists a group's ids, the most frequent first. It ignores 0, which a standalone server's threads have
  * whatever its myid.
  */
-const statedIds = ({ own }: Group): number[] =>
-  valuesOf(own, 'myid')
+const statedIds = ({ ownFacts }: Group): number[] =>
+  valuesOf(ownFacts, 'myid')
     .map(Number)
     .filter((id) => id > 0);

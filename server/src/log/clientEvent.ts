@@ -101,5 +101,5 @@ export interface ClientReader {
   /** ASCII texts to search for. Each client line contains one. */
   readonly texts: readonly string[];
   /** `below` has the following lines, which may hold an exception. */
-  on(line: string, below: string): ParsedClientLine | undefined;
+  parseLine(line: string, below: string): ParsedClientLine | undefined;
 }

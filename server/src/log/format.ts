@@ -217,7 +217,7 @@ export interface ChangeFilter {
    * Takes the next header line `bytes[start, end)` in file order, with its stamp. The bytes must not change
    * afterwards.
    */
-  see(bytes: Uint8Array, start: number, end: number, stamp: number): void;
+  add(bytes: Uint8Array, start: number, end: number, stamp: number): void;
   /**
    * Returns 1 for each line that is needed and 0 for each detail. If any line was not understood, all are
    * needed.
@@ -287,13 +287,13 @@ export interface StandIn {
   readonly text: string;
   readonly recognition: Recognition & { readonly dialect: Dialect };
   /**
-   * For each line of the text, the line of the log. `written` is its original text, if missing words were
-   * restored.
+   * For each line of the text, the line of the log. `originalText` is its original text, if missing words
+   * were restored.
    */
   readonly lines: readonly {
     readonly line: number;
     readonly isUndated: boolean;
-    readonly written?: string;
+    readonly originalText?: string;
   }[];
 }
 

@@ -54,7 +54,7 @@ export interface SessionReader {
     readonly text: string;
     readonly isWanted?: (bytes: Uint8Array, at: number) => boolean;
   }[];
-  on(line: string): SessionsOnLine | undefined;
+  parseLine(line: string): SessionsOnLine | undefined;
   /** True for a transaction log, in which every line names a session. */
   readonly isTransactionLog?: true;
 }

@@ -9,7 +9,7 @@ export interface SharedMomentReader {
    * Returns the key of the event on a line, which is the same in both logs. `isFirst` marks the first line of
    * a file.
    */
-  on(line: string, isFirst: boolean): string | undefined;
+  keyOfLine(line: string, isFirst: boolean): string | undefined;
 }
 
 /** Builds the keys of these events. */

@@ -63,7 +63,7 @@ async function readClientLines(
       const end = lineEnd(bytes, 0);
       const text = decoder.decode(bytes.subarray(0, end)).trimEnd();
       const below = decoder.decode(bytes.subarray(end + 1));
-      const { hasException, ...parsed } = clients.on(text, below) ?? { kind: 'routine' as const };
+      const { hasException, ...parsed } = clients.parseLine(text, below) ?? { kind: 'routine' as const };
       if (hasException) lastLine += below.slice(0, below.search(/\S/)).split('\n').length;
       if (parsed.kind === 'routine') continue;
       if (parsed.code) {

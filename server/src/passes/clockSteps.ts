@@ -34,7 +34,7 @@ export class StepSearch {
   #count = 0;
   #highest = 0;
 
-  see(at: number, line: number, byteOffset: number): void {
+  add(at: number, line: number, byteOffset: number): void {
     // Only NaN differs from itself.
     if (this.#dropTo !== this.#dropTo) {
       if (at < this.#max - MIN_SETBACK_MS) this.#beginDrop(at, line, byteOffset);
@@ -43,12 +43,12 @@ export class StepSearch {
     }
     if (at < this.#dropTo - MIN_SETBACK_MS) {
       if (!this.#confirmStep(MIN_SPREAD_MS)) this.#dropTo = NaN;
-      this.see(at, line, byteOffset);
+      this.add(at, line, byteOffset);
       return;
     }
     if (at > this.#max - CAUGHT_UP_MS) {
       if (!this.#confirmStep(Math.max(MIN_SPREAD_MS, (this.#max - this.#dropTo) / 4))) this.#dropTo = NaN;
-      this.see(at, line, byteOffset);
+      this.add(at, line, byteOffset);
       return;
     }
     this.#count++;
@@ -59,7 +59,7 @@ export class StepSearch {
   /**
    * Skips a range of timestamps that are in order. Returns false if they must be examined one by one instead.
    */
-  skips(min: number, max: number): boolean {
+  trySkip(min: number, max: number): boolean {
     if (!Number.isNaN(this.#dropTo) || min < this.#max - MIN_SETBACK_MS) return false;
     this.#max = Math.max(this.#max, max);
     return true;

@@ -246,7 +246,7 @@ class FactCollector {
     this.missingLines.add(change, stamp);
     if (change) this.#changes.add({ change, stamp, line, offset, after: span?.last });
     if (!span || !Number.isFinite(stamp)) return;
-    const session = this.#moments?.on(record.message, false);
+    const session = this.#moments?.keyOfLine(record.message, false);
     if (session?.startsWith(COMMIT_KEY_PREFIX)) this.#commits.push({ session, stamp, byteOffset: offset });
     span.first ??= stamp;
     span.last = stamp;

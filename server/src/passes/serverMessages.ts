@@ -11,7 +11,7 @@ export interface ServerMessages {
   /** Connections to other servers that ended, in file order. */
   readonly ends: readonly SocketEnd[];
   /** Whether some were dropped because there are too many. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** How many lines with a frequent text are read per log. Each takes a few microseconds. */
@@ -26,7 +26,7 @@ async function readMessages(
   control: TaskControl = {},
 ): Promise<ServerMessages> {
   const { messages, catalogue } = dialect;
-  if (!messages || !catalogue) return { traces: [], ends: [], isCut: false };
+  if (!messages || !catalogue) return { traces: [], ends: [], isTruncated: false };
   const rare = catalogue.textsOf(messages.kinds) ?? [];
   const texts = [...rare, ...(catalogue.textsOf(messages.sessionKinds) ?? [])].map(({ text }) => text);
   const collector = messages.reader();
@@ -42,5 +42,5 @@ async function readMessages(
     },
     control,
   );
-  return { traces: collector.traces, ends: collector.ends, isCut: frequentLeft < 0 };
+  return { traces: collector.traces, ends: collector.ends, isTruncated: frequentLeft < 0 };
 }

@@ -13,7 +13,7 @@ export class SessionIds {
   }
 
   /** Merges ascending lists, without duplicates. Yields while it works. */
-  static async of(lists: readonly BigUint64Array[]): Promise<SessionIds> {
+  static async merge(lists: readonly BigUint64Array[]): Promise<SessionIds> {
     const all = await unionOfAll(lists);
     return new SessionIds(all, await hashesOf(all));
   }
@@ -24,7 +24,7 @@ export class SessionIds {
   }
 
   /** Finds other sessions with the same Java `Long.hashCode`. */
-  sharing(id: bigint): bigint[] {
+  withSameHash(id: bigint): bigint[] {
     const hash = Number(BigInt.asUintN(32, (id >> 32n) ^ id));
     const others: bigint[] = [];
     for (let at = countBelow(this.#hashes, hash * INDEX_RANGE); this.#hashAt(at) === hash; at++) {

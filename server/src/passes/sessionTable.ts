@@ -35,7 +35,7 @@ export interface SessionTable {
   readonly ids: SessionIds;
   readonly marks: readonly DatedMark[];
   /** Whether some were dropped because there are too many. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
   /** The times of the earliest and latest line that names a session. Undefined if none has a time. */
   readonly span: { readonly from: Stamp; readonly to: Stamp } | undefined;
   get(id: bigint): SessionInLog | undefined;
@@ -86,7 +86,7 @@ export interface StepColumns extends LineColumns {
 }
 
 /** A {@link SessionTable} as typed arrays, which can be transferred between threads without a copy. */
-export interface SessionColumns extends Pick<SessionTable, 'marks' | 'isCut'> {
+export interface SessionColumns extends Pick<SessionTable, 'marks' | 'isTruncated'> {
   /** Ids in ascending order, and their `hashesOf` (sessionIds.ts). */
   readonly ids: BigUint64Array;
   readonly hashes: Float64Array;
@@ -103,15 +103,15 @@ export const sessionTable = (columns: SessionColumns): SessionTable => new Colum
 class ColumnarSessionTable implements SessionTable {
   readonly ids: SessionIds;
   readonly marks: readonly DatedMark[];
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
   readonly #counts: Uint32Array;
   readonly #first: LineColumns;
   readonly #last: LineColumns;
   readonly #steps: StepColumns;
 
-  constructor({ ids, hashes, marks, isCut, counts, first, last, steps }: SessionColumns) {
+  constructor({ ids, hashes, marks, isTruncated, counts, first, last, steps }: SessionColumns) {
     this.ids = SessionIds.from(ids, hashes);
-    [this.marks, this.isCut] = [marks, isCut];
+    [this.marks, this.isTruncated] = [marks, isTruncated];
     [this.#counts, this.#first, this.#last, this.#steps] = [counts, first, last, steps];
   }
 

@@ -41,12 +41,12 @@ export class SessionTableBuilder {
   };
   readonly #marks: DatedMark[] = [];
   #stepCount = 0;
-  #isCut = false;
+  #isTruncated = false;
 
   add({ ids, step, timeoutMs, mark }: SessionsOnLine, at: DatedLine): void {
     if (mark && this.#marks.push({ ...at, mark }) > MAX_MARKS) {
       this.#marks.splice(0, MAX_MARKS / 2);
-      this.#isCut = true;
+      this.#isTruncated = true;
     }
     if (this.#rows.size >= MAX_SESSIONS) {
       const lines = Uint32Array.from(this.#rows.values(), (row) => this.#last.line.get(row)).sort();
@@ -81,7 +81,7 @@ export class SessionTableBuilder {
 
   /** Forgets the steps up to a line, and the sessions that no later line names. */
   #forgetUntil(line: number): void {
-    this.#isCut = true;
+    this.#isTruncated = true;
     const rowColumns = [this.#lineCounts, ...Object.values(this.#first), ...Object.values(this.#last)];
     const newRows = new Uint32Array(this.#rows.size);
     let rows = 0;
@@ -165,7 +165,7 @@ export class SessionTableBuilder {
       ids,
       hashes: await hashesOf(ids),
       marks: this.#marks,
-      isCut: this.#isCut,
+      isTruncated: this.#isTruncated,
       counts: this.#lineCounts.select(rows),
       first,
       last,

@@ -26,7 +26,7 @@ async function readSessions(
   const finder = dialect.headerFinder();
   const visit = (found: LineInChunk): void | Promise<void> => {
     const { bytes, start, end, offset, line } = found;
-    const sessionsOnLine = reader.on(
+    const sessionsOnLine = reader.parseLine(
       decoder.decode(bytes.subarray(start, Math.min(end, start + MAX_LINE_BYTES))),
     );
     if (!sessionsOnLine) return undefined;

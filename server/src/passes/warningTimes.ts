@@ -9,7 +9,7 @@ export interface WarningTimes {
   readonly errors: Float64Array;
   readonly warnings: Float64Array;
   /** Whether there were more than are kept. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** Words that a record of these levels has on its header line, whatever its layout. */
@@ -42,5 +42,9 @@ async function readWarningTimes(
     },
     control,
   );
-  return { errors: Float64Array.from(errors), warnings: Float64Array.from(warnings), isCut: remaining <= 0 };
+  return {
+    errors: Float64Array.from(errors),
+    warnings: Float64Array.from(warnings),
+    isTruncated: remaining <= 0,
+  };
 }

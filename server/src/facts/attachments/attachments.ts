@@ -49,11 +49,12 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
   return mapConcurrently(await newestFiles(all), CONCURRENCY, async (file) => {
     const { name, folder } = file;
     const label = folder?.name ? `${folder.name}/${name}` : name;
-    const { lines, isCut } = await contentOf(file).catch((error: unknown) => {
+    const { lines, isTruncated } = await contentOf(file).catch((error: unknown) => {
       omissions.add(t('{0}: cannot be read: {1}.', label, readingProblem(error)));
-      return { lines: [], isCut: false };
+      return { lines: [], isTruncated: false };
     });
-    if (isCut) omissions.add(t('{0} was read only from line {1} on.', label, (lines[0]?.line ?? 0) + 1));
+    if (isTruncated)
+      omissions.add(t('{0} was read only from line {1} on.', label, (lines[0]?.line ?? 0) + 1));
     return { name, label, server: ownerOf(file, cluster), lines, modified: await modifiedOf(file) };
   });
 }

@@ -34,7 +34,7 @@ export async function documentSymbols(
   for await (const records of recordsInDocument(source, dialect, signal)) {
     for (const record of records) {
       if (record.landmark !== undefined) landmarks.push(record);
-      if (Number.isFinite(record.stamp)) steps?.see(record.stamp, record.line, record.byteOffset);
+      if (Number.isFinite(record.stamp)) steps?.add(record.stamp, record.line, record.byteOffset);
     }
     if (landmarks.length >= MAX_SYMBOLS) break;
   }

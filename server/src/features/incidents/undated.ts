@@ -131,7 +131,7 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
       ...(knownBug && { knownBug: { ...knownBug, at: inLog(knownBug.at) } }),
     },
     lines: problem.lines.map(({ named, ...line }) => {
-      const written = lines[line.line]?.written;
+      const written = lines[line.line]?.originalText;
       // Quote the original line, not the text that was restored for parsing.
       const quote = written === undefined ? named !== undefined && { named } : { text: written };
       return { ...inLog(line), ...quote, instant: 0, undated: true };

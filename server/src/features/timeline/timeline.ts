@@ -96,7 +96,7 @@ async function laneOf(
     const times = await readOnce(log, 'warningTimes', control);
     for (const at of times.errors) errors.push(clock.toInstant(stamp(at)));
     for (const at of times.warnings) warnings.push(clock.toInstant(stamp(at)));
-    isCut ||= times.isCut;
+    isCut ||= times.isTruncated;
   }
   for (const { log, clock } of server.gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;

@@ -33,7 +33,7 @@ export const clientSessionReader: SessionReader = {
     { text: 'uthenticated: id=' },
     { text: '-0x', isWanted: (bytes, at) => mayBeHexSessionId(bytes, at + 1) },
   ],
-  on(line) {
+  parseLine(line) {
     const ids = new Set(clientIdsOn(line).flatMap((token) => (token.kind === 'session' ? token.id : [])));
     return ids.size > 0 ? { ids: [...ids] } : undefined;
   },

@@ -10,7 +10,7 @@ const MAX_TEXT_LENGTH = 300;
  */
 export const clientReader: ClientReader = {
   texts: [...new Set(CLIENT_MESSAGES.flatMap(([, messages]) => messages.map(([text]) => text)))],
-  on: readClientLine,
+  parseLine: readClientLine,
 };
 
 function readClientLine(line: string, below: string): ParsedClientLine | undefined {

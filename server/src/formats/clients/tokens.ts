@@ -158,7 +158,7 @@ interface ExplainedText {
 
 function messageOn(lines: readonly string[], index: number): ExplainedText | undefined {
   const line = lines[index] ?? '';
-  const parsed = clientReader.on(line, lines[index + 1]?.trim() ?? '');
+  const parsed = clientReader.parseLine(line, lines[index + 1]?.trim() ?? '');
   const meaning =
     parsed &&
     (!parsed.isAmbiguous || parsed.kind === 'expired' || CLIENT_WORDS.test(line)) &&

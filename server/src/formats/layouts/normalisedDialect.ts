@@ -50,7 +50,7 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...(sessions && {
       sessions: {
         texts: sessions.texts.map((search) => ({ ...search, text: withoutSeparator(search.text) })),
-        on: (line) => sessions.on(normalise(line).text),
+        parseLine: (line) => sessions.parseLine(normalise(line).text),
       },
     }),
     ...(catalogue && { catalogue: { ...catalogue, beforeMessage: '' } }),

@@ -73,7 +73,7 @@ export function onlyQuotedLog(lines: readonly string[]): string | undefined {
 }
 
 function isClientLine(line: string): boolean {
-  const parsed = clientReader.on(line, '');
+  const parsed = clientReader.parseLine(line, '');
   return parsed !== undefined && !parsed.isAmbiguous;
 }
 

@@ -38,7 +38,7 @@ export class ConstantValueFilter implements ChangeFilter {
     this.#minLines = minLines;
   }
 
-  see(bytes: Uint8Array, start: number, end: number, stamp: number): void {
+  add(bytes: Uint8Array, start: number, end: number, stamp: number): void {
     if (bytes !== this.#bytes) {
       this.#bytes = bytes;
       this.#view = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -185,7 +185,10 @@ function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect
     ...essentialsOf(dialect),
     ids: clientIdsOn,
     sessions: clientSessionReader,
-    clients: { ...clientReader, on: (line, next) => clientReader.on(line, normaliseFollowing(next)) },
+    clients: {
+      ...clientReader,
+      parseLine: (line, next) => clientReader.parseLine(line, normaliseFollowing(next)),
+    },
   };
 }
 

@@ -58,7 +58,7 @@ export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
     const origin = {
       line: first.line,
       isUndated,
-      ...(record.missingStart !== '' && { written: first.text }),
+      ...(record.missingStart !== '' && { originalText: first.text }),
     };
     return [
       { ...origin, text: prefixOf(record, stamps[index] ?? 0) + body },

@@ -61,7 +61,7 @@ const CLIENT_TRACE =
   /org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.))/;
 
 function isClientFailure(exception: string): boolean {
-  const parsed = clientReader.on(exception, '');
+  const parsed = clientReader.parseLine(exception, '');
   return parsed !== undefined && !parsed.isAmbiguous;
 }
 

@@ -97,7 +97,7 @@ function readHeaderLine(line: string): PastedLine | undefined {
 const COMMONLY_NAMED_CLASS = /(?:^|\.)(?:Leader|Follower|Observer|DataTree|Util)(?:\$|$)/;
 
 function isClientLine(line: string): boolean {
-  const parsed = clientReader.on(line, '');
+  const parsed = clientReader.parseLine(line, '');
   return parsed !== undefined && !parsed.isAmbiguous && !isQuoted(line, parsed.text);
 }
 

@@ -8,7 +8,7 @@ const TRANSACTION =
 export const sessions: SessionReader = {
   isTransactionLog: true,
   texts: [{ text: ' session 0x' }],
-  on(line) {
+  parseLine(line) {
     const [, id, cxid = '', operation = ''] = TRANSACTION.exec(line) ?? [];
     // The servers remove containers and TTL znodes under session 0.
     if (id === undefined || id === '0x0') return undefined;

@@ -4,7 +4,7 @@ import { parseLine } from './line.ts';
 /** Finds the transactions that also appear in server logs. */
 export const sharedMoments: SharedMomentReader = {
   texts: [' createSession, ', ' closeSession'],
-  on(line, isFirst) {
+  keyOfLine(line, isFirst) {
     const transaction = parseLine(line);
     if (!transaction) return undefined;
     const { operation, zxid, session, cxid } = transaction;

@@ -113,7 +113,7 @@ function tenureMarkOf({ row }: ClassifiedMessage, thread: string, message: strin
 }
 
 /** Reads only the session ids, anywhere on a line. */
-export const sessionIdsOn: SessionReader['on'] = (line) =>
+export const sessionIdsOn: SessionReader['parseLine'] = (line) =>
   onlySessionIds(valuesIn(line.slice(countLeadingNuls(line))));
 
 /** The fewest hex digits in a session id, unless the server's id is 0. */
@@ -170,7 +170,7 @@ const SESSION_ID_TEXTS: SessionReader['texts'] = [
 ];
 
 /** Reads sessions from audit logs. */
-export const sessionIdReader: SessionReader = { texts: SESSION_ID_TEXTS, on: sessionIdsOn };
+export const sessionIdReader: SessionReader = { texts: SESSION_ID_TEXTS, parseLine: sessionIdsOn };
 
 /** Reads sessions from server logs, and the role starts after which a server creates new session ids. */
 export const sessionReader: SessionReader = {
@@ -189,5 +189,5 @@ export const sessionReader: SessionReader = {
     { text: ' restore database' },
     { text: '] - Snapshotting: ' },
   ],
-  on: sessionsOn,
+  parseLine: sessionsOn,
 };

@@ -11,7 +11,7 @@ export const sharedMoments: SharedMomentReader = {
     'global closeSession request for session 0x',
     'Expiring session 0x',
   ],
-  on(line) {
+  keyOfLine(line) {
     const [, newLogFile, begins, closes, id] = EVENT.exec(line) ?? [];
     if (id === undefined) return undefined;
     if (newLogFile !== undefined) return sharedMoment.fileBegan(id);

@@ -125,7 +125,7 @@ export class Blocks {
       if (!block) return positions;
       const start = block.starts[header] ?? 0;
       const next = block.starts[header + 1] ?? block.bytes.length;
-      filter.see(block.bytes, start, next - 1, block.stamps[header] ?? NaN);
+      filter.add(block.bytes, start, next - 1, block.stamps[header] ?? NaN);
       if (at % FILTERED_PER_YIELD === FILTERED_PER_YIELD - 1) await yieldToOthers();
     }
     const needed = filter.needed();

@@ -42,7 +42,7 @@ async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyM
   if (!sharedMoments) return events;
   const heads = log.dialect.headerFinder();
   const add = (bytes: Uint8Array, line: number, byteOffset: number, isFirst = false): void => {
-    const event = sharedMoments.on(decoder.decode(bytes), isFirst);
+    const event = sharedMoments.keyOfLine(decoder.decode(bytes), isFirst);
     const stamp = heads.stampAt(bytes, 0, bytes.length);
     if (event === undefined || !Number.isFinite(stamp)) return;
     // A file name is reused after the data was wiped, and only the later file still exists.
@@ -81,7 +81,7 @@ async function readLastEvents(log: LogFile): Promise<ReadonlyMap<string, number>
   const events: [string, number][] = [];
   const add: OnLines = (lines) => {
     for (const bytes of lines.flatMap((line) => line.bytes ?? [])) {
-      const event = sharedMoments?.on(decoder.decode(bytes), false);
+      const event = sharedMoments?.keyOfLine(decoder.decode(bytes), false);
       const stamp = heads.stampAt(bytes, 0, bytes.length);
       if (event !== undefined && Number.isFinite(stamp)) events.push([event, stamp]);
     }

@@ -40,13 +40,13 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
   const yielder = new Yielder();
   for (let index = first; index < count; index++) {
     const isInOrder = (setbacks?.[index] ?? 0) <= MIN_SETBACK_MS;
-    if (isInOrder && search.skips(min[index] ?? Infinity, max[index] ?? -Infinity)) continue;
+    if (isInOrder && search.trySkip(min[index] ?? Infinity, max[index] ?? -Infinity)) continue;
     await yielder.yieldIfDue();
     control.signal?.throwIfAborted();
     const { stamps, starts, headerLines, offset, firstLine } = (await blockAt(log, index)).block;
     for (const [head, at] of stamps.entries())
       if (Number.isFinite(at))
-        search.see(at, firstLine + (headerLines[head] ?? 0), offset + (starts[head] ?? 0));
+        search.add(at, firstLine + (headerLines[head] ?? 0), offset + (starts[head] ?? 0));
   }
   return { steps: search.finish(), searchedFrom: first > 0 ? stamp(min[first] ?? NaN) : undefined };
 }

@@ -143,7 +143,7 @@ async function findTransition(
       (bytes, start, end, offset) => {
         const lineStamp = heads.stampAt(bytes, start, end);
         if (Number.isFinite(lineStamp)) {
-          search.see(lineStamp, line, offset);
+          search.add(lineStamp, line, offset);
           if (lineStamp >= from && lineStamp < to) records++;
         }
         line++;

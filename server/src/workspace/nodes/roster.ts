@@ -159,15 +159,15 @@ export async function rosterOf(
   };
 }
 
-const EMPTY: Group = { names: [], logs: [], own: [] };
+const EMPTY: Group = { names: [], logs: [], ownFacts: [] };
 
 /** Whether the server of these logs is unknown: they have no name, or several hosts in one export. */
-const isUnidentified = ({ names, own }: Group): boolean =>
-  names.length === 0 || valuesOf(own, 'host').length > 1;
+const isUnidentified = ({ names, ownFacts }: Group): boolean =>
+  names.length === 0 || valuesOf(ownFacts, 'host').length > 1;
 
 /** Whether these are one server's lines in a text that has no file to name the server, such as standard input. */
 const isServerText = (group: Group, index: FactIndex): boolean =>
-  valuesOf(group.own, 'host').length <= 1 &&
+  valuesOf(group.ownFacts, 'host').length <= 1 &&
   index.logsOf(group).every(({ path, dialect }) => path === undefined && dialect.catalogue);
 
 /** Whether these are excerpts in notes that identify no server: they name no host, or are only GC lines, which any JVM writes. */

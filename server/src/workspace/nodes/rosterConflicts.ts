@@ -32,15 +32,15 @@ export function conflictsOf(
           { words: t('the logs in {0} come from several servers', group.sharedName), at: firstPlaces(group) },
         ]),
     ...differingAddresses(peerFacts, myid),
-    ...TIMINGS.flatMap((trait) => differingTimings(group.own, trait)),
+    ...TIMINGS.flatMap((trait) => differingTimings(group.ownFacts, trait)),
   ];
 }
 
-const firstPlaces = ({ own }: Group): FileLocation[] => own.slice(0, 1).map(({ at }) => at);
+const firstPlaces = ({ ownFacts }: Group): FileLocation[] => ownFacts.slice(0, 1).map(({ at }) => at);
 
 /** Finds logs or files that state a different id. */
-function otherIds({ own }: Group, myid: number | undefined): Conflict[] {
-  const ids = own.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
+function otherIds({ ownFacts }: Group, myid: number | undefined): Conflict[] {
+  const ids = ownFacts.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
   const matchingFact = ids.find(({ value }) => Number(value) === myid);
   return ids
     .filter(({ value }) => Number(value) !== myid)
@@ -65,10 +65,10 @@ function sharedIds(group: Group, sameId: readonly Group[], myid: number | undefi
 }
 
 const displayName = (group: Group): string =>
-  group.names[0] ?? valuesOf(group.own, 'host')[0] ?? [...ownHosts(group)][0] ?? t('another server');
+  group.names[0] ?? valuesOf(group.ownFacts, 'host')[0] ?? [...ownHosts(group)][0] ?? t('another server');
 
-const idPlaces = ({ own }: Group, myid: number): FileLocation[] =>
-  own
+const idPlaces = ({ ownFacts }: Group, myid: number): FileLocation[] =>
+  ownFacts
     .filter(({ trait, value }) => trait === 'myid' && Number(value) === myid)
     .slice(0, 1)
     .map(({ at }) => at);

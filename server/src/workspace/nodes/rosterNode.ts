@@ -71,7 +71,7 @@ export class FactIndex {
 export function nodeOf(group: Group, index: FactIndex): RosterNode {
   const myid = idOf(group);
   // The first host is from the server's own startup banner, if there is one.
-  const host = group.own.find(({ trait }) => trait === 'host')?.value;
+  const host = group.ownFacts.find(({ trait }) => trait === 'host')?.value;
   const peerFacts = myid === undefined ? [] : index.factsOf(myid);
   const addresses = new Set([...currentHost(group), ...ownHosts(group)]);
   for (const { trait, value } of peerFacts) {
@@ -105,14 +105,14 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
     myid,
     addresses: [...addresses],
     logs: index.logsOf(group),
-    facts: [...group.own, ...peerFacts, ...listedFacts],
+    facts: [...group.ownFacts, ...peerFacts, ...listedFacts],
     conflicts: conflictsOf(group, myid === undefined ? [] : index.groupsOf(myid), peerFacts, myid),
   };
 }
 
 /** The host on which a server last listened, if its logs show any. A pod gets a new address with each start. */
-function currentHost({ own }: Group): string[] {
-  const listeners = own.filter(
+function currentHost({ ownFacts }: Group): string[] {
+  const listeners = ownFacts.filter(
     ({ trait, serverId, value }) =>
       serverId === undefined && /^(?:client|election|quorum)$/.test(trait) && hostOf(value),
   );

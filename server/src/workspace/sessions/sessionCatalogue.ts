@@ -94,7 +94,7 @@ export class SessionCatalogue {
 
   /** Whether more sessions were named than are kept. */
   get isCut(): boolean {
-    return this.#tables.some(({ table }) => table.isCut);
+    return this.#tables.some(({ table }) => table.isTruncated);
   }
 
   /** Whether none of the logs is of a kind that names sessions. */
@@ -104,13 +104,13 @@ export class SessionCatalogue {
 
   /** Every session that a log names. */
   async ids(): Promise<SessionIds> {
-    this.#ids ??= SessionIds.of(this.#tables.map(({ table }) => table.ids.all));
+    this.#ids ??= SessionIds.merge(this.#tables.map(({ table }) => table.ids.all));
     return this.#ids;
   }
 
   /** The other sessions with the same Java `Long.hashCode`, in ascending order. */
   withSameHashCode(id: bigint): bigint[] {
-    return inOrder(this.#tables.flatMap(({ table }) => table.ids.sharing(id)));
+    return inOrder(this.#tables.flatMap(({ table }) => table.ids.withSameHash(id)));
   }
 
   /** Returns the first `limit` sessions whose id, in hex or decimal, begins with `text`. */

@@ -56,7 +56,7 @@ async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Pro
   const { sharedMoments } = log.dialect;
   if (!sharedMoments) return [];
   const needles = sharedMoments.texts
-    .filter((text) => isCommit(sharedMoments.on(`${text}1`, false)))
+    .filter((text) => isCommit(sharedMoments.keyOfLine(`${text}1`, false)))
     .map((text) => new TextEncoder().encode(text));
   const decoder = new TextDecoder();
   const commits: LoggedCommit[] = [];
@@ -69,7 +69,7 @@ async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Pro
     const firstLine = timeIndex ? await lineAt(log, timeIndex, range.from) : 0;
     const add: OnLines = (lines) => {
       for (const { bytes, offset, line } of lines) {
-        const session = bytes && sharedMoments.on(decoder.decode(bytes), false);
+        const session = bytes && sharedMoments.keyOfLine(decoder.decode(bytes), false);
         if (!bytes || !isCommit(session)) continue;
         const localStamp = log.dialect.headerFinder(firstLine + line).stampAt(bytes, 0, bytes.length);
         if (Number.isFinite(localStamp))

@@ -73,13 +73,13 @@ export async function measureSkews(
   await mapConcurrently(logs, CONCURRENCY, async ({ log, index, clock }) => {
     if (!clock) return;
     try {
-      const { traces: logTraces, isCut } = isSample
+      const { traces: logTraces, isTruncated } = isSample
         ? {
             traces: await sampledTraces(log, roster.factsByLog.get(log.uri), control),
-            isCut: false,
+            isTruncated: false,
           }
         : await readOnce(log, 'serverMessages', control);
-      if (isCut) notes.push(t('{0}: too many sessions, so only some were used.', nameOf(log.uri)));
+      if (isTruncated) notes.push(t('{0}: too many sessions, so only some were used.', nameOf(log.uri)));
       for (const { side, kind, key, openedBy, stamp, line, byteOffset } of logTraces) {
         const location = { uri: log.uri, line, byteOffset };
         traces[index]?.push({
