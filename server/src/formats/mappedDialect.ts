@@ -6,7 +6,7 @@ import type { RestoredLine } from './restoreLine.ts';
  */
 export interface LineMapping {
   readonly mapLine: (line: string) => RestoredLine;
-  /** The same for the line `bytes[start, end)`. Undefined if the line is unchanged. */
+  /** Works like `mapLine`, for the line `bytes[start, end)`. Undefined if the line is unchanged. */
   readonly mapBytes: (bytes: Uint8Array, start: number, end: number) => Uint8Array | undefined;
 }
 

@@ -16,6 +16,7 @@ const SERVER_LOGGER =
   /\(org\.apache\.zookeeper\.(?:server\.|audit\.|util\.ServiceUtils)[\w.$]{0,120}\)[^()]*$/;
 const MIN_LINES = 2;
 
+/** Whether a file starts with a line in the layout that Kafka's scripts configure. */
 export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEADER.test(lines[0] ?? '');
 
 /** Splits a broker's log that also has the lines of a ZooKeeper server. Undefined for any other file. */

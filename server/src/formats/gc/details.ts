@@ -6,6 +6,7 @@ import { POLICY_DETAILS } from './details/policy.ts';
 import { STARTUP_DETAILS } from './details/startup.ts';
 import { STEP_DETAILS } from './details/steps.ts';
 
+/** All known kinds of detail line. The first match wins. */
 export const DETAILS: readonly DetailPattern[] = [
   ...STEP_DETAILS,
   ...HEAP_DETAILS,

@@ -76,6 +76,7 @@ function formatChangeAndFreed(change: HeapChange): string {
     : t('{0}, nothing freed', formatChange(change));
 }
 
+/** Descriptions of the heap spaces whose names do not say what they hold. */
 export const HEAP_SPACES: Readonly<Record<string, string>> = {
   Eden: 'space for new objects',
   From: 'survivor space',

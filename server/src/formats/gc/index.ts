@@ -1,10 +1,10 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { type Collector, sourceFilter, sourceReader } from '../layouts/collector.ts';
+import { type LogCollector, sourceFilter, sourceReader } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { withColoursAndClues } from './colours.ts';
 import { measureOfGc } from './heapAfter.ts';
-import { withLogCollector, learnGcLogCollector, gcTextStart } from './logCollector.ts';
+import { withLogCollector, learnLogCollector, gcTextStart } from './logCollector.ts';
 import { recognise } from './recognise.ts';
 
 /** The GC log of a HotSpot JVM: the legacy bracket format up to JDK 8, and the unified format since JDK 9. */
@@ -15,7 +15,7 @@ export const gc: LogFormat = {
   marks: ['] GC(', '[GC ', '[Full GC'],
   ownFiles: /gc/i,
   recognise(head) {
-    const collector = learnGcLogCollector(head.lines);
+    const collector = learnLogCollector(head.lines);
     return (collector && recogniseCollected(collector, head)) ?? recogniseUnwrapped(head);
   },
 };
@@ -28,7 +28,7 @@ function recogniseUnwrapped(head: FileHead): Recognition {
 }
 
 /** Recognises GC logs that a log collector wrote into one file. Each source is recognised separately. */
-function recogniseCollected(collector: Collector, { name, lines }: FileHead): Recognition | undefined {
+function recogniseCollected(collector: LogCollector, { name, lines }: FileHead): Recognition | undefined {
   const unwrapped = lines.map(collector);
   const sourceIds = [
     ...new Set(unwrapped.filter(({ text }) => gcTextStart(text) === 0).map(({ source }) => source)),

@@ -1,11 +1,13 @@
 import type { Anchor, Dialect } from '../../log/format.ts';
 import { stamp } from '../../log/instant.ts';
-import type { Collector } from '../layouts/collector.ts';
+import type { LogCollector } from '../layouts/collector.ts';
 import { learnCollector } from '../layouts/learnCollector.ts';
 import { jsonStart } from '../layouts/loggerTextStart.ts';
 import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import { prefixBefore } from './legacy/prefix.ts';
 import { FOREIGN_LINE } from './lineSyntax.ts';
+
+// "Collector" in this file means a log collector, such as Docker or syslog, and not a garbage collector.
 
 /** The maximum length of a log collector's prefix before a GC line. */
 const MAX_PREFIX_LENGTH = 400;
@@ -31,7 +33,7 @@ export function gcTextStart(line: string): number | undefined {
 }
 
 /** Learns what a log collector wrapped around GC lines. Undefined if the lines are as the JVM wrote them. */
-export function learnGcLogCollector(lines: readonly string[]): Collector | undefined {
+export function learnLogCollector(lines: readonly string[]): LogCollector | undefined {
   const starts = lines.map(gcTextStart).filter((start) => start !== undefined);
   if (starts.filter((start) => start > 0).length * 2 <= starts.length) return undefined;
   return learnCollector(lines, (line) => jsonStart(line) ?? gcTextStart(line));
@@ -41,7 +43,7 @@ export function learnGcLogCollector(lines: readonly string[]): Collector | undef
  * Reads GC lines that a log collector wrapped. If the JVM prints only uptimes, the collector's dates give its
  * start time.
  */
-export function withLogCollector(dialect: Dialect, collector: Collector): Dialect {
+export function withLogCollector(dialect: Dialect, collector: LogCollector): Dialect {
   const mapping: LineMapping = {
     mapLine: collector,
     mapBytes: (bytes, start, end) => encoder.encode(collector(textOf(bytes, start, end)).text),

@@ -10,11 +10,14 @@ export interface UnwrappedLine {
   readonly collectedAt?: number | undefined;
 }
 
-/** Removes from a line what a log collector added, such as the prefix of Docker, syslog or `grep -H`. */
-export type Collector = (line: string) => UnwrappedLine;
+/**
+ * Represents a log collector, such as Docker, syslog or `grep -H`: the function removes what it added to a
+ * line.
+ */
+export type LogCollector = (line: string) => UnwrappedLine;
 
 /** Removes leading NULs and a byte order mark. */
-export const plainLine: Collector = (line) => {
+export const plainLine: LogCollector = (line) => {
   let skipped = 0;
   for (let code = line.charCodeAt(0); code === 0 || code === 0xfeff; code = line.charCodeAt(skipped))
     skipped++;
@@ -23,7 +26,7 @@ export const plainLine: Collector = (line) => {
 
 /** Applies `outer`, then `inner` to its result. */
 export const chainCollectors =
-  (outer: Collector, inner: Collector): Collector =>
+  (outer: LogCollector, inner: LogCollector): LogCollector =>
   (line) => {
     const outerLine = outer(line);
     const unwrapped = inner(outerLine.text);
@@ -40,7 +43,7 @@ export const chainCollectors =
 
 /** Makes a function that names the source of a line. */
 export const sourceReader =
-  (collector: Collector) =>
+  (collector: LogCollector) =>
   (line: string): string =>
     collector(line).source;
 

@@ -1,4 +1,4 @@
-import type { Collector } from './collector.ts';
+import type { LogCollector } from './collector.ts';
 import { LEVEL } from './loggerTextStart.ts';
 
 const LEADING_TIME = /^\[?(\d\d:\d\d:\d\d)(?:[.,](\d{3})\d{0,6})?\]?/;
@@ -9,7 +9,7 @@ const DAY_MS = 24 * HOUR_MS;
 
 /** Dates header lines by their collection time, for loggers that write no time or only the time of day. */
 export const withCollectorDates =
-  (collector: Collector): Collector =>
+  (collector: LogCollector): LogCollector =>
   (line) => {
     const unwrapped = collector(line);
     const { text, collectedAt } = unwrapped;

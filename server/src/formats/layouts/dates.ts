@@ -200,6 +200,7 @@ export const ANY_DATE = new RegExp(`(?<!\\d)(?:(?:${ANY_DAY})${TIME_AND_OFFSET}|
 export const styleOf = (text: string): DateStyle | undefined =>
   DATE_STYLES.find((candidate) => candidate.isStyleOf(text));
 
+/** {@link ANY_DATE} without the `g` flag, for finding only the first date. */
 export const FIRST_DATE = new RegExp(ANY_DATE.source, 'u');
 /** A line's own date is within this many columns. */
 const MAX_DATE_COLUMN = 300;

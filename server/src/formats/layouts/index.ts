@@ -1,7 +1,7 @@
 import type { FileHead, Recognition } from '../../log/format.ts';
 import { isOffset } from '../../log/zone.ts';
 import {
-  type Collector,
+  type LogCollector,
   hasContent,
   sourceFilter,
   type UnwrappedLine,
@@ -41,7 +41,7 @@ export interface Interpretation {
 
 /** One assumption about how a file's lines are wrapped and laid out. */
 interface Guess {
-  readonly collector: Collector;
+  readonly collector: LogCollector;
   readonly isHeader: (text: string) => boolean;
   readonly layoutOf: (headers: readonly string[]) => Layout | undefined;
   readonly needsWholeLines?: true;

@@ -1,4 +1,4 @@
-import type { Collector, UnwrappedLine } from './collector.ts';
+import type { LogCollector, UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 
@@ -19,6 +19,7 @@ const FIELD_NAMES = {
   trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
 } as const;
 
+/** Whether a field with this name usually holds the log message. */
 export const isMessageName = (name: string): boolean => FIELD_NAMES.message.test(name);
 
 /** The syslog levels by number, as used by GELF. */
@@ -44,7 +45,7 @@ export function findField(values: readonly JsonValue[], name: JsonFieldName): Js
  * Extracts a log line from JSON: either the text that a collector wrapped, or the separate fields that a
  * logger wrote.
  */
-export const unwrapJsonLine: Collector = (line) => {
+export const unwrapJsonLine: LogCollector = (line) => {
   const values = jsonValuesIn(line);
   return (values && lineOfFields(values)) ?? { text: line, columnOf: (index) => index, source: '' };
 };

@@ -1,6 +1,6 @@
 import { countBelow } from '../../log/bisect.ts';
 import { restoreLine } from '../restoreLine.ts';
-import { type Collector, hasContent, chainCollectors, plainLine } from './collector.ts';
+import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
 import { unwrapJsonLine } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
@@ -15,7 +15,10 @@ const MAX_COLLECTORS = 4;
  * Learns the wrapping that log collectors added to the lines, layer by layer. Undefined for a text that only
  * quotes lines. `startOf` finds the column at which the logger's own part of a header line starts.
  */
-export function learnCollector(lines: readonly string[], startOf = loggerTextStart): Collector | undefined {
+export function learnCollector(
+  lines: readonly string[],
+  startOf = loggerTextStart,
+): LogCollector | undefined {
   let collector = plainLine;
   let texts = lines.map((line) => plainLine(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
@@ -37,13 +40,13 @@ export function learnCollector(lines: readonly string[], startOf = loggerTextSta
 }
 
 /** Removes terminal colour codes from a line. */
-const withoutColours: Collector = (line) =>
+const withoutColours: LogCollector = (line) =>
   line.includes('\x1b')
     ? { ...restoreLine(line), source: '' }
     : { text: line, columnOf: (index) => index, source: '' };
 
 /** Extracts the text of a CSV cell from a line that starts just after the opening quotation mark. */
-const restOfCell: Collector = (line) => {
+const restOfCell: LogCollector = (line) => {
   const doubledQuotes: number[] = [];
   let end = line.indexOf('"');
   for (; end >= 0 && line[end + 1] === '"'; end = line.indexOf('"', end + 2))

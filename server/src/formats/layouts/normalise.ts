@@ -1,7 +1,7 @@
 import type { Level } from '../../log/record.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { lookUp } from '../lookUp.ts';
-import type { Collector, UnwrappedLine } from './collector.ts';
+import type { LogCollector, UnwrappedLine } from './collector.ts';
 import type { ParsedDate } from './dates.ts';
 import type { Layout, LineParts, PartColumns } from './layout.ts';
 
@@ -44,8 +44,9 @@ export interface LineNormaliser {
 /** Finds the level at which a class prints a message, for layouts that leave it out. */
 export type UsualLevel = (className: string, message: string) => Level;
 
+/** Creates the normaliser for a layout. `usualOffset` is the log's UTC offset in minutes, if it is known. */
 export const createNormaliser = (
-  collector: Collector,
+  collector: LogCollector,
   layout: Layout,
   usualOffset: number | undefined,
   { needsWholeLines, usualLevel }: { readonly needsWholeLines: boolean; readonly usualLevel: UsualLevel },

@@ -1,4 +1,4 @@
-import type { Collector } from './collector.ts';
+import type { LogCollector } from './collector.ts';
 import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 
@@ -144,7 +144,7 @@ export class Prefix {
   }
 
   /** Removes the prefix from a line. A line without it is unchanged. */
-  readonly strip: Collector = (line) => {
+  readonly strip: LogCollector = (line) => {
     const match = this.#pattern.exec(line);
     if (!match) return { text: line, columnOf: (index) => index, source: '' };
     const words: string[] = [];

@@ -12,10 +12,10 @@ export interface Excerpt {
 
 const OPENING_FENCE = /^([\s>]{0,40}(?:(?:[-*+]|\d{1,9}[.)]) +)?)(`{3,}(?!.*`)|~{3,})/;
 
-/** Matches prompts such as `[root@node-43 16:31:36 ~]$`, `root@node-43:~/data #`, `zk@node-43 ~ %` */
+/** Matches prompts such as `[root@node-43 16:31:36 ~]$`, `root@node-43:~/data #`, or `zk@node-43 ~ %`. */
 const PROMPT_WITH_HOST =
   /^(?:\([\w.-]{1,40}\) )?\[?[\w.-]{1,64}@([\w.-]{1,253})(?:[ :][^\]]{0,200}\]|\]|:[^$#%\s]{0,200}| [^$#%\s]{1,200}(?= [$#%]))? ?[$#%](.*)$/;
-/** Matches prompts such as `node-43:~ #`, `node-43$ grep …` */
+/** Matches prompts such as `node-43:~ #` or `node-43$ grep …`. */
 const PROMPT_WITHOUT_USER =
   /^(?!(?:ba|z|k)?sh[-$#])([a-z][\w.-]{1,252})(?::[~/][^\s$#]{0,200} ?)?[$#](?: (.*))?$/i;
 const BARE_PROMPT = /^[$#](?: (.*))?$/;
@@ -98,7 +98,7 @@ function promptOn(line: string): { readonly host?: string; readonly command: str
   return bare ? { command: bare[1] ?? '' } : undefined;
 }
 
-/** The target of `ssh zk-2 grep …` or `kubectl logs zk-2`. */
+/** Returns the machine that a command reads from: `zk-2` in `ssh zk-2 grep …` or `kubectl logs zk-2`. */
 function remoteHostIn(command: string): string | undefined {
   for (const [start, optionWithValue] of REMOTE_COMMANDS) {
     const match = start.exec(command);

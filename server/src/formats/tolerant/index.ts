@@ -225,7 +225,10 @@ function undatedPaste(paste: Paste, { lines }: FileHead): Recognised {
   });
 }
 
-/** The stand-in for a paste in which a record has no date. */
+/**
+ * Creates a copy of the paste with made-up dates, so that the rules can read it. Empty if no record needs
+ * one.
+ */
 function standInOf(paste: Paste): { readonly standIn?: StandIn } {
   const lacksDate = ({ header, rest }: Paste['records'][number]): boolean =>
     !header.date && (header.writer !== undefined || rest.length > 0 || paste.writer === 'client');

@@ -127,16 +127,16 @@ function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
 const beginsRecord = ({ hasPrefix, writer }: PastedHeader, above: PastedRecord | undefined): boolean =>
   hasPrefix || (writer !== undefined && above?.header.hasPrefix !== true);
 
-/** The record of a first line whose message lacks its beginning. */
+/** Creates the record for the first line of a paste, if the selection cut off the start of its message. */
 function truncatedRecord(first: NumberedLine): PastedRecord | undefined {
   const missing = missingBeginning(first.text);
-  const whole = missing === undefined ? undefined : readLine(missing + first.text);
-  return whole?.kind === 'header'
-    ? { header: whole.header, first, missingStart: missing ?? '', rest: [] }
+  const restored = missing === undefined ? undefined : readLine(missing + first.text);
+  return restored?.kind === 'header'
+    ? { header: restored.header, first, missingStart: missing ?? '', rest: [] }
     : undefined;
 }
 
-/** The record of a stack trace that was copied without the line above it. */
+/** Creates the record for a stack trace that was copied without the log line above it. */
 function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefined {
   const rest = lines.slice(lines.findIndex(({ kind }) => kind === 'exception'));
   const [first] = rest;
@@ -169,8 +169,8 @@ const BEFORE_FRAME =
  */
 export function traceLines({ kind, text }: Pick<PastedLine, 'kind' | 'text'>): string[] {
   if (kind !== 'exception' && kind !== 'frame') return [text];
-  const whole = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
-  return whole
+  const fullText = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
+  return fullText
     .split(BEFORE_FRAME)
     .map((line) => (/^(?:at |\.\.\.)/.test(line) ? `\t${line.trim()}` : line.trim()));
 }

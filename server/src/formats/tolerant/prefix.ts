@@ -17,6 +17,7 @@ const spanOf = (match: RegExpExecArray): PartColumns => ({
 const LEVEL =
   /(?<![\w-])(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE)(?![\w-])|(?<=- |\[|level=)(?:[Ee]rror|[Ww]arn(?:ing)?|[Ii]nfo|[Dd]ebug)(?=\]| +\[| \w+=)/;
 
+/** Finds the first level in a text, with its columns. */
 export function levelIn(text: string): (PartColumns & { readonly level: Level }) | undefined {
   const match = LEVEL.exec(text.slice(0, MAX_PREFIX_LENGTH));
   const word = match?.[0].toUpperCase().replace('WARNING', 'WARN').replace('SEVERE', 'ERROR') ?? '';
@@ -72,6 +73,7 @@ export function classIn(text: string): string | undefined {
 const SUFFIX =
   / (?:\((?:\w{1,40}\.){2,12}[A-Z][\w$]{1,120}\)(?: \[.{0,200})?|\(org\.apa[\w.$]{0,120}|\((?:o|org?|org\.a?p?)?|\| (?:\w{1,40}\.){2,12}[\w$.]{1,200}(?:\([\w.:]{1,120}\))?)$/;
 
+/** Returns the column at which such a suffix starts, or the length of the text if it has none. */
 export const suffixStart = (text: string): number => SUFFIX.exec(text)?.index ?? text.length;
 
 /** Matches three words in a row, as in a sentence. */

@@ -49,6 +49,7 @@ function readTraceLine(line: string): PastedLine | undefined {
   return { kind: isException ? 'exception' : 'frame', start, text: line.slice(start) };
 }
 
+/** Classifies one line of a paste, without looking at its neighbours. */
 export function readLine(line: string): PastedLine {
   return readTraceLine(line) ?? readHeaderLine(line) ?? { kind: 'text', start: 0, text: line };
 }

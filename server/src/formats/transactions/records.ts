@@ -32,6 +32,7 @@ export function transactionsIn({ lines, firstLine, offsets }: Section): LogRecor
   });
 }
 
+/** Whether a server closed a session, rather than its client. A server's own requests have cxid 0. */
 const isEndedByServer = ({ operation, cxid }: TransactionLine): boolean =>
   operation === 'closeSession' && cxid === '0x0';
 

@@ -8,9 +8,11 @@ export const sharedMoments: SharedMomentReader = {
     const transaction = parseLine(line);
     if (!transaction) return undefined;
     const { operation, zxid, session, cxid } = transaction;
+    // A server logs the creation of a file at its first transaction. Keys have their ids without `0x`.
     if (isFirst) return sharedMoment.fileBegan(zxid.slice(2));
     if (operation === 'createSession') return sharedMoment.sessionBegan(session.slice(2));
     if (operation !== 'closeSession') return undefined;
+    // A server's own requests have cxid 0, and it closes a session when that expires.
     const { sessionExpired, sessionClosed } = sharedMoment;
     return (cxid === '0x0' ? sessionExpired : sessionClosed)(session.slice(2));
   },

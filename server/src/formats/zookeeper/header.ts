@@ -53,10 +53,10 @@ const LEVEL = /^.{23}(?: \[myid:[^\]]*\])? - ([A-Z]+) */;
 
 /**
  * Splits a head line like {@link parseHeader}, but still returns the level and message if thread and class
- * are truncated or missing. Undefined for what {@link heads} treats as a continuation line.
+ * are truncated or missing. Undefined for what {@link headerFinder} treats as a continuation line.
  */
 export function parseHeaderLeniently(line: string): Header | undefined {
-  if (!isHead(line)) return undefined;
+  if (!isHeaderLine(line)) return undefined;
   const strict = parseHeader(line);
   if (strict) return strict;
   const match = LEVEL.exec(line);
@@ -87,14 +87,14 @@ export function stampOf(line: string): Stamp {
 
 const encoder = new TextEncoder();
 
-/** Whether a decoded line starts a record, by the same test as {@link heads}. */
-export function isHead(line: string): boolean {
+/** Whether a decoded line starts a record, by the same test as {@link headerFinder}. */
+export function isHeaderLine(line: string): boolean {
   if (line.charCodeAt(4) !== DASH) return false;
-  const { written } = encoder.encodeInto(line.slice(0, MAX_HEAD_LENGTH), headBytes);
-  return !Number.isNaN(finder.stampAt(headBytes.subarray(0, written), 0, written));
+  const { written } = encoder.encodeInto(line.slice(0, MAX_CHECKED_LENGTH), scratch);
+  return !Number.isNaN(finder.stampAt(scratch.subarray(0, written), 0, written));
 }
 
-/** Head lines are those with a date, then `[myid:…]` or nothing, then ` - LEVEL`. Keeps no state. */
+/** Finds the lines with a date, then `[myid:…]` or nothing, then ` - LEVEL`. Keeps no state. */
 const finder: HeaderFinder = {
   stampAt(bytes, lineStart, end) {
     const start = skipNuls(bytes, lineStart, end);
@@ -112,9 +112,9 @@ const finder: HeaderFinder = {
 };
 
 /** The same finder for every pass, since it keeps no state. */
-export const heads = (): HeaderFinder => finder;
+export const headerFinder = (): HeaderFinder => finder;
 
-/** The shape that {@link heads} looks for, byte by byte. */
+/** The shape that {@link headerFinder} looks for, byte by byte. */
 export const headerShape: HeaderShape = {
   bracket: ' [myid:',
   bracketLimit: 120,
@@ -127,8 +127,8 @@ const DASH = 0x2d;
 const CLOSING_BRACKET = 0x5d;
 const MYID = encoder.encode(headerShape.bracket);
 const MAX_MYID_LENGTH = headerShape.bracketLimit;
-const MAX_HEAD_LENGTH = STAMP_COLUMNS + MAX_MYID_LENGTH + ' - WARN'.length;
-const headBytes = new Uint8Array(3 * MAX_HEAD_LENGTH);
+const MAX_CHECKED_LENGTH = STAMP_COLUMNS + MAX_MYID_LENGTH + ' - WARN'.length;
+const scratch = new Uint8Array(3 * MAX_CHECKED_LENGTH);
 
 function matchesAt(bytes: Uint8Array, at: number, word: Uint8Array): boolean {
   for (let index = 0; index < word.length; index++) if (bytes[at + index] !== word[index]) return false;

@@ -10,7 +10,7 @@ import { classify } from './classify.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
-import { heads, headerShape, levelAt } from './header.ts';
+import { headerFinder, headerShape, levelAt } from './header.ts';
 import { idsOn } from './ids.ts';
 import { isMostlyServer, isClientLog, recogniseLayout } from './recognise.ts';
 import { readRecords } from './records.ts';
@@ -118,7 +118,7 @@ export const serverDialect = (name: string): Dialect => ({
   timeBase: 'local',
   resolution: 1,
   isInOrder: true,
-  headerFinder: heads,
+  headerFinder,
   headerShape,
   levelAt,
   stepAt,

@@ -103,6 +103,7 @@ export function ownerOfLine(line: string, header: Header): LineOwner {
 
 const MAX_GENERIC_LENGTH = 24;
 
+/** Whether a ZooKeeper server or client may have a class with this name. */
 export const isZooKeeperClass = (className: string): boolean => ownerOfClass(className) !== 'other';
 
 /** The cache size. A log has a few dozen classes. */

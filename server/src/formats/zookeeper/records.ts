@@ -13,7 +13,7 @@ import {
 } from './classify.ts';
 import { causesIn, exceptionIn } from './exceptions.ts';
 import { FieldList } from './fieldList.ts';
-import { type Header, isHead, countLeadingNuls, stampOf } from './header.ts';
+import { type Header, isHeaderLine, countLeadingNuls, stampOf } from './header.ts';
 import { addressIn, type HeaderWithFields, cachedHeader } from './headerCache.ts';
 import { landmarkOf, periodOf } from './landmarks.ts';
 import { timeoutOf } from './timeouts.ts';
@@ -25,7 +25,7 @@ import { mayContainId, valuesIn } from './values.ts';
  */
 export function readRecords(section: Section, _memory?: object, purpose?: Purpose): LogRecord[] {
   const toRecord = (purpose && BUILDERS_BY_PURPOSE[purpose]) ?? recordOf;
-  return recordsIn(section, isHead, (position, lines) => {
+  return recordsIn(section, isHeaderLine, (position, lines) => {
     const parsed = cachedHeader(lines[0] ?? '');
     return parsed && toRecord(position, parsed, lines);
   });

@@ -23,6 +23,7 @@ type MutableEvent = { -readonly [Key in keyof LegacyEvent]: LegacyEvent[Key] };
 export const TIMES = new RegExp(
   String.raw`^Times: user=(${DECIMAL}) sys=(${DECIMAL}),? real=(${DECIMAL}) secs`,
 );
+/** Matches the start or end of a concurrent phase of CMS or G1. */
 export const CONCURRENT =
   /^(?<name>CMS-concurrent-[a-z-]+?|GC concurrent-[a-z-]+?)(?:-end)?(?<start>-start)?(?=$|[:,\s])/;
 /**
@@ -32,6 +33,7 @@ export const CONCURRENT =
 const SHENANDOAH = new RegExp(
   String.raw`^(?<name>(?:Pause|Concurrent) [A-Za-z -]{1,60}?)(?:\s{0,9}\((?<kind>[^()]{0,100})\))?(?:\s{1,9}${SIZE}->${SIZE}\(${SIZE}\))?, (?:(?<ms>${DECIMAL}) ms|start)$`,
 );
+/** Matches the line that reports how long a safepoint stopped all threads. */
 export const STOPPED = new RegExp(
   String.raw`Total time for which application threads were stopped: (?<stop>${DECIMAL}) seconds(?:, Stopping threads took: (?<reach>${DECIMAL}) seconds)?`,
   'g',
@@ -80,10 +82,7 @@ function eventAt(text: string, gcEvent: GcEvent, { open: start, close }: Bracket
   return { gcEvent: merged(gcEvent, prefixFields), prefix, start, end: close + 1, detailsEnd: close + 1 };
 }
 
-/**
- * Adds the contents of the following bracket `bracketText` to an event: the CPU times, or G1's total heap
- * sizes.
- */
+/** Adds the contents of a later bracket to an event: the CPU times, or G1's total heap sizes. */
 function withDetail(gcEvent: GcEvent, bracketText: string): GcEvent {
   const cpu = cpuOf(bracketText);
   if (cpu) return merged(gcEvent, { cpu });
@@ -141,6 +140,7 @@ function shenandoahOf(bracketText: string): GcEvent | undefined {
   };
 }
 
+/** Creates the event for a safepoint, from a match of {@link STOPPED}. */
 function stopOf(text: string, match: RegExpMatchArray): MutableEvent {
   const { stop = '', reach } = match.groups ?? {};
   const start = match.index ?? 0;
