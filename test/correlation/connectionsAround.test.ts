@@ -78,7 +78,7 @@ describe('a connection around a moment', () => {
     assert.deepEqual(retransmissionSteps(answer), [`10.255.0.143:2888 +2 at ${FIRST_SECOND + 2}`]);
     const sides = answer.connections.flatMap((connection) => connection.sides);
     assert.deepEqual(
-      sides.flatMap(({ beganAgain }) => beganAgain),
+      sides.flatMap(({ counterResets }) => counterResets),
       [1000 * (FIRST_SECOND + 1)],
     );
   });

@@ -33,6 +33,6 @@ export function retransmissionSteps({ connections }: ConnectionsAround): string[
   return connections
     .flatMap(({ sides }) => sides)
     .flatMap(({ local, retransmitted }) =>
-      retransmitted.map(({ to, by }) => `${formatEndpoint(local)} +${by} at ${to / 1000}`),
+      retransmitted.map(({ to, segments }) => `${formatEndpoint(local)} +${segments} at ${to / 1000}`),
     );
 }

@@ -120,12 +120,12 @@ const MARGIN_MS = 300_000;
 /** Finds the incidents of the latest outages in a span. `all` are in the order of their ends. */
 async function incidentsWithin(
   requestedSpan: Span,
-  clusterIncidents: readonly ServerOutage[],
+  allOutages: readonly ServerOutage[],
   { all: withExcerpts, complete: cluster }: Clusters,
 ): Promise<Omit<ClusterIncidents, 'within'>> {
-  const fromRoles = selectOutages(requestedSpan, clusterIncidents);
+  const fromRoles = selectOutages(requestedSpan, allOutages);
   const roleIncidents = await incidentsOf(
-    [...fromRoles.analysed, ...(await findStalls(cluster, clusterIncidents))],
+    [...fromRoles.analysed, ...(await findStalls(cluster, allOutages))],
     cluster,
   );
   const excerpts = await findExcerptOutages(
@@ -164,10 +164,10 @@ async function incidentsWithin(
  */
 function selectOutages(
   requestedSpan: Span,
-  clusterIncidents: readonly ServerOutage[],
+  allOutages: readonly ServerOutage[],
 ): { analysed: ServerOutage[]; omitted: ServerOutage[]; count: number } {
   const near = (marginMs: number): ServerOutage[] =>
-    clusterIncidents.filter(
+    allOutages.filter(
       ({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs,
     );
   const inside = near(0);

@@ -52,7 +52,7 @@ async function explainAt(editor: Editor, { textDocument, position }: HoverParams
     ...documentWithClock,
     popup,
     isExcerpt: documentWithClock.log.quoted !== undefined,
-    across: await queryOtherLogs(
+    otherLogs: await queryOtherLogs(
       documentWithClock.snapshot,
       hasLinks ? copyFilterLink : undefined,
       { uri: documentWithClock.log.uri, clock: documentWithClock.clock },

@@ -12,7 +12,7 @@ import { type ConnectionSample, type MeasuredSockets, readSockets, type SocketQu
 export interface RetransmissionIncrease {
   readonly from: Instant;
   readonly to: Instant;
-  readonly by: number;
+  readonly segments: number;
 }
 
 /** The measurements of a connection at one of its ends. */
@@ -22,7 +22,7 @@ export interface ConnectionSide {
   readonly samples: readonly ConnectionSample[];
   readonly retransmitted: readonly RetransmissionIncrease[];
   /** The times at which the counter dropped, because a new connection between the same endpoints began. */
-  readonly beganAgain: readonly Instant[];
+  readonly counterResets: readonly Instant[];
   /** Periods in which the host exported no socket data at all. */
   readonly notExported: readonly Interval[];
   /** Periods that were only partly read, and in which the connection was not seen. */
@@ -198,18 +198,19 @@ function intervalsOf(seconds: readonly Instant[]): Interval[] {
 
 function counterChanges(
   samples: readonly ConnectionSample[],
-): Pick<ConnectionSide, 'retransmitted' | 'beganAgain'> {
+): Pick<ConnectionSide, 'retransmitted' | 'counterResets'> {
   const retransmitted: RetransmissionIncrease[] = [];
-  const beganAgain: Instant[] = [];
+  const counterResets: Instant[] = [];
   let last: { readonly at: Instant; readonly count: number } | undefined;
   for (const { at, values } of samples) {
     const { retransmitted: count } = values;
     if (count === undefined) continue;
-    if (last && count > last.count) retransmitted.push({ from: last.at, to: at, by: count - last.count });
-    if (last && count < last.count) beganAgain.push(at);
+    if (last && count > last.count)
+      retransmitted.push({ from: last.at, to: at, segments: count - last.count });
+    if (last && count < last.count) counterResets.push(at);
     last = { at, count };
   }
-  return { retransmitted, beganAgain };
+  return { retransmitted, counterResets };
 }
 
 const cache = cachedByKey<MeasuredSockets | undefined>();

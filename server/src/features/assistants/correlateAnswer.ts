@@ -70,7 +70,7 @@ function formatCorrelation(context: ToolContext, answer: Correlation): string {
       ? []
       : [nodeLabel(pivot), formatLocation(context, { uri, ...(line === undefined ? {} : { line }) })];
   const heading = [moment, ...locationParts.filter((part) => part !== undefined)].join(' · ');
-  const layout = outputStyleFor(zone, context.names.nameOf);
+  const style = outputStyleFor(zone, context.names.nameOf);
   const notableGcVerdicts = gc.filter(({ verdict }) => verdict !== 'none');
   const otherKeyLines = keyLines.filter(
     (keyLine) => !incident?.lines.some((line) => isSameLine(keyLine, line)),
@@ -87,16 +87,16 @@ function formatCorrelation(context: ToolContext, answer: Correlation): string {
       unreadNote(context),
     ],
     toAssistantRows([
-      ...whatHappenedBlocks(answer, layout),
+      ...whatHappenedBlocks(answer, style),
       ...listSection(
         t('Pauses and freezes'),
         still.map((pause) => pauseRow(pause, zone)),
       ),
       ...listSection(
         t('GC pauses by server'),
-        notableGcVerdicts.map(({ node, logs, words }) => `${node ?? layout.nameOf(logs[0] ?? '')}: ${words}`),
+        notableGcVerdicts.map(({ node, logs, words }) => `${node ?? style.nameOf(logs[0] ?? '')}: ${words}`),
       ),
-      ...keyLineBlocks(otherKeyLines, layout),
+      ...keyLineBlocks(otherKeyLines, style),
       ...listSection(
         t('Nearest line in each other log'),
         rankLogs(answer)

@@ -52,9 +52,9 @@ export function formatEvidence(
   nameOf: (uri: string) => string,
   { all = false }: { readonly all?: boolean | undefined } = {},
 ): string {
-  const layout = outputStyleFor(answer.pivot.zone.name, nameOf);
-  const ticketPage = format === 'markdown' && !all ? ticketPageOf(answer, layout) : undefined;
-  const page = ticketPage ?? correlationPage(answer, format, layout, all);
+  const style = outputStyleFor(answer.pivot.zone.name, nameOf);
+  const ticketPage = format === 'markdown' && !all ? ticketPageOf(answer, style) : undefined;
+  const page = ticketPage ?? correlationPage(answer, format, style, all);
   return format === 'text'
     ? asText([{ heading: page.title }, ...page.blocks])
     : asMarkdown(page, TITLE_LEVEL);
@@ -63,43 +63,43 @@ export function formatEvidence(
 function correlationPage(
   answer: Correlation,
   format: EvidenceFormat,
-  layout: OutputStyle,
+  style: OutputStyle,
   all: boolean,
 ): Page {
-  const title = correlationTitle(answer, layout);
+  const title = correlationTitle(answer, style);
   const { pivot, window, gc = [] } = answer;
   const notes = [describeZone(pivot), pivot.reason ?? [], window.notes ?? []].flat();
-  const summary = summaryBlocks(answer, format, layout);
+  const summary = summaryBlocks(answer, format, style);
   const headerBlocks = [{ list: notes }, { code: lineText(format, pivot) }, ...summary];
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   if (summary.length > 0 && !all && lines > MAX_LINES) return { title, blocks: headerBlocks };
   const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
   const shownServers = new Set<string>();
-  const pauses = gc.map(({ node, logs, words }) => [node ?? layout.nameOf(logs[0] ?? ''), words]);
+  const pauses = gc.map(({ node, logs, words }) => [node ?? style.nameOf(logs[0] ?? ''), words]);
   const blocks = [
     ...headerBlocks,
-    ...(summary.length === 0 && folded.size > 0 ? whatHappenedBlocks(answer, layout) : []),
+    ...(summary.length === 0 && folded.size > 0 ? whatHappenedBlocks(answer, style) : []),
     ...(pauses.length === 0
       ? []
       : [{ heading: t('GC pauses by server') }, { columns: [t('Server'), 'GC'], rows: pauses }]),
     ...rankLogs(answer)
       .filter((log) => !folded.has(log))
       .flatMap((log) => [
-        { heading: logHeading(log, layout) },
+        { heading: logHeading(log, style) },
         { list: [clockNote(log, pivot.zone.name), ...roleChangesNote(log, shownServers)] },
-        ...hitBlocks(log, format, layout),
+        ...hitBlocks(log, format, style),
       ]),
-    ...silentSection([...folded], format, layout),
+    ...silentSection([...folded], format, style),
   ];
   return { title, blocks };
 }
 
-function silentSection(logs: readonly LogHits[], format: EvidenceFormat, layout: OutputStyle): OutputBlock[] {
+function silentSection(logs: readonly LogHits[], format: EvidenceFormat, style: OutputStyle): OutputBlock[] {
   if (logs.length === 0) return [];
   const more = logs.length - MAX_SILENT;
   return listSection(t('{0} logs have nothing near this time', logs.length), [
-    ...logs.slice(0, MAX_SILENT).map((log) => logHeading(log, layout)),
+    ...logs.slice(0, MAX_SILENT).map((log) => logHeading(log, style)),
     format === 'text' ? t('and {0} more (--all lists them)', more) : t('and {0} more', more),
   ]);
 }

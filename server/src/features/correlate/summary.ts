@@ -21,16 +21,16 @@ export type EvidenceFormat = 'text' | 'markdown';
 export function summaryBlocks(
   answer: Correlation,
   format: EvidenceFormat,
-  layout: OutputStyle,
+  style: OutputStyle,
 ): OutputBlock[] {
   const { incident, still = [], keyLines = [] } = answer;
   if (!incident && still.length + keyLines.length === 0) return [];
   return [
-    ...whatHappenedBlocks({ ...answer, ...(incident && { incident: { ...incident, lines: [] } }) }, layout),
+    ...whatHappenedBlocks({ ...answer, ...(incident && { incident: { ...incident, lines: [] } }) }, style),
     ...listSection(t('Pauses and freezes'), pauseRows(answer)),
     ...keyLineBlocks(
       format === 'text' ? keyLines.map((line) => ({ ...line, text: displayText(line) })) : keyLines,
-      layout,
+      style,
     ),
     ...listSection(t('Other logs'), otherLogRows(answer)),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
@@ -41,7 +41,7 @@ export function summaryBlocks(
 /** Lays out the incident, and any pause that explains a reported duration. */
 export function whatHappenedBlocks(
   { incident, omissions, overlappingPauses = [] }: Correlation,
-  layout: OutputStyle,
+  style: OutputStyle,
 ): OutputBlock[] {
   const list = overlappingPauses
     .filter(({ isCause }) => isCause)
@@ -55,7 +55,7 @@ export function whatHappenedBlocks(
   return [
     { heading: t('What happened') },
     ...(list.length > 0 ? [{ list }] : []),
-    ...(incident ? [{ entry: incidentEntry(incident, layout) }] : []),
+    ...(incident ? [{ entry: incidentEntry(incident, style) }] : []),
   ];
 }
 
@@ -70,11 +70,11 @@ function pauseRows({ still = [], gc = [], pivot }: Correlation): string[] {
 export const pauseRow = ({ words, from, to }: PauseOrFreeze, zone: string): string =>
   t('{0} ({1} to {2})', words, formatTime(from as Instant, zone), formatTime(to as Instant, zone));
 
-export const keyLineBlocks = (keyLines: readonly KeyLine[], layout: OutputStyle): OutputBlock[] =>
+export const keyLineBlocks = (keyLines: readonly KeyLine[], style: OutputStyle): OutputBlock[] =>
   quoteSection(
     t('Key lines'),
     keyLines.map((line) => ({
-      ...evidenceQuote({ ...line, count: 1 }, layout),
+      ...evidenceQuote({ ...line, count: 1 }, style),
       time: formatDelta(line.deltaMs),
     })),
   );

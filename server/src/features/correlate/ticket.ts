@@ -10,7 +10,7 @@ import { clockRows, unreadRows, describeZone } from './summary.ts';
  * Lays out a correlation for a ticket: the incident, the evidence from all servers in time order, and notes
  * on clocks. Returns undefined if there is neither an incident nor a key line.
  */
-export function ticketPageOf(answer: Correlation, layout: OutputStyle): Page | undefined {
+export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | undefined {
   const { incident, keyLines = [], pivot, logs, unread = [] } = answer;
   if (!incident && keyLines.length === 0) return undefined;
   const lines = evidenceOf(answer);
@@ -21,20 +21,20 @@ export function ticketPageOf(answer: Correlation, layout: OutputStyle): Page | u
   );
   const notes = [
     describeZone(pivot),
-    ...otherClocks.map((log) => t('{0}: {1}', layout.nameOf(log.uri), describeZone(log))),
+    ...otherClocks.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
     ...(answer.window.notes ?? []),
     ...clockRows(answer, 'markdown'),
     ...unreadRows(logs.filter(({ uri }) => !unread.some((file) => file.uri === uri))),
-    ...unread.map(({ uri, reason }) => t('{0}: {1}', layout.nameOf(uri), reason)),
+    ...unread.map(({ uri, reason }) => t('{0}: {1}', style.nameOf(uri), reason)),
   ];
   return {
     title: incident
-      ? `${layout.moment(incident.from)} · ${incident.title}`
-      : t('Around {0}', layout.moment(pivot.instant)),
+      ? `${style.moment(incident.from)} · ${incident.title}`
+      : t('Around {0}', style.moment(pivot.instant)),
     blocks: [
       incident
-        ? { entry: incidentEntry({ ...incident, lines }, layout) }
-        : { quotes: lines.map((line) => evidenceQuote(line, layout)) },
+        ? { entry: incidentEntry({ ...incident, lines }, style) }
+        : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
       ...nextTimeBlocks(incident ? [incident] : []),
     ],

@@ -11,7 +11,7 @@ import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
-import { expiredIncident, incidentOf } from '../incidents/incidents.ts';
+import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
@@ -41,7 +41,9 @@ export async function withWhatHappened(
   const match = incidentAt(nearbyIncidents, at, to);
   const incident =
     match &&
-    (await ('outages' in match ? incidentOf(match, cluster, control) : expiredIncident(match, cluster)));
+    (await ('outages' in match
+      ? toProtocolIncident(match, cluster, control)
+      : burstToIncident(match, cluster)));
   const span: Interval = {
     from: instant(Math.min(window.from, Math.max(incident?.from ?? Infinity, at - LOOK_BACK_MS))),
     to: instant(Math.max(window.to, Math.min(incident?.to ?? -Infinity, at + AFTERMATH_MS))),

@@ -39,8 +39,8 @@ export function sideRows(
     rows.push([label, measuredAt(values, nearest.at, at, display)]);
   }
   rows.push([t('Retransmitted'), retransmittedText(side, display)]);
-  if (side.beganAgain.length > 0) {
-    const times = side.beganAgain.map((resetAt) => formatSecond(resetAt, display.zone)).join(t(', '));
+  if (side.counterResets.length > 0) {
+    const times = side.counterResets.map((resetAt) => formatSecond(resetAt, display.zone)).join(t(', '));
     rows.push([t('New connection'), t('the counter was reset at {0}', times)]);
   }
   if (side.notExported.length > 0) {
@@ -97,9 +97,9 @@ export function retransmittedText(
       ? t('0 in every sample (none, or not reported)')
       : t('none in these samples; {0} since the connection opened', last);
   }
-  const total = retransmitted.reduce((sum, { by }) => sum + by, 0);
+  const total = retransmitted.reduce((sum, { segments }) => sum + segments, 0);
   const increases = retransmitted.map(
-    ({ from, to, by }) => `${formatSecond(from, zone)}–${formatSecond(to, zone)} +${by}`,
+    ({ from, to, segments }) => `${formatSecond(from, zone)}–${formatSecond(to, zone)} +${segments}`,
   );
   const shown = truncatedList(increases, MAX_SHOWN);
   return total === 1

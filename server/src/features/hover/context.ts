@@ -21,7 +21,7 @@ export interface HoverContext {
   /** The 1-based number of the packet on this line. Present only in a capture. */
   readonly frame?: number;
   /** What the other logs show about an endpoint or a zxid. */
-  readonly across?: OtherLogsInfo;
+  readonly otherLogs?: OtherLogsInfo;
   readonly popup?: Popup | undefined;
 }
 

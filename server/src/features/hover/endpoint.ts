@@ -24,12 +24,12 @@ export function explainEndpoint(
   stamp: Stamp | undefined,
   context: HoverContext,
 ): string {
-  const { clock, across, dialect, frame, popup } = context;
+  const { clock, otherLogs, dialect, frame, popup } = context;
   const { title, rows, notes = [] } = token.explanation;
   const isDated = dialect.timeBase === 'utc' || dialect.timeBase === 'local';
-  if (!across || stamp === undefined || !Number.isFinite(stamp) || !isDated)
+  if (!otherLogs || stamp === undefined || !Number.isFinite(stamp) || !isDated)
     return renderCard(token.explanation, popup);
-  const { connection, nameOf, filterLink, server } = across;
+  const { connection, nameOf, filterLink, server } = otherLogs;
   const ownerRows: PopupRow[] = server ? [[t('Belongs to'), addressOwnerText(server)]] : [];
   const details =
     connection === undefined
@@ -83,7 +83,7 @@ function retransmissionText({ connections, packets }: ConnectionDetails): string
   const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
   const increases = connections.flatMap(({ sides }) => sides).flatMap(({ retransmitted }) => retransmitted);
   const count =
-    sum(increases.map(({ by }) => by)) ||
+    sum(increases.map(({ segments }) => segments)) ||
     sum(packets?.sides.map(({ retransmissionCount }) => retransmissionCount) ?? []);
   if (count === 0) return '';
   return count === 1 ? t('1 TCP retransmission') : t('{0} TCP retransmissions', count);

@@ -27,8 +27,8 @@ export function explainPing(
   context: HoverContext,
 ): Pick<Card, 'title' | 'remark' | 'rows'> {
   const title = t(ping.isWriteOnly ? 'Ping write took {0} ms' : 'Ping took {0} ms', ping.durationMs);
-  const gc = context.across?.pingGc;
-  const finding = gc && gcFinding(gc, context.across.nameOf);
+  const gc = context.otherLogs?.pingGc;
+  const finding = gc && gcFinding(gc, context.otherLogs.nameOf);
   if (finding?.covers) return { title, remark: finding.remark, rows: [finding.row] };
   const payload = payloadOf(ping, record, context);
   const summary = payload && pingSummary(payload.touches);

@@ -7,10 +7,10 @@ import { type EpochInfo, formatMember } from './epoch.ts';
 import { renderCard } from './popup.ts';
 
 /** Explains a zxid: its epoch, with the leader and start time, and its counter. */
-export function explainZxid(zxid: bigint, { across, clock, popup }: HoverContext): string {
+export function explainZxid(zxid: bigint, { otherLogs, clock, popup }: HoverContext): string {
   const decoded = readZxid(zxid);
   const isSpecialValue = zxid >= 0xffff_ffff_ffff_fffen;
-  const epochInfo = across?.epoch;
+  const epochInfo = otherLogs?.epoch;
   const rows: [string, string][] = isSpecialValue
     ? []
     : [

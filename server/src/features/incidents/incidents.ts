@@ -50,7 +50,10 @@ import { areAllExplained, hasRestart, findPatterns } from './patterns.ts';
 import { withUndated } from './undated.ts';
 
 interface IncidentsOptions extends IncidentsParams {
-  /** Leaves out the patterns if every incident has a cause: they take long to find, and would not be shown. */
+  /**
+   * Skips the patterns of repeated warnings if every incident has a cause. They are slow to find, and would
+   * not be shown.
+   */
   readonly isBrief?: boolean;
 }
 
@@ -64,10 +67,10 @@ export async function incidents(
   const ensembles = await snapshot.ensembles(control.signal);
   const answers = await mapConcurrently(ensembles, 1, (part) => incidentsOfEnsemble(part, params, control));
   const answer = only(answers) ?? joinIncidents(answers);
-  const whole = await withUndated(answer, snapshot, (standIn) =>
+  const extended = await withUndated(answer, snapshot, (standIn) =>
     incidents(standIn, { isBrief: true }, control),
   );
-  return whole === answer ? answer : { ...whole, summary: summarise(whole) };
+  return extended === answer ? answer : { ...extended, summary: summarise(extended) };
 }
 
 async function incidentsOfEnsemble(
@@ -75,67 +78,82 @@ async function incidentsOfEnsemble(
   { from = -Infinity, to = Infinity, isBrief = false }: IncidentsOptions,
   control: TaskControl,
 ): Promise<IncidentsAnswer> {
-  const all = await findIncidents(snapshot, control);
-  const requested = await all.within({ from, to });
+  const clusterIncidents = await findIncidents(snapshot, control);
+  const requested = await clusterIncidents.within({ from, to });
   const { cluster, serverIncidents, expiryIncidents, notes, totalOutages } = requested;
-  const isAsked = (span: { readonly from: number; readonly to: number }): boolean =>
+  const isRequested = (span: { readonly from: number; readonly to: number }): boolean =>
     span.from <= to && span.to >= from;
   const listed = [
-    ...(await mapConcurrently(serverIncidents.filter(isAsked), 1, (loss) =>
-      incidentOf(loss, cluster, control),
+    ...(await mapConcurrently(serverIncidents.filter(isRequested), 1, (loss) =>
+      toProtocolIncident(loss, cluster, control),
     )),
-    ...(await mapConcurrently(expiryIncidents.filter(isAsked), 1, (burst) =>
-      expiredIncident(burst, cluster),
+    ...(await mapConcurrently(expiryIncidents.filter(isRequested), 1, (burst) =>
+      burstToIncident(burst, cluster),
     )),
   ].sort((a, b) => a.from - b.from);
   const pending = (await snapshot.ensemble(control.signal)).partlyReadLogs.map(({ uri }) => uri);
   // A paste is too short to show the effect of a change.
-  const changed = isPastedText(cluster) ? [] : await findChanges(snapshot, cluster, { from, to });
-  const found = await withClientImpact(withPlannedRestarts(listed, changed, cluster), snapshot, all, control);
+  const foundChanges = isPastedText(cluster) ? [] : await findChanges(snapshot, cluster, { from, to });
+  const described = await withClientImpact(
+    withPlannedRestarts(listed, foundChanges, cluster),
+    snapshot,
+    clusterIncidents,
+    control,
+  );
   const recurring = await withComparisons(
-    findRecurrences(found, requested, { from, to }),
-    found,
+    findRecurrences(described, requested, { from, to }),
+    described,
     { cluster, snapshot },
     control,
   );
   const { recurrences } = recurring;
   const changes = withVerdicts(
-    changed,
-    { incidents: found, recurrences, isCut: totalOutages !== undefined },
+    foundChanges,
+    { incidents: described, recurrences, isCut: totalOutages !== undefined },
     cluster,
     { from, to },
   );
-  const problems = await remainingProblems(found, cluster, isAsked, control);
-  const expiries = await expiryProblems(snapshot, all, { from, to }, [...found, ...problems], control);
+  const problems = await remainingProblems(described, cluster, isRequested, control);
+  const expiries = await expiryProblems(
+    snapshot,
+    clusterIncidents,
+    { from, to },
+    [...described, ...problems],
+    control,
+  );
   problems.push(...expiries.problems);
   problems.sort((a, b) => a.from - b.from);
-  const repeats =
+  const patternResult =
     isBrief &&
-    ((isPastedText(cluster) && found.length === 0) || (areAllExplained(found) && !hasRestart(found)))
+    ((isPastedText(cluster) && described.length === 0) ||
+      (areAllExplained(described) && !hasRestart(described)))
       ? { patterns: [], omissions: [] }
-      : await findPatterns(cluster, { incidents: found, problems }, { from, to }, control);
-  const omissions = omissionNotes(requested, { from, to }, [...expiries.omissions, ...repeats.omissions]);
-  const outcome = { incidents: found.length, problems: problems.length, omissions: omissions.length };
+      : await findPatterns(cluster, { incidents: described, problems }, { from, to }, control);
+  const omissions = omissionNotes(requested, { from, to }, [
+    ...expiries.omissions,
+    ...patternResult.omissions,
+  ]);
+  const counts = { incidents: described.length, problems: problems.length, omissions: omissions.length };
   return {
-    summary: summarise({ incidents: found, problems, recurrences }),
+    summary: summarise({ incidents: described, problems, recurrences }),
     recurrences,
-    incidents: found,
+    incidents: described,
     ...(totalOutages !== undefined && { totalOutages }),
     problems,
-    patterns: repeats.patterns,
+    patterns: patternResult.patterns,
     ensembles: [{ name: cluster.ensemble.name, servers: allServers(cluster).map(toProtocolName) }],
     ...(changes.length > 0 ? { changes } : {}),
     ...(omissions.length > 0 && { omissions }),
     notes: [
       ...omissions,
-      ...(found.length + problems.length === 0 ? await lineNotes(cluster) : []),
+      ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []),
       ...notes,
       ...recurring.notes,
-      ...coverageNotes(cluster, outcome, { from, to }),
+      ...coverageNotes(cluster, counts, { from, to }),
     ],
     unread: listUnreadFiles(snapshot),
     pending,
-    // An excerpt that names no server still comes from one.
+    // An excerpt counts as one server, even if it does not name any.
     servers: Math.max(cluster.servers.length, Math.min(1, cluster.excerptLogs.excerpts.length)),
     ...toProtocolSpan(cluster),
   };
@@ -147,28 +165,28 @@ export function toProtocolSpan({
   span,
 }: Cluster): Pick<IncidentsAnswer, 'span' | 'zoneOffsetMinutes'> {
   if (!span) return {};
-  const counts = new Map<number, number>();
+  const offsetCounts = new Map<number, number>();
   for (const { clock } of servers.flatMap(({ logs }) => logs)) {
     const offset = offsetMinutes(clock.zone.name, span.from);
-    counts.set(offset, (counts.get(offset) ?? 0) + 1);
+    offsetCounts.set(offset, (offsetCounts.get(offset) ?? 0) + 1);
   }
-  const [commonest] = [...counts].sort(([, a], [, b]) => b - a);
+  const [commonest] = [...offsetCounts].sort(([, a], [, b]) => b - a);
   return {
     span: { from: span.from, to: span.to },
     ...(commonest ? { zoneOffsetMinutes: commonest[0] } : {}),
   };
 }
 
-const known = new WeakMap<DiagnosedIncident, Incident>();
+const incidentCache = new WeakMap<DiagnosedIncident, Incident>();
 
 /** Converts an incident to its protocol form, with texts and evidence. The result is cached. */
-export async function incidentOf(
+export async function toProtocolIncident(
   found: DiagnosedIncident,
   cluster: Cluster,
   control: TaskControl = {},
 ): Promise<Incident> {
-  const incident = known.get(found) ?? (await describeIncident(found, cluster, control));
-  known.set(found, incident);
+  const incident = incidentCache.get(found) ?? (await describeIncident(found, cluster, control));
+  incidentCache.set(found, incident);
   return incident;
 }
 
@@ -182,7 +200,7 @@ async function describeIncident(
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
     isOpen && !isEndUnknown ? server : [],
   );
-  const onWire = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
+  const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
     toProtocolCause(
       { ...finding, repair: repairOf(finding, found) },
       cluster,
@@ -198,8 +216,8 @@ async function describeIncident(
     kind,
     first: toProtocolName(primary.server),
     ensemble: cluster.ensemble.name,
-    cause: await onWire(cause),
-    alsoSeen: await Promise.all(alsoSeen.map(onWire)),
+    cause: await convertCause(cause),
+    alsoSeen: await Promise.all(alsoSeen.map(convertCause)),
     outages: (primary.dropout ? outages : [primary, ...outages.filter((outage) => outage !== primary)]).map(
       toProtocolOutage,
     ),
@@ -254,19 +272,24 @@ const toProtocolCause = async (
 async function remainingProblems(
   incidents: readonly Incident[],
   cluster: Cluster,
-  isAsked: (problem: ProblemFinding) => boolean,
+  isRequested: (problem: ProblemFinding) => boolean,
   control: TaskControl,
 ): Promise<Problem[]> {
-  const isNamed = (problem: Diagnosed<ProblemFinding>): boolean =>
+  const isPartOfIncident = (problem: Diagnosed<ProblemFinding>): boolean =>
     incidents.some(
       ({ from, to, open, cause, alsoSeen }) =>
         problem.to >= from - USUAL_TIMING.timeoutMs &&
         (open ?? problem.from <= to) &&
         [cause, ...alsoSeen].some((other) => faultKey(other) === faultKey(problem)),
     );
-  const found = await diagnoseProblems(cluster);
-  const stated = await diagnoseExcerpts(cluster, [...incidents.map(({ cause }) => cause), ...found]);
-  const problems = [...found, ...stated].filter((problem) => isAsked(problem) && !isNamed(problem));
+  const diagnosed = await diagnoseProblems(cluster);
+  const fromExcerpts = await diagnoseExcerpts(cluster, [
+    ...incidents.map(({ cause }) => cause),
+    ...diagnosed,
+  ]);
+  const problems = [...diagnosed, ...fromExcerpts].filter(
+    (problem) => isRequested(problem) && !isPartOfIncident(problem),
+  );
   return mapConcurrently(problems, 1, async (problem) => {
     const { from, to, count, label, subject, servers, evidence } = problem;
     const words = sentences(problem.text, problem.repair?.text);
@@ -294,7 +317,7 @@ async function remainingProblems(
 }
 
 /** Converts a burst of expired sessions to an incident in protocol form. */
-export async function expiredIncident(burst: ExpiredSessions, cluster: Cluster): Promise<Incident> {
+export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster): Promise<Incident> {
   const { server, first, from, to, count, cause } = burst;
   const at = { uri: first.uri, line: first.line };
   const title = t('{0} expired the first of these sessions', serverName(server));

@@ -7,7 +7,7 @@ import { newestParts } from '../../workspace/newestParts.ts';
 import { isReadWhole } from '../../workspace/nodes/logFacts.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import { Snapshot } from '../../workspace/snapshot.ts';
-import { incidentOf, toProtocolSpan } from './incidents.ts';
+import { toProtocolIncident, toProtocolSpan } from './incidents.ts';
 
 /**
  * The amount of unread logs from which the newest incidents are shown first. Smaller logs are read completely
@@ -53,7 +53,9 @@ export async function newestIncidents(
       return (first === undefined ? undefined : clocks.get(uri)?.toInstant(first)) ?? -Infinity;
     });
     const complete = serverIncidents.filter(({ from }) => from >= Math.max(...starts) + MARGIN_MS);
-    const incidents = await mapConcurrently(complete, 1, (loss) => incidentOf(loss, cluster, control));
+    const incidents = await mapConcurrently(complete, 1, (loss) =>
+      toProtocolIncident(loss, cluster, control),
+    );
     return { incidents, offset: toProtocolSpan(cluster).zoneOffsetMinutes };
   });
   return {

@@ -10,7 +10,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
 import { lineNotes } from './lineNotes.ts';
 
-/** Adds what lines without a date show, as problems. `diagnose` answers for the stand-in of such a log. */
+/**
+ * Adds the problems that lines without a date show. Such lines are analysed in a stand-in, a copy of the log
+ * with made-up timestamps. `diagnose` analyses one stand-in.
+ */
 export async function withUndated(
   answer: IncidentsAnswer,
   snapshot: Snapshot,
@@ -24,43 +27,46 @@ export async function withUndated(
     first?.undated === true &&
     standIns.some((entry) => entry.snapshot.find(first.uri));
   const dated = answer.problems.filter((problem) => !isDatedByFile(problem));
-  const named = new Set([...answer.incidents, ...dated].map(({ cause }) => cause.id));
+  const knownCauseIds = new Set([...answer.incidents, ...dated].map(({ cause }) => cause.id));
   const undated: Problem[] = [];
-  const meanings: string[] = [];
+  const lineExplanations: string[] = [];
   let clientNotes: readonly string[] | undefined;
   const superseded = new Set<Incident>();
   let servers = 0;
   for (const { standIn, snapshot: standInSnapshot } of standIns) {
-    const found = await diagnose(standInSnapshot);
+    const standInAnswer = await diagnose(standInSnapshot);
     servers = Math.max(servers, standInSnapshot.logs.length);
-    if (standInSnapshot.logs.length === 0) clientNotes = found.notes;
+    if (standInSnapshot.logs.length === 0) clientNotes = standInAnswer.notes;
     // Lines without times cannot show that sessions expired at once.
-    const outages = found.incidents.filter(({ kind }) => kind !== 'sessions-expired');
+    const outages = standInAnswer.incidents.filter(({ kind }) => kind !== 'sessions-expired');
     const all = [
       ...(await Promise.all(outages.map((outage) => asProblem(outage, standInSnapshot)))),
-      ...found.problems,
+      ...standInAnswer.problems,
     ];
-    if (all.length === 0) meanings.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster)));
-    const isOwn = ({ cause, lines }: Problem): boolean =>
-      standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated === true && !named.has(cause.id);
+    if (all.length === 0)
+      lineExplanations.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster)));
+    const isNewUndatedCause = ({ cause, lines }: Problem): boolean =>
+      standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated === true && !knownCauseIds.has(cause.id);
     const firstOfEach = all
-      .filter(isOwn)
+      .filter(isNewUndatedCause)
       .filter((problem, index, list) => list.findIndex(({ words }) => words === problem.words) === index);
     // The dated lines may show only the end of a failure whose cause is on a line without a date.
     for (const incident of firstOfEach.length > 0 ? answer.incidents : []) {
-      const isFoundToo = found.incidents.some(({ cause }) => cause.id === incident.cause.id);
+      const isFoundToo = standInAnswer.incidents.some(({ cause }) => cause.id === incident.cause.id);
       if (!isFoundToo && incident.lines.every(({ uri }) => standInSnapshot.find(uri)))
         superseded.add(incident);
     }
     undated.push(...firstOfEach.map((problem) => withoutTimes(problem, standIn)));
   }
-  // Unrecognised dates can be made readable, and the reason for the refusal says how.
+  // If the dates are only in an unrecognised format, keep the reason for rejecting the file: it says how to
+  // fix that.
   const hasDates = snapshot.foreign.some(({ hasUnreadDates }) => hasUnreadDates);
   const hasNoTimes = answer.span === undefined && answer.servers === 0 && servers > 0 && !hasDates;
-  // The stand-in has the dated lines too, and explains them in the light of the others.
+  // The stand-in contains the dated lines too. Its notes have more context, so they replace those on the same
+  // lines.
   const quoteOf = (note: string): string => note.slice(0, note.indexOf('”') + 1);
   const isNew = (note: string): boolean =>
-    quoteOf(note) === '' || !meanings.map(quoteOf).includes(quoteOf(note));
+    quoteOf(note) === '' || !lineExplanations.map(quoteOf).includes(quoteOf(note));
   return withoutFileTimes({
     ...answer,
     incidents: answer.incidents.filter((incident) => !superseded.has(incident)),
@@ -75,20 +81,25 @@ export async function withUndated(
     ...(clientNotes && answer.servers + answer.problems.length === 0 && { notes: [...clientNotes] }),
     ...(answer.span &&
       answer.incidents.length + dated.length + undated.length === 0 && {
-        notes: [...new Set([...(answer.omissions ?? []), ...meanings, ...answer.notes.filter(isNew)])],
+        notes: [
+          ...new Set([...(answer.omissions ?? []), ...lineExplanations, ...answer.notes.filter(isNew)]),
+        ],
       }),
     ...(hasNoTimes && {
       unread: answer.unread.filter(({ uri }) => !standIns.some((entry) => entry.snapshot.find(uri))),
       notes: [
         ...(answer.omissions ?? []),
-        ...meanings,
+        ...lineExplanations,
         t('These lines have no dates, so outages and their durations are unknown.'),
       ],
     }),
   });
 }
 
-/** Console output is dated by its file, which a pasted text does not have. */
+/**
+ * Marks the problems in pasted console output as undated. Such output is dated by its file's modification
+ * time, which a paste does not have.
+ */
 function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
   const isPasted = ({ lines: [first], undated }: Problem): boolean =>
     !undated && first?.undated === true && nameOfText(first.uri) !== undefined;
@@ -99,7 +110,10 @@ function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
   return { ...answer, problems };
 }
 
-/** States only the cause of an incident: its duration and impact would come from stand-in times. */
+/**
+ * Converts an incident to a problem that states only the cause, because duration and impact would come from
+ * made-up times.
+ */
 async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Problem> {
   const { ensemble, from, to, cause, lines } = incident;
   const loss = (await findIncidents(snapshot)).serverIncidents.find(
@@ -115,7 +129,7 @@ async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Proble
 }
 
 function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
-  const inLog = <Place extends LineLocation>(at: Place): Place => ({
+  const toOriginalLine = <Location extends LineLocation>(at: Location): Location => ({
     ...at,
     line: lines[at.line]?.line ?? 0,
   });
@@ -127,14 +141,14 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     undated: true,
     cause: {
       ...problem.cause,
-      ...(at && { at: inLog(at) }),
-      ...(knownBug && { knownBug: { ...knownBug, at: inLog(knownBug.at) } }),
+      ...(at && { at: toOriginalLine(at) }),
+      ...(knownBug && { knownBug: { ...knownBug, at: toOriginalLine(knownBug.at) } }),
     },
     lines: problem.lines.map(({ named, ...line }) => {
       const written = lines[line.line]?.originalText;
       // Quote the original line, not the text that was restored for parsing.
       const quote = written === undefined ? named !== undefined && { named } : { text: written };
-      return { ...inLog(line), ...quote, instant: 0, undated: true };
+      return { ...toOriginalLine(line), ...quote, instant: 0, undated: true };
     }),
   };
 }

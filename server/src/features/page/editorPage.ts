@@ -39,22 +39,22 @@ export async function editorPage(
   const zone = offsetText(zoneOffsetMinutes);
   const zonedStyle = outputStyleFor(zone, nameOf);
   // Times omit the time zone, because the one under the title shows it.
-  const layout: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
+  const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
   const { shown, notes } = await prepareForDisplay(about, snapshot);
   let page: Page;
-  if ('summary' in shown) page = summaryPage(shown.summary, zone, layout);
-  else if ('recurrence' in shown) page = recurrencePage(shown.answer, shown.recurrence, layout);
+  if ('summary' in shown) page = summaryPage(shown.summary, zone, style);
+  else if ('recurrence' in shown) page = recurrencePage(shown.answer, shown.recurrence, style);
   else if ('problem' in shown)
     page = findingPage(
-      problemEntry(shown.problem, layout, ''),
-      shown.problem.undated ? '' : layout.moment(shown.problem.from),
+      problemEntry(shown.problem, style, ''),
+      shown.problem.undated ? '' : style.moment(shown.problem.from),
     );
   else {
     const { incident } = shown;
     const strip = await roleChartAround(incident, zone, snapshot, { signal });
     page = findingPage(
-      incidentEntry(incident, layout),
-      layout.moment(incident.from),
+      incidentEntry(incident, style),
+      style.moment(incident.from),
       strip,
       nextTimeBlocks([incident]),
     );
@@ -65,8 +65,8 @@ export async function editorPage(
 /** Renders a page as HTML. `uris` maps the log names on the page to their uris. */
 function renderPage(page: Page, uris: ReadonlyMap<string, string>): EditorPage {
   const body = htmlBody(page, {
-    toPlace(place) {
-      const [, name = '', line] = /^(.*):(\d+)$/s.exec(place) ?? [];
+    toLocation(location) {
+      const [, name = '', line] = /^(.*):(\d+)$/s.exec(location) ?? [];
       const uri = uris.get(name);
       return uri && commandLink(PAGE_COMMANDS.openLine, { uri, line: Number(line) - 1 });
     },

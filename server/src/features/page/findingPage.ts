@@ -14,7 +14,7 @@ export const findingPage = (
   title: entry.title,
   blocks: [
     ...(startText === '' ? [] : [{ text: startText }]),
-    { entry: { ...entry, lead: '', fields: entry.fields.filter((field) => !('quotes' in field)) } },
+    { entry: { ...entry, prefix: '', fields: entry.fields.filter((field) => !('quotes' in field)) } },
     ...beforeEvidence,
     ...entry.fields.flatMap((field) =>
       'quotes' in field ? quoteSection(field.heading ?? field.label, field.quotes) : [],

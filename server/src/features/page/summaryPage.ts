@@ -10,11 +10,11 @@ import { findingPage } from './findingPage.ts';
  * Builds the summary page: the most important findings, recurrences and the effect of changes, then the rest.
  * Evidence starts collapsed.
  */
-export function summaryPage(answer: IncidentsAnswer, zone: string, style: OutputStyle): Page {
-  const layout = withWholeSeconds(style);
+export function summaryPage(answer: IncidentsAnswer, zone: string, baseStyle: OutputStyle): Page {
+  const style = withWholeSeconds(baseStyle);
   const { recurrences } = answer;
-  const changes = recurrences.length > 0 ? changeBlocks(answer, layout) : [];
-  const blocks = findingBlocks(changes.length > 0 ? { ...answer, changes: [] } : answer, layout);
+  const changes = recurrences.length > 0 ? changeBlocks(answer, style) : [];
+  const blocks = findingBlocks(changes.length > 0 ? { ...answer, changes: [] } : answer, style);
   if (changes.length > 0) {
     const insertAt = blocks.findIndex((block) => 'entry' in block) + recurrences.length;
     const heading = 'entry' in (blocks[insertAt] ?? {}) ? [{ heading: t('Other incidents') }] : [];
@@ -32,21 +32,26 @@ export function summaryPage(answer: IncidentsAnswer, zone: string, style: Output
 }
 
 /** Builds the page of a recurring cause, with the changes that were tried against it. */
-export function recurrencePage(answer: IncidentsAnswer, index: number, layout: OutputStyle): Page {
+export function recurrencePage(answer: IncidentsAnswer, index: number, style: OutputStyle): Page {
   const recurrence = answer.recurrences[index];
   if (!recurrence) throw new CannotAnswer(t('No incident found in these logs.'));
-  const entry = recurrenceEntry(recurrence, answer, layout);
+  const entry = recurrenceEntry(recurrence, answer, style);
   const maxOccurrences = Math.max(...answer.recurrences.map(({ incidents }) => incidents.length));
   // A verdict is about the most frequent recurrence.
   const changes =
-    recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(layout)) : [];
-  return findingPage({ ...entry, text: recurrence.words }, entry.lead, changes, nextTimeBlocks([recurrence]));
+    recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(style)) : [];
+  return findingPage(
+    { ...entry, text: recurrence.words },
+    entry.prefix,
+    changes,
+    nextTimeBlocks([recurrence]),
+  );
 }
 
 /** Writes moments without milliseconds, and without the time zone, which the top of the page names. */
-const withWholeSeconds = (layout: OutputStyle): OutputStyle => ({
-  ...layout,
-  moment: (at) => layout.moment(at).replace(/\.\d+ .*/, ''),
+const withWholeSeconds = (style: OutputStyle): OutputStyle => ({
+  ...style,
+  moment: (at) => style.moment(at).replace(/\.\d+ .*/, ''),
 });
 
 function withEvidenceCollapsed(block: OutputBlock): OutputBlock[] {

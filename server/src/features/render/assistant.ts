@@ -57,8 +57,8 @@ function rowsOf(block: OutputBlock): string[][] {
   return 'list' in block ? block.list.map((text) => [`  ${text}`]) : [];
 }
 
-const entryLines = ({ lead, title, text, fields }: Entry): string[] => [
-  `${lead}  ${text || title}`,
+const entryLines = ({ prefix, title, text, fields }: Entry): string[] => [
+  `${prefix}  ${text || title}`,
   ...fields.flatMap((field) => {
     if ('quotes' in field)
       return [`  ${field.label}:`, ...field.quotes.map((quote) => `   ${quoteLine(quote)}`)];

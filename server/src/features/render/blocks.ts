@@ -7,7 +7,7 @@ export type Cell = string | { readonly code: string } | { readonly time: string 
 /** A quoted log line. */
 export interface Quote {
   /** For example `zk-1/zookeeper.log:428`. */
-  readonly place: string;
+  readonly location: string;
   /** The log's own text. */
   readonly text: string;
   /** True if the text is our decoding of a packet, a socket sample or a transaction. */
@@ -48,7 +48,7 @@ export interface Entry {
    * The number, time and ensemble: `1. 2023-10-25 14:17:38.214 +08:00`. Empty if a heading introduces the
    * entry.
    */
-  readonly lead: string;
+  readonly prefix: string;
   /** The start time, from which a truncated answer can be continued. */
   readonly from?: number;
   /** A short label, for formats that have headings. */
@@ -100,8 +100,8 @@ export const renderSentence = (
     .join('');
 
 /** Formats `zk-1/zookeeper.log:428  16×`. */
-export const locationAndCount = ({ place, count = 1, atLeast, isDecoded }: Quote): string =>
-  [place, count > 1 && `${atLeast ? '≥ ' : ''}${count}×`, isDecoded && t('(decoded)')]
+export const locationAndCount = ({ location, count = 1, atLeast, isDecoded }: Quote): string =>
+  [location, count > 1 && `${atLeast ? '≥ ' : ''}${count}×`, isDecoded && t('(decoded)')]
     .filter(Boolean)
     .join('  ');
 

@@ -49,12 +49,12 @@ const MAX_NUMBERS = 10;
  * Lays out the summary, incidents, problems, repeated warnings and changes. All output formats use these
  * functions.
  */
-export const findingBlocks = (findings: Findings, layout: OutputStyle): OutputBlock[] => [
+export const findingBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] => [
   ...(hasSummary(findings) ? [{ summary: summaryFields(findings) }] : []),
-  ...incidentBlocks(findings, layout),
-  ...problemBlocks(findings, layout),
-  ...patternBlocks(findings, layout),
-  ...changeBlocks(findings, layout),
+  ...incidentBlocks(findings, style),
+  ...problemBlocks(findings, style),
+  ...patternBlocks(findings, style),
+  ...changeBlocks(findings, style),
   ...nextTimeBlocks([...findings.recurrences, ...findings.summary, ...findings.incidents]),
 ];
 
@@ -85,40 +85,40 @@ export const summaryFields = (findings: Findings): LabelledField[] =>
     };
   });
 
-function leadOf(
-  prefix: string,
+function entryPrefix(
+  marker: string,
   finding: Incident | Problem,
   { ensembles }: Findings,
-  layout: OutputStyle,
+  style: OutputStyle,
 ): string {
-  const start = 'undated' in finding ? '' : ` ${layout.moment(finding.from)}`;
-  return `${prefix}${start}${ensembles.length > 1 ? ` · ${finding.ensemble}` : ''}`;
+  const start = 'undated' in finding ? '' : ` ${style.moment(finding.from)}`;
+  return `${marker}${start}${ensembles.length > 1 ? ` · ${finding.ensemble}` : ''}`;
 }
 
 /**
  * Lays out one entry for each recurrence, then one for each other incident. The same advice is given only
  * once.
  */
-export function incidentBlocks(findings: Findings, layout: OutputStyle): OutputBlock[] {
+export function incidentBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
   const { incidents, recurrences } = findings;
-  const folded = new Set(layout.isFull ? [] : recurrences.flatMap((recurrence) => recurrence.incidents));
+  const folded = new Set(style.isFull ? [] : recurrences.flatMap((recurrence) => recurrence.incidents));
   const adviceShown = new Set(recurrences.map(({ cause }) => adviceKey(cause)));
   const unknownCauseIds = new Set(
     recurrences.filter(({ cause }) => isUnknownCause(cause)).map(({ cause }) => cause.id),
   );
-  const entries = recurrences.map((recurrence) => recurrenceEntry(recurrence, findings, layout));
+  const entries = recurrences.map((recurrence) => recurrenceEntry(recurrence, findings, style));
   const similar: string[] = [];
   for (const [index, incident] of incidents.entries()) {
     if (folded.has(index)) continue;
     const { cause, title, lines } = incident;
-    const lead = leadOf(`${numberOf(index, findings)}.`, incident, findings, layout);
+    const prefix = entryPrefix(`${numberOf(index, findings)}.`, incident, findings, style);
     const at = cause.at ?? lines[0];
     // Its own entry would only repeat the description of the recurrence.
-    if (!layout.isFull && unknownCauseIds.has(cause.id) && harmOfIncident(incident) === 'other' && at)
-      similar.push(`${lead}  ${title}  ${locationText(at, layout)}`);
+    if (!style.isFull && unknownCauseIds.has(cause.id) && harmOfIncident(incident) === 'other' && at)
+      similar.push(`${prefix}  ${title}  ${locationText(at, style)}`);
     else
       entries.push(
-        incidentEntry(incident, layout, lead, layout.isFull === true || !adviceShown.has(adviceKey(cause))),
+        incidentEntry(incident, style, prefix, style.isFull === true || !adviceShown.has(adviceKey(cause))),
       );
     adviceShown.add(adviceKey(cause));
   }
@@ -129,7 +129,7 @@ export function incidentBlocks(findings: Findings, layout: OutputStyle): OutputB
 }
 
 /** Lays out a recurrence: what its occurrences share, what is ruled out, the evidence of one, and the advice. */
-export function recurrenceEntry(recurrence: Recurrence, findings: Findings, layout: OutputStyle): Entry {
+export function recurrenceEntry(recurrence: Recurrence, findings: Findings, style: OutputStyle): Entry {
   const { title, words, cause, inCommon, ruledOut, incidents: indexes } = recurrence;
   const [first, last, example] = [indexes[0], indexes.at(-1), recurrence.example].map(
     (index) => findings.incidents[index ?? 0] as Incident,
@@ -140,11 +140,11 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, layo
       ? [...numbers.slice(0, MAX_NUMBERS - 2), '…', ...numbers.slice(-1)]
       : numbers;
   const traits = inCommon.map(({ words: trait, at }) =>
-    at ? `${trait} (${locationText(at, layout)})` : trait,
+    at ? `${trait} (${locationText(at, style)})` : trait,
   );
   const isInSummary = findings.summary.some((entry) => entry.words === words);
   return {
-    lead: leadOf(t('Since'), first, findings, layout),
+    prefix: entryPrefix(t('Since'), first, findings, style),
     from: first.from,
     title,
     text: isInSummary ? '' : words,
@@ -153,12 +153,12 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, layo
       ...listField(t('Ruled out'), ruledOut),
       ...textField(
         t('Incidents'),
-        t('{0}. The last began at {1}.', shown.join(t(', ')), layout.moment(last.from)),
+        t('{0}. The last began at {1}.', shown.join(t(', ')), style.moment(last.from)),
       ),
-      ...(layout.isFull
+      ...(style.isFull
         ? []
         : [
-            ...evidenceField(example.lines, layout).map((field) => ({
+            ...evidenceField(example.lines, style).map((field) => ({
               ...field,
               label: t('Incident {0}', numberOf(recurrence.example, findings)),
               heading: t('Evidence of incident {0}', numberOf(recurrence.example, findings)),
@@ -177,17 +177,17 @@ const adviceKey = (cause: IncidentCause): string =>
 const listField = (label: string, list: readonly string[]): LabelledField[] =>
   list.length === 0 ? [] : [{ label, text: paragraph(list), list }];
 
-export const problemBlocks = (findings: Findings, layout: OutputStyle): OutputBlock[] => [
+export const problemBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] => [
   ...(findings.problems.length === 0 ? [] : [{ heading: t('Problems') }]),
   ...findings.problems.map((problem) => ({
-    entry: problemEntry(problem, layout, leadOf('!', problem, findings, layout)),
+    entry: problemEntry(problem, style, entryPrefix('!', problem, findings, style)),
   })),
 ];
 
-export const patternBlocks = (findings: Findings, layout: OutputStyle): OutputBlock[] =>
+export const patternBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] =>
   quoteSection(
     t('What repeats'),
-    shownPatterns(findings, layout).map((pattern) => patternQuote(pattern, layout)),
+    shownPatterns(findings, style).map((pattern) => patternQuote(pattern, style)),
   );
 
 /**
@@ -226,34 +226,34 @@ const isCountedIn = ({ lines }: Problem, { template, count }: Pattern): boolean 
 
 const patternQuote = (
   { template, level, count, atLeast, from, to, servers, at, newIn }: Pattern,
-  layout: OutputStyle,
+  style: OutputStyle,
 ): Quote => ({
-  place: locationText(at, layout),
+  location: locationText(at, style),
   count,
   atLeast,
   text: template,
-  time: layout.moment(from),
+  time: style.moment(from),
   note: [
     newIn === undefined ? '' : t('new in incident {0}', newIn + 1),
     level,
     serverList(servers),
-    to > from ? t('until {0}', (to - from < HOUR_MS ? layout.time : layout.moment)(to)) : '',
+    to > from ? t('until {0}', (to - from < HOUR_MS ? style.time : style.moment)(to)) : '',
   ]
     .filter(Boolean)
     .join(' · '),
 });
 
-export const changeBlocks = ({ changes = [] }: Findings, layout: OutputStyle): OutputBlock[] =>
+export const changeBlocks = ({ changes = [] }: Findings, style: OutputStyle): OutputBlock[] =>
   quoteSection(
     t('Changes'),
-    changes.map((change) => changeQuote(change, layout)),
+    changes.map((change) => changeQuote(change, style)),
   );
 
-const changeQuote = (change: Change & Pick<DisplayLine, 'decoded'>, layout: OutputStyle): Quote => ({
-  place: locationText(change, layout),
+const changeQuote = (change: Change & Pick<DisplayLine, 'decoded'>, style: OutputStyle): Quote => ({
+  location: locationText(change, style),
   text: [change.heading, change.command?.text ?? change.words].filter(Boolean).join(': '),
   isDecoded: change.decoded,
-  time: layout.moment(change.instant),
+  time: style.moment(change.instant),
   note: [change.command?.host, change.logged, change.verdictWords].filter(Boolean).join(' · '),
 });
 

@@ -36,7 +36,7 @@ ${htmlBody(page)}
 /** The link targets of a page in an editor. A report has no links. */
 export interface Links {
   /** Returns the link for a `file:line`, or undefined if that is not in a log. */
-  toPlace(place: string): string | undefined;
+  toLocation(location: string): string | undefined;
   toCopy(command: string): string;
 }
 
@@ -51,7 +51,7 @@ const sentence = (text: string): string => renderSentence(text, escapeHtml, code
 /** Writes a sentence in which each `file:line` of a log is a link. */
 function linkedSentence(text: string, links: Links | undefined): string {
   const linked = (part: string): string => {
-    const link = links?.toPlace(part);
+    const link = links?.toLocation(part);
     return link ? `<a href="${escapeHtml(link)}">${escapeHtml(part)}</a>` : escapeHtml(part);
   };
   return renderSentence(
@@ -79,9 +79,10 @@ function renderBlock(block: OutputBlock, links: Links | undefined): string {
   return 'quotes' in block ? renderQuotes(block.quotes, links) : renderTable(block);
 }
 
-function renderEntry({ lead, title, text, fields }: Entry, links: Links | undefined): string {
-  // A problem's lead is just `!`, which is left out because no time follows it here.
-  const heading = lead === '' ? '' : `<h3>${sentence(lead === '!' ? title : `${lead} · ${title}`)}</h3>`;
+function renderEntry({ prefix, title, text, fields }: Entry, links: Links | undefined): string {
+  // A problem's prefix is just `!`, which is left out because no time follows it here.
+  const heading =
+    prefix === '' ? '' : `<h3>${sentence(prefix === '!' ? title : `${prefix} · ${title}`)}</h3>`;
   return `${heading}${text && `<p>${sentence(text)}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 
@@ -112,7 +113,7 @@ function renderStep(step: Step, links: Links | undefined): string {
 }
 
 function renderLocation(quote: Quote, links: Links | undefined): string {
-  const [text, link] = [escapeHtml(locationAndCount(quote)), links?.toPlace(quote.place)];
+  const [text, link] = [escapeHtml(locationAndCount(quote)), links?.toLocation(quote.location)];
   return link
     ? `<a class="place" href="${escapeHtml(link)}"><code>${text}</code></a>`
     : `<code class="place">${text}</code>`;

@@ -69,7 +69,7 @@ export const omissionBlocks = ({ omissions = [] }: Pick<IncidentsAnswer, 'omissi
   omissions.map((note) => ({ text: t('Incomplete: {0}', note) }));
 
 /** Lays out an incident: cause, impact, evidence and advice. */
-export function incidentEntry(incident: Incident, layout: OutputStyle, lead = '', hasAdvice = true): Entry {
+export function incidentEntry(incident: Incident, style: OutputStyle, prefix = '', hasAdvice = true): Entry {
   const { title, words, impact = [], clientImpact = [], lines, alsoSeen, outages } = incident;
   const isDescribed = (other: IncidentCause): boolean =>
     (isStopOrKill(other) && isOnlyProcessEnd(other)) ||
@@ -81,13 +81,13 @@ export function incidentEntry(incident: Incident, layout: OutputStyle, lead = ''
       servers.length === 0 ? description : t('{0}: {1}', serverList(servers), description),
     );
   return {
-    lead,
+    prefix,
     from: incident.from,
     title,
     text: withoutImpact(words, impact),
     fields: [
       ...impactField([...impact, ...clientImpact]),
-      ...evidenceField(lines, layout),
+      ...evidenceField(lines, style),
       ...(hasAdvice ? [...adviceField(incident.cause), ...otherAdviceFields(incident)] : []),
       ...textField(t('Also seen'), others.join(t('; '))),
     ],
@@ -111,16 +111,16 @@ const otherAdviceFields = ({ cause, alsoSeen, open }: Incident): LabelledField[]
 
 export const problemEntry = (
   { title, words, from, to, lines, cause }: Problem,
-  layout: OutputStyle,
-  lead: string,
+  style: OutputStyle,
+  prefix: string,
 ): Entry => ({
-  lead,
+  prefix,
   from,
   title,
   text: words,
   fields: [
-    ...textField(t('Last seen'), to - from < 1_000 ? '' : layout.moment(to)),
-    ...evidenceField(lines, layout),
+    ...textField(t('Last seen'), to - from < 1_000 ? '' : style.moment(to)),
+    ...evidenceField(lines, style),
     ...adviceField(cause),
   ],
 });
@@ -131,17 +131,17 @@ export const problemEntry = (
  */
 export const disruptionBlocks = (
   disruptions: readonly SessionDisruption[],
-  layout: OutputStyle,
+  style: OutputStyle,
   earlier = 0,
 ): OutputBlock[] =>
   disruptions.map(({ from, title, words, impact = [], lines, cause }, index) => ({
     entry: {
-      lead: `${earlier + index + 1}. ${layout.moment(from)}`,
+      prefix: `${earlier + index + 1}. ${style.moment(from)}`,
       title,
       text: withoutImpact(words, impact),
       fields: [
         ...impactField(impact),
-        ...evidenceField(lines, layout),
+        ...evidenceField(lines, style),
         ...(disruptions[index - 1]?.cause.fix === cause.fix ? [] : adviceField(cause)),
       ],
     },
@@ -178,22 +178,22 @@ export function nextTimeBlocks(findings: readonly { readonly cause: IncidentCaus
   return step ? [{ heading: t('What to record') }, { step }] : [];
 }
 
-export const evidenceField = (lines: readonly IncidentLine[], layout: OutputStyle): LabelledField[] =>
+export const evidenceField = (lines: readonly IncidentLine[], style: OutputStyle): LabelledField[] =>
   lines.length === 0
     ? []
-    : [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, layout)) }];
+    : [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, style)) }];
 
 export const locationText = ({ uri, line }: LineLocation, { nameOf }: OutputStyle): string =>
   `${nameOf(uri)}:${line + 1}`;
 
 /** Quotes a line without its level, which GC logs and packets do not have. */
-export const evidenceQuote = (line: DisplayLine, layout: OutputStyle): Quote => ({
-  place: locationText(line, layout),
+export const evidenceQuote = (line: DisplayLine, style: OutputStyle): Quote => ({
+  location: locationText(line, style),
   count: line.count,
   text: line.text,
   isDecoded: line.decoded,
   brief: !line.decoded && /WARN|ERROR|FATAL/.test(line.level ?? '') ? undefined : line.title,
-  ...(layout.explains && { time: line.undated ? '' : layout.time(line.instant), note: line.title ?? '' }),
+  ...(style.explains && { time: line.undated ? '' : style.time(line.instant), note: line.title ?? '' }),
 });
 
 export const quoteSection = (heading: string, quotes: readonly Quote[]): OutputBlock[] =>

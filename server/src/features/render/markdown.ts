@@ -38,8 +38,8 @@ function renderBlock(block: OutputBlock, level: number): string[] {
   return [renderTable('quotes' in block ? quoteTable(block.quotes) : block)];
 }
 
-const renderEntry = ({ lead, title, text, fields }: Entry, level: number): string[] => [
-  ...(lead === '' ? [] : [renderHeading(`${lead} · ${title}`, level)]),
+const renderEntry = ({ prefix, title, text, fields }: Entry, level: number): string[] => [
+  ...(prefix === '' ? [] : [renderHeading(`${prefix} · ${title}`, level)]),
   ...(text === '' ? [] : [sentence(text)]),
   ...fields.map((field) => renderField(field)),
 ];

@@ -15,7 +15,7 @@ export function asText(blocks: readonly OutputBlock[]): string {
     const needsBlankLine =
       'heading' in block ||
       'summary' in block ||
-      ('entry' in block && block.entry.lead !== '' && !('heading' in (blocks[index - 1] ?? {})));
+      ('entry' in block && block.entry.prefix !== '' && !('heading' in (blocks[index - 1] ?? {})));
     return [...(needsBlankLine && index > 0 ? [''] : []), ...linesOf(block)];
   });
   return `${lines.map((line) => visibleText(line).trimEnd()).join('\n')}\n`;
@@ -35,12 +35,12 @@ function linesOf(block: OutputBlock): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-function entryLines({ lead, title, text, fields }: Entry): string[] {
-  const indent = lead === '' ? '  ' : '   ';
+function entryLines({ prefix, title, text, fields }: Entry): string[] {
+  const indent = prefix === '' ? '  ' : '   ';
   const width = Math.max(0, ...fields.map(({ label }) => textWidth(label))) + 2;
   const continuationIndent = indent + ' '.repeat(width);
   return [
-    ...wrapText(`${lead}  `, text || title, indent),
+    ...wrapText(`${prefix}  `, text || title, indent),
     ...fields.flatMap((field) => {
       const label = indent + padToWidth(field.label, width);
       if ('quotes' in field)

@@ -10,9 +10,9 @@ import { evidenceQuote, type OutputStyle, quoteSection } from '../render/inciden
  * Builds the appendix: time zones and clocks, unread files, and details of each server. Its title flags
  * corrected clocks and unread files.
  */
-export function appendixOf(report: Report, layout: OutputStyle): OutputBlock {
+export function appendixOf(report: Report, style: OutputStyle): OutputBlock {
   const { clocks, unread, servers, ensembles } = report;
-  const { nameOf, time } = layout;
+  const { nameOf, time } = style;
   const inEnsemble = ({ ensemble }: Pick<ReportedServer, 'ensemble'>, text: string): string =>
     ensembles.length > 1 && ensemble !== undefined ? `${ensemble} · ${text}` : text;
   const unreadHeading = unread.some(({ partly }) => partly) ? t('Files not fully read') : t('Files not read');
@@ -39,7 +39,7 @@ export function appendixOf(report: Report, layout: OutputStyle): OutputBlock {
         report.pauses.map((pauses) => inEnsemble(pauses, pausesText(pauses, time))),
       ),
       ...listSection(t('Connections'), report.connections.map(capitalised)),
-      ...(report.incidents.length > 0 ? otherKeyLines(report, layout) : []),
+      ...(report.incidents.length > 0 ? otherKeyLines(report, style) : []),
     ],
   };
 }
@@ -77,7 +77,7 @@ export const durationText = ({ from, to }: { readonly from: number; readonly to:
   formatSpan(to - from < 1000 ? to - from : Math.round((to - from) / 100) * 100);
 
 /** The key lines of all servers that no incident or problem quotes, in time order. */
-export function otherKeyLines({ incidents, problems, servers }: Report, layout: OutputStyle): OutputBlock[] {
+export function otherKeyLines({ incidents, problems, servers }: Report, style: OutputStyle): OutputBlock[] {
   const alreadyQuoted = new Set(
     [...incidents, ...problems].flatMap(({ lines }) => lines.map(({ uri, line }) => `${uri}:${line}`)),
   );
@@ -85,7 +85,7 @@ export function otherKeyLines({ incidents, problems, servers }: Report, layout: 
     .flatMap(({ lines }) => lines)
     .filter(({ uri, line }) => !alreadyQuoted.has(`${uri}:${line}`))
     .sort((a, b) => a.instant - b.instant)
-    .map((line) => evidenceQuote(line, layout));
+    .map((line) => evidenceQuote(line, style));
   return quoteSection(t('Other key lines'), quotes);
 }
 

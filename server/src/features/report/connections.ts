@@ -58,11 +58,13 @@ async function retransmissionsText(
   const increases = around.connections.flatMap(({ sides }) =>
     sides.flatMap(({ retransmitted }) => retransmitted),
   );
-  const segments = increases.filter(({ from }) => from <= at).reduce((sum, { by }) => sum + by, 0);
+  const segmentCount = increases
+    .filter(({ from }) => from <= at)
+    .reduce((sum, { segments }) => sum + segments, 0);
   return t(
     '{0} lost its leader after TCP retransmissions on the connection between {2} and {3} (count: {1}; the first was {4} before the loss).',
     serverName(server),
-    segments,
+    segmentCount,
     ...first.ends,
     formatSpan(at - first.from),
   );

@@ -42,11 +42,11 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   const { report, nameOf } = withShortPaths(fullReport, pathOf, home);
   const { incidents, servers, zone, from, to, sections = [report] } = report;
   const time = timeFormatter(report);
-  const layout: OutputStyle = { nameOf, time, moment: time, explains: true };
+  const style: OutputStyle = { nameOf, time, moment: time, explains: true };
   const [singleIncident] = incidents.length === 1 ? incidents : [];
-  const entry = singleIncident && incidentEntry(singleIncident, layout);
+  const entry = singleIncident && incidentEntry(singleIncident, style);
   const [problem] = incidents.length === 0 && report.problems.length === 1 ? report.problems : [];
-  const shownEntry = entry ?? (problem && problemEntry(problem, layout, ''));
+  const shownEntry = entry ?? (problem && problemEntry(problem, style, ''));
   // A single incident or problem is described in the summary, below any problem that is more serious.
   const summary = [
     ...(shownEntry
@@ -82,19 +82,19 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
         ...(report.sections ? [{ heading: t('Ensemble {0}', section.ensembles[0]?.name ?? '') }] : []),
         ...(section.servers.length > 0 ? [{ svg: drawPicture({ ...section, zone }) }] : []),
         ...(singleIncident && section.incidents.length > 0
-          ? singleIncidentBlocks(singleIncident, entry?.fields ?? [], layout)
-          : incidentSection(section, layout, sections.length > 1)),
+          ? singleIncidentBlocks(singleIncident, entry?.fields ?? [], style)
+          : incidentSection(section, style, sections.length > 1)),
         ...(problem && section.problems.length > 0
           ? evidenceSection(shownEntry?.fields ?? [])
-          : problemBlocks(section, layout)),
-        ...patternBlocks(section, layout),
-        ...clientSection(section, layout),
-        ...changeBlocks(section, layout),
+          : problemBlocks(section, style)),
+        ...patternBlocks(section, style),
+        ...clientSection(section, style),
+        ...changeBlocks(section, style),
         ...nextTimeBlocks([...section.recurrences, ...section.summary, ...section.incidents]),
       ]),
-      ...(incidents.length === 0 ? otherKeyLines(report, layout) : []),
+      ...(incidents.length === 0 ? otherKeyLines(report, style) : []),
       ...listSection(t('Notes'), [...new Set(otherNotes(report))]),
-      appendixOf(report, layout),
+      appendixOf(report, style),
     ],
   };
 }
@@ -102,14 +102,14 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
 /** Lays out only the incidents of a report, for pasting into a ticket. */
 export function reportTicketOf(fullReport: Report, pathOf: (uri: string) => string): Page {
   const { report, nameOf } = withShortPaths(fullReport, pathOf);
-  const layout = outputStyleFor(report.zone, nameOf);
+  const style = outputStyleFor(report.zone, nameOf);
   const { incidents, notes } = report;
   const blocks = incidents.map((incident) => ({
-    entry: incidentEntry(incident, layout),
+    entry: incidentEntry(incident, style),
   }));
   const isMasked = notes.includes(maskedNote()) && hasSecret(JSON.stringify(blocks));
   return {
-    title: incidents.map(({ from, title }) => `${layout.moment(from)} · ${title}`).join(),
+    title: incidents.map(({ from, title }) => `${style.moment(from)} · ${title}`).join(),
     blocks: [
       ...omissionBlocks(report),
       ...blocks,
@@ -119,14 +119,14 @@ export function reportTicketOf(fullReport: Report, pathOf: (uri: string) => stri
   };
 }
 
-const incidentSection = (report: Report, layout: OutputStyle, hasHeading: boolean): OutputBlock[] =>
+const incidentSection = (report: Report, style: OutputStyle, hasHeading: boolean): OutputBlock[] =>
   report.incidents.length === 0
     ? []
     : [
-        ...overviewOf(report, layout),
+        ...overviewOf(report, style),
         ...(hasHeading ? [] : [{ heading: t('Incidents') }]),
-        ...incidentBlocks(report, layout),
-        ...occurrenceTables(report, layout),
+        ...incidentBlocks(report, style),
+        ...occurrenceTables(report, style),
       ];
 
 const evidenceSection = (fields: readonly LabelledField[]): OutputBlock[] =>

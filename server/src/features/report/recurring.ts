@@ -33,7 +33,7 @@ export function overviewOf({ incidents, totalOutages }: Report, { time }: Output
 }
 
 /** Builds a collapsed table of the latest incidents of each recurrence. */
-export const occurrenceTables = ({ recurrences, incidents }: Report, layout: OutputStyle): OutputBlock[] =>
+export const occurrenceTables = ({ recurrences, incidents }: Report, style: OutputStyle): OutputBlock[] =>
   recurrences.map((recurrence) => {
     const latest = recurrence.incidents
       .slice(-MAX_OCCURRENCES)
@@ -42,10 +42,10 @@ export const occurrenceTables = ({ recurrences, incidents }: Report, layout: Out
       const at = cause.at ?? lines[0];
       return [
         String(number),
-        { time: layout.time(from) },
+        { time: style.time(from) },
         title,
         effect,
-        at ? { code: locationText(at, layout) } : '',
+        at ? { code: locationText(at, style) } : '',
       ];
     });
     const columns = ['', t('Start'), t('Cause'), t('Impact'), t('Line')];

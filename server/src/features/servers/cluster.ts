@@ -17,7 +17,7 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
   return {
     voters: voters.length,
     zone,
-    stretches: periods.map((stretch, index) => {
+    stretches: periods.map((period, index) => {
       const {
         leader,
         absentVoters,
@@ -25,18 +25,18 @@ export function clusterHistory(ensemble: Ensemble, absences?: Absences): Cluster
         voters: _voters,
         isReconfigured: _isReconfigured,
         ...rest
-      } = stretch;
+      } = period;
       return {
         ...rest,
         ...(leader && { leader: toServerName(leader) }),
         out: absentVoters.map(toServerName),
-        title: index < firstWithLeader && stretch.state !== 'unknown' ? t('No leader yet') : titleOf(stretch),
+        title: index < firstWithLeader && period.state !== 'unknown' ? t('No leader yet') : titleOf(period),
         details:
-          index < firstWithLeader && stretch.state !== 'unknown'
+          index < firstWithLeader && period.state !== 'unknown'
             ? t('the servers were starting')
-            : detailsOf(stretch, index === periods.length - 1),
+            : detailsOf(period, index === periods.length - 1),
         ...(location && { at: toRecordLocation(location) }),
-        zoneOffsetMinutes: offsetMinutes(zone, stretch.from),
+        zoneOffsetMinutes: offsetMinutes(zone, period.from),
       };
     }),
   };

@@ -47,14 +47,14 @@ function pageOf(answer: SessionAnswer, zone: string, nameOf: (uri: string) => st
     return { title: t('Session {0}', answer.id), blocks: [{ text: answer.reason }] };
   const { summary, faults, details } = sessionParts(answer, zone, nameOf, true);
   const history = (answer.logs?.life ?? []).map(({ uri, line, instant: at, words, kind, times, doubt }) => ({
-    place: `${nameOf(uri)}:${line + 1}`,
+    location: `${nameOf(uri)}:${line + 1}`,
     time: formatMoment(instant(at), zone),
     note: [withRepeatCount(words, kind, times), doubt && doubtText(doubt)].filter(Boolean).join(' · '),
     text: '',
   }));
   const fieldsOf = (rows: readonly (readonly string[])[]): OutputBlock => ({
     entry: {
-      lead: '',
+      prefix: '',
       title: '',
       text: '',
       fields: rows.map(([label = '', ...cells]) => ({ label, text: cells.join(' · ') })),
