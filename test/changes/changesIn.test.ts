@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { changesIn, changesInTranscript, isTranscript } from '../../server/src/changes/changesIn.ts';
 import { plainText } from '../../server/src/log/copiedText.ts';
-import { resolveOffsetMinutes } from '../../server/src/log/writtenZone.ts';
+import { resolveOffsetMinutes } from '../../server/src/log/zoneAbbreviations.ts';
 
 /** Formats each change in some notes as its line, wall-clock time, time zone, host and text. */
 const describeChanges = (text: string): string[] =>

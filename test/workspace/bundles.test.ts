@@ -298,7 +298,7 @@ describe('decompressed data', () => {
     const large = zookeeperLines(0, 100_000);
     folder.write('a.tar.gz', await tarGz({ 'a.log': large }));
     const store = new UnpackedStore();
-    store.keepIn(storage.at('kept'));
+    store.useFolder(storage.at('kept'));
     const bundles = new Bundles(store);
     assert.equal(await textOf(folder.entryUri('a.tar.gz', 'a.log'), bundles), large);
     assert.ok(store.usage.disk > large.length);
@@ -331,7 +331,7 @@ describe('decompressed data', () => {
   it('stays readable if it is evicted during a read', async () => {
     const storage = new ArchiveFolder();
     const store = new UnpackedStore({ memory: 0, disk: 10, small: 0 });
-    store.keepIn(storage.path);
+    store.useFolder(storage.path);
     const producerOf = (key: string) => (add: (chunk: Uint8Array) => Promise<void>) =>
       add(bytes(key.repeat(20)));
     const text = await store.withSource('a', producerOf('a'), async ({ source }) => {

@@ -249,7 +249,7 @@ describe('a log that was rotated', () => {
     const folder = new LogFolder();
     const persistentCatalogue = (): LogCatalogue => {
       const passes = new LogReader();
-      passes.keepIn(folder.at('storage'));
+      passes.useFolder(folder.at('storage'));
       return new LogCatalogue(undefined, passes);
     };
     writeFileSync(folder.at('zookeeper.log'), LARGE);

@@ -76,7 +76,7 @@ it('a large log in an archive is read in a thread once it is extracted', async (
   const reader = new LogReader(bundle('indexer.js'));
   const open = async (hasFolder: boolean): Promise<LogFile> => {
     const catalogue = new LogCatalogue(undefined, reader);
-    if (hasFolder) catalogue.bundles.store.keepIn(folder.at('extracted'));
+    if (hasFolder) catalogue.bundles.store.useFolder(folder.at('extracted'));
     const file = await catalogue.find(folder.entryUri('zookeeper.log.1.gz', 'zookeeper.log.1'));
     assert.ok(isLog(file));
     return file;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LogFile } from '../../server/src/files/logFile.ts';
 import { LogReader } from '../../server/src/files/logReader.ts';
-import { groupByServer, type Ungrouped } from '../../server/src/grouping/groupByServer.ts';
+import { groupByServer, type GroupingInput } from '../../server/src/grouping/groupByServer.ts';
 import { groupLogs, type LogWithFacts } from '../../server/src/grouping/groups.ts';
 import { joinGroups } from '../../server/src/grouping/joinGroups.ts';
 import type { LocatedFact, Trait } from '../../server/src/log/server.ts';
@@ -39,7 +39,7 @@ const files = Array.from({ length: SERVERS }, (_, server) => {
   return clusterFile(`file://${path}`, path, `${server}\n`) ?? assert.fail();
 });
 
-const ungrouped = (logs: readonly LogWithFacts[]): Ungrouped => ({
+const ungrouped = (logs: readonly LogWithFacts[]): GroupingInput => ({
   logs,
   files: files.map(({ facts }, server) => ({ name: 'myid', folder: `zk-${server}`, facts })),
 });

@@ -31,7 +31,7 @@ it('an abandoned store closes its files itself', { skip }, async () => {
   process.on('warning', warn);
   await (async () => {
     const store = new UnpackedStore({ ...STORE_LIMITS, small: 0 });
-    store.keepIn(folder.path);
+    store.useFolder(folder.path);
     await store.withSource(
       'a',
       (add) => add(Buffer.from('a')),

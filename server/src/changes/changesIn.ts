@@ -1,10 +1,10 @@
-import { timeOfDay, type NotedTime, findTimeInLine } from './writtenTime.ts';
+import { timeOfDay, type NotedTime, findTimeInLine } from './notedTime.ts';
 
 /** A change that an operator made, according to their notes: `systemctl restart irqbalance`. */
 export interface NotedChange extends NotedTime {
   /** The host in the shell prompt. */
   readonly host?: string;
-  /** The command, or the description from the notes. */
+  /** The command, or the description from the notes. The JSON output has this field too. */
   readonly words: string;
   /** The heading above the first command of a section. */
   readonly heading?: string;
@@ -32,7 +32,7 @@ const CHANGING_COMMAND = new RegExp(
 );
 /** Match the unit's name and its start time in the output of `systemctl status`. */
 const UNIT = /^\s*(?:[●*]\s+)?([\w@.-]+)\.service - /;
-const ACTIVE = /^\s*Active: active \(running\) since \w+ (.+?);/;
+const ACTIVE_SINCE = /^\s*Active: active \(running\) since \w+ (.+?);/;
 
 /** Whether a text is a shell transcript: some line has a prompt with user and host. */
 export const isTranscript = (text: string): boolean =>
@@ -40,9 +40,9 @@ export const isTranscript = (text: string): boolean =>
 
 /** Finds the changes in a shell transcript whose time is known. */
 export function changesInTranscript(text: string): NotedChange[] {
-  const shell = new TranscriptParser();
+  const transcript = new TranscriptParser();
   const lines = text.split('\n');
-  return [...lines.flatMap((line, index) => shell.take(line.trimEnd(), index)), ...shell.end()];
+  return [...lines.flatMap((line, index) => transcript.addLine(line.trimEnd(), index)), ...transcript.end()];
 }
 
 /** Finds the changes in Markdown notes and their shell blocks whose time is known. */
@@ -51,7 +51,7 @@ export function changesIn(text: string): NotedChange[] {
   let heading = '';
   /** The first line of prose below the heading. */
   let remark = '';
-  let shell: TranscriptParser | undefined;
+  let transcript: TranscriptParser | undefined;
   const lines = text.split(/\r?\n/);
   /** How many changes were found above the heading. */
   let countAboveHeading = 0;
@@ -66,12 +66,12 @@ export function changesIn(text: string): NotedChange[] {
   };
   lines.forEach((line, index) => {
     if (FENCE.test(line)) {
-      if (shell) add(shell.end());
-      shell = shell ? undefined : new TranscriptParser();
+      if (transcript) add(transcript.end());
+      transcript = transcript ? undefined : new TranscriptParser();
       return;
     }
-    if (shell) {
-      add(shell.take(line, index, [heading, remark].filter(Boolean).join(': ')));
+    if (transcript) {
+      add(transcript.addLine(line, index, [heading, remark].filter(Boolean).join(': ')));
       return;
     }
     const time = findTimeInLine(line);
@@ -86,7 +86,7 @@ export function changesIn(text: string): NotedChange[] {
     else if (title === undefined && remark === '' && !/^\s*(?:!\[.*|[-*]\s.*)?$/.test(line))
       remark = line.trim();
   });
-  if (shell) add(shell.end());
+  if (transcript) add(transcript.end());
   return found;
 }
 
@@ -117,23 +117,23 @@ class TranscriptParser {
    * Takes the next line, and returns the changes whose time is now known. `fallback` describes a time that
    * has no command.
    */
-  take(line: string, index: number, fallback?: string): NotedChange[] {
-    const [, host, hours, minutes, seconds, typed] = PROMPT.exec(line) ?? [];
+  addLine(line: string, index: number, fallback?: string): NotedChange[] {
+    const [, host, hours, minutes, seconds, afterPrompt] = PROMPT.exec(line) ?? [];
     this.#host = host ?? this.#host;
     this.#unit = UNIT.exec(line)?.[1] ?? this.#unit;
-    const words = (typed ?? line).replace(/^\s*(?:[$#] )?(?:sudo )?/, '').trim();
+    const words = (afterPrompt ?? line).replace(/^\s*(?:[$#] )?(?:sudo )?/, '').trim();
     if (CHANGING_COMMAND.test(words)) {
-      const clock = timeOfDay(hours ?? '', minutes ?? '', seconds ?? '');
-      const isKnown = hours !== undefined && !Number.isNaN(clock);
+      const promptTime = timeOfDay(hours ?? '', minutes ?? '', seconds ?? '');
+      const isKnown = hours !== undefined && !Number.isNaN(promptTime);
       this.#undatedCommands.push({
         words,
         line: index,
         ...this.#hostField(),
-        timeOfDay: isKnown ? clock : undefined,
+        timeOfDay: isKnown ? promptTime : undefined,
       });
       return [];
     }
-    const since = ACTIVE.exec(line)?.[1];
+    const since = ACTIVE_SINCE.exec(line)?.[1];
     const time = findTimeInLine(since ?? line);
     if (!time) return [];
     this.#lastTime = time;

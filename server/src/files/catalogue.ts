@@ -53,12 +53,13 @@ export class LogCatalogue {
   }
 
   async #find(uri: string, bundles: Bundles): Promise<LogFile | Unusable> {
-    const known = this.#files.get(uri);
+    const previous = this.#files.get(uri);
     const bundleLocation = parseBundleUri(uri);
-    if (bundleLocation) return this.#remember(await bundles.openLog(uri, bundleLocation, known, this.reader));
+    if (bundleLocation)
+      return this.#remember(await bundles.openLog(uri, bundleLocation, previous, this.reader));
     const text = this.#texts.unsaved(uri);
     if (text) {
-      if (known?.fingerprint === `text:${text.version}`) return known;
+      if (previous?.fingerprint === `text:${text.version}`) return previous;
       const notes = text.isMarkdown ? notesLog(uri, `text:${text.version}`, text.text) : undefined;
       return this.#remember(notes ?? (await openLogText(uri, text.version, text.text)));
     }
@@ -70,15 +71,15 @@ export class LogCatalogue {
         fingerprint: '',
       };
     }
-    if (known?.fingerprint && (await isUnchanged(known))) return known;
+    if (previous?.fingerprint && (await isUnchanged(previous))) return previous;
     const file = await openLogFile(uri, this.reader, this.bundles.store);
-    if (isLog(file) && !file.decoded && !file.compressed) await this.reader.readGrowth(file);
+    if (isLog(file) && !file.decoded && !file.compressed) await this.reader.indexNewLines(file);
     return this.#remember(file);
   }
 
   /**
    * Opens these URIs in order, followed by the logs inside exports, and separates the logs from other files.
-   * `known` is not examined again.
+   * `known` is a log that the caller has just opened, so it is not examined again.
    */
   async findAll(
     uris: readonly string[],
@@ -86,11 +87,13 @@ export class LogCatalogue {
   ): Promise<{ logs: LogFile[]; unusable: Unusable[] }> {
     const find = (uri: string): Promise<LogFile | Unusable> =>
       known?.uri === uri ? Promise.resolve(known) : this.find(uri, bundles);
-    const named = await mapConcurrently(uris, CONCURRENCY, find);
+    const requestedFiles = await mapConcurrently(uris, CONCURRENCY, find);
     const requested = new Set(uris);
-    const inExports = named.flatMap((file) => file.readAs ?? []).filter((uri) => !requested.has(uri));
+    const inExports = requestedFiles
+      .flatMap((file) => file.convertedUri ?? [])
+      .filter((uri) => !requested.has(uri));
     // One at a time, because each export is held in memory in full.
-    const files = [...named, ...(await mapConcurrently(inExports, 1, find))];
+    const files = [...requestedFiles, ...(await mapConcurrently(inExports, 1, find))];
     return { logs: files.filter(isLog), unusable: files.filter((file): file is Unusable => !isLog(file)) };
   }
 

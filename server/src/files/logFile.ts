@@ -88,7 +88,7 @@ export interface LogFile {
    */
   readonly quoted?: ReadonlyMap<number, string>;
   /** For a CSV export or a newest-first log: the URI of the converted log, which is analysed instead. */
-  readonly readAs?: string;
+  readonly convertedUri?: string;
   /** The time zone and myid from neighbouring files, if the log is analysed without them. */
   readonly fromNeighbours?: { readonly zone: ZoneSource | undefined; readonly myid: LocatedFact | undefined };
 }
@@ -150,7 +150,7 @@ export interface Unusable {
   /** Set if it is evidence although it is not a log: zookeeper.out, dmesg. */
   readonly attachment?: Attachment;
   /** For a JSON or CSV export: the URI of the log in it, which is read instead. */
-  readonly readAs?: string;
+  readonly convertedUri?: string;
 }
 
 export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' in found;
@@ -159,10 +159,10 @@ export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' 
 export const isFromOtherProgram = ({ recognition }: LogFile): boolean =>
   recognition.format.isGeneric === true;
 
-/** Removes the logs whose replacement (`readAs`) is also in the list. */
+/** Removes the logs whose replacement (`convertedUri`) is also in the list. */
 export function withoutReplaced(logs: readonly LogFile[]): LogFile[] {
   const uris = new Set(logs.map(({ uri }) => uri));
-  return logs.filter(({ readAs }) => readAs === undefined || !uris.has(readAs));
+  return logs.filter(({ convertedUri }) => convertedUri === undefined || !uris.has(convertedUri));
 }
 
 /** Returns the file as another program's log if it is one, and otherwise unchanged. */
@@ -210,12 +210,12 @@ export async function logOf(
       : t('archive or compressed file ({0}); open it as a log bundle', format);
     return { uri, problem: 'foreign', reason, fingerprint };
   }
-  const describeExport = (found: Pick<Unusable, 'reason' | 'readAs'>): Unusable => ({
+  const describeExport = (found: Pick<Unusable, 'reason' | 'convertedUri'>): Unusable => ({
     uri,
     problem: 'foreign',
     fingerprint,
     isKnown: true,
-    looksLikeLog: !found.readAs,
+    looksLikeLog: !found.convertedUri,
     ...found,
   });
   const json = await jsonExportIn({ uri, name, source }, bytes);
@@ -243,9 +243,9 @@ export async function logOf(
   const csv = await csvExportIn({ uri, name, source }, headBytes);
   // A CSV file whose lines can be read one by one stays a log, for its hovers.
   if ('found' in verdict)
-    return withReadAs(
+    return withConvertedUri(
       createLog(verdict.found),
-      csv?.readAs ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
+      csv?.convertedUri ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
     );
   if (csv) return describeExport(csv);
   const genericRecognition = datedLog(head);
@@ -264,10 +264,13 @@ export async function logOf(
 }
 
 /** Sets the log that is read instead of this one, and does the same for each of its parts. */
-function withReadAs(log: LogFile, readAs: string | undefined): LogFile {
-  if (readAs === undefined) return log;
-  const parts = log.parts?.map((part) => ({ ...part, readAs: readAs + part.uri.slice(log.uri.length) }));
-  return { ...log, readAs, ...(parts && { parts }) };
+function withConvertedUri(log: LogFile, convertedUri: string | undefined): LogFile {
+  if (convertedUri === undefined) return log;
+  const parts = log.parts?.map((part) => ({
+    ...part,
+    convertedUri: convertedUri + part.uri.slice(log.uri.length),
+  }));
+  return { ...log, convertedUri, ...(parts && { parts }) };
 }
 
 /** Builds the logs that share a file. */

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { HEAD_BYTES } from '../formats/detect.ts';
-import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupByServer.ts';
+import { groupByServer, type GroupingResult, type GroupingInput } from '../grouping/groupByServer.ts';
 import type { Dialect } from '../log/format.ts';
 import { timed } from '../log/timings.ts';
 import { dialectOf } from '../passes/dialectOf.ts';
@@ -78,9 +78,9 @@ export class LogReader {
   }
 
   /** From now on, stores indexes and tables in this folder, which need not exist yet. */
-  keepIn(folder: string): void {
+  useFolder(folder: string): void {
     this.#store = new IndexStore(folder);
-    this.#runner?.keepIn(folder);
+    this.#runner?.useFolder(folder);
   }
 
   /** Ends idle threads. */
@@ -122,7 +122,7 @@ export class LogReader {
   }
 
   /** Groups logs by server, in a thread if there are many. Rejects with the signal's reason. */
-  async group(ungrouped: Ungrouped, control?: TaskControl): Promise<Grouped> {
+  async group(ungrouped: GroupingInput, control?: TaskControl): Promise<GroupingResult> {
     return this.#threads && ungrouped.logs.length >= MIN_LOGS_FOR_THREAD
       ? this.#threads.run({ kind: 'group', ungrouped }, 'search', control)
       : groupByServer(ungrouped);
@@ -180,7 +180,7 @@ export class LogReader {
    * Indexes the new lines of an indexed log if there are few, so that the next request finds them. Never
    * rejects: later requests about the log report any error.
    */
-  async readGrowth(log: OpenedLog & { timeIndex(): Promise<TimeIndex> }): Promise<void> {
+  async indexNewLines(log: OpenedLog & { timeIndex(): Promise<TimeIndex> }): Promise<void> {
     const { path, size } = log;
     if (path === undefined || size < HEAD_BYTES || this.#cache.isEmpty) return;
     try {

@@ -4,12 +4,12 @@ import { joinGroups } from './joinGroups.ts';
 import { correctWrongIds } from './wrongIds.ts';
 
 /** The facts of logs and files, as plain data that can be sent to a thread. */
-export interface Ungrouped {
+export interface GroupingInput {
   readonly logs: readonly LogWithFacts[];
   readonly files: readonly ServerFile[];
 }
 
-export interface Grouped {
+export interface GroupingResult {
   readonly groups: readonly Group[];
   /** Ids of all servers that a configuration names. */
   readonly configured: readonly number[];
@@ -18,7 +18,7 @@ export interface Grouped {
 }
 
 /** Groups the logs and files that belong to the same server. */
-export function groupByServer({ logs, files }: Ungrouped): Grouped {
+export function groupByServer({ logs, files }: GroupingInput): GroupingResult {
   const hosts = configuredHosts([...files, ...logs].flatMap(({ facts }) => facts));
   const byFolder = groupLogs(logs);
   // Files are assigned twice: a file may provide the id that joins groups, and a joined group may be its only

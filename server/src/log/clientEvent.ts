@@ -3,7 +3,7 @@ export type ClientLibrary = 'Java' | 'Curator' | 'kazoo' | 'C' | 'Go' | 'ClickHo
 export type ClientEventKind =
   /** A new client object: `connectString`, and the requested `timeoutMs`. */
   | 'requested'
-  /** It starts to connect to `server`. */
+  /** The client starts to connect to `server`. */
   | 'connecting'
   /** The TCP connection to `server` is open; Java also logs `client`. */
   | 'socket-established'

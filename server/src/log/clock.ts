@@ -30,7 +30,7 @@ export interface Clock {
   toStamp(instant: Instant): Stamp;
 }
 
-/** What is wrong with a server's clock, as measured against the other servers. */
+/** The error of a server's clock, as measured against the other servers. */
 export interface ClockError {
   /**
    * How far it is ahead beyond the configured offset, in ms. If it stepped, this is the value before the

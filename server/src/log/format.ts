@@ -5,10 +5,10 @@ import type { ConnectionReader } from './connection.ts';
 import type { Stamp } from './instant.ts';
 import type { Measure } from './measure.ts';
 import type { MessageReader } from './message.ts';
-import type { ServerReader } from './server.ts';
 import type { Level, LogRecord } from './record.ts';
+import type { ServerReader } from './server.ts';
 import type { SessionReader } from './session.ts';
-import type { SharedMomentReader } from './sharedMoment.ts';
+import type { SharedEventReader } from './sharedEvent.ts';
 import type { Token } from './token.ts';
 
 /**
@@ -110,7 +110,7 @@ export interface Dialect {
   /** Reads the lines of a ZooKeeper client, in a log that no server wrote. */
   readonly clients?: ClientReader;
   /** Reads the events that both a server log and its transaction log record. */
-  readonly sharedMoments?: SharedMomentReader;
+  readonly sharedEventReader?: SharedEventReader;
   /** Reads messages between the servers of a cluster. */
   readonly messages?: MessageReader;
   /** Finds messages by their text. Only the log of a server has it. */
@@ -299,7 +299,7 @@ export interface StandIn {
 
 /** One of several logs in a file. */
 export interface LogPart {
-  /** What distinguishes it from the others: `zoo2_1`, `gc`. */
+  /** The name that distinguishes it from the others: `zoo2_1`, `gc`. */
   readonly name: string;
   readonly recognition: Recognition & { readonly dialect: Dialect };
   /** Whether a line may belong to it. Only `false` is certain. */

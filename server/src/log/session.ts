@@ -33,11 +33,11 @@ export interface TenureMark {
   readonly text: string;
 }
 
-/** The sessions on one line, and what happens to them. */
+/** The sessions on one line, and the event that it reports. */
 export interface SessionsOnLine {
   /** The distinct sessions that it names, without placeholders such as 0. */
   readonly ids: readonly bigint[];
-  /** What happens to them. */
+  /** The step in their life that the line reports. */
   readonly step?: SessionStepKind;
   /** The negotiated timeout in milliseconds, if the line has it. */
   readonly timeoutMs?: number;

@@ -77,7 +77,7 @@ export class SilenceFinder<Segment extends TimedSegment> {
   }
 }
 
-/** What happened on a connection since one side last sent new data. */
+/** The events on a connection since one side last sent new data. */
 interface Gap<Segment> {
   readonly last: Segment;
   readonly acks: Segment[];

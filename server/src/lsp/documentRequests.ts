@@ -125,6 +125,6 @@ export async function cursorAt(
   const { snapshot } = documentWithClock;
   if (!snapshot.ensembleIfBuilt) background.whenIdle('servers', () => followUp.findServers(snapshot));
   const servers = snapshot.forLog(documentWithClock.log.uri).ensembleIfBuilt;
-  const member = servers?.memberOf(documentWithClock.log.readAs ?? documentWithClock.log.uri);
+  const member = servers?.memberOf(documentWithClock.log.convertedUri ?? documentWithClock.log.uri);
   return cursor({ ...documentWithClock, member, addresses: servers?.addresses }, params);
 }

@@ -123,8 +123,8 @@ export class Editor {
     if (params.locale !== undefined) useLanguage(params.locale);
     const options = params.initializationOptions as InitializationOptions | undefined;
     if (options?.storage !== undefined) {
-      this.#reader.keepIn(options.storage);
-      this.workspace.catalogue.bundles.store.keepIn(options.storage);
+      this.#reader.useFolder(options.storage);
+      this.workspace.catalogue.bundles.store.useFolder(options.storage);
     }
     this.hasOurCommands = options?.clientCommands === true;
     this.searchesForIds = options?.ids !== false;

@@ -12,10 +12,12 @@ const FEW_ENTRIES = 32;
 const MAX_UNPRUNED_BYTES = 8 << 20;
 /** An entry that was not used for this long is deleted, in ms. */
 const MAX_AGE_MS = 30 * 86_400_000;
-/** An older temporary file was left by a process that exited while writing it. */
+/** A temporary file older than this was left by a process that exited while writing it. */
 const MAX_WRITE_MS = 3_600_000;
 
-/** The folder may hold other files, which are left alone. */
+/**
+ * Matches the names of entries: `.fences` for an index, and `.result` for a pass. Other files are left alone.
+ */
 const ENTRY = /\.(?:fences|result)$/;
 const TEMP_FILE = /\.(?:fences|result)\.[\d-]+$/;
 

@@ -39,7 +39,7 @@ export class IndexStore {
   }
 }
 
-/** Earlier versions wrote entries with this extension too, so the cache folder prunes them as well. */
+/** The extension of index entries. Changing it would leave those of earlier releases unpruned. */
 const EXTENSION = '.fences';
 
 type IndexEntry = Pick<CachedIndex, 'path' | 'beginning' | 'dialect'>;

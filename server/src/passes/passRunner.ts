@@ -40,7 +40,7 @@ export class PassRunner {
   }
 
   /** From now on also keeps results in this folder. */
-  keepIn(folder: string): void {
+  useFolder(folder: string): void {
     this.#folder = new CacheFolder(folder);
   }
 

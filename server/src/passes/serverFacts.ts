@@ -3,7 +3,7 @@ import type { Stamp } from '../log/instant.ts';
 import { merged } from '../log/merged.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
 import type { ServerFact } from '../log/server.ts';
-import { sharedMoment } from '../log/sharedMoment.ts';
+import { sharedEventKey } from '../log/sharedEvent.ts';
 import { buildTimeIndex } from '../reading/indexing/timeIndex.ts';
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import { findHeaderBefore, lineAfter } from '../reading/records/nearbyHeaders.ts';
@@ -205,11 +205,11 @@ export const MAX_FACTS = 5_000;
 /** Changes of the myid that one server's log may have without a logged start. */
 const MAX_MYID_CHANGES = 3;
 
-const COMMIT_KEY_PREFIX = sharedMoment.sessionBegan('');
+const COMMIT_KEY_PREFIX = sharedEventKey.sessionBegan('');
 
 class FactCollector {
   readonly #servers: Dialect['servers'];
-  readonly #moments: Dialect['sharedMoments'];
+  readonly #sharedEvents: Dialect['sharedEventReader'];
   readonly #commits: LoggedCommit[] = [];
   readonly #facts = new Map<string, FoundFact & { count: number }>();
   readonly #changes = new RoleChangeCollector();
@@ -219,9 +219,9 @@ class FactCollector {
   #myid: number | undefined;
   #myidChanges = 0;
 
-  constructor({ servers, sharedMoments }: Dialect) {
+  constructor({ servers, sharedEventReader }: Dialect) {
     this.#servers = servers;
-    this.#moments = sharedMoments;
+    this.#sharedEvents = sharedEventReader;
   }
 
   /** Begins another range. */
@@ -246,7 +246,7 @@ class FactCollector {
     this.missingLines.add(change, stamp);
     if (change) this.#changes.add({ change, stamp, line, offset, after: span?.last });
     if (!span || !Number.isFinite(stamp)) return;
-    const session = this.#moments?.keyOfLine(record.message, false);
+    const session = this.#sharedEvents?.keyOfLine(record.message, false);
     if (session?.startsWith(COMMIT_KEY_PREFIX)) this.#commits.push({ session, stamp, byteOffset: offset });
     span.first ??= stamp;
     span.last = stamp;

@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { groupByServer, type Grouped, type Ungrouped } from '../grouping/groupByServer.ts';
+import { groupByServer, type GroupingResult, type GroupingInput } from '../grouping/groupByServer.ts';
 import type { Dialect, HeaderFinder, HeaderShape } from '../log/format.ts';
 import { useTimer } from '../log/timings.ts';
 import { type ScannedUnit, scanUnit, type ScanUnit } from '../reading/indexing/scan.ts';
@@ -16,7 +16,7 @@ import { type PassName, passes } from './registry.ts';
 import { Rewritten } from './rewritten.ts';
 
 /** A job for a worker thread. */
-export type Job = FileJob | { readonly kind: 'group'; readonly ungrouped: Ungrouped };
+export type Job = FileJob | { readonly kind: 'group'; readonly ungrouped: GroupingInput };
 
 type FileJob = LogLocation &
   /** Scans a part of the file, if it still has this inode and has not shrunk. */
@@ -47,7 +47,7 @@ export interface JobResults {
   readonly find: SearchEnd & { readonly lines: readonly FoundLine[] };
   /** Serialised if the pass is cached. */
   readonly pass: unknown;
-  readonly group: Grouped;
+  readonly group: GroupingResult;
 }
 
 /** A job as it is sent to a thread. */

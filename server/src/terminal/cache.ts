@@ -40,6 +40,6 @@ export function useCache(isUsed: boolean): void {
  */
 export function commandReader(options: { readonly isLowPriority: boolean }): LogReader {
   const reader = new LogReader(THREAD_SCRIPT, options);
-  if (folder !== undefined) reader.keepIn(folder);
+  if (folder !== undefined) reader.useFolder(folder);
   return reader;
 }

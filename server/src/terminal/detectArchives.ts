@@ -33,14 +33,14 @@ export async function detectInArchive(path: string, settings: Settings): Promise
  * directly.
  */
 const isExport = (file: LogFile | Unusable): boolean =>
-  file.readAs !== undefined &&
-  (!isLog(file) || basename(displayPath(file.readAs)) !== basename(displayPath(file.uri)));
+  file.convertedUri !== undefined &&
+  (!isLog(file) || basename(displayPath(file.convertedUri)) !== basename(displayPath(file.uri)));
 
 /** Detects the log in a JSON or CSV export. Returns undefined for any other file. */
 export async function detectExported(path: string, settings: Settings): Promise<Detection[] | undefined> {
   const file = await new LogCatalogue().find(uriOfPath(path));
-  return file.readAs !== undefined && isExport(file)
-    ? detectInArchive(displayPath(file.readAs), settings)
+  return file.convertedUri !== undefined && isExport(file)
+    ? detectInArchive(displayPath(file.convertedUri), settings)
     : undefined;
 }
 

@@ -56,7 +56,7 @@ export async function openPaths(
 ): Promise<OpenedPaths> {
   const texts = paths.includes(STDIN_PATH) ? await readStandardInput() : undefined;
   const catalogue = new LogCatalogue(texts, commandReader({ isLowPriority: false }));
-  catalogue.bundles.store.keepIn(tmpdir());
+  catalogue.bundles.store.useFolder(tmpdir());
   const logs = new Map<string, LogFile>();
   const unusable: Unusable[] = [];
   const foreign: Unusable[] = [];
@@ -82,7 +82,8 @@ export async function openPaths(
     unusable.push(
       ...expanded.unusable,
       ...files.unusable.filter(
-        ({ uri, problem, readAs }) => (uri === named && readAs === undefined) || problem === 'unreadable',
+        ({ uri, problem, convertedUri }) =>
+          (uri === named && convertedUri === undefined) || problem === 'unreadable',
       ),
     );
   }

@@ -4,8 +4,8 @@ import type { Unusable } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
 import { type Instant, instant } from '../log/instant.ts';
-import { resolveOffsetMinutes } from '../log/writtenZone.ts';
 import { offsetMinutes } from '../log/zone.ts';
+import { resolveOffsetMinutes } from '../log/zoneAbbreviations.ts';
 import { readText, readTextHead } from '../reading/text/decodeText.ts';
 import type { Snapshot } from './snapshot.ts';
 

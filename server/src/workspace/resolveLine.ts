@@ -28,7 +28,7 @@ export async function resolveLine(
     const original = await findOriginal(excerpt, line, snapshot.logs, control);
     return original ? { ...original, isCopy: true } : { log: excerpt, line };
   }
-  const reversed = file.readAs === undefined ? undefined : snapshot.find(file.readAs);
+  const reversed = file.convertedUri === undefined ? undefined : snapshot.find(file.convertedUri);
   if (!reversed || !isLog(reversed)) return { log: await partAt(file, line, control), line };
   const order = orders.get(file) ?? (await file.read((source) => lineOrderOf(source, control)));
   orders.set(file, order);

@@ -345,7 +345,7 @@ export class Snapshot {
    */
   forLog(uri: string | undefined): Snapshot {
     if (uri === undefined || this.#ensembles.length === 1) return this;
-    const analysedUri = this.find(uri)?.readAs ?? uri;
+    const analysedUri = this.find(uri)?.convertedUri ?? uri;
     const has = ({ logs, others }: Snapshot): boolean =>
       [...logs, ...others].some((log) => log.uri === analysedUri || fileOf(log.uri) === analysedUri);
     return only(this.#ensembles.filter(has)) ?? this;

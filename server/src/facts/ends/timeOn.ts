@@ -1,7 +1,7 @@
 import { localClock } from '../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../log/instant.ts';
 import { monthNamed } from '../../log/monthNames.ts';
-import { possibleOffsetsOf } from '../../log/writtenZone.ts';
+import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
 import type { AttachedFile, RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 

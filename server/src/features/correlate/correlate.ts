@@ -80,7 +80,9 @@ function chooseScope(
   const all = [...snapshot.logs, ...snapshot.others];
   const name = params.scope ?? snapshot.settings.scope;
   if (name === 'open') {
-    const open = new Set([pivotUri, ...openUris].flatMap((uri) => [uri, snapshot.find(uri)?.readAs ?? uri]));
+    const open = new Set(
+      [pivotUri, ...openUris].flatMap((uri) => [uri, snapshot.find(uri)?.convertedUri ?? uri]),
+    );
     const isOpen = ({ uri }: LogFile | Unusable): boolean => open.has(uri) || open.has(fileOf(uri));
     const logs = all.filter(isOpen);
     if (params.scope === 'open' || logs.some(({ uri }) => uri !== pivotUri)) {

@@ -1,6 +1,6 @@
 import type { Cluster, Server } from '../../facts/cluster.ts';
 import { clientText, withClientAddresses } from '../../facts/storage/writes.ts';
-import { measuredIn } from '../../files/measured.ts';
+import { readMeasureSeries } from '../../files/measureSeries.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { HEAP_AFTER_GC, RETRANSMISSIONS, TRANSACTIONS } from '../../log/measure.ts';
@@ -50,7 +50,7 @@ async function chartOf(name: string, cluster: Cluster, control: TaskControl): Pr
     await yielder.yieldIfDue();
     const values: ChartPoint[] = [];
     for (const { log, clock } of logsOf(server, byNode.get(server.node) ?? [])) {
-      const measured = await measuredIn(log, name, control);
+      const measured = await readMeasureSeries(log, name, control);
       if (measured === 'too-large') {
         if (!chart.leftOut.includes(server.node)) chart.leftOut.push(server.node);
       } else if (measured) {

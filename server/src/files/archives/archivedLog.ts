@@ -63,7 +63,7 @@ export async function openArchivedLog(
     recognition,
     dialect,
     isOwn,
-    readAs,
+    convertedUri,
     ...original
   }: LogFile): LogFile => ({
     uri: logUri,
@@ -88,7 +88,7 @@ export async function openArchivedLog(
       problem: () => problem,
     },
     ...(isOwn && { isOwn }),
-    ...(readAs !== undefined && { readAs }),
+    ...(convertedUri !== undefined && { convertedUri }),
   });
   if (!isLog(log) && bytes.length === 0) {
     // An export of which no message could be read is not just an empty file.

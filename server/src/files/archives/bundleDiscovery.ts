@@ -21,7 +21,7 @@ export interface LogsInArchives {
   readonly uris: readonly string[];
   /** Archives that cannot be listed. */
   readonly unusable: readonly Unusable[];
-  /** What was skipped in each archive, and why. */
+  /** Notes on the skipped contents of each archive. */
   readonly notes: readonly { readonly uri: string; readonly reason: string; readonly partly?: true }[];
   /**
    * URIs of archives that were not opened, because the user did not name them and they are too many or too

@@ -65,7 +65,7 @@ interface ExportCandidate {
 /** The description of an export, and the URI of its log if that can be read. */
 interface Export {
   readonly reason: string;
-  readonly readAs?: string;
+  readonly convertedUri?: string;
 }
 
 /** Recognises a JSON export. `first` holds some of its first bytes. Rejects with an I/O error. */
@@ -91,10 +91,10 @@ async function exportIn(
   kind: ExportKind,
   describe: (log: string) => string,
 ): Promise<Export | undefined> {
-  const readAs = await uriOfLogIn(file, kind);
-  if (readAs === undefined) return undefined;
+  const convertedUri = await uriOfLogIn(file, kind);
+  if (convertedUri === undefined) return undefined;
   if (file.source.size > MAX_BYTES) return { reason: tooLargeText() };
-  return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), readAs };
+  return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), convertedUri };
 }
 
 /** Maps each line of an export's log to its 0-based line in the export. Rejects like {@link wholeExport}. */

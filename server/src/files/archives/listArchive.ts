@@ -30,7 +30,7 @@ export interface ArchiveListing {
   readonly files: ReadonlyMap<string, Content>;
   /** True for a single compressed file, false for an archive. */
   readonly isSingle: boolean;
-  /** What was skipped and why, worded to follow the file name and a colon. */
+  /** Notes on skipped entries, worded to follow the file name and a colon. */
   readonly notes: readonly string[];
 }
 

@@ -13,7 +13,7 @@ export const limitText = ({ message }: LimitReached): string =>
 export interface StoreLimits {
   /** In memory, where it is compressed again with deflate. */
   readonly memory: number;
-  /** In the folder of {@link UnpackedStore.keepIn}. */
+  /** In the folder of {@link UnpackedStore.useFolder}. */
   readonly disk: number;
   /** The largest file that is kept in memory when there is a folder. */
   readonly small: number;
@@ -58,7 +58,7 @@ export class UnpackedStore {
   }
 
   /** Puts large files into this folder from now on, and creates it when it is needed. */
-  keepIn(folder: string): void {
+  useFolder(folder: string): void {
     this.#folder = folder;
   }
 

@@ -8,7 +8,7 @@ import { idsOn } from './ids.ts';
 import { parseLine } from './line.ts';
 import { transactionsIn } from './records.ts';
 import { sessions } from './sessions.ts';
-import { sharedMoments } from './sharedMoments.ts';
+import { sharedEventReader } from './sharedMoments.ts';
 import { beginsSnapshot, snapshotDialect } from './snapshot.ts';
 import { tokensOn } from './tokens.ts';
 
@@ -35,7 +35,7 @@ const dialect: Dialect = {
   tokens: (lines, index) => tokensOn(lines[index] ?? ''),
   ids: idsOn,
   sessions,
-  sharedMoments,
+  sharedEventReader,
   colours,
   measure: (name) => (name === TRANSACTIONS ? transactionsPerSecond : undefined),
 };

@@ -18,7 +18,7 @@ import { searchTexts } from './searchTexts.ts';
 import { messageReader } from './serverMessages/index.ts';
 import { serverReader } from './servers.ts';
 import { sessionReader } from './sessions.ts';
-import { sharedMoments } from './sharedMoments.ts';
+import { sharedEventReader } from './sharedMoments.ts';
 import { stepAt } from './startupSteps.ts';
 import { tokensOf } from './tokens.ts';
 
@@ -128,7 +128,7 @@ export const serverDialect = (name: string): Dialect => ({
   colours: coloursOf,
   servers: serverReader,
   sessions: sessionReader,
-  sharedMoments,
+  sharedEventReader,
   messages: messageReader,
   catalogue: searchTexts,
   connections: connectionReader,

@@ -5,7 +5,7 @@ import type { Blocks } from '../records/blocks.ts';
  * The distances in ms from a timestamp to the nearest record at or before it, and after it. Undefined if
  * there is none.
  */
-export interface Nearest {
+export interface NearestDistances {
   readonly before: number | undefined;
   readonly after: number | undefined;
 }
@@ -14,7 +14,7 @@ export interface Nearest {
  * Finds the nearest timestamps before and after `stamp`. It checks the blocks already read, then reads the
  * most promising ones by their time ranges, until none can hold a nearer timestamp.
  */
-export async function nearestStamps(blocks: Blocks, stamp: number): Promise<Nearest> {
+export async function nearestStamps(blocks: Blocks, stamp: number): Promise<NearestDistances> {
   const tried = new Set<number>();
   let before = Infinity;
   let after = Infinity;

@@ -5,7 +5,7 @@ import type { TimeIndex } from '../indexing/timeIndex.ts';
 import { type Blocks, type HeaderPosition, withBlocks } from '../records/blocks.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { priorityOf, rankHeaders } from './mostSevere.ts';
-import { type Nearest, nearestStamps } from './nearestStamp.ts';
+import { type NearestDistances, nearestStamps } from './nearestStamp.ts';
 
 /** The records of one file around a timestamp. */
 export interface Neighbourhood {
@@ -78,7 +78,7 @@ interface WindowRecords {
   readonly records: LogRecord[];
   readonly total: number;
   /** The nearest records on both sides, if both are in the window and all of it was read. */
-  readonly around?: Nearest | undefined;
+  readonly around?: NearestDistances | undefined;
 }
 
 async function recordsIn(blocks: Blocks, around: StampWindow): Promise<WindowRecords> {

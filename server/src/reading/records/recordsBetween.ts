@@ -25,8 +25,8 @@ export interface LogToRead {
  * Reads the dated records from `from` to `to` inclusive, in batches, sorted by timestamp with ties in file
  * order. Rejects with an I/O error or the signal's reason.
  *
- * It reads only the blocks that may hold some, in order of their earliest timestamps. If records go back in
- * time, all overlapping blocks are in memory at once.
+ * It reads only the blocks that may hold such records, in order of their earliest timestamps. If records go
+ * back in time, all overlapping blocks are in memory at once.
  */
 export async function* recordsBetween(
   log: LogToRead,

@@ -72,7 +72,7 @@ function serverClock({ node }: Member, clocks: Ensemble['clocks']): Clock | unde
  * Whether a log uses its own server's clock. Transactions carry the time of the leader that proposed them.
  */
 const hasOwnTimes = ({ dialect }: LogFile): boolean =>
-  !dialect.describesState && (dialect.messages !== undefined || !dialect.sharedMoments);
+  !dialect.describesState && (dialect.messages !== undefined || !dialect.sharedEventReader);
 
 const byLog = (errors: ReadonlyMap<Member, ClockError>): ClockErrors =>
   new Map([...errors].flatMap(([{ node }, error]) => node.logs.map(({ uri }) => [uri, error] as const)));

@@ -50,14 +50,15 @@ export async function datedLogs(
 }
 
 /**
- * Finds a log among dated logs. If another log is analysed in its place (`readAs`), it gets that log's clock.
+ * Finds a log among dated logs. If another log is analysed in its place (`convertedUri`), it gets that log's
+ * clock.
  */
 export function findDatedLog(log: LogFile, all: readonly DatedLog[]): DatedLog | undefined {
   const match = all.find(
     (candidate) =>
       candidate.log.uri === log.uri ||
-      candidate.log.uri === log.readAs ||
-      fileOf(candidate.log.uri) === log.readAs,
+      candidate.log.uri === log.convertedUri ||
+      fileOf(candidate.log.uri) === log.convertedUri,
   );
   return match && match.log.uri !== log.uri ? { ...match, log } : match;
 }

@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
-import { sharedMoment } from '../../log/sharedMoment.ts';
+import { sharedEventKey } from '../../log/sharedEvent.ts';
 import { lineText } from '../../reading/records/lineText.ts';
 import { findText, type OnLines } from '../../reading/search/findText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -38,19 +38,19 @@ export async function sharedEvents(
 
 async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyMap<string, SharedEvent>> {
   const events = new Map<string, SharedEvent>();
-  const { sharedMoments } = log.dialect;
-  if (!sharedMoments) return events;
+  const { sharedEventReader } = log.dialect;
+  if (!sharedEventReader) return events;
   const heads = log.dialect.headerFinder();
   const add = (bytes: Uint8Array, line: number, byteOffset: number, isFirst = false): void => {
-    const event = sharedMoments.keyOfLine(decoder.decode(bytes), isFirst);
+    const event = sharedEventReader.keyOfLine(decoder.decode(bytes), isFirst);
     const stamp = heads.stampAt(bytes, 0, bytes.length);
     if (event === undefined || !Number.isFinite(stamp)) return;
     // A file name is reused after the data was wiped, and only the later file still exists.
-    if (!events.has(event) || event.startsWith(sharedMoment.fileBegan('')))
+    if (!events.has(event) || event.startsWith(sharedEventKey.fileBegan('')))
       events.set(event, { stamp, line, byteOffset });
   };
   add(encoder.encode(await log.read((source) => lineText(source, 0))), 0, 0, true);
-  const needles = sharedMoments.texts.map((text) => encoder.encode(text));
+  const needles = sharedEventReader.texts.map((text) => encoder.encode(text));
   await searchLog(
     log,
     needles,
@@ -75,13 +75,13 @@ export const lastEvents = cached((log: LogFile): Promise<ReadonlyMap<string, num
 );
 
 async function readLastEvents(log: LogFile): Promise<ReadonlyMap<string, number>> {
-  const { sharedMoments } = log.dialect;
-  const needles = sharedMoments?.texts.map((text) => encoder.encode(text)) ?? [];
+  const { sharedEventReader } = log.dialect;
+  const needles = sharedEventReader?.texts.map((text) => encoder.encode(text)) ?? [];
   const heads = log.dialect.headerFinder();
   const events: [string, number][] = [];
   const add: OnLines = (lines) => {
     for (const bytes of lines.flatMap((line) => line.bytes ?? [])) {
-      const event = sharedMoments?.keyOfLine(decoder.decode(bytes), false);
+      const event = sharedEventReader?.keyOfLine(decoder.decode(bytes), false);
       const stamp = heads.stampAt(bytes, 0, bytes.length);
       if (event !== undefined && Number.isFinite(stamp)) events.push([event, stamp]);
     }

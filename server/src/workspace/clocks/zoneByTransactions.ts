@@ -22,7 +22,7 @@ export async function withZonesByTransactions(
   clocks: ReadonlyMap<string, Clock>,
   control: TaskControl = {},
 ): Promise<ReadonlyMap<string, Clock>> {
-  const transactions = logs.filter(({ dialect }) => dialect.sharedMoments && dialect.timeBase === 'utc');
+  const transactions = logs.filter(({ dialect }) => dialect.sharedEventReader && dialect.timeBase === 'utc');
   if (transactions.length === 0) return clocks;
   const names = nodeNames(logs);
   const nodeOf = ({ path = '' }: LogFile): string | undefined => names.get(path);
@@ -31,7 +31,7 @@ export async function withZonesByTransactions(
     log.dialect.timeBase === 'local' && clocks.get(log.uri)?.zone.assumed === true;
   const zones = new Map<string | undefined, Clock['zone']>();
   for (const log of logs) {
-    if (!isAssumed(log) || !log.dialect.sharedMoments) continue;
+    if (!isAssumed(log) || !log.dialect.sharedEventReader) continue;
     const zone = await zoneOf(log, transactionsOf.get(nodeOf(log)) ?? [], control);
     if (zone) zones.set(nodeOf(log), zone);
   }

@@ -6,7 +6,7 @@ import { isExcerptName } from '../../files/excerpts/excerptName.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';
-import { groupByServer, type Ungrouped } from '../../grouping/groupByServer.ts';
+import { groupByServer, type GroupingInput } from '../../grouping/groupByServer.ts';
 import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -111,7 +111,7 @@ export async function rosterOf(
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };
-  const ungrouped: Ungrouped = {
+  const ungrouped: GroupingInput = {
     logs: logs.map((log) => ({
       log: { uri: log.uri, path: log.path, activity: activityIn(log, factsByLog) },
       facts: factsOf(log),

@@ -3,7 +3,7 @@ import { alreadyRead, readOnce } from '../../../files/passResults.ts';
 import { lineAt } from '../../../files/slices/sliceText.ts';
 import type { Clock } from '../../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../../log/instant.ts';
-import { sharedMoment } from '../../../log/sharedMoment.ts';
+import { sharedEventKey } from '../../../log/sharedEvent.ts';
 import type { LoggedCommit, ServerFacts } from '../../../passes/serverFacts.ts';
 import type { TimeIndex } from '../../../reading/indexing/timeIndex.ts';
 import { findText, type OnLines, type SearchRange } from '../../../reading/search/findText.ts';
@@ -53,10 +53,10 @@ export async function commitsIn(log: LogFile, clock: Clock): Promise<Commit[]> {
 type UnreadMiddle = NonNullable<ServerFacts['unread']>;
 
 async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Promise<LoggedCommit[]> {
-  const { sharedMoments } = log.dialect;
-  if (!sharedMoments) return [];
-  const needles = sharedMoments.texts
-    .filter((text) => isCommit(sharedMoments.keyOfLine(`${text}1`, false)))
+  const { sharedEventReader } = log.dialect;
+  if (!sharedEventReader) return [];
+  const needles = sharedEventReader.texts
+    .filter((text) => isCommit(sharedEventReader.keyOfLine(`${text}1`, false)))
     .map((text) => new TextEncoder().encode(text));
   const decoder = new TextDecoder();
   const commits: LoggedCommit[] = [];
@@ -69,7 +69,7 @@ async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Pro
     const firstLine = timeIndex ? await lineAt(log, timeIndex, range.from) : 0;
     const add: OnLines = (lines) => {
       for (const { bytes, offset, line } of lines) {
-        const session = bytes && sharedMoments.keyOfLine(decoder.decode(bytes), false);
+        const session = bytes && sharedEventReader.keyOfLine(decoder.decode(bytes), false);
         if (!bytes || !isCommit(session)) continue;
         const localStamp = log.dialect.headerFinder(firstLine + line).stampAt(bytes, 0, bytes.length);
         if (Number.isFinite(localStamp))
@@ -82,7 +82,7 @@ async function readMiddle(log: LogFile, clock: Clock, middle: UnreadMiddle): Pro
 }
 
 const isCommit = (moment: string | undefined): moment is string =>
-  moment?.startsWith(sharedMoment.sessionBegan('')) === true;
+  moment?.startsWith(sharedEventKey.sessionBegan('')) === true;
 
 /** Chooses byte ranges at round instants, so that the samples of all servers contain the same sessions. */
 function samplesOf(timeIndex: TimeIndex, clock: Clock, middle: UnreadMiddle): SearchRange[] {

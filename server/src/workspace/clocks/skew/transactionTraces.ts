@@ -17,7 +17,7 @@ export async function transactionTraces(
 ): Promise<ServerTrace[]> {
   const traces: ServerTrace[] = [];
   const logs = members.flatMap(({ node }, index) =>
-    node.logs.filter(({ dialect }) => dialect.sharedMoments).map((log) => ({ log, index })),
+    node.logs.filter(({ dialect }) => dialect.sharedEventReader).map((log) => ({ log, index })),
   );
   const isTransactions = ({ dialect }: LogFile): boolean => dialect.messages === undefined;
   if (!logs.some(({ log }) => isTransactions(log))) return [];

@@ -2,7 +2,7 @@
  * Reads the events that both a server log and its transaction log record, so that their times can be
  * compared.
  */
-export interface SharedMomentReader {
+export interface SharedEventReader {
   /** ASCII texts to search for. Each line about such an event contains one. */
   readonly texts: readonly string[];
   /**
@@ -13,7 +13,7 @@ export interface SharedMomentReader {
 }
 
 /** Builds the keys of these events. */
-export const sharedMoment = {
+export const sharedEventKey = {
   /** The first transaction of a file, whose zxid is in the file's name. */
   fileBegan: (zxid: string): string => `file ${zxid}`,
   sessionBegan: (id: string): string => `session ${id}`,

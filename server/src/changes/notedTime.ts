@@ -1,6 +1,6 @@
 /** A local time from notes or shell output. */
 export interface NotedTime {
-  /** The wall clock, in ms as if it were UTC. */
+  /** The wall-clock time, in ms as if it were UTC. */
   readonly wall: number;
   /** `CST` or `+0800`. Absent if the line has none. */
   readonly zone?: string;

@@ -33,7 +33,7 @@ const runsOf = cached(() => new Map<string, RunOnce<Measured | 'too-large'>>());
  * report it, and `too-large` if reading would take too long. Rejects with the signal's reason or an I/O
  * error.
  */
-export function measuredIn(
+export function readMeasureSeries(
   log: LogFile,
   name: string,
   control: TaskControl = {},
