@@ -48,10 +48,7 @@ export interface IncidentsAnswer {
   servers: number;
   /** From the first record of these logs to the last. */
   span?: { from: number; to: number };
-  /**
-   * The UTC offset in which to show all times, in minutes: that of most logs. If absent, use the local time
-   * zone.
-   */
+  /** The UTC offset of most logs in minutes, in which to show all times. If absent, use local time. */
   zoneOffsetMinutes?: number;
 }
 

@@ -7,7 +7,10 @@ const MAX_TAG_BYTES = 64 << 10;
 const encoder = new TextEncoder();
 export const bytesOf = (text: string): Uint8Array => encoder.encode(text);
 
-/** Builds the start of a line, before its value: the measurement and its tags. */
+/**
+ * Builds the start of a line in InfluxDB's line protocol, which tcpmon exports: the measurement (`tcp`, `nic`
+ * or `net`) and its tags, such as `LocalAddr=…`.
+ */
 export class Tags {
   readonly text = new TextBuffer();
 
