@@ -156,18 +156,18 @@ ${time}.210 INFO LearnerHandler: Sending DIFF zxid=0x100000072  for peer sid: 1`
 describe('an election without votes', () => {
   const vote = (time: string, sender: number): string =>
     `${time} INFO FastLeaderElection: Notification: my state:LOOKING; n.sid:${sender}, n.state:LOOKING, n.leader:${sender}, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
-  const lookingLog = (myid: number, error: string, last: readonly string[]): string =>
+  const lookingLog = (myid: number, error: string, extraLines: readonly string[]): string =>
     serverLog(
       myid,
       starts('10:00:00'),
       follows('10:00:02'),
       losesLeader('10:01:10', error),
       ...['10:01:11', '10:01:13', '10:01:20', '10:01:35'].map((time) => vote(time, myid)),
-      ...last,
+      ...extraLines,
       runs('10:02:00'),
     );
-  const afterLeaderLoss = (error: string, last: readonly string[] = []): Files => ({
-    'zk-1/zookeeper.log': lookingLog(1, error, last),
+  const afterLeaderLoss = (error: string, extraLines: readonly string[] = []): Files => ({
+    'zk-1/zookeeper.log': lookingLog(1, error, extraLines),
     'zk-2/zookeeper.log': lookingLog(2, error, []),
     'zk-3/zookeeper.log': serverLog(3, starts('10:00:00'), leads('10:00:02'), runs('10:01:09')),
   });
@@ -194,25 +194,25 @@ describe('an election without votes', () => {
 
 describe('timing settings', () => {
   type Timing = readonly [tickTime: number, syncLimit: number];
-  const startsWith = ([tickTime, syncLimit]: Timing): string =>
+  const startsWithTiming = ([tickTime, syncLimit]: Timing): string =>
     starts('10:00:00').replace(
       '10:00:00.400',
       `10:00:00.300 INFO QuorumPeer: tickTime set to ${tickTime}\n10:00:00.301 INFO QuorumPeer: syncLimit set to ${syncLimit}\n$&`,
     );
   /** Server 1 times out at 10:01:10. */
-  const withTimings = (ownTiming: Timing, others: Timing, rejoins = '10:01:11'): Files => ({
+  const withTimings = (ownTiming: Timing, otherTiming: Timing, rejoins = '10:01:11'): Files => ({
     'zk-1/zookeeper.log': serverLog(
       1,
-      startsWith(ownTiming),
+      startsWithTiming(ownTiming),
       follows('10:00:02'),
       losesLeader('10:01:10', TIMED_OUT),
       follows(rejoins),
       runs('10:05:00'),
     ),
-    'zk-2/zookeeper.log': serverLog(2, startsWith(others), follows('10:00:02'), runs('10:05:00')),
+    'zk-2/zookeeper.log': serverLog(2, startsWithTiming(otherTiming), follows('10:00:02'), runs('10:05:00')),
     'zk-3/zookeeper.log': serverLog(
       3,
-      startsWith(others),
+      startsWithTiming(otherTiming),
       leads('10:00:02'),
       dropsLearner('10:01:10', CLOSED),
       runs('10:05:00'),

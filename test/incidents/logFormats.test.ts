@@ -125,11 +125,13 @@ const VARIANTS: Record<string, () => Files> = {
   'one server after the other in a file': () => ({
     'all.log': formatLines(logs(200).flat(), COMPOSE_PREFIX),
   }),
-  'the same, compressed': () => ({ 'all.log.gz': gzipSync(formatLines(logs(200).flat(), COMPOSE_PREFIX)) }),
-  'the same after the log of a broker': () => ({
+  'one server after the other in a compressed file': () => ({
+    'all.log.gz': gzipSync(formatLines(logs(200).flat(), COMPOSE_PREFIX)),
+  }),
+  'one server after the other, after the log of a broker': () => ({
     'all.log': BROKER_LOG + formatLines(logs(200).flat(), COMPOSE_PREFIX),
   }),
-  'the same with colours': () => ({
+  'one server after the other, with colours': () => ({
     'all.log': formatLines(logs(200).flat(), '\x1b[3{server}mzoo{server}_1  |\x1b[0m '),
   }),
   'grep -H': () => ({ 'all.log': formatLines(logs(200).flat(), 'zk-{server}/zookeeper.log:') }),
@@ -151,7 +153,9 @@ const VARIANTS: Record<string, () => Files> = {
   "a download of Google's Logs Explorer, the newest first": () => ({
     'logs.json': asOneJsonDocument(googleExport, 2),
   }),
-  'the same download, compressed': () => ({ 'logs.json.gz': gzipSync(asOneJsonDocument(googleExport, 2)) }),
+  "a compressed download of Google's Logs Explorer": () => ({
+    'logs.json.gz': gzipSync(asOneJsonDocument(googleExport, 2)),
+  }),
   'events of CloudWatch, saved by PowerShell': () => ({
     'events.json': Buffer.from(
       `\ufeff${asOneJsonDocument(amazonExport, 4).replaceAll('\n', '\r\n')}`,

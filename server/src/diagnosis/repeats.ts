@@ -34,7 +34,8 @@ export async function collectMessages(
   );
 }
 
-export function messageGroupOf(all: readonly Message[], isSample: boolean): MessageGroup | undefined {
+/** Makes a group of messages that are in time order; undefined if there are none. */
+export function messageGroupOf(all: readonly Message[], isSample = false): MessageGroup | undefined {
   const [first, last] = [all[0], all.at(-1)];
   return (
     first && last && { all, first, last, servers: [...new Set(all.map(({ server }) => server))], isSample }

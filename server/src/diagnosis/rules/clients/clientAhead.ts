@@ -42,7 +42,7 @@ export const clientAhead: ExcerptRule = {
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
-    const refusals = messageGroupOf(all.filter(isFarAhead), false);
+    const refusals = messageGroupOf(all.filter(isFarAhead));
     return refusals && describe(refusals);
   },
 };

@@ -26,7 +26,7 @@ export const logsIgnored: Rule = {
       const version = await versionOf(warning.server, cluster, warning.at);
       if (version && formatVersion(version) === '3.5.6') affected.push(warning);
     }
-    const starts = messageGroupOf(affected, false);
+    const starts = messageGroupOf(affected);
     if (!starts) return [];
     const { first, servers } = starts;
     const isStandalone = first.server.periods.some(({ role }) => role === 'standalone');

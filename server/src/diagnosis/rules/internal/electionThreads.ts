@@ -56,7 +56,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
         ...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
         ...excerptServers,
       ]) {
-        const lines = messageGroupOf(await find(server), false);
+        const lines = messageGroupOf(await find(server));
         if (!lines) continue;
         problems.push({
           ...problemFields(lines, titleOf(server)),

@@ -76,7 +76,6 @@ export const notJoined: ExcerptRule = {
           /ZooKeeperServer not running|ZK down|server is not/.test(fullText(message)) &&
           message.at > ledUntil,
       ),
-      false,
     );
     if (!refusals) return undefined;
     const name = serverName(server);

@@ -54,7 +54,7 @@ export const peerUnresolved: Rule = {
     };
   },
   async problems(cluster) {
-    const failures = messageGroupOf(await lastFailures(cluster, 'unresolved'), false);
+    const failures = messageGroupOf(await lastFailures(cluster, 'unresolved'));
     const text = failures?.first.text ?? '';
     // `Failed to resolve address` names no port, so a dummy one is added for the parser.
     const host = (lastAddressIn(text) ?? lastAddressIn(`${text}:0`))?.name;

@@ -56,7 +56,7 @@ export const electionBlocked: Rule = {
     };
   },
   async problems(cluster) {
-    const failures = messageGroupOf(await lastFailures(cluster, 'blocked'), false);
+    const failures = messageGroupOf(await lastFailures(cluster, 'blocked'));
     const address = failures && lastAddressIn(failures.first.text);
     if (!address) return [];
     const { server } = failures.first;

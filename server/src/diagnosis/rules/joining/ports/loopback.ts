@@ -94,7 +94,7 @@ export const loopback: ExcerptRule = {
   async inExcerpt(server) {
     const bound = (await messagesSinceLastJoin(server, ['election-port-bound'])).at(-1);
     const address = bound && lastAddressIn(bound.text);
-    const lines = messageGroupOf(bound ? [bound] : [], false);
+    const lines = messageGroupOf(bound ? [bound] : []);
     const dials = await messagesSinceLastJoin(server, ['peer-unreachable', 'peer-connecting']);
     const peers = dials.flatMap(({ text }) => lastAddressIn(text) ?? []);
     // Servers on one host reach each other over loopback.

@@ -80,10 +80,7 @@ export const peersRefuse: ExcerptRule = {
       await messagesSinceLastJoin(server, ['peer-unreachable']),
       cluster,
     );
-    const refused = messageGroupOf(
-      dials.filter((dial) => REFUSED.test(fullText(dial))),
-      false,
-    );
+    const refused = messageGroupOf(dials.filter((dial) => REFUSED.test(fullText(dial))));
     if (!refused) return undefined;
     const addresses = refused.all.flatMap(({ text }) => lastAddressIn(text) ?? []);
     const ids = [...new Set(refused.all.map(({ fields }) => Number(fields['peerMyid'])))];

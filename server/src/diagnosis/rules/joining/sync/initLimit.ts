@@ -114,7 +114,7 @@ export const initLimitExceeded: ExcerptRule = {
     const timeouts: Message[] = [];
     for (const message of await messagesOf(server, 'warnings', ALL_TIME))
       if (await isJoinTimeout(message)) timeouts.push(message);
-    const repeats = messageGroupOf(timeouts, false);
+    const repeats = messageGroupOf(timeouts);
     if (!repeats) return undefined;
     const name = serverName(server);
     return {
