@@ -48,8 +48,8 @@ function tableRow(row, above) {
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
-const meaningOf = ({ meaning, lookAt }) =>
-  lookAt === undefined ? meaning : `${meaning}<br>**Check:** ${lookAt}`;
+const meaningOf = ({ meaning, whatToCheck }) =>
+  whatToCheck === undefined ? meaning : `${meaning}<br>**Check:** ${whatToCheck}`;
 
 function formatWordings({ templates, classes }) {
   const texts = templates.map(displayTemplate);

@@ -41,7 +41,7 @@ describe('a hover on a message or an exception', () => {
   it('never advises changing data, which only the procedures may do', () => {
     const exceptions = readFileSync(join(SOURCE, 'formats/zookeeper/exceptions.ts'), 'utf8');
     const texts = [
-      ...catalogue.flatMap(({ meaning, lookAt = '' }) => [meaning, lookAt]),
+      ...catalogue.flatMap(({ meaning, whatToCheck = '' }) => [meaning, whatToCheck]),
       ...exceptions.split('\n'),
     ];
     const changesData =

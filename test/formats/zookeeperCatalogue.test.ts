@@ -141,10 +141,10 @@ describe('the catalogue', () => {
   });
 
   it('has well-formed kinds, meanings and titles', () => {
-    for (const { id, kind, title, meaning, lookAt, landmark, versions } of catalogue) {
+    for (const { id, kind, title, meaning, whatToCheck, landmark, versions } of catalogue) {
       assert.match(kind, /^[a-z]+(?:-[a-z]+)*$/, id);
       assert.match(meaning, /^[^\n]{20,240}\.$/, id);
-      if (lookAt !== undefined) assert.match(lookAt, /^[A-Z`][^\n|]{10,240}\.$/, id);
+      if (whatToCheck !== undefined) assert.match(whatToCheck, /^[A-Z`][^\n|]{10,240}\.$/, id);
       assert.notEqual(versions, '', id);
       if (title !== undefined) assert.equal(landmark, undefined, `${id}: its landmark hides its title`);
       if (landmark !== undefined) assert.match(landmark, /^[A-Z][^.]*[^. ]$/, id);

@@ -32,7 +32,7 @@ describe('Chinese translations of ZooKeeper texts', () => {
   });
 
   it('cover the label of every message field', async () => {
-    const templates = catalogue.flatMap((row) => [...row.templates, ...(row.next ?? [])]);
+    const templates = catalogue.flatMap((row) => [...row.templates, ...(row.nextLineTemplates ?? [])]);
     const names = templates.flatMap((template) =>
       compileTemplate(template).placeholders.flatMap(({ name }) => name ?? []),
     );

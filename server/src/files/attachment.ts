@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { dirname, sep } from 'node:path';
 import { ATTACHMENT_FORMATS, type AttachmentType, recogniseAttachment } from '../cluster/attachments.ts';
-import { causeOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
+import { specificRefusalOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { type Instant, instant } from '../log/instant.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
@@ -49,7 +49,7 @@ export function describeForeign(
       attachment: { ...file, ...type, name, folder: path === undefined ? undefined : serverFolderOf(path) },
     };
   const { reason, isLog } = refusalOf(head, refusals);
-  const isUnrecognised = !isPartialMatch && causeOf(head) === undefined;
+  const isUnrecognised = !isPartialMatch && specificRefusalOf(head) === undefined;
   // Another program's log is usable as long as it has dates.
   const looksLikeLog = isDated && isUnrecognised ? false : isLog;
   return {

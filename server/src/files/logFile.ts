@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { basename, join } from 'node:path';
-import { datedLog, HEAD_BYTES, partsIn, type Recognised } from '../formats/detect.ts';
+import { detectGenericLog, HEAD_BYTES, partsIn, type Recognised } from '../formats/detect.ts';
 import type { ZoneSource } from '../log/clock.ts';
 import type { Dialect, LogPart } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
@@ -248,7 +248,7 @@ export async function logOf(
       csv?.convertedUri ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
     );
   if (csv) return describeExport(csv);
-  const genericRecognition = datedLog(head);
+  const genericRecognition = detectGenericLog(head);
   return {
     uri,
     problem: 'foreign',

@@ -10,9 +10,9 @@ import { asOtherPaste, asServerPaste } from './tolerant/index.ts';
 export { layoutText } from './layoutNames.ts';
 export { partsIn } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
-export { isChatter, hasSingleLogger, marksOf, SourceSampler } from './sourceSampler.ts';
+export { isMostlyScriptOutput, hasSingleLogger, identifyingTexts, SourceSampler } from './sourceSampler.ts';
 export { CONFIGURATION_FILES } from './layouts/configuration.ts';
-export { needsServerPrefixes, ServerOfLines, UNKNOWN_SERVER } from './layouts/mixedServers.ts';
+export { needsServerPrefixes, ServerAttribution, UNKNOWN_SERVER } from './layouts/mixedServers.ts';
 export { isMessageName } from './layouts/json.ts';
 export { CsvMessages, csvTableIn } from './layouts/csvExport.ts';
 export { exportedLines, type ExportedMessage } from './layouts/exportedMessages.ts';
@@ -25,7 +25,7 @@ export {
   oldestFirstOrder,
 } from './layouts/newestFirst.ts';
 export { hasKafkaLayout, SERVER_MARK } from './sharedWithBroker.ts';
-export { causeOf, hasUnreadDates, refusalOf } from './refusal.ts';
+export { specificRefusalOf, hasUnreadDates, refusalOf } from './refusal.ts';
 
 /** Asks every format about a file's first lines, and returns the answers, the most confident first. */
 export function recogniseAll(head: FileHead, candidates: readonly LogFormat[] = formats): Recognition[] {
@@ -35,7 +35,10 @@ export function recogniseAll(head: FileHead, candidates: readonly LogFormat[] = 
     .sort((a, b) => b.confidence - a.confidence);
 }
 
-/** `unquoted` holds the lines outside quoted blocks, if the file has such blocks. */
+/**
+ * Asks one format about a file. `unquoted` holds the lines outside quoted blocks, if the file has such
+ * blocks.
+ */
 function recogniseBy(format: LogFormat, head: FileHead, unquoted: FileHead | undefined): Recognition {
   const recognition = recognisePasted(format, head);
   if (!unquoted || recognition.confidence < MIN_CONFIDENCE || isRecognised(recognisePasted(format, unquoted)))
@@ -69,11 +72,11 @@ function withoutQuotes({ lines, ...rest }: FileHead): FileHead | undefined {
 
 /** Detects a supported format, or else another program's log with dated lines. */
 export function detectAny(head: FileHead): Recognised | undefined {
-  return detect(head) ?? datedLog(head);
+  return detect(head) ?? detectGenericLog(head);
 }
 
 /** Recognises a log in no supported format, if its lines have dates or are known messages. */
-export function datedLog(head: FileHead): Recognised | undefined {
+export function detectGenericLog(head: FileHead): Recognised | undefined {
   const unquoted = withoutQuotes(head);
   const recognition = timed.recognise(unquoted ?? head);
   const detected = isRecognised(recognition) ? recognition : undefined;
@@ -90,7 +93,7 @@ export function detect(head: FileHead, candidates: readonly LogFormat[] = format
  * Detects the format of a line that we decoded from a binary file. Those formats are asked first, because the
  * others would try to learn its layout.
  */
-export const detectPrinted = (line: string): Recognised | undefined =>
+export const detectDecoded = (line: string): Recognised | undefined =>
   detect({ name: '', lines: line.split('\n') }, formats.toReversed());
 
 /** The format of a file, or each format's reason for rejecting it, the most confident first. */

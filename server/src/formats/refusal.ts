@@ -33,7 +33,7 @@ export function refusalOf(head: FileHead, refusals: readonly Recognition[]): Ref
 /**
  * Names a specific obstacle, such as missing timestamps. Undefined if the file is simply not a supported log.
  */
-export const causeOf = (head: FileHead): string | undefined =>
+export const specificRefusalOf = (head: FileHead): string | undefined =>
   findSpecificRefusal(nonBlankLines(head))?.reason;
 
 const LEADING_DATE = /^\W{0,2}(?:1\d{9}(?:\d{3})?|\d{1,2}[/.-]\d{1,2}[/.-]\d{4})\b/;

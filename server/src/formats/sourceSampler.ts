@@ -6,14 +6,14 @@ import { jsonStart, LEVEL, loggerTextStart } from './layouts/loggerTextStart.ts'
 /**
  * Returns the texts that identify supported logs further into a file, optionally without those of one format.
  */
-export const marksOf = (except?: LogFormat): readonly string[] =>
+export const identifyingTexts = (except?: LogFormat): readonly string[] =>
   formats.flatMap((format) => (format === except ? [] : (format.marks ?? [])));
 
 /**
  * Whether a file's first lines are mostly not logger output. A script may print any amount of text before it
  * starts the server.
  */
-export const isChatter = ({ lines }: FileHead): boolean =>
+export const isMostlyScriptOutput = ({ lines }: FileHead): boolean =>
   lines.filter((line) => LEVEL.test(line)).length * 10 < lines.length;
 
 /** How many lines with a level are checked for a collector's prefix. */
@@ -26,7 +26,7 @@ const CHECKED_LINES = 10;
 export function hasSingleLogger(head: FileHead): boolean {
   const withLevel = firstMatching(head.lines, CHECKED_LINES, (line) => LEVEL.test(line));
   return (
-    !isChatter(head) &&
+    !isMostlyScriptOutput(head) &&
     withLevel.every((line) => jsonStart(line) === undefined && loggerTextStart(line) === 0)
   );
 }
@@ -45,7 +45,7 @@ export class SourceSampler {
 
   constructor(format: LogFormat, sourceOf: (line: string) => string) {
     this.#sourceOf = sourceOf;
-    this.#marks = marksOf(format);
+    this.#marks = identifyingTexts(format);
   }
 
   /** Keeps the lines that are still needed, and returns the sources that they name. */

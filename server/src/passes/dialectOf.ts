@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { datedLog, HEAD_BYTES, partsIn } from '../formats/detect.ts';
+import { detectGenericLog, HEAD_BYTES, partsIn } from '../formats/detect.ts';
 import type { Dialect } from '../log/format.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { recogniseFile } from './recogniseFile.ts';
@@ -40,6 +40,6 @@ export async function dialectOf(
 
 async function dialectsIn(path: string, source: ByteSource, headBytes: Buffer): Promise<Dialect[]> {
   const { head, verdict } = await recogniseFile(basename(path), source, path, headBytes);
-  const found = 'found' in verdict ? verdict.found : datedLog(head);
+  const found = 'found' in verdict ? verdict.found : detectGenericLog(head);
   return found ? [found.dialect, ...partsIn(head, found).map(({ recognition }) => recognition.dialect)] : [];
 }

@@ -4,9 +4,9 @@ import {
   hasKafkaLayout,
   HEAD_BYTES,
   headOf,
-  isChatter,
+  isMostlyScriptOutput,
   hasSingleLogger,
-  marksOf,
+  identifyingTexts,
   type Recognised,
   SourceSampler,
   SERVER_MARK,
@@ -114,7 +114,7 @@ async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promi
   const { head, verdict } = file;
   if (!recognition.sourceOf) {
     if (recognition.format.ownFiles?.test(head.name)) return file;
-    const marked = await findMarkedLines(source, marksOf(recognition.format));
+    const marked = await findMarkedLines(source, identifyingTexts(recognition.format));
     return { head: { ...head, lines: [...head.lines, ...marked] }, verdict };
   }
   const lines = await linesOfSources(source, new SourceSampler(recognition.format, recognition.sourceOf));
@@ -124,7 +124,7 @@ async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promi
 
 /** Finds a supported log after a script's output, or after the lines of other sources. */
 async function findLaterLog(head: FileHead, source: ByteSource): Promise<RecognisedFile | undefined> {
-  const marks = marksOf();
+  const marks = identifyingTexts();
   let tries = 0;
   for (const from of windowsIn(source).reverse()) {
     const bytes = await wholeLinesAt(source, from, WINDOW_BYTES);
@@ -133,7 +133,7 @@ async function findLaterLog(head: FileHead, source: ByteSource): Promise<Recogni
     const recognition = recognitionOf(file);
     // Without sources, a log that does not extend to the end is only quoted.
     const isLast = from + WINDOW_BYTES >= source.size;
-    if (recognition?.sourceOf ?? (recognition && isLast && isChatter(head))) return file;
+    if (recognition?.sourceOf ?? (recognition && isLast && isMostlyScriptOutput(head))) return file;
     if (++tries === MAX_TRIES) break;
   }
   return undefined;

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { isLog, type LogFile, readingProblem, recogniseFile } from '../files/logFile.ts';
 import { openLogFile } from '../files/openLogFile.ts';
 import {
-  causeOf,
-  datedLog,
+  specificRefusalOf,
+  detectGenericLog,
   HEAD_BYTES,
   headOf,
   layoutText,
@@ -66,14 +66,14 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
   });
   const [best, ...others] = recogniseAll(head);
   const supported = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
-  const accepted = supported ?? datedLog(head);
+  const accepted = supported ?? detectGenericLog(head);
   const parts = supported?.dialect ? partsIn(head, { ...supported, dialect: supported.dialect }) : [];
   return {
     file,
     format: accepted?.format.id ?? null,
     confidence: accepted?.confidence ?? best?.confidence ?? 0,
     dialect: accepted?.dialect?.name ?? null,
-    reason: accepted?.reason ?? causeOf(head) ?? t('not recognised'),
+    reason: accepted?.reason ?? specificRefusalOf(head) ?? t('not recognised'),
     refusals: (supported ? others : best ? [best, ...others] : []).map(({ format, reason }) => ({
       format: format.id,
       reason,

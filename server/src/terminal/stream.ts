@@ -3,8 +3,8 @@ import { createReadStream } from 'node:fs';
 import type { RecordSource } from '../features/logs/records.ts';
 import { recogniseFile } from '../files/logFile.ts';
 import {
-  causeOf,
-  datedLog,
+  specificRefusalOf,
+  detectGenericLog,
   detect,
   HEAD_BYTES,
   headOf,
@@ -50,11 +50,13 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
     buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
   const text = bytesSource(headAsUtf8(buffered));
   const { head, verdict } = await recogniseFile('', text);
-  const recognised = 'found' in verdict ? verdict.found : datedLog(head);
+  const recognised = 'found' in verdict ? verdict.found : detectGenericLog(head);
   const inputName = path === STDIN_PATH ? 'standard input' : 'the piped input';
   if (!recognised)
     throw new UsageError(
-      [`${path}: ${inputName} is not in a supported log format`, causeOf(head)].filter(Boolean).join(': '),
+      [`${path}: ${inputName} is not in a supported log format`, specificRefusalOf(head)]
+        .filter(Boolean)
+        .join(': '),
     );
   const sourceOf = (recognition: Recognised, node?: string): RecordSource => {
     const { dialect } = recognition;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { causeOf } from '../../formats/detect.ts';
+import { specificRefusalOf } from '../../formats/detect.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import type { ExplainParams } from '../../protocol/page.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -49,7 +49,7 @@ export async function explain(
   const answer = await incidents(snapshot, { isBrief: true }, control);
   const ensemble = await snapshot.ensemble(control.signal);
   if (!(await hasKnownLines(answer, snapshot, control))) {
-    const cause = causeOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
+    const cause = specificRefusalOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
     return { title, blocks: [{ text: noKnownLinesText() }, ...reasons] };
   }

@@ -6,7 +6,7 @@ import {
   kindOfLine,
   type LineKind,
   needsServerPrefixes,
-  ServerOfLines,
+  ServerAttribution,
   oldestFirstOrder,
   UNKNOWN_SERVER,
 } from '../../formats/detect.ts';
@@ -52,7 +52,7 @@ const LINES_PER_BATCH = 1_000;
 export async function* rearrangedLog(bytes: Buffer, control: TaskControl): AsyncGenerator<Uint8Array> {
   const { order, starts } = await linesInOrder(bytes, control);
   const lineAt = (line: number): Buffer => bytes.subarray(starts[line], starts[line + 1]);
-  const servers = new ServerOfLines();
+  const servers = new ServerAttribution();
   const yielder = new Yielder(control);
   for (const [index, line] of needsServerPrefixes(fileHeadOf(bytes).lines) ? order.entries() : []) {
     servers.add(lineAt(line).toString('utf8', 0, LINE_PREFIX_BYTES));

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
-import { detectPrinted, type Recognised } from '../../formats/detect.ts';
+import { detectDecoded, type Recognised } from '../../formats/detect.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
 import { ENTRY_HEADER_BYTES, entryAt, TRANSACTION_HEADER_BYTES } from '../../transactions/entry.ts';
@@ -21,7 +21,7 @@ export const transactionFiles: BinaryKind = {
 function decodedFile(file: BinaryFile): DecodedFile | NothingToRead {
   const isLog = fileKindOf(file.head) === 'log';
   // A log may have no transactions yet, so its format is detected from a sample line.
-  const found = detectPrinted(isLog ? TRANSACTION : SNAPSHOT);
+  const found = detectDecoded(isLog ? TRANSACTION : SNAPSHOT);
   if (!found) return { refusal: t('the decoded text is not in a supported format') };
   const reason = isLog
     ? t('starts with a ZooKeeper transaction log header')

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
-import { detectPrinted, type Recognised } from '../../formats/detect.ts';
+import { detectDecoded, type Recognised } from '../../formats/detect.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
 import { indexFile, joinFiles } from '../../tcpmon/captureIndex.ts';
@@ -195,7 +195,7 @@ function boundedNotes(notes: readonly string[]): string[] {
 const SAMPLE_LINE = 'net,Hostname=host TcpRetransSegs=0 1698114690\n';
 
 function recognitionOf({ confidence, reason }: RawData): Recognised | undefined {
-  const recognised = detectPrinted(SAMPLE_LINE);
+  const recognised = detectDecoded(SAMPLE_LINE);
   if (!recognised) return undefined;
   return {
     ...recognised,

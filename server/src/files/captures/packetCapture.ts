@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { detectPrinted } from '../../formats/detect.ts';
+import { detectDecoded } from '../../formats/detect.ts';
 import { stamp } from '../../log/instant.ts';
 import { blocksWithEndpoint } from '../../packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../packets/blocksWithId.ts';
@@ -40,7 +40,7 @@ async function decodedFile(
   { source: file, read }: BinaryFile,
   first: FirstSection,
 ): Promise<DecodedFile | NothingToRead> {
-  const recognition = detectPrinted(SAMPLE_LINE);
+  const recognition = detectDecoded(SAMPLE_LINE);
   if (!recognition) return { refusal: t('the decoded text is not in a supported format') };
   const indexed = runOnce((control) =>
     read(async (source) => {

@@ -2,7 +2,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
 import { lineOfFields, findField } from './json.ts';
 import type { JsonValue } from './jsonLine.ts';
-import { mixesServers, ServerOfLines, UNKNOWN_SERVER } from './mixedServers.ts';
+import { mixesServers, ServerAttribution, UNKNOWN_SERVER } from './mixedServers.ts';
 
 // Whatever its format, an export is a list of records with named fields, often the newest first.
 
@@ -88,7 +88,7 @@ function withServersAsSources(messages: readonly ExportedMessage[]): readonly Se
   const sources = listsBy(messages, ({ source }) => source);
   for (const [source, sourceMessages] of sources) {
     if (!mixesServers(sourceMessages.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
-    const servers = new ServerOfLines();
+    const servers = new ServerAttribution();
     for (const { text } of sourceMessages) servers.add(text);
     for (const [index, message] of sourceMessages.entries()) {
       const server = servers.names[index];

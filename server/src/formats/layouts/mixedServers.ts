@@ -47,7 +47,7 @@ export function needsServerPrefixes(lines: readonly string[]): boolean {
 }
 
 /** Finds the server of each line of a mixed log, oldest line first. */
-export class ServerOfLines {
+export class ServerAttribution {
   /** The server of each line, such as `server-2`. Undefined for a line whose server is unknown. */
   readonly names: (string | undefined)[] = [];
   /** Lines without a myid that a starting process may have written, keyed by their logging call. */

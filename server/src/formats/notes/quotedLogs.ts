@@ -1,6 +1,13 @@
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { clientReader } from '../clients/reader.ts';
-import { datedLog, detect, detectAny, marksOf, partsIn, type Recognised } from '../detect.ts';
+import {
+  detectGenericLog,
+  detect,
+  detectAny,
+  identifyingTexts,
+  partsIn,
+  type Recognised,
+} from '../detect.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import { type Excerpt, excerptsIn } from './excerpts.ts';
 import { excerptDialect, notesRecognition } from './notesFormat.ts';
@@ -166,13 +173,15 @@ function recognitionsOf(lines: readonly string[]): Recognised[] {
 }
 
 function recognise(lines: readonly string[]): Recognised[] {
-  const marks = marksOf();
+  const marks = identifyingTexts();
   const marked = lines.filter((line) => marks.some((mark) => line.includes(mark)));
   const head: FileHead = { name: '', lines };
   const detected = detect(head);
   const parts = detected ? partsIn(head, detected).map(({ recognition }) => recognition) : [];
   if (parts.length > 0) return parts;
   const single =
-    detected ?? (marked.length > 0 ? detect({ name: '', lines: marked }) : undefined) ?? datedLog(head);
+    detected ??
+    (marked.length > 0 ? detect({ name: '', lines: marked }) : undefined) ??
+    detectGenericLog(head);
   return single ? [single] : [];
 }

@@ -193,15 +193,17 @@ export function addFields(
   }
 }
 
-const compiledNext = cached(({ next = [] }: CatalogueRow) => next.map(compileTemplate));
+const compiledNextLine = cached(({ nextLineTemplates = [] }: CatalogueRow) =>
+  nextLineTemplates.map(compileTemplate),
+);
 
 /** Recognises the line after a message, if its row has templates for one. */
 export function classifyNextLine(
   row: CatalogueRow,
   line: string | undefined,
 ): Pick<ClassifiedMessage, 'template' | 'spans'> | undefined {
-  if (!row.next || line === undefined) return undefined;
-  for (const template of compiledNext(row)) {
+  if (!row.nextLineTemplates || line === undefined) return undefined;
+  for (const template of compiledNextLine(row)) {
     const spans = matchTemplate(template, line);
     if (spans) return { template, spans };
   }

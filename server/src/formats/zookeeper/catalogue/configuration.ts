@@ -53,7 +53,7 @@ export const configuration = [
     templates: ['Invalid configuration, only one server specified (ignoring)'],
     versions: '3.3.2 and later',
     meaning: 'The configuration lists only one server, so it runs in standalone mode.',
-    lookAt: 'The `server.N` lines in `zoo.cfg`.',
+    whatToCheck: 'The `server.N` lines in `zoo.cfg`.',
     distinctive: true,
   },
   {
@@ -67,7 +67,7 @@ export const configuration = [
     versions: '3.4 and later',
     meaning:
       'peerType and the server list disagree about whether this server votes. The server list takes precedence.',
-    lookAt: '`peerType` and the `server.N` lines in `zoo.cfg`.',
+    whatToCheck: '`peerType` and the `server.N` lines in `zoo.cfg`.',
     distinctive: true,
   },
   {

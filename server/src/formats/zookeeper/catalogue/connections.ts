@@ -38,7 +38,7 @@ export const connections = [
       'caught end of stream exception',
       'Unexpected exception',
     ],
-    next: [
+    nextLineTemplates: [
       '…EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = {address}, session = {session}',
       '…EndOfStreamException: Unable to read additional data from client sessionid {session}, likely client has closed socket',
     ],
@@ -59,7 +59,7 @@ export const connections = [
     versions: '3.1 and later',
     meaning:
       'The server closed a client connection because of this error. "ZooKeeperServer not running" means that the server was out of the quorum, still starting, or the leader with leaderServes=no.',
-    lookAt: "This server's role at that time.",
+    whatToCheck: "This server's role at that time.",
     harmless: true,
     distinctive: true,
   },
@@ -90,7 +90,7 @@ export const connections = [
     versions: '3.3 and later',
     meaning:
       'The client has seen a newer zxid than this server has, so it must try another server. If it repeats, the server lost or replaced its data, and the client is refused until it restarts.',
-    lookAt:
+    whatToCheck:
       "This server's disk and its connection to the leader, and whether its data directory was replaced.",
     distinctive: true,
     scan: true,
@@ -133,7 +133,7 @@ export const connections = [
     ],
     versions: 'all; at most once per 100 ms from 3.6',
     meaning: 'A connection was refused because this client host has reached the maxClientCnxns limit.',
-    lookAt: 'That host, for an application that leaks connections.',
+    whatToCheck: 'That host, for an application that leaks connections.',
     distinctive: true,
     scan: true,
   },
@@ -150,7 +150,7 @@ export const connections = [
     versions: '3.5 and later; at most once per 100 ms',
     meaning:
       'The process has reached its limit of open files. It cannot accept new clients and may fail to write its data.',
-    lookAt: 'The `nofile` limit of the process, and which clients hold the most connections.',
+    whatToCheck: 'The `nofile` limit of the process, and which clients hold the most connections.',
     landmark: 'Too many open files',
     distinctive: true,
   },
@@ -162,7 +162,7 @@ export const connections = [
     templates: ['Too many connections {connections:n} - max is {limit:n}'],
     versions: '3.6 and later',
     meaning: 'A connection was refused because this server has reached the maxCnxns limit.',
-    lookAt: 'Which clients hold the connections (the `cons` command).',
+    whatToCheck: 'Which clients hold the connections (the `cons` command).',
     landmark: 'Too many connections',
     distinctive: true,
     scan: true,
@@ -210,7 +210,7 @@ export const connections = [
     versions: '3.5.1 and later',
     meaning:
       'The TLS handshake with a client failed. A certificate was rejected, or the client does not use TLS.',
-    lookAt: 'The certificates on both sides.',
+    whatToCheck: 'The certificates on both sides.',
     distinctive: true,
   },
   {
@@ -223,7 +223,7 @@ export const connections = [
     versions: '3.4 and later, with Netty',
     meaning:
       'The server closed a client connection after this exception. "not an SSL/TLS record" means that the client does not use TLS on the secure port.',
-    lookAt: "The client's TLS settings and its certificate, if the exception is about SSL.",
+    whatToCheck: "The client's TLS settings and its certificate, if the exception is about SSL.",
   },
   {
     id: 'N15',
@@ -264,7 +264,7 @@ export const connections = [
     versions: 'all, in client logs',
     meaning:
       'The client timed out while connecting, or got no response for two thirds of the session timeout. It tries the next server. The session survives if the client reconnects in time.',
-    lookAt: "The server's log just before this time, for a pause, an election or a network problem.",
+    whatToCheck: "The server's log just before this time, for a pause, an election or a network problem.",
     loggedAtEnd: true,
     distinctive: true,
   },

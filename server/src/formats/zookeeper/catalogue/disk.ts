@@ -14,7 +14,7 @@ export const disk = [
     versions: '3.3.4 and later',
     meaning:
       'Flushing the transaction log to disk took this long, and this server acknowledged no writes in the meantime. The timestamp marks the end of the fsync.',
-    lookAt:
+    whatToCheck:
       'What else writes to this disk. If it stays slow, [move the transaction logs](causes.md#move-the-transaction-logs).',
     landmark: 'Slow fsync: {durationMs} ms',
     landmarkMinMs: 1000,
@@ -30,7 +30,7 @@ export const disk = [
     templates: ['Too busy to snap, skipping'],
     versions: '3.0 and later',
     meaning: 'The previous snapshot is still being written. The disk is slow, or the database is large.',
-    lookAt: 'How long snapshots take, from `Snapshotting` to `Snapshot taken`.',
+    whatToCheck: 'How long snapshots take, from `Snapshotting` to `Snapshot taken`.',
     distinctive: true,
   },
   {
@@ -107,7 +107,7 @@ export const disk = [
     versions: '3.1 and later',
     meaning:
       'This snapshot is truncated or corrupt, as after a full disk or a power loss. The server tries the previous one, and cannot start if none is valid.',
-    lookAt: 'Whether the disk was full or the host lost power.',
+    whatToCheck: 'Whether the disk was full or the host lost power.',
     landmark: 'Corrupt snapshot skipped',
     distinctive: true,
   },
@@ -168,7 +168,7 @@ export const disk = [
     versions: '3.5.6 and later',
     meaning:
       'The data directory has transaction logs but no snapshot. Unless this is an upgrade, data may be missing.',
-    lookAt: 'Whether files were deleted from the data directory.',
+    whatToCheck: 'Whether files were deleted from the data directory.',
     landmark: 'No snapshot in the data directory',
     distinctive: true,
     scan: true,
@@ -204,7 +204,7 @@ export const disk = [
     versions: '3.6 and later',
     meaning:
       "This server's data has diverged from the leader's. Their digests differ after the same transaction.",
-    lookAt: 'Which servers log this. See [diverged data](causes.md#data-damageddiverged).',
+    whatToCheck: 'Which servers log this. See [diverged data](causes.md#data-damageddiverged).',
     landmark: 'Data inconsistent: digest mismatch',
     distinctive: true,
     scan: true,

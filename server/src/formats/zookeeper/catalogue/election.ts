@@ -11,7 +11,8 @@ export const election = [
     versions: '3.0 and later',
     meaning:
       'This server has no leader and is starting an election. It serves no clients until it has rejoined the quorum.',
-    lookAt: "The preceding lines, which show why the previous role ended, and the previous leader's log.",
+    whatToCheck:
+      "The preceding lines, which show why the previous role ended, and the previous leader's log.",
     landmark: 'Election started',
     scan: 'unlimited',
   },
@@ -29,7 +30,7 @@ export const election = [
     versions: 'all; zxid in hex from 3.4.3, in decimal before',
     meaning:
       'This server votes for itself with its last zxid. Compare the zxids of all servers to see which one lags.',
-    lookAt: 'The same line in the logs of the other servers.',
+    whatToCheck: 'The same line in the logs of the other servers.',
     distinctive: true,
     scan: true,
   },
@@ -93,7 +94,7 @@ export const election = [
     versions: '3.1 and later',
     meaning:
       'No vote arrived in time. This server is isolated, or too few other servers are running. The timeout doubles each time, up to one minute.',
-    lookAt:
+    whatToCheck:
       'How many other servers are running, and whether their election ports (usually 3888) are reachable.',
     distinctive: true,
   },
@@ -138,7 +139,7 @@ export const election = [
     versions: '3.4.13, 3.5.4 and later',
     meaning:
       'A vote came from, or was cast for, a server that is not in this configuration. The servers disagree about the ensemble membership.',
-    lookAt: 'The `server.N` lines on all servers. They must match.',
+    whatToCheck: 'The `server.N` lines on all servers. They must match.',
     distinctive: true,
   },
   {
@@ -197,7 +198,7 @@ export const election = [
     versions: '3.0 and later',
     meaning:
       "The elected leader is not in this server's configuration. The servers disagree about the ensemble membership.",
-    lookAt: 'The `server.N` lines on all servers. They must match.',
+    whatToCheck: 'The `server.N` lines on all servers. They must match.',
     landmark: 'Elected leader {peerMyid} is not in the configuration',
     distinctive: true,
   },
@@ -219,7 +220,7 @@ export const election = [
     templates: ['PeerState set to LOOKING'],
     versions: '3.5 and later',
     meaning: "This server's role ended, and a new election follows. The preceding lines show why.",
-    lookAt: "The preceding lines, and the leader's log at the same time.",
+    whatToCheck: "The preceding lines, and the leader's log at the same time.",
     landmark: 'Role lost',
     distinctive: true,
     scan: 'unlimited',

@@ -58,7 +58,7 @@ export const electionChannel = [
     versions: '3.2 and later; "secure channel" from 3.5.5',
     meaning:
       'The other server is unreachable. "Connection refused" usually means that its process is down. A timeout or "No route to host" points to a firewall or its host, UnknownHostException to DNS, and an SSL error or "Broken pipe" to TLS.',
-    lookAt: 'Whether that server is running, and whether its election port (usually 3888) is reachable.',
+    whatToCheck: 'Whether that server is running, and whether its election port (usually 3888) is reachable.',
     landmark: 'Server {peerMyid} unreachable',
     distinctive: true,
     describesServer: true,
@@ -75,7 +75,7 @@ export const electionChannel = [
     versions: '3.3.2 and later',
     meaning:
       'The election connection to another server broke. That server probably crashed, stopped or restarted.',
-    lookAt: "That server's log just before this time.",
+    whatToCheck: "That server's log just before this time.",
     landmark: 'Connection to server {peerMyid} lost',
     distinctive: true,
     scan: true,
@@ -137,7 +137,7 @@ export const electionChannel = [
     versions: '3.5.8, 3.6.1 and later',
     meaning:
       'Two servers have the same myid, or this server connected to itself. Each myid file must hold the N of the server.N line of its own host.',
-    lookAt: "The `myid` file in each server's data directory.",
+    whatToCheck: "The `myid` file in each server's data directory.",
     landmark: 'Another server has the same myid',
     distinctive: true,
   },
@@ -179,7 +179,7 @@ export const electionChannel = [
     versions: '3.3 and later',
     meaning:
       'This server cannot listen on its election port. "Unresolved address" means that its own name is not in DNS. "Cannot assign requested address" means that its server.N address is not local: check myid, or set quorumListenOnAllIPs=true.',
-    lookAt:
+    whatToCheck:
       'Whether another process is using the port, and whether the address belongs to this host. Then restart this server.',
     landmark: 'Cannot listen on the election port',
     distinctive: true,
@@ -223,7 +223,7 @@ export const electionChannel = [
     versions: '3.3 and later',
     meaning:
       'The handshake on the election port failed. Possible causes are a port scanner, TLS on only one side, a rejected certificate, or SASL credentials that differ (SaslException).',
-    lookAt:
+    whatToCheck:
       'Whether the address belongs to an ensemble member with different TLS settings or to an unrelated host.',
     distinctive: true,
   },

@@ -19,7 +19,7 @@ export const learnerAnomalies = [
     versions: '3.3 and later',
     meaning:
       'The peer on the quorum port does not follow the learner protocol. It may be a port scanner or a faulty server.',
-    lookAt: 'The address in the thread name.',
+    whatToCheck: 'The address in the thread name.',
     distinctive: true,
     scan: true,
   },
@@ -63,7 +63,7 @@ export const learnerAnomalies = [
     versions: 'all',
     meaning:
       'The leader committed a different transaction than the next one pending on this follower, so the process exits with code 12.',
-    lookAt: "This follower's disk and data directory, if it happens again.",
+    whatToCheck: "This follower's disk and data directory, if it happens again.",
     landmark: 'Fatal: commit mismatch',
     distinctive: true,
     scan: 'unlimited',
@@ -90,7 +90,7 @@ export const learnerAnomalies = [
     templates: ['Server failed to authenticate quorum learner, addr: {address}, closing connection'],
     versions: '3.4.10 and later',
     meaning: 'A learner failed SASL authentication and was rejected.',
-    lookAt: "That server's JAAS file, keytab and Kerberos tickets.",
+    whatToCheck: "That server's JAAS file, keytab and Kerberos tickets.",
     distinctive: true,
   },
   {
@@ -173,7 +173,7 @@ export const learnerAnomalies = [
     versions: 'patched builds of 3.5.9',
     meaning:
       "How long this server took to reply to the leader's ping, in ms. Time not spent in the write went to building the session list, logging, or a JVM or host pause.",
-    lookAt: "This server's GC log, the disk that it logs to, and how many sessions the ping carried.",
+    whatToCheck: "This server's GC log, the disk that it logs to, and how many sessions the ping carried.",
     loggedAtEnd: true,
     distinctive: true,
     scan: true,

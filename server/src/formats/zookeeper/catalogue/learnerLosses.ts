@@ -11,7 +11,7 @@ export const learnerLosses = [
     versions: '3.3 to 3.6.4',
     meaning:
       'The leader lost the learner whose address is in the thread name. "Read timed out" means that nothing arrived from that learner for tickTime × syncLimit (initLimit during the sync).',
-    lookAt:
+    whatToCheck:
       "That learner's log and GC log just before this time. If it later logs `Broken pipe` or `EOFException`, it probably paused or froze. If it also logs `Read timed out`, suspect the network.",
     landmark: 'Learner lost[: {address}]',
     distinctive: true,
@@ -26,7 +26,7 @@ export const learnerLosses = [
     versions: '3.6 and later',
     meaning:
       'The leader lost the learner whose address is in the thread name. "Read timed out" means that nothing arrived from that learner for tickTime × syncLimit (initLimit during the sync).',
-    lookAt:
+    whatToCheck:
       "That learner's log and GC log just before this time. If it later logs `Broken pipe` or `EOFException`, it probably paused or froze. If it also logs `Read timed out`, suspect the network.",
     landmark: 'Learner lost[: {address}]',
     distinctive: true,
@@ -41,7 +41,7 @@ export const learnerLosses = [
     versions: '3.3 and later',
     meaning:
       'The leader closed its connection to this learner. GOODBYE is logged whenever such a connection ends, whatever the cause.',
-    lookAt: 'The preceding line, which usually shows why.',
+    whatToCheck: 'The preceding line, which usually shows why.',
     landmark: 'GOODBYE[ to {address}]',
     distinctive: true,
     scan: true,
@@ -70,7 +70,7 @@ export const learnerLosses = [
     versions: '3.4.6 and later',
     meaning:
       "The leader dropped a learner that did not acknowledge a proposal within tickTime × syncLimit. Check that learner's disk.",
-    lookAt: "`fsync-ing the write ahead log` in that learner's log.",
+    whatToCheck: "`fsync-ing the write ahead log` in that learner's log.",
     landmark: 'Learner dropped: transaction timeout[ ({address})]',
     distinctive: true,
     scan: true,
@@ -131,7 +131,7 @@ export const learnerLosses = [
     versions: '3.1 and later',
     meaning:
       "This server could not connect to the leader's quorum port. One or two failures are normal right after an election. If they go on while votes arrive, that port is blocked or the address is out of date.",
-    lookAt:
+    whatToCheck:
       'Whether the elected server had started leading by then, and whether its quorum port (usually 2888) is reachable.',
     landmark: 'Leader unreachable[ at {address}]',
     distinctive: true,

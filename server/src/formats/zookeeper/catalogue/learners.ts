@@ -112,7 +112,7 @@ export const learners = [
     versions: 'all',
     meaning:
       'The learner is too far behind, so the leader sends the whole database. This is slow and puts load on the network and the disk.',
-    lookAt: 'Why the learner was out of the quorum for so long.',
+    whatToCheck: 'Why the learner was out of the quorum for so long.',
     distinctive: true,
     scan: true,
   },
@@ -137,7 +137,7 @@ export const learners = [
     templates: ['Getting a snapshot from leader {zxid}', 'Getting a snapshot from leader'],
     versions: 'all; includes the zxid from 3.4.11 and 3.5.4',
     meaning: 'This server was too far behind, so it is receiving the whole database from the leader.',
-    lookAt: 'Why this server was out of the quorum for so long.',
+    whatToCheck: 'Why this server was out of the quorum for so long.',
     landmark: 'Receiving a snapshot from the leader',
     distinctive: true,
     scan: true,
@@ -166,7 +166,7 @@ export const learners = [
     versions: 'all',
     meaning:
       'This server discards its transactions after this zxid because they were never committed. Any session expirations among them never took effect.',
-    lookAt:
+    whatToCheck:
       'The preceding lines. Often this server was still acting as leader after the others had elected a new one.',
     landmark: 'Log truncated to {zxid}',
     distinctive: true,
@@ -181,7 +181,7 @@ export const learners = [
     versions: 'all',
     meaning:
       'The uncommitted end of the transaction log could not be removed, so the process exits with code 13.',
-    lookAt: 'Disk errors. The server may need a [resync](causes.md#resync).',
+    whatToCheck: 'Disk errors. The server may need a [resync](causes.md#resync).',
     landmark: 'Fatal: cannot truncate the transaction log',
     distinctive: true,
     scan: 'unlimited',
@@ -198,7 +198,7 @@ export const learners = [
     versions: 'all; includes the whole packet from 3.5',
     meaning:
       'The leader sent a packet other than DIFF, SNAP or TRUNC at the start of the sync, so the process exits with code 13.',
-    lookAt: "The ZooKeeper versions of both servers, and the leader's log at the same time.",
+    whatToCheck: "The ZooKeeper versions of both servers, and the leader's log at the same time.",
     landmark: 'Fatal: unexpected packet from the leader',
     distinctive: true,
     scan: 'unlimited',

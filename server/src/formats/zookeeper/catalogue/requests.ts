@@ -11,11 +11,11 @@ export const requests = [
       'Detected pause in JVM or host machine (eg GC): pause of approximately {ms} ms, total pause: info level: {infoPauses:n}, warn level: {warnPauses:n}',
       'Detected pause in JVM or host machine (eg GC): pause of approximately {ms}ms{rest}',
     ],
-    next: ["GC pool '{gcPool:text}' had collection(s): count={gcCount:n} time={gcMs:n}ms"],
+    nextLineTemplates: ["GC pool '{gcPool:text}' had collection(s): count={gcCount:n} time={gcMs:n}ms"],
     versions: '3.5.10, 3.6 and later; off unless jvm.pause.monitor is set',
     meaning:
       'The whole process paused or froze for this long before this line. "No GCs detected" points to the host rather than GC. A forward clock jump looks the same.',
-    lookAt:
+    whatToCheck:
       "This server's GC log. If it shows no such pause, the host probably froze. Check for swapping, disk stalls and VM migration.",
     landmark: 'JVM or host pause: {durationMs} ms',
     loggedAtEnd: true,
@@ -74,7 +74,7 @@ export const requests = [
     ],
     versions: '3.1 and later',
     meaning: 'The server failed to process a request. The request dump may contain user data.',
-    lookAt: 'The exception below this line.',
+    whatToCheck: 'The exception below this line.',
     distinctive: true,
   },
   {
@@ -86,7 +86,7 @@ export const requests = [
     versions: '3.5 and later',
     meaning:
       'The commit processor stopped after an exception. This server commits nothing until its role ends.',
-    lookAt: 'The exception below this line. Then restart this server.',
+    whatToCheck: 'The exception below this line. Then restart this server.',
     landmark: 'Commit processor stopped',
     distinctive: true,
   },

@@ -11,7 +11,7 @@ export const roleLosses = [
     versions: '3.0 and later; observers from 3.3',
     meaning:
       'This server lost its leader and stopped serving clients. "Read timed out" means that it timed out waiting for the leader. An EOF or a reset means that the leader closed the connection.',
-    lookAt:
+    whatToCheck:
       "The leader's log at the same time. If all followers lost the leader at once, check the leader and its network. If only this one did, check this host for GC pauses, freezes and network problems.",
     landmark: 'Leader lost',
     distinctive: true,
@@ -49,11 +49,11 @@ export const roleLosses = [
     levels: ['INFO'],
     classes: ['Leader'],
     templates: ['Shutdown called. For the reason {reason:rest}', 'Shutdown called'],
-    next: ['java.lang.Exception: shutdown Leader! reason: {reason:rest}'],
+    nextLineTemplates: ['java.lang.Exception: shutdown Leader! reason: {reason:rest}'],
     versions: '3.1 and later; the reason is on the next line up to 3.5.10',
     meaning:
       'The leader stepped down for the given reason. Too few synced followers means that the leader or its followers were down, isolated, paused or frozen.',
-    lookAt: "The followers' logs at the same time, and this server's GC log.",
+    whatToCheck: "The followers' logs at the same time, and this server's GC log.",
     landmark: 'Leader stepped down[: {reason}]',
     harmless: true,
     scan: 'unlimited',
@@ -91,7 +91,7 @@ export const roleLosses = [
     versions: '3.4 and later',
     meaning:
       "The leader's epoch is older than the one this server has already accepted. A data directory was probably lost or restored from an older copy. Find out which servers have the right data before you move any aside.",
-    lookAt:
+    whatToCheck:
       'The `acceptedEpoch` and `currentEpoch` files on all servers, and whether a data directory was restored.',
     landmark: 'Leader proposed an older epoch',
     distinctive: true,
@@ -106,7 +106,7 @@ export const roleLosses = [
     versions: '3.0 and later',
     meaning:
       'This server cannot lead. The quorum port is already in use, or the address does not belong to this host.',
-    lookAt: 'Which process is listening on the port (`ss -ltnp`).',
+    whatToCheck: 'Which process is listening on the port (`ss -ltnp`).',
     landmark: 'Cannot bind the quorum port',
     distinctive: true,
   },
@@ -133,7 +133,7 @@ export const roleLosses = [
     templates: ['Unexpected exception'],
     versions: 'all',
     meaning: "An exception ended this server's role. A new election follows.",
-    lookAt: 'The exception below this line.',
+    whatToCheck: 'The exception below this line.',
     landmark: 'Role ended by an exception',
     scan: true,
   },

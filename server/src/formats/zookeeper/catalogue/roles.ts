@@ -136,7 +136,7 @@ export const roles = [
     versions: '3.4 and later',
     meaning:
       'This server has no quorum and falls back to read-only mode, in which reads may return stale data. "Attempting to start" takes effect only if no leader is found soon.',
-    lookAt: 'The network between this server and the others.',
+    whatToCheck: 'The network between this server and the others.',
     landmark: 'Read-only mode',
     distinctive: true,
     scan: 'unlimited',

@@ -30,13 +30,13 @@ export interface CatalogueRow {
   readonly classes: readonly string[];
   readonly templates: readonly string[];
   /** Templates of an optional next line that completes the message. */
-  readonly next?: readonly string[];
+  readonly nextLineTemplates?: readonly string[];
   /** The versions that print it, as readable text. */
   readonly versions: string;
   /** The message's meaning, in one to three short sentences with the answer first. Hovers show it. */
   readonly meaning: string;
   /** Advice on what to check next, in Markdown. Only docs/zookeeper-messages.md shows it. */
-  readonly lookAt?: string;
+  readonly whatToCheck?: string;
   /**
    * Its label in the outline, if it is an important event. `{field}` is filled in, and `[: {field}]` only if
    * known.

@@ -103,7 +103,7 @@ export const security = [
     versions: '3.4.10, 3.5.4 and later',
     meaning:
       'SASL authentication between this server and another server failed. "Mismatched response" means that the passwords in their JAAS files differ. For a GSS error, check the keytabs and the clocks.',
-    lookAt: 'The JAAS files, keytabs and Kerberos tickets on both servers.',
+    whatToCheck: 'The JAAS files, keytabs and Kerberos tickets on both servers.',
     distinctive: true,
   },
   {
@@ -147,7 +147,7 @@ export const security = [
     versions: '3.5.5 and later',
     meaning:
       'TLS could not be initialized. Check the location, password and type of the keystore and the truststore, and that this process can read them.',
-    lookAt: 'The `ssl.*` settings, and whether the process can read the keystore and the truststore.',
+    whatToCheck: 'The `ssl.*` settings, and whether the process can read the keystore and the truststore.',
     landmark: 'TLS setup failed',
     distinctive: true,
   },
@@ -160,7 +160,7 @@ export const security = [
     templates: ['cnxn.saslServer is null: {problem:rest}'],
     versions: '3.4 and later',
     meaning: 'A client tried to authenticate with SASL, but SASL is not configured on this server.',
-    lookAt: 'The `Server` section of the JAAS configuration.',
+    whatToCheck: 'The `Server` section of the JAAS configuration.',
     distinctive: true,
     scan: true,
   },

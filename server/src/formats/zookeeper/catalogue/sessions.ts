@@ -111,7 +111,7 @@ export const sessions = [
     versions: '3.3 and later',
     meaning:
       'The client could not resume its session. The session has expired, or the session password was wrong.',
-    lookAt: 'When and where the session expired. Search all logs for its id.',
+    whatToCheck: 'When and where the session expired. Search all logs for its id.',
     distinctive: true,
   },
   {
@@ -135,7 +135,7 @@ export const sessions = [
     versions: 'all',
     meaning:
       'The leader is expiring this session because it saw no request or ping within the session timeout. The expiry takes effect only if the leader still has a quorum.',
-    lookAt:
+    whatToCheck:
       "The client's log at the same time. If many sessions expire at once, check the servers that they were connected to, and the network.",
     distinctive: true,
     scan: 'counted',
@@ -226,7 +226,7 @@ export const sessions = [
     versions: '3.3 and later',
     meaning:
       'A client request failed. NoNode, NodeExists and BadVersion are normal for many applications. "Session moved" and "Session expired" are worth investigating.',
-    lookAt: 'The error at the end of the line.',
+    whatToCheck: 'The error at the end of the line.',
     distinctive: true,
   },
   {

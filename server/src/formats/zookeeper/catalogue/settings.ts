@@ -76,7 +76,7 @@ export const settings = [
     versions: '3.4 and later',
     meaning:
       'Autopurge deletes old snapshots and transaction logs every autopurge.purgeInterval hours. This can cause a burst of disk I/O.',
-    lookAt: 'Whether the disk is slow at these times.',
+    whatToCheck: 'Whether the disk is slow at these times.',
     distinctive: true,
   },
   {
@@ -203,7 +203,7 @@ export const settings = [
     versions: '3.4 and later',
     meaning:
       'The data directory had no epoch file. This is normal for a new server or an upgrade. Otherwise files were lost.',
-    lookAt: 'Whether `dataDir` in `zoo.cfg` points to the right directory.',
+    whatToCheck: 'Whether `dataDir` in `zoo.cfg` points to the right directory.',
     distinctive: true,
   },
   {

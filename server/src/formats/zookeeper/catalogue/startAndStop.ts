@@ -11,7 +11,7 @@ export const startAndStop = [
     versions: '3.2 and later',
     meaning:
       'A new server process started. If no clean shutdown is logged before this line, the previous process crashed, or was killed or restarted. A standalone server logs this line twice.',
-    lookAt: "The host's system log, for an OOM kill or a reboot that ended the previous process.",
+    whatToCheck: "The host's system log, for an OOM kill or a reboot that ended the previous process.",
     landmark: 'Server process started',
     distinctive: true,
     scan: 'unlimited',
@@ -59,7 +59,7 @@ export const startAndStop = [
     versions: '3.2 and later',
     meaning:
       'The configuration defines no ensemble. This is expected for a single server, and a mistake for an ensemble member.',
-    lookAt: 'The `server.N` lines in `zoo.cfg`.',
+    whatToCheck: 'The `server.N` lines in `zoo.cfg`.',
     distinctive: true,
     scan: 'unlimited',
   },
@@ -123,7 +123,7 @@ export const startAndStop = [
     versions: '3.4 and later',
     meaning:
       'The server failed to start, or its main thread failed, and the process exits. The last "Caused by" names the reason, such as a missing myid file, an unwritable data directory, damaged data or a port in use.',
-    lookAt: 'The exception below this line, then `zoo.cfg`, the `myid` file and the data directory.',
+    whatToCheck: 'The exception below this line, then `zoo.cfg`, the `myid` file and the data directory.',
     landmark: 'Fatal: {problem}',
     distinctive: true,
     scan: 'unlimited',
@@ -149,7 +149,7 @@ export const startAndStop = [
     versions: '3.4 and later',
     meaning:
       'A snapshot, transaction log or epoch file is damaged or unreadable, so the server cannot start. Check permissions and free space.',
-    lookAt:
+    whatToCheck:
       'The exception below this line, and the health of the disk. The server may need a [resync](causes.md#resync).',
     landmark: 'Cannot load the database from disk',
     distinctive: true,
