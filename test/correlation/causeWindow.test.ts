@@ -22,7 +22,8 @@ const leaderLog = (addLines: (log: ServerLog) => ServerLog, suffix = ''): string
   addLines(new ServerLog(9, '10.255.0.143:2181').peer('10:00:00,000', 'QuorumPeer', 'LEADING')).text + suffix;
 
 /**
- * The log of server 8, which follows from 10:00:01. With `synchronised`, it logs that it finished syncing.
+ * The log of server 8, which follows from 10:32:00. Unless `synchronised`, it rejoins at 10:32:11 and never
+ * finishes that sync.
  */
 const followerLog = (synchronised: boolean): ServerLog => {
   const log = new ServerLog(8, '10.255.0.141:2181').peer('10:00:00,500', 'QuorumPeer', 'LOOKING');
@@ -172,9 +173,9 @@ describe('the window of a line that reports a timeout', () => {
   });
 
   it('begins with the stall that a slow ping, a slow fsync or a JVM pause reports', async () => {
-    const at = (source: string, message: string): string =>
+    const logWithWarning = (source: string, message: string): string =>
       leaderLog((log) => log.line('10:32:31,666', source, message, 'WARN'));
-    const ping = at(
+    const ping = logWithWarning(
       'QuorumPeer[myid=9](plain=10.255.0.143:2181)(secure=disabled):Follower',
       'Follower ping() takes 12876',
     );
@@ -183,7 +184,7 @@ describe('the window of a line that reports a timeout', () => {
       ahead: 5_000,
       reason: '±5 s around the reported duration of 12.9 s',
     });
-    const fsync = at(
+    const fsync = logWithWarning(
       'SyncThread:9:FileTxnLog',
       'fsync-ing the write ahead log in SyncThread:9 took 2300ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide',
     );

@@ -121,7 +121,11 @@ const answerOf = (parts: Partial<IncidentsAnswer>): IncidentsAnswer =>
 
 const blocksOf = (parts: Partial<IncidentsAnswer>, layout: Partial<OutputStyle> = {}): OutputBlock[] => [
   { text: answerHeading(answerOf(parts), 'UTC') },
-  ...findingBlocks(answerOf(parts), { ...outputStyleFor('UTC', String), explains: false, ...layout }),
+  ...findingBlocks(answerOf(parts), {
+    ...outputStyleFor('UTC', String),
+    showsExplanations: false,
+    ...layout,
+  }),
 ];
 
 const textOf = (...args: Parameters<typeof blocksOf>): string => asText(blocksOf(...args));
@@ -364,7 +368,7 @@ describe('hostile log text in any field', () => {
             },
           ],
         },
-        { explains: true, isFull: true },
+        { showsExplanations: true, isFull: true },
       );
       const page = { title: sentence, blocks };
       const rows = toAssistantRows(blocks).join('\n');

@@ -99,7 +99,7 @@ export interface ClockStep {
   is: 'back' | 'moved' | 'order';
   /** The minimum size of the change, in ms. Negative if the clock was set back. */
   by: number;
-  /** It happened between these instants, on the server's own clock. */
+  /** The step happened between these instants, on the server's own clock. */
   after: number;
   before: number;
   /** The first record after it, if a file shows the change. */

@@ -82,7 +82,10 @@ export interface Correlation {
    * clocks.
    */
   keyLines?: KeyLine[];
-  /** Present if the pivot reports a duration that pauses overlap: one for each server, the pivot's own server first. */
+  /**
+   * Present if the pivot reports a duration that pauses overlap: one for each server, the pivot's own server
+   * first.
+   */
   overlappingPauses?: OverlappingPause[];
   /**
    * Present if the servers of the logs were not known yet, so that no `member` is set. `logLens/settled`

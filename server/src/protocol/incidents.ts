@@ -6,7 +6,10 @@ export interface IncidentsParams {
   to?: number;
 }
 
-/** Incidents from the newest part of large logs, sent as `$/progress` while the rest is read. The complete answer replaces them. */
+/**
+ * Incidents from the newest part of large logs, sent as `$/progress` while the rest is read. The complete
+ * answer replaces them.
+ */
 export interface NewestIncidents {
   /** In time order. */
   incidents: Pick<Incident, 'from' | 'kind' | 'title' | 'words'>[];
@@ -90,7 +93,7 @@ export interface Recurrence {
   title: string;
   /** `Server 8 froze 7 times, for 11 to 15 s, about every 80 s. The quorum was kept.` */
   words: string;
-  /** What most occurrences share, the strongest first. These are correlations, not causes. */
+  /** The traits that most occurrences share, the strongest first. These are correlations, not causes. */
   inCommon: CommonTrait[];
   /** Sentences about the causes that the logs rule out. */
   ruledOut: string[];
@@ -136,9 +139,14 @@ export interface Incident {
   to: number;
   /** Present if it is still ongoing when the logs end. */
   open?: true;
-  /** Present when the logs do not show when it ended, as in an excerpt. `to` is then the last line about it, not its end. */
+  /**
+   * Present when the logs do not show when it ended, as in an excerpt. `to` is then the last line about it,
+   * not its end.
+   */
   endUnknown?: true;
-  /** Present when the logs do not show whether the quorum was kept. `noWritesMs` is then 0 and means nothing. */
+  /**
+   * Present when the logs do not show whether the quorum was kept. `noWritesMs` is then 0 and means nothing.
+   */
   quorumUnknown?: true;
   kind:
     | 'leader-lost'
@@ -164,7 +172,9 @@ export interface Incident {
   sessionsExpired: number;
   /** Set if more sessions may have expired, because a limit left some lines out. */
   sessionsExpiredAtLeast?: true;
-  /** What happened, in a few sentences: `Server 4 paused for 15.7 s (Full GC). It rejoined after 15.8 s. …`. */
+  /**
+   * What happened, in a few sentences: `Server 4 paused for 15.7 s (Full GC). It rejoined after 15.8 s. …`.
+   */
   words: string;
   /** The sentences of `words` that state the impact. */
   impact?: string[];
@@ -223,7 +233,10 @@ export interface Pattern {
   at: LineLocation;
   /** The index of the incident in which it first appears. */
   newIn?: number;
-  /** Present when only the newest part of large logs was counted. `from` and `at` are then the first in that part. */
+  /**
+   * Present when only the newest part of large logs was counted. `from` and `at` are then the first in that
+   * part.
+   */
   atLeast?: true;
 }
 
@@ -307,7 +320,10 @@ export type Risk = 'data' | 'outage' | 'security';
 /** One step of the advice for a cause. */
 export interface Step {
   words: string;
-  /** For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `NEW_DIR` are placeholders. */
+  /**
+   * For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `NEW_DIR` are
+   * placeholders.
+   */
   command?: string;
   risk?: Risk;
   /** Present for the script that records the next occurrence. An answer shows it once, at its end. */

@@ -98,7 +98,10 @@ export interface LastRole {
 export interface NodeRole {
   from: number;
   to: number;
-  /** `starting`, `looking`, `following`, `leading`, `observing`, `standalone`, `read-only`, `down` or `unknown`. */
+  /**
+   * `starting`, `looking`, `following`, `leading`, `observing`, `standalone`, `read-only`, `down` or
+   * `unknown`.
+   */
   role: string;
   epoch?: number;
   /** When it began to serve clients in this role. */
@@ -128,7 +131,10 @@ export interface NodeConflict {
 
 /** One fact about a server, with its first occurrence and how often it appears in what was read. */
 export interface NodeEvidence {
-  /** `myid`, `client`, `quorum`, `election`, `seen`, `host`, `ZooKeeper`, `JDK`, `mode`, `tickTime`, `initLimit`, `syncLimit`. */
+  /**
+   * `myid`, `client`, `quorum`, `election`, `seen`, `host`, `ZooKeeper`, `JDK`, `mode`, `tickTime`,
+   * `initLimit`, `syncLimit`.
+   */
   what: string;
   value: string;
   count: number;

@@ -43,13 +43,18 @@ export interface PageParams {
   zoneOffsetMinutes?: number;
 }
 
-/** A page for an editor to show. All log text in it is escaped, and its only links are `command:` links of {@link PAGE_COMMANDS}. */
+/**
+ * A page for an editor to show. All log text in it is escaped, and its only links are `command:` links of
+ * {@link PAGE_COMMANDS}.
+ */
 export interface EditorPage {
   /** Plain text, for its tab. */
   title: string;
   /** HTML without a script. */
   body: string;
-  /** CSS whose colours are variables: `--text`, `--soft`, `--line`, `--page` and those of the timeline strip. */
+  /**
+   * CSS whose colours are variables: `--text`, `--soft`, `--line`, `--page` and those of the timeline strip.
+   */
   style: string;
 }
 

@@ -6,7 +6,7 @@ export interface SessionParams {
   id: string;
 }
 
-/** What a session id encodes, and what the logs show about the session. */
+/** A decoded session id, with the session's history from the logs. */
 export interface SessionAnswer {
   id: string;
   myid: number;
@@ -51,7 +51,10 @@ export interface SessionDisruption {
   words: string;
   /** Sentences about the znodes that the expiry deleted, and which client took them over. */
   impact?: string[];
-  /** The ephemeral znodes that the expiry deleted; at most 20. Transaction logs list them from ZooKeeper 3.6 on. */
+  /**
+   * The ephemeral znodes that the expiry deleted; at most 20. Transaction logs list them from ZooKeeper 3.6
+   * on.
+   */
   ephemerals?: string[];
   /** The lines that prove it, in time order. */
   lines: IncidentLine[];
@@ -95,8 +98,8 @@ export interface SessionLocation {
 /** A step in a session's history, merged across all logs that record it. */
 export interface SessionStep extends SessionLocation {
   /**
-   * `created`, `established`, `requested`, `renewing`, `upgraded`, `moved`, `refused`, `password-wrong`, `expired`, `ended`, `closing`,
-   * `closed-by-server`, `expired-by-force`, `client-left` or `disconnected`.
+   * `created`, `established`, `requested`, `renewing`, `upgraded`, `moved`, `refused`, `password-wrong`,
+   * `expired`, `ended`, `closing`, `closed-by-server`, `expired-by-force`, `client-left` or `disconnected`.
    */
   kind: string;
   /** The text to display: `moved to server 8`. */

@@ -44,7 +44,7 @@ export interface ConnectionsAround {
   /** A lower bound on the number of connections that were skipped. */
   readonly more: number;
   /** True when not everything in the window was read. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
   /** Logs that measure connections and have data in the window. */
   readonly covering: readonly LogFile[];
   /** All logs that measure connections. */
@@ -66,8 +66,8 @@ export const connectionWindowAround = (at: Instant): Interval => ({
 const CONCURRENCY = 2;
 
 /**
- * Finds the connections of the endpoint `end` around a time in all logs, or only the connection to `peer`. Rejects
- * with the signal's reason.
+ * Finds the connections of the endpoint `end` around a time in all logs, or only the connection to `peer`.
+ * Rejects with the signal's reason.
  */
 export async function connectionsAround(
   logs: readonly LogFile[],
@@ -123,8 +123,8 @@ export async function connectionsAround(
   // The maximum and not the sum, because the logs of both ends may have skipped the same connections.
   const more = Math.max(0, ...answers.map(({ sockets }) => sockets.more));
   const covering = answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log);
-  const isCut = answers.some(({ sockets }) => sockets.unread.length > 0);
-  return { at, window, connections, more, isCut, covering, measuring, skipped };
+  const isTruncated = answers.some(({ sockets }) => sockets.unread.length > 0);
+  return { at, window, connections, more, isTruncated, covering, measuring, skipped };
 }
 
 interface LogSockets {

@@ -26,7 +26,10 @@ export interface LookBack {
   readonly reason: string;
 }
 
-/** Identifies the servers. Resolves with `pending` when that takes too long for this answer, and with undefined when it fails. */
+/**
+ * Identifies the servers. Resolves with `pending` when that takes too long for this answer, and with
+ * undefined when it fails.
+ */
 export type GetEnsemble = () => Promise<Ensemble | 'pending' | undefined>;
 
 /**

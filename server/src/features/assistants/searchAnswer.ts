@@ -56,6 +56,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   const matchingFiles = results.filter(({ count }) => count > 0);
   const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);
+  // The query is sanitised and shortened like log text, but shown without the mark and its space.
   const query = markedQuote(text).slice(2);
   if (total === 0)
     return [
@@ -67,9 +68,10 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
       .trim();
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const maxPerLog = Math.max(1, Math.floor(MAX_SHOWN / matchingFiles.length));
-  const sections = matchingFiles.map(({ uri, count, records, isCut }) => {
+  const sections = matchingFiles.map(({ uri, count, records, isTruncated }) => {
     const shown = records.slice(0, maxPerLog).map((record) => `  ${describeRecord(record, zone)}`);
-    const lines = count === 1 ? t('1 line') : isCut ? t('at least {0} lines', count) : t('{0} lines', count);
+    const lines =
+      count === 1 ? t('1 line') : isTruncated ? t('at least {0} lines', count) : t('{0} lines', count);
     const heading = `${formatLocation(context, { uri })}: ${lines}`;
     return [
       heading,
@@ -79,7 +81,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   });
   return joinWithinLimit(
     [
-      matchingFiles.some(({ isCut }) => isCut)
+      matchingFiles.some(({ isTruncated }) => isTruncated)
         ? t(
             '"{0}" appears on at least {1} lines in {2} of {3}.',
             query,
@@ -114,8 +116,8 @@ function parseQuery(text: string): { readonly needles: string[]; readonly target
     return { needles: [text], ...(target ? { target } : {}) };
   }
   const target = BigInt(`0x${digits}`);
-  const forms = digits.length < SESSION_DIGITS ? printedZxids(target) : printedForms(target);
-  return { needles: [...new Set([trimmed, ...forms])], target };
+  const spellings = digits.length < SESSION_DIGITS ? printedZxids(target) : printedForms(target);
+  return { needles: [...new Set([trimmed, ...spellings])], target };
 }
 
 /** The minimum number of hex digits in a session id. */

@@ -25,7 +25,7 @@ export interface FileMatches {
   /** The number of matching lines. */
   readonly count: number;
   /** True if counting stopped at the limit. */
-  readonly isCut?: boolean;
+  readonly isTruncated?: boolean;
   /**
    * The first matches, each with the number of the matching line. `message` is that whole line, unless the
    * record's own message shows the match.
@@ -71,7 +71,7 @@ export async function searchWholeFile(
     const record = await recordOfLine(context, file, line, texts);
     if (record) records.push(record);
   }
-  return { uri: file.uri, count, records, isCut: count >= limit };
+  return { uri: file.uri, count, records, isTruncated: count >= limit };
 }
 
 /** Whether the record's message or level shows the match, so that the whole line is not needed. */

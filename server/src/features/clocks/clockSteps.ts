@@ -9,6 +9,7 @@ import { skewText } from '../../workspace/clocks/skew/skewTexts.ts';
  * has no single skew.
  */
 export function withClockSteps(node: NodeClock, serverSteps: readonly ServerStep[]): NodeClock {
+  // A step in the same direction as a known one is taken to be that step.
   const added = serverSteps.filter(
     ({ source, byMs }) => source !== 'timestamps' && !node.steps.some(({ by }) => by > 0 === byMs > 0),
   );

@@ -108,10 +108,10 @@ function silentSection(logs: readonly LogHits[], format: EvidenceFormat, style: 
 const logHeading = (log: LogHits, { nameOf }: OutputStyle): string =>
   `${logTitle(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
 
-function correlationTitle({ pivot, window }: Correlation, { moment, nameOf }: OutputStyle): string {
-  if (pivot.uri === undefined) return t('Around {0} ({1})', moment(pivot.instant), window.reason);
+function correlationTitle({ pivot, window }: Correlation, { dateTime, nameOf }: OutputStyle): string {
+  if (pivot.uri === undefined) return t('Around {0} ({1})', dateTime(pivot.instant), window.reason);
   const location = `${logTitle(pivot, nameOf(pivot.uri))}${lineSuffix(pivot)}`;
-  return t('Around {0} on {1} ({2})', moment(pivot.instant), location, window.reason);
+  return t('Around {0} on {1} ({2})', dateTime(pivot.instant), location, window.reason);
 }
 
 function hitBlocks(

@@ -46,7 +46,10 @@ interface KeyLineCandidate {
   readonly highlight: KeyLine;
 }
 
-/** Chooses the lines that explain a moment: `highlights` by importance, and the best five as `keyLines` in time order. */
+/**
+ * Chooses the lines that explain a moment: `highlights` by importance, and the best five as `keyLines` in
+ * time order.
+ */
 export async function chooseKeyLines(
   answer: Correlation,
   context: KeyLineContext,

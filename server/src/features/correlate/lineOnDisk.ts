@@ -16,8 +16,8 @@ const MAX_BLOCKS = 64;
 /**
  * Updates the line in `params` to its position on disk, since the file may have been rotated or rewritten.
  *
- * `openDocument` returns the lines of an open document. Rejects with {@link CannotAnswer} if the file no longer
- * has the line.
+ * `openDocument` returns the lines of an open document. Rejects with {@link CannotAnswer} if the file no
+ * longer has the line.
  */
 export async function withLineOnDisk<Params>(
   snapshot: Snapshot,

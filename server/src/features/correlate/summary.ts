@@ -11,7 +11,7 @@ import {
   evidenceQuote,
   incidentEntry,
   type OutputStyle,
-  nextTimeBlocks,
+  recordingScriptBlocks,
   quoteSection,
 } from '../render/incidentBlocks.ts';
 
@@ -34,7 +34,7 @@ export function summaryBlocks(
     ),
     ...listSection(t('Other logs'), otherLogRows(answer)),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
-    ...nextTimeBlocks(incident ? [incident] : []),
+    ...recordingScriptBlocks(incident ? [incident] : []),
   ];
 }
 
@@ -93,7 +93,7 @@ function otherLogRows({ logs }: Correlation): string[] {
             : t('{0} with {1} lines in the window', logCountText(near), lines),
         ]),
     ...(silent.length === 0 ? [] : [t('{0} with nothing near this time', logCountText(silent))]),
-    ...unreadRows(logs),
+    ...unusableLogRows(logs),
   ];
 }
 
@@ -109,7 +109,7 @@ export function clockRows({ logs, pivot }: Correlation, format: EvidenceFormat):
   return [...new Set(rows)];
 }
 
-export const unreadRows = (logs: readonly LogHits[]): string[] =>
+export const unusableLogRows = (logs: readonly LogHits[]): string[] =>
   logs
     .filter(({ landing }) => isUnusable(landing))
     .map(({ uri, explanation }) => t('{0}: {1}', uri.slice(uri.lastIndexOf('/') + 1), explanation));

@@ -3,8 +3,13 @@ import { isSameLine } from '../../facts/evidence.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import type { Page } from '../render/blocks.ts';
-import { evidenceQuote, incidentEntry, nextTimeBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
-import { clockRows, unreadRows, describeZone } from './summary.ts';
+import {
+  evidenceQuote,
+  incidentEntry,
+  recordingScriptBlocks,
+  type OutputStyle,
+} from '../render/incidentBlocks.ts';
+import { clockRows, unusableLogRows, describeZone } from './summary.ts';
 
 /**
  * Lays out a correlation for a ticket: the incident, the evidence from all servers in time order, and notes
@@ -24,19 +29,19 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
     ...otherClocks.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
     ...(answer.window.notes ?? []),
     ...clockRows(answer, 'markdown'),
-    ...unreadRows(logs.filter(({ uri }) => !unread.some((file) => file.uri === uri))),
+    ...unusableLogRows(logs.filter(({ uri }) => !unread.some((file) => file.uri === uri))),
     ...unread.map(({ uri, reason }) => t('{0}: {1}', style.nameOf(uri), reason)),
   ];
   return {
     title: incident
-      ? `${style.moment(incident.from)} · ${incident.title}`
-      : t('Around {0}', style.moment(pivot.instant)),
+      ? `${style.dateTime(incident.from)} · ${incident.title}`
+      : t('Around {0}', style.dateTime(pivot.instant)),
     blocks: [
       incident
         ? { entry: incidentEntry({ ...incident, lines }, style) }
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
-      ...nextTimeBlocks(incident ? [incident] : []),
+      ...recordingScriptBlocks(incident ? [incident] : []),
     ],
   };
 }

@@ -44,8 +44,8 @@ const STANDARD_TYPES = [...new Set(Object.values(STANDARD_TYPE_BY_KIND))];
 /**
  * Returns the server's semantic token capabilities.
  *
- * `isOwnClient` is true for our own extension, which declares a type for each kind and requests the visible range.
- * Some other editors request only whole documents.
+ * `isOwnClient` is true for our own extension, which declares a type for each kind and requests the visible
+ * range. Some other editors request only whole documents.
  */
 export const semanticTokenCapabilities = (
   isOwnClient: boolean,

@@ -71,14 +71,17 @@ function mergeRollingChanges(
   return rolling;
 }
 
-/** Adds to each change its effect on the most frequent recurrence. `isCut` says that only the latest incidents are listed. */
+/**
+ * Adds to each change its effect on the most frequent recurrence. `isTruncated` is true if only the latest
+ * incidents are listed.
+ */
 export function withVerdicts(
   changes: readonly FoundChange[],
   {
     incidents,
     recurrences,
-    isCut,
-  }: { incidents: readonly Incident[]; recurrences: readonly Recurrence[]; isCut: boolean },
+    isTruncated,
+  }: { incidents: readonly Incident[]; recurrences: readonly Recurrence[]; isTruncated: boolean },
   cluster: Cluster,
   requestedSpan: Span,
 ): Change[] {
@@ -93,7 +96,7 @@ export function withVerdicts(
     .filter(({ at }, index) => at - (changes[index - 1]?.at ?? -Infinity) > MAX_STEP_GAP_MS)
     .map(({ at }) => at);
   const analysed = {
-    from: isCut ? (incidents[0]?.from ?? requestedSpan.from) : requestedSpan.from,
+    from: isTruncated ? (incidents[0]?.from ?? requestedSpan.from) : requestedSpan.from,
     to: requestedSpan.to,
   };
   const judgements = judgeChanges(

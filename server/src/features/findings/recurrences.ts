@@ -65,7 +65,10 @@ export function findRecurrences(
 /** Only this many of the most frequent recurrences are searched for common traits. */
 const MAX_COMPARED = 3;
 
-/** Adds what the occurrences have in common and what is ruled out. `notes` says what was not compared. Rejects with the signal's reason. */
+/**
+ * Adds what the occurrences have in common and what is ruled out. `notes` says what was not compared. Rejects
+ * with the signal's reason.
+ */
 export async function withComparisons(
   recurrences: readonly Recurrence[],
   all: readonly Incident[],

@@ -36,7 +36,7 @@ export function connectionRows(
   if (!only) {
     const reasonsMissing = new Set(covering.flatMap(({ dialect }) => dialect.connections?.whyMissing ?? []));
     const logs = logNamesText(covering, display);
-    const text = details.isCut
+    const text = details.isTruncated
       ? t('not found in {0} from {1} (only part of the data was searched)', logs, span)
       : t('not found in {0} from {1}', logs, span);
     return {

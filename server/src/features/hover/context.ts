@@ -20,7 +20,7 @@ export interface HoverContext {
   readonly sessions?: HoverSessions;
   /** The 1-based number of the packet on this line. Present only in a capture. */
   readonly frame?: number;
-  /** What the other logs show about an endpoint or a zxid. */
+  /** Information from other logs about the hovered endpoint, zxid or ping. */
   readonly otherLogs?: OtherLogsInfo;
   readonly popup?: Popup | undefined;
 }

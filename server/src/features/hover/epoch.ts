@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 
-/** What the logs show of a leader's epoch. */
+/** The leader and start of one epoch, as far as the logs show them. */
 export interface EpochInfo {
   readonly epoch: number;
   /** The leaders of the epoch. There is more than one only if logs contradict each other. */

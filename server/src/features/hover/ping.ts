@@ -89,7 +89,10 @@ function gcFinding(gc: PingGc | 'reading', nameOf: (uri: string) => string): GcF
 const overlap = ({ from, to }: Pause, span: Interval): number =>
   Math.min(to, span.to) - Math.max(from, span.from);
 
-/** Finds the payload that was logged during a ping: in its own record, or in one above. Pasted records may be wrapped. */
+/**
+ * Finds the payload that was logged during a ping: in its own record, or in one above. Pasted records may be
+ * wrapped.
+ */
 function payloadOf(
   { durationMs }: TimedPing,
   { line: recordLine, endLine, stamp: end }: RecordWithNeighbours['record'],

@@ -159,7 +159,10 @@ function noSpanNote({ ensemble }: Cluster, count: number): string {
     : t('No ZooKeeper server log found, so incidents cannot be detected.');
 }
 
-/** Names the servers whose roles are not known from their own logs: those without a log, and those whose log shows no role. */
+/**
+ * Names the servers whose roles are not known from their own logs: those without a log, and those whose log
+ * shows no role.
+ */
 function missingLogNotes({ servers, serversWithoutLogs, size, ensemble }: Cluster): string[] {
   // Excerpts show neither the size of the ensemble nor whose lines are missing.
   if (size <= servers.length || servers.every(({ hasOnlyExcerpts }) => hasOnlyExcerpts)) return [];

@@ -57,7 +57,10 @@ interface IncidentsOptions extends IncidentsParams {
   readonly isBrief?: boolean;
 }
 
-/** Answers `logLens.incidents`: what happened to each ensemble between two instants. Rejects with the signal's reason. */
+/**
+ * Answers `logLens.incidents`: what happened to each ensemble between two instants. Rejects with the signal's
+ * reason.
+ */
 export async function incidents(
   snapshot: Snapshot,
   params: IncidentsOptions = {},
@@ -109,7 +112,7 @@ async function incidentsOfEnsemble(
   const { recurrences } = recurring;
   const changes = withVerdicts(
     foundChanges,
-    { incidents: described, recurrences, isCut: totalOutages !== undefined },
+    { incidents: described, recurrences, isTruncated: totalOutages !== undefined },
     cluster,
     { from, to },
   );

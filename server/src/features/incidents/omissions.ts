@@ -8,7 +8,9 @@ import { mostCommonZone } from '../servers/cluster.ts';
 
 type Notes = Pick<IncidentsAnswer, 'omissions' | 'notes'>;
 
-/** Says what was left out of the analysis of a span. `extraOmissions` are the omissions of this answer alone. */
+/**
+ * Says what was left out of the analysis of a span. `extraOmissions` are the omissions of this answer alone.
+ */
 export function omissionNotes(
   { cluster, omissions }: ClusterIncidents,
   span: { readonly from: number; readonly to: number },

@@ -149,7 +149,10 @@ const LF = 0x0a;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 
-/** Finds every mention of the search target in notes, which are small text files next to the logs. Rejects with the signal's reason. */
+/**
+ * Finds every mention of the search target in notes, which are small text files next to the logs. Rejects
+ * with the signal's reason.
+ */
 export async function referencesInNotes(
   foreign: readonly Unusable[],
   { inNotes }: SearchTarget,

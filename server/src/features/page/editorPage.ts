@@ -9,7 +9,7 @@ import {
   incidentEntry,
   type OutputStyle,
   outputStyleFor,
-  nextTimeBlocks,
+  recordingScriptBlocks,
   problemEntry,
 } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
@@ -19,7 +19,10 @@ import { findingPage } from './findingPage.ts';
 import { roleChartAround } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 
-/** Writes a page for the editor with the report's renderer, and links its evidence and commands. Rejects with the signal's reason. */
+/**
+ * Writes a page for the editor with the report's renderer, and links its evidence and commands. Rejects with
+ * the signal's reason.
+ */
 export async function editorPage(
   { about, zoneOffsetMinutes = 0 }: PageParams,
   workspace: Workspace,
@@ -47,16 +50,16 @@ export async function editorPage(
   else if ('problem' in shown)
     page = findingPage(
       problemEntry(shown.problem, style, ''),
-      shown.problem.undated ? '' : style.moment(shown.problem.from),
+      shown.problem.undated ? '' : style.dateTime(shown.problem.from),
     );
   else {
     const { incident } = shown;
     const strip = await roleChartAround(incident, zone, snapshot, { signal });
     page = findingPage(
       incidentEntry(incident, style),
-      style.moment(incident.from),
+      style.dateTime(incident.from),
       strip,
-      nextTimeBlocks([incident]),
+      recordingScriptBlocks([incident]),
     );
   }
   return renderPage({ ...page, blocks: [...page.blocks, ...notes.map((text) => ({ text }))] }, uris);

@@ -3,7 +3,12 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { listSection, type OutputBlock, type Page } from '../render/blocks.ts';
 import { changeBlocks, findingBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
-import { answerHeading, nextTimeBlocks, omissionBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
+import {
+  answerHeading,
+  recordingScriptBlocks,
+  omissionBlocks,
+  type OutputStyle,
+} from '../render/incidentBlocks.ts';
 import { findingPage } from './findingPage.ts';
 
 /**
@@ -44,14 +49,14 @@ export function recurrencePage(answer: IncidentsAnswer, index: number, style: Ou
     { ...entry, text: recurrence.words },
     entry.prefix,
     changes,
-    nextTimeBlocks([recurrence]),
+    recordingScriptBlocks([recurrence]),
   );
 }
 
 /** Writes moments without milliseconds, and without the time zone, which the top of the page names. */
 const withWholeSeconds = (style: OutputStyle): OutputStyle => ({
   ...style,
-  moment: (at) => style.moment(at).replace(/\.\d+ .*/, ''),
+  dateTime: (at) => style.dateTime(at).replace(/\.\d+ .*/, ''),
 });
 
 function withEvidenceCollapsed(block: OutputBlock): OutputBlock[] {

@@ -24,7 +24,10 @@ export const markedQuoteParts = (text: string, maxLength?: number): string =>
 export const markedReason = (reason: string): string =>
   reason.replace(/["“].*/s, (text) => `“${text.replaceAll(/["“”]/g, '')}”`);
 
-/** Moves the log text between “ and ” to the end of its line, after the mark. `[1]`, `[2]` and so on take its place. */
+/**
+ * Moves the log text between “ and ” to the end of its line, after the mark. `[1]`, `[2]` and so on take its
+ * place.
+ */
 export const markLogText = (text: string): string => text.split('\n').map(markLine).join('\n');
 
 function markLine(line: string): string {

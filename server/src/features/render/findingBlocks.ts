@@ -21,7 +21,7 @@ import {
   evidenceField,
   incidentEntry,
   type OutputStyle,
-  nextTimeBlocks,
+  recordingScriptBlocks,
   locationText,
   problemEntry,
   quoteSection,
@@ -55,7 +55,7 @@ export const findingBlocks = (findings: Findings, style: OutputStyle): OutputBlo
   ...problemBlocks(findings, style),
   ...patternBlocks(findings, style),
   ...changeBlocks(findings, style),
-  ...nextTimeBlocks([...findings.recurrences, ...findings.summary, ...findings.incidents]),
+  ...recordingScriptBlocks([...findings.recurrences, ...findings.summary, ...findings.incidents]),
 ];
 
 /** Whether a summary is needed. A single incident or problem needs none. */
@@ -91,7 +91,7 @@ function entryPrefix(
   { ensembles }: Findings,
   style: OutputStyle,
 ): string {
-  const start = 'undated' in finding ? '' : ` ${style.moment(finding.from)}`;
+  const start = 'undated' in finding ? '' : ` ${style.dateTime(finding.from)}`;
   return `${marker}${start}${ensembles.length > 1 ? ` · ${finding.ensemble}` : ''}`;
 }
 
@@ -128,7 +128,9 @@ export function incidentBlocks(findings: Findings, style: OutputStyle): OutputBl
   ];
 }
 
-/** Lays out a recurrence: what its occurrences share, what is ruled out, the evidence of one, and the advice. */
+/**
+ * Lays out a recurrence: what its occurrences share, what is ruled out, the evidence of one, and the advice.
+ */
 export function recurrenceEntry(recurrence: Recurrence, findings: Findings, style: OutputStyle): Entry {
   const { title, words, cause, inCommon, ruledOut, incidents: indexes } = recurrence;
   const [first, last, example] = [indexes[0], indexes.at(-1), recurrence.example].map(
@@ -153,7 +155,7 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, styl
       ...listField(t('Ruled out'), ruledOut),
       ...textField(
         t('Incidents'),
-        t('{0}. The last began at {1}.', shown.join(t(', ')), style.moment(last.from)),
+        t('{0}. The last began at {1}.', shown.join(t(', ')), style.dateTime(last.from)),
       ),
       ...(style.isFull
         ? []
@@ -218,7 +220,10 @@ function shownPatterns(
 
 const lettersOf = (text: string): string => text.replace(/[^a-z]/gi, '');
 
-/** Whether the evidence of a problem already covers the lines of a pattern. ZooKeeper's rate limiter formats one message in two ways. */
+/**
+ * Whether the evidence of a problem already covers the lines of a pattern. ZooKeeper's rate limiter formats
+ * one message in two ways.
+ */
 const isCountedIn = ({ lines }: Problem, { template, count }: Pattern): boolean =>
   lines.some(
     (line) => count <= (line.count ?? 1) && lettersOf(maskedText(line.text)).includes(lettersOf(template)),
@@ -232,12 +237,12 @@ const patternQuote = (
   count,
   atLeast,
   text: template,
-  time: style.moment(from),
+  time: style.dateTime(from),
   note: [
     newIn === undefined ? '' : t('new in incident {0}', newIn + 1),
     level,
     serverList(servers),
-    to > from ? t('until {0}', (to - from < HOUR_MS ? style.time : style.moment)(to)) : '',
+    to > from ? t('until {0}', (to - from < HOUR_MS ? style.time : style.dateTime)(to)) : '',
   ]
     .filter(Boolean)
     .join(' · '),
@@ -253,7 +258,7 @@ const changeQuote = (change: Change & Pick<DisplayLine, 'decoded'>, style: Outpu
   location: locationText(change, style),
   text: [change.heading, change.command?.text ?? change.words].filter(Boolean).join(': '),
   isDecoded: change.decoded,
-  time: style.moment(change.instant),
+  time: style.dateTime(change.instant),
   note: [change.command?.host, change.logged, change.verdictWords].filter(Boolean).join(' · '),
 });
 

@@ -24,20 +24,20 @@ import type { DisplayLine } from './prepareForDisplay.ts';
 export interface OutputStyle {
   readonly nameOf: (uri: string) => string;
   /** Formats a date and time, such as the start of an incident. */
-  readonly moment: (at: number) => string;
+  readonly dateTime: (at: number) => string;
   /** Formats the time of a quoted line. */
   readonly time: (at: number) => string;
   /** Adds the time and our explanation to each line of evidence. */
-  readonly explains: boolean;
+  readonly showsExplanations: boolean;
   /** Lists each incident of a recurrence, repeats advice, and lists all patterns. */
   readonly isFull?: boolean;
 }
 
 export const outputStyleFor = (zone: string, nameOf: OutputStyle['nameOf']): OutputStyle => ({
   nameOf,
-  moment: (at) => formatMoment(instant(at), zone),
+  dateTime: (at) => formatMoment(instant(at), zone),
   time: (at) => formatTime(instant(at), zone),
-  explains: true,
+  showsExplanations: true,
 });
 
 /** Formats the counts: `2 incidents`, `1 problem`, `5 servers`. */
@@ -119,7 +119,7 @@ export const problemEntry = (
   title,
   text: words,
   fields: [
-    ...textField(t('Last seen'), to - from < 1_000 ? '' : style.moment(to)),
+    ...textField(t('Last seen'), to - from < 1_000 ? '' : style.dateTime(to)),
     ...evidenceField(lines, style),
     ...adviceField(cause),
   ],
@@ -136,7 +136,7 @@ export const disruptionBlocks = (
 ): OutputBlock[] =>
   disruptions.map(({ from, title, words, impact = [], lines, cause }, index) => ({
     entry: {
-      prefix: `${earlier + index + 1}. ${style.moment(from)}`,
+      prefix: `${earlier + index + 1}. ${style.dateTime(from)}`,
       title,
       text: withoutImpact(words, impact),
       fields: [
@@ -157,7 +157,8 @@ export const textField = (label: string, text: string | undefined): LabelledFiel
   text ? [{ label, text }] : [];
 
 /**
- * Returns the advice without the script that records the next occurrence. {@link nextTimeBlocks} shows that.
+ * Returns the advice without the script that records the next occurrence. {@link recordingScriptBlocks} shows
+ * that.
  */
 export function adviceField({ fix, steps }: IncidentCause): LabelledField[] {
   if (fix === undefined) return [];
@@ -173,7 +174,7 @@ export function adviceField({ fix, steps }: IncidentCause): LabelledField[] {
  * Lays out the script that records the next occurrence, from the first cause that has one. It is long, so it
  * belongs at the end of an answer.
  */
-export function nextTimeBlocks(findings: readonly { readonly cause: IncidentCause }[]): OutputBlock[] {
+export function recordingScriptBlocks(findings: readonly { readonly cause: IncidentCause }[]): OutputBlock[] {
   const step = findings.flatMap(({ cause }) => cause.steps ?? []).find(({ forNextTime }) => forNextTime);
   return step ? [{ heading: t('What to record') }, { step }] : [];
 }
@@ -193,7 +194,10 @@ export const evidenceQuote = (line: DisplayLine, style: OutputStyle): Quote => (
   text: line.text,
   isDecoded: line.decoded,
   brief: !line.decoded && /WARN|ERROR|FATAL/.test(line.level ?? '') ? undefined : line.title,
-  ...(style.explains && { time: line.undated ? '' : style.time(line.instant), note: line.title ?? '' }),
+  ...(style.showsExplanations && {
+    time: line.undated ? '' : style.time(line.instant),
+    note: line.title ?? '',
+  }),
 });
 
 export const quoteSection = (heading: string, quotes: readonly Quote[]): OutputBlock[] =>

@@ -20,7 +20,7 @@ import {
   incidentEntry,
   type OutputStyle,
   outputStyleFor,
-  nextTimeBlocks,
+  recordingScriptBlocks,
   omissionBlocks,
   problemEntry,
   quoteSection,
@@ -42,7 +42,7 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   const { report, nameOf } = withShortPaths(fullReport, pathOf, home);
   const { incidents, servers, zone, from, to, sections = [report] } = report;
   const time = timeFormatter(report);
-  const style: OutputStyle = { nameOf, time, moment: time, explains: true };
+  const style: OutputStyle = { nameOf, time, dateTime: time, showsExplanations: true };
   const [singleIncident] = incidents.length === 1 ? incidents : [];
   const entry = singleIncident && incidentEntry(singleIncident, style);
   const [problem] = incidents.length === 0 && report.problems.length === 1 ? report.problems : [];
@@ -90,7 +90,7 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
         ...patternBlocks(section, style),
         ...clientSection(section, style),
         ...changeBlocks(section, style),
-        ...nextTimeBlocks([...section.recurrences, ...section.summary, ...section.incidents]),
+        ...recordingScriptBlocks([...section.recurrences, ...section.summary, ...section.incidents]),
       ]),
       ...(incidents.length === 0 ? otherKeyLines(report, style) : []),
       ...listSection(t('Notes'), [...new Set(otherNotes(report))]),
@@ -109,11 +109,11 @@ export function reportTicketOf(fullReport: Report, pathOf: (uri: string) => stri
   }));
   const isMasked = notes.includes(maskedNote()) && hasSecret(JSON.stringify(blocks));
   return {
-    title: incidents.map(({ from, title }) => `${style.moment(from)} · ${title}`).join(),
+    title: incidents.map(({ from, title }) => `${style.dateTime(from)} · ${title}`).join(),
     blocks: [
       ...omissionBlocks(report),
       ...blocks,
-      ...nextTimeBlocks(incidents),
+      ...recordingScriptBlocks(incidents),
       ...(isMasked ? [{ text: maskedNote() }] : []),
     ],
   };

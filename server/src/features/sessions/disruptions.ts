@@ -56,7 +56,10 @@ export function sessionRecordsOf(
   return { id, life: catalogue.life(id), creator: catalogue.creatorOf(id), ...owner };
 }
 
-/** Adds to an answer the session's client, its timeout, and its disruptions with their causes. See {@link incidentsAround} for `maxBytes`. */
+/**
+ * Adds to an answer the session's client, its timeout, and its disruptions with their causes. See
+ * {@link incidentsAround} for `maxBytes`.
+ */
 export async function withDisruptions(
   answer: SessionAnswer,
   snapshot: Snapshot,

@@ -32,8 +32,8 @@ type SessionRow = readonly string[];
 type LocationFormatter = (location: LineLocation) => string;
 
 /**
- * Formats a session as text: the decoded id and its outcome, its disruptions, its history and details. `nameOf`
- * gives the display name of a log.
+ * Formats a session as text: the decoded id and its outcome, its disruptions, its history and details.
+ * `nameOf` gives the display name of a log.
  */
 export function sessionText(answer: SessionAnswer, zone: string, nameOf: (uri: string) => string): string {
   if (answer.clock === 'unknown') return `${t('Session {0}', answer.id)}\n  ${answer.reason}\n`;
@@ -49,14 +49,14 @@ export function sessionText(answer: SessionAnswer, zone: string, nameOf: (uri: s
 }
 
 /**
- * Builds the parts that a session's text and page share. `explains` adds the time and our explanation to each
- * line of evidence.
+ * Builds the parts that a session's text and page share. `showsExplanations` adds the time and our
+ * explanation to each line of evidence.
  */
 export function sessionParts(
   answer: SessionAnswer,
   zone: string,
   nameOf: (uri: string) => string,
-  explains: boolean,
+  showsExplanations: boolean,
 ): { summary: string[]; faults: OutputBlock[]; details: SessionRow[] } {
   const { logs, disruptions = [] } = answer;
   return {
@@ -65,7 +65,7 @@ export function sessionParts(
     ),
     faults: disruptionBlocks(
       disruptions.filter(isFault),
-      { ...outputStyleFor(zone, nameOf), explains },
+      { ...outputStyleFor(zone, nameOf), showsExplanations },
       answer.earlierDisruptions?.count,
     ),
     details: [

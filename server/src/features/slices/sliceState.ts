@@ -28,11 +28,11 @@ export async function sliceState(
   const name = workspace.shownPath(slice.source);
   const log = orGenericLog(await workspace.catalogue.find(slice.source));
   if (!isLog(log)) {
-    const words =
+    const explanation =
       log.problem === 'unreadable'
         ? t('{0} can no longer be read: {1}. This slice shows its earlier content.', name, log.reason)
         : t('{0} is no longer a log file. This slice shows its earlier content.', name);
-    return { state: 'gone', words };
+    return { state: 'gone', words: explanation };
   }
   if (!(await isSliceCurrent(log, slice, signal))) return { state: 'replaced', words: replacedText(name) };
   if (params.isEnd && sizeOf(await log.timeIndex(signal ? { signal } : {})) > slice.toByte) {

@@ -53,7 +53,7 @@ export async function timeline(
   const omissions = [
     ...(answer.omissions ?? []),
     ...lanes
-      .filter(({ isCut }) => isCut)
+      .filter(({ isTruncated }) => isTruncated)
       .map(({ lane }) => t('{0} has more errors, warnings or pauses than the timeline can show.', lane.node)),
   ];
   return {
@@ -76,7 +76,7 @@ export async function timeline(
 interface LaneResult {
   readonly lane: Lane;
   /** True if the lane leaves out some events. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** Builds the lane of one server. */
@@ -88,7 +88,7 @@ async function laneOf(
   control: TaskControl,
 ): Promise<LaneResult> {
   const { node, myid } = server;
-  let isCut = false;
+  let isTruncated = false;
   const errors: number[] = [];
   const warnings: number[] = [];
   const pauses: Interval[] = [];
@@ -96,7 +96,7 @@ async function laneOf(
     const times = await readOnce(log, 'warningTimes', control);
     for (const at of times.errors) errors.push(clock.toInstant(stamp(at)));
     for (const at of times.warnings) warnings.push(clock.toInstant(stamp(at)));
-    isCut ||= times.isTruncated;
+    isTruncated ||= times.isTruncated;
   }
   for (const { log, clock } of server.gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
@@ -104,7 +104,7 @@ async function laneOf(
     const search = await findPauses(log, await log.timeIndex(control), stampRange);
     for (const { start, end } of search.pauses)
       pauses.push({ from: clock.toInstant(start), to: clock.toInstant(end) });
-    isCut ||= !search.isComplete;
+    isTruncated ||= !search.isComplete;
   }
   const address = addressOf(server, cluster);
   const lane: Lane = {
@@ -126,7 +126,7 @@ async function laneOf(
     errors: encodeTimes(errors, span),
     warnings: encodeTimes(warnings, span),
   };
-  return { lane, isCut };
+  return { lane, isTruncated };
 }
 
 /** Encodes the times that fall within a span. */
