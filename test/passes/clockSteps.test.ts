@@ -86,7 +86,7 @@ describe('clock steps within a file', () => {
     const { logs } = await catalogue.findAll(Object.keys(files).map((path) => folder.uri(path)));
     const nameOf = (uri: string): string => uri;
     const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
-    const sources = { logs, foreign: [], bundles: catalogue.bundles, nameOf };
+    const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf };
     const { nodes } = await measureClocks(await ensembleOf(sources, settings), nameOf);
     const node3 = nodes.find(({ node }) => node === 'node3');
     assert.equal(node3?.steps.length, 1, JSON.stringify(nodes.map(({ words, steps }) => [words, steps])));

@@ -29,7 +29,7 @@ describe('the time zone of a log whose server is identified from its content', (
     const folder = new LogFolder(files);
     const catalogue = new LogCatalogue();
     const { logs } = await catalogue.findAll(Object.keys(files).map((path) => folder.uri(path)));
-    const sources = { logs, foreign: [], bundles: catalogue.bundles, nameOf: (uri: string) => uri };
+    const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf: (uri: string) => uri };
     const { clocks } = await ensembleOf(sources, DEFAULT_SETTINGS);
     const zoneOf = (path: string): unknown => {
       const zone = clocks.get(folder.uri(path))?.zone;

@@ -35,7 +35,10 @@ export async function referencesAt(
   if (!target) return [];
   const snapshot = await editor.workspace.snapshot(document.log, signal);
   // Session ids are the only values that other programs write the same way as the servers.
-  const logs = logsToSearch([...snapshot.logs, ...(located.token.kind === 'session' ? snapshot.others : [])]);
+  const logs = logsToSearch([
+    ...snapshot.logs,
+    ...(located.token.kind === 'session' ? snapshot.otherLogs : []),
+  ]);
   const progressBar = connection.window.attachWorkDoneProgress(workDoneToken);
   const progress = startProgress(progressBar, logs);
   try {
@@ -45,7 +48,7 @@ export async function referencesAt(
         : (locations: Location[]) =>
             void connection.sendProgress(LOCATIONS_PROGRESS, partialResultToken, locations);
     const inLogs = await findReferences(logs, target, sendPartial, { signal, progress });
-    const inNotes = await referencesInNotes(snapshot.foreign, target, signal);
+    const inNotes = await referencesInNotes(snapshot.nonLogFiles, target, signal);
     sendPartial?.(inNotes);
     const inDecoded: Location[] = [];
     for (const log of target.id === undefined ? [] : decodedLogsToSearch(snapshot.logs)) {

@@ -125,7 +125,7 @@ async function resolveStartLine(
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
   if (log && isLog(log)) return resolveLine(snapshot, log, line);
   const uri = uriOfPath(path);
-  const reason = [...unusable, ...snapshot.foreign].find((file) => file.uri === uri)?.reason;
+  const reason = [...unusable, ...snapshot.nonLogFiles].find((file) => file.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
 }
 

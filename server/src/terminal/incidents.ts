@@ -24,11 +24,11 @@ export async function incidents(args: Arguments, print: (text: string) => void):
   const opened = await withClientLogs(namedPaths);
   const { snapshot } = opened;
   const unread = opened.unread.filter(
-    ({ uri }) => !snapshot.foreign.some((file) => file.uri === uri && file.attachment),
+    ({ uri }) => !snapshot.nonLogFiles.some((file) => file.uri === uri && file.attachment),
   );
   // For standard input without a log, the answer itself says that nothing was recognised.
   const isRedundant = ({ uri }: { readonly uri: string }): boolean =>
-    args.format !== 'json' && snapshot.foreign.some((file) => file.uri === uri && file.isUnrecognised);
+    args.format !== 'json' && snapshot.nonLogFiles.some((file) => file.uri === uri && file.isUnrecognised);
   const isOnlyStandardInput = args.paths.every((path) => path === STDIN_PATH) && unread.every(isRedundant);
   const isUnreadable =
     !(isOnlyStandardInput && opened.logs.length === 0) && warnAboutUnread({ ...opened, unread });

@@ -52,7 +52,7 @@ export interface OpenedPaths {
 export async function openPaths(
   paths: readonly string[],
   settings: Settings,
-  limits: EnsembleLimits = { whole: true },
+  limits: EnsembleLimits = { readAll: true },
 ): Promise<OpenedPaths> {
   const texts = paths.includes(STDIN_PATH) ? await readStandardInput() : undefined;
   const catalogue = new LogCatalogue(texts, commandReader({ isLowPriority: false }));
@@ -129,13 +129,13 @@ export async function openForDiagnosis(paths: readonly string[], settings: Setti
   const opened = await openPaths(paths, settings);
   const { snapshot: withNeighbours, neighbours } = opened;
   if (neighbours.size === 0) return opened;
-  const { foreign, notes, isCut, context } = withNeighbours;
-  const nearbyLogs = [...withNeighbours.logs, ...withNeighbours.others].filter(({ uri }) =>
+  const { nonLogFiles, notes, isCut, context } = withNeighbours;
+  const nearbyLogs = [...withNeighbours.logs, ...withNeighbours.otherLogs].filter(({ uri }) =>
     neighbours.has(fileOf(uri)),
   );
   const evidence = [
     ...nearbyLogs,
-    ...foreign.filter(({ uri, attachment }) => attachment && neighbours.has(uri)),
+    ...nonLogFiles.filter(({ uri, attachment }) => attachment && neighbours.has(uri)),
   ];
   const count = new Set(evidence.map(({ uri }) => fileOf(uri))).size;
   if (count > 0)
@@ -143,9 +143,12 @@ export async function openForDiagnosis(paths: readonly string[], settings: Setti
       t('Other logs beside the named files were not analysed: {0}. Name the folder to include them.', count),
     );
   // The ends of the other logs are enough to identify a server.
-  const sampled = new Snapshot({ logs: withNeighbours.logs, unusable: foreign }, { ...context, limits: {} });
+  const sampled = new Snapshot(
+    { logs: withNeighbours.logs, unusable: nonLogFiles },
+    { ...context, limits: {} },
+  );
   const logs = nearbyLogs.length > 0 ? await withNeighbourFacts(opened.files, sampled) : opened.files;
-  const unusable = foreign.map((file) => (neighbours.has(file.uri) ? asContextOnly(file) : file));
+  const unusable = nonLogFiles.map((file) => (neighbours.has(file.uri) ? asContextOnly(file) : file));
   return {
     ...opened,
     neighbours: new Set(),
@@ -172,7 +175,8 @@ export function withNamedOtherPrograms(opened: OpenedPaths): OpenedPaths {
 /** Adds the logs of ZooKeeper clients, for a question about sessions or incidents. */
 export async function withClientLogs(opened: OpenedPaths): Promise<OpenedPaths> {
   const clients = clientLogsByUri((await opened.snapshot.ensemble()).clients);
-  const onlyPastes = opened.logs.length === 0 && !opened.snapshot.foreign.some((file) => file.hasUnreadDates);
+  const onlyPastes =
+    opened.logs.length === 0 && !opened.snapshot.nonLogFiles.some((file) => file.hasUnreadDates);
   return withLogs(
     opened,
     opened.others.filter(({ uri, recognition }) => clients.has(uri) || (recognition.standIn && onlyPastes)),
@@ -216,7 +220,7 @@ export function warnAboutUnread({ snapshot, logs, unread, unusable }: OpenedPath
  */
 export async function logsWithClocks({ snapshot, logs }: OpenedPaths): Promise<readonly DatedLog[]> {
   const named = new Set(logs.map(({ uri }) => uri));
-  const all = [...(await snapshot.datedLogs({ whole: true })), ...(await snapshot.dateOtherLogs())];
+  const all = [...(await snapshot.datedLogs({ readAll: true })), ...(await snapshot.dateOtherLogs())];
   return all.filter(({ log }) => named.has(log.uri));
 }
 
@@ -228,7 +232,7 @@ export async function openSessions(
   const opened = await withClientLogs(await openForDiagnosis(paths, settings));
   const { snapshot, unread } = opened;
   const isUnreadable = warnAboutUnread(opened);
-  const catalogue = await snapshot.sessions.all({ whole: true });
+  const catalogue = await snapshot.sessions.all({ readAll: true });
   return {
     lookup: { catalogue, nameOf: displayPath, unread },
     isUnreadable,

@@ -22,7 +22,7 @@ export async function session(args: Arguments, print: (text: string) => void): P
     paths.length === 0 ? undefined : await withClientLogs(await openForDiagnosis(paths, args.settings));
   const isUnreadable = opened && warnAboutUnread(opened);
   const lookup = opened && {
-    catalogue: await opened.snapshot.sessions.all({ whole: true }),
+    catalogue: await opened.snapshot.sessions.all({ readAll: true }),
     nameOf: displayPath,
   };
   const answer = opened

@@ -27,13 +27,13 @@ const rotationSet = ({ uri, path = uri }: LogFile): string =>
   `${join(dirname(path), rotationStem(basename(path)))}#${uri.split('#')[1] ?? ''}`;
 
 async function newestPart(set: readonly LogFile[], bytes: number): Promise<NewestPart> {
-  const dated = await mapConcurrently(set, 1, async (log) => ({
+  const withFirstStamps = await mapConcurrently(set, 1, async (log) => ({
     log,
     first: (await firstStampOf(log)) ?? 0,
   }));
   const logs: LogFile[] = [];
   let remaining = bytes;
-  for (const { log } of dated.sort((a, b) => b.first - a.first)) {
+  for (const { log } of withFirstStamps.sort((a, b) => b.first - a.first)) {
     if (remaining <= 0 || log.compressed?.isUnpacked() === false) return { logs, isCut: true };
     if (log.size > remaining) return { logs: [...logs, await endOf(log, remaining)], isCut: true };
     logs.push(log);

@@ -27,7 +27,7 @@ const MAX_BYTES = 4 << 20;
  * Reads the changes described in notes and shell transcripts. Times without a time zone use that of the logs.
  * Skips unreadable files.
  */
-export async function notedChanges({ notes, foreign }: Snapshot, zone: string): Promise<DatedChange[]> {
+export async function notedChanges({ notes, nonLogFiles }: Snapshot, zone: string): Promise<DatedChange[]> {
   const changes: DatedChange[] = [];
   const add = (uri: string, noted: readonly NotedChange[]): void => {
     for (const { wall, zone: statedZone, ...change } of noted) {
@@ -36,7 +36,7 @@ export async function notedChanges({ notes, foreign }: Snapshot, zone: string): 
     }
   };
   for (const uri of notes) add(uri, changesIn(await textOf(uri).catch(() => '')));
-  for (const file of foreign) add(file.uri, await inTranscript(file));
+  for (const file of nonLogFiles) add(file.uri, await inTranscript(file));
   return changes.sort((a, b) => a.at - b.at);
 }
 

@@ -60,6 +60,6 @@ export async function snapshotOfText(name: string, text: string, settings: Setti
     settings,
     bundles: catalogue.bundles,
     nameOf: (uri) => nameOfText(uri) ?? uri,
-    limits: { whole: true },
+    limits: { readAll: true },
   });
 }

@@ -7,9 +7,9 @@ import { alreadyRead } from '../files/passResults.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Names the files that a limit kept from being read. That is known once the servers have been identified. Never rejects. */
-export async function skippedFileNotes({ isCut, others, notes, nameOf }: Snapshot): Promise<string[]> {
+export async function skippedFileNotes({ isCut, otherLogs, notes, nameOf }: Snapshot): Promise<string[]> {
   const skipped = isCut ? [t('Only the first {0} files of a folder were read.', MAX_FILES)] : [];
-  const unsearched = others.filter(
+  const unsearched = otherLogs.filter(
     (log) => log.dialect.clients && !log.quoted && !alreadyRead(log, 'clientLines'),
   );
   if (unsearched.length > 0)

@@ -52,7 +52,7 @@ export interface KnownServers {
 /** The inputs from which the logs were dated. */
 interface DatingBasis {
   readonly servers: ServerOfLog | undefined;
-  readonly whole: boolean;
+  readonly readAll: boolean;
   readonly unread: number;
 }
 
@@ -92,7 +92,7 @@ export class Snapshot {
   /**
    * Logs of other programs, which show what happened around the servers. Empty if the settings exclude them.
    */
-  readonly others: readonly LogFile[];
+  readonly otherLogs: readonly LogFile[];
   /**
    * Logs quoted in notes that are ignored because real server logs are present. Their lines would count
    * twice.
@@ -100,7 +100,7 @@ export class Snapshot {
   readonly unusedExcerpts: readonly LogFile[];
   readonly unreadable: readonly Unusable[];
   /** Files that are not logs, including configurations. */
-  readonly foreign: readonly Unusable[];
+  readonly nonLogFiles: readonly Unusable[];
   /** URIs of notes. */
   readonly notes: readonly string[];
   readonly isCut: boolean;
@@ -145,12 +145,12 @@ export class Snapshot {
     this.unreadable = unusable.filter(({ problem, uri }) => problem === 'unreadable' && isOnDisk(uri));
     this.notes = [...new Set([...notes, ...this.#notesFiles.map(({ uri }) => uri)])];
     this.isCut = isCut;
-    this.foreign = unusable.filter(({ problem }) => problem === 'foreign');
-    const others = [
+    this.nonLogFiles = unusable.filter(({ problem }) => problem === 'foreign');
+    const otherLogs = [
       ...all.filter(isFromOtherProgram),
-      ...this.foreign.flatMap(({ genericLog }) => genericLog ?? []),
+      ...this.nonLogFiles.flatMap(({ genericLog }) => genericLog ?? []),
     ];
-    this.others = context.settings.otherLogs ? [...new Set(others)] : [];
+    this.otherLogs = context.settings.otherLogs ? [...new Set(otherLogs)] : [];
     this.skippedNote = skippedNote;
     this.leftOut = leftOut;
     this.settings = context.settings;
@@ -176,7 +176,7 @@ export class Snapshot {
 
   /** Like {@link find}, but returns the file as another program's log if it is used as one. */
   findAny(uri: string): LogFile | Unusable | undefined {
-    return this.others.find((log) => log.uri === uri) ?? this.find(uri);
+    return this.otherLogs.find((log) => log.uri === uri) ?? this.find(uri);
   }
 
   /** Whether another snapshot has the same files in the same state, and the same settings. */
@@ -193,8 +193,8 @@ export class Snapshot {
       this.logs.length === other.logs.length &&
       other.logs.every(isKnown) &&
       other.#notesFiles.every(isKnown) &&
-      this.foreign.length === other.foreign.length &&
-      other.foreign.every(isKnown) &&
+      this.nonLogFiles.length === other.nonLogFiles.length &&
+      other.nonLogFiles.every(isKnown) &&
       problems(this) === problems(other)
     );
   }
@@ -202,13 +202,13 @@ export class Snapshot {
   /**
    * Finds the clock of every log, and dates those that have only uptimes. Rejects with the signal's reason.
    */
-  async datedLogs({ whole = false, signal }: TaskControl & { readonly whole?: boolean } = {}): Promise<
+  async datedLogs({ readAll = false, signal }: TaskControl & { readonly readAll?: boolean } = {}): Promise<
     readonly DatedLog[]
   > {
-    if (this.#dated && this.#isCurrent(this.#dated.basis, whole)) return this.#dated.logs;
-    const basis = { servers: this.#servers.serverOfLog, whole, unread: this.#unread() };
+    if (this.#dated && this.#isCurrent(this.#dated.basis, readAll)) return this.#dated.logs;
+    const basis = { servers: this.#servers.serverOfLog, readAll, unread: this.#unread() };
     const dated = await datedLogs(this.logs, this.settings, {
-      whole,
+      readAll,
       servers: basis.servers,
       errors: this.#clockErrors ?? this.#servers.clockErrors,
       ...(signal && { signal }),
@@ -219,7 +219,7 @@ export class Snapshot {
 
   /** Like {@link datedLogs}, for the logs of other programs. */
   async dateOtherLogs(): Promise<readonly DatedLog[]> {
-    this.#othersDated ??= dateOtherLogs(this.others, this.logs, this.settings, this.#servers.serverOfLog);
+    this.#othersDated ??= dateOtherLogs(this.otherLogs, this.logs, this.settings, this.#servers.serverOfLog);
     return withHostErrors(await this.#othersDated, this.#built);
   }
 
@@ -263,9 +263,11 @@ export class Snapshot {
   }
 
   /** Whether the inputs of an earlier dating are unchanged. */
-  #isCurrent({ servers, whole, unread }: DatingBasis, wanted: boolean): boolean {
+  #isCurrent({ servers, readAll, unread }: DatingBasis, wanted: boolean): boolean {
     return (
-      servers === this.#servers.serverOfLog && whole === wanted && (unread === 0 || unread === this.#unread())
+      servers === this.#servers.serverOfLog &&
+      readAll === wanted &&
+      (unread === 0 || unread === this.#unread())
     );
   }
 
@@ -295,15 +297,15 @@ export class Snapshot {
   async #buildEnsemble(): Promise<Ensemble> {
     this.#isBuilding = true;
     try {
-      const { foreign, bundles, nameOf, settings, ensembleName: name } = this;
+      const { nonLogFiles, bundles, nameOf, settings, ensembleName: name } = this;
       const { reader, limits } = this.context;
-      const applications = await findApplications(this, limits?.whole);
+      const applications = await findApplications(this, limits?.readAll);
       const logs = await dateLogs(this.logs, settings);
-      const sources = { logs, applications, foreign, bundles, reader, nameOf };
+      const sources = { logs, applications, nonLogFiles, bundles, reader, nameOf };
       const roster = await initialRoster(sources, limits);
       const split =
         name === undefined
-          ? await splitFiles([...this.logs, ...this.others], [...foreign, ...this.unreadable], roster)
+          ? await splitFiles([...this.logs, ...this.otherLogs], [...nonLogFiles, ...this.unreadable], roster)
           : [];
       const parts = split.map((files) => this.#partWith(files));
       const ensembles = await mapConcurrently(parts, 1, (part) => part.ensemble());
@@ -312,7 +314,7 @@ export class Snapshot {
         parts.length > 0
           ? ([joinEnsembles(ensembles, this.logs, roster), errors] as const)
           : await correctedEnsembleOf({ ...sources, name, roster }, settings, limits);
-      [this.#built, this.#clockErrors] = await withClients(servers, applications, this, limits?.whole);
+      [this.#built, this.#clockErrors] = await withClients(servers, applications, this, limits?.readAll);
       this.#servers.clockErrors = this.#clockErrors;
       this.#ensembles = parts.length > 0 ? parts : [this];
       this.#servers.serverOfLog = this.#built.servers;
@@ -346,8 +348,8 @@ export class Snapshot {
   forLog(uri: string | undefined): Snapshot {
     if (uri === undefined || this.#ensembles.length === 1) return this;
     const analysedUri = this.find(uri)?.convertedUri ?? uri;
-    const has = ({ logs, others }: Snapshot): boolean =>
-      [...logs, ...others].some((log) => log.uri === analysedUri || fileOf(log.uri) === analysedUri);
+    const has = ({ logs, otherLogs }: Snapshot): boolean =>
+      [...logs, ...otherLogs].some((log) => log.uri === analysedUri || fileOf(log.uri) === analysedUri);
     return only(this.#ensembles.filter(has)) ?? this;
   }
 

@@ -27,8 +27,8 @@ const standInLogOf = cached(
  * Returns the stand-ins of all logs that have one. Their times are artificial, so each is kept apart from
  * every other log.
  */
-export function standInsOf({ logs, others, context }: Snapshot): StandInLog[] {
-  return [...logs, ...others].flatMap((log) => {
+export function standInsOf({ logs, otherLogs, context }: Snapshot): StandInLog[] {
+  return [...logs, ...otherLogs].flatMap((log) => {
     const { standIn } = log.recognition;
     return standIn ? standInLogOf(log, standIn, context) : [];
   });
@@ -59,5 +59,5 @@ function snapshotOf(log: LogFile, { text, recognition }: StandIn, context: Snaps
     offsets: [],
     otherLogs: context.settings.otherLogs || isFromOtherProgram(standIn),
   };
-  return new Snapshot({ logs: [standIn] }, { settings, bundles, nameOf, limits: { whole: true } });
+  return new Snapshot({ logs: [standIn] }, { settings, bundles, nameOf, limits: { readAll: true } });
 }

@@ -49,7 +49,7 @@ export async function ask(
     if (pastedText !== undefined)
       context = { ...context, snapshot: await snapshotOfText('text', pastedText, context.snapshot.settings) };
     const { snapshot, names } = context;
-    if (snapshot.logs.length + snapshot.others.length === 0 && tool !== 'session')
+    if (snapshot.logs.length + snapshot.otherLogs.length === 0 && tool !== 'session')
       return {
         text:
           pastedText === undefined

@@ -18,7 +18,7 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
   const { snapshot, names, control } = context;
   const id = stringArgument(input, 'id') ?? '';
   if (!explainSessionId(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
-  const catalogue = await snapshot.sessions.all({ whole: true, signal: control.signal });
+  const catalogue = await snapshot.sessions.all({ readAll: true, signal: control.signal });
   const lookup = { catalogue, nameOf: names.nameOf };
   const decoded = explainSessionId(id, lookup);
   if (!decoded) return '';

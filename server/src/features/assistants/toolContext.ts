@@ -29,8 +29,10 @@ export const formatLocation = (
  * Throws {@link CannotAnswer} for any other file, without checking whether it exists.
  */
 export function findFileByName({ snapshot, names }: ToolContext, name: string): LogFile {
-  const { logs, others, unreadable, foreign } = snapshot;
-  const file = [...logs, ...others, ...unreadable, ...foreign].find(({ uri }) => names.isNamed(uri, name));
+  const { logs, otherLogs, unreadable, nonLogFiles } = snapshot;
+  const file = [...logs, ...otherLogs, ...unreadable, ...nonLogFiles].find(({ uri }) =>
+    names.isNamed(uri, name),
+  );
   // A file that holds several logs is found by their uri without the fragment.
   const log = file && (snapshot.findAny(fileOf(file.uri)) ?? file);
   if (log && isLog(log)) return log;
@@ -43,7 +45,7 @@ export function findFileByName({ snapshot, names }: ToolContext, name: string): 
 /** Lists each log file once, even if it holds several logs. */
 export function listLogFiles({ snapshot }: ToolContext): LogFile[] {
   const files = new Map<string, LogFile>();
-  for (const log of [...snapshot.logs, ...snapshot.others]) {
+  for (const log of [...snapshot.logs, ...snapshot.otherLogs]) {
     const file = snapshot.findAny(fileOf(log.uri)) ?? log;
     if (isLog(file)) files.set(file.uri, file);
   }

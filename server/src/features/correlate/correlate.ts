@@ -45,7 +45,7 @@ export async function correlate(
     control,
   );
   const queriedOtherUris = new Set(
-    snapshot.others.flatMap(({ uri, dialect }) => (dialect.timeBase === 'none' ? [] : uri)),
+    snapshot.otherLogs.flatMap(({ uri, dialect }) => (dialect.timeBase === 'none' ? [] : uri)),
   );
   const shouldReport = ({ uri }: UnreadFile): boolean =>
     !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
@@ -77,7 +77,7 @@ function chooseScope(
   openUris: readonly string[],
 ): Pick<CorrelationScope, 'logs' | 'unusable' | 'scope'> {
   const pivotUri = 'uri' in params ? params.uri : '';
-  const all = [...snapshot.logs, ...snapshot.others];
+  const all = [...snapshot.logs, ...snapshot.otherLogs];
   const name = params.scope ?? snapshot.settings.scope;
   if (name === 'open') {
     const open = new Set(

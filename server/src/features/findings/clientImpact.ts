@@ -64,7 +64,7 @@ async function describeDoubleOwnership(
   const lines = await mapConcurrently(cluster.servers, 1, (server) =>
     messagesOf(server, ['session-expired'], span),
   );
-  const catalogue = await snapshot.sessions.all({ whole: true, ...control });
+  const catalogue = await snapshot.sessions.all({ readAll: true, ...control });
   for (const { fields } of lines.flat().slice(0, MAX_SESSIONS)) {
     const id = parseSessionId(String(fields['sessionId']));
     const [owner] = (cluster.ensemble.clients ?? []).flatMap((client) =>

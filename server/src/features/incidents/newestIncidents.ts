@@ -40,7 +40,7 @@ export async function newestIncidents(
   const others = snapshot.logs.filter((log) => !isServerLog(log));
   // This snapshot must not share its results with the snapshot of the whole logs.
   const newest = new Snapshot(
-    { logs: [...parts.flatMap(({ logs }) => logs), ...others], unusable: snapshot.foreign },
+    { logs: [...parts.flatMap(({ logs }) => logs), ...others], unusable: snapshot.nonLogFiles },
     { ...snapshot.context, servers: { serverOfLog: undefined }, complete: undefined },
   );
   await readServerLogs(newest);

@@ -60,7 +60,7 @@ export async function withUndated(
   }
   // If the dates are only in an unrecognised format, keep the reason for rejecting the file: it says how to
   // fix that.
-  const hasDates = snapshot.foreign.some(({ hasUnreadDates }) => hasUnreadDates);
+  const hasDates = snapshot.nonLogFiles.some(({ hasUnreadDates }) => hasUnreadDates);
   const hasNoTimes = answer.span === undefined && answer.servers === 0 && servers > 0 && !hasDates;
   // The stand-in contains the dated lines too. Its notes have more context, so they replace those on the same
   // lines.

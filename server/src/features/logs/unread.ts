@@ -7,14 +7,17 @@ const LOG_FILE_NAME = /[^/]\.(?:log|out)\b[^/]*$/;
 
 /** Lists the files that look like logs, archives or supported data but were not read, with the reasons. */
 export const listUnreadFiles = (snapshot: Snapshot): UnreadFile[] =>
-  unreadAmong([...snapshot.unreadable, ...snapshot.foreign], [...snapshot.leftOut, ...undatedLogs(snapshot)]);
+  unreadAmong(
+    [...snapshot.unreadable, ...snapshot.nonLogFiles],
+    [...snapshot.leftOut, ...undatedLogs(snapshot)],
+  );
 
 /**
  * Lists the logs without timestamps if there are dated logs too. They can be explained alone, but not aligned
  * with the others.
  */
-const undatedLogs = ({ logs, others }: Snapshot): UnreadFile[] =>
-  (logs.length > 0 ? others : [])
+const undatedLogs = ({ logs, otherLogs }: Snapshot): UnreadFile[] =>
+  (logs.length > 0 ? otherLogs : [])
     .filter(
       ({ uri, recognition, dialect }) =>
         recognition.standIn && dialect.timeBase === 'none' && LOG_FILE_NAME.test(uri),

@@ -45,7 +45,7 @@ async function disruptionsOfClients(
   const clients = incidents.cluster.ensemble.clients ?? [];
   const catalogue =
     clients.length > 0 && isSmallEnoughToAnalyse(snapshot)
-      ? await snapshot.sessions.all({ whole: true, ...control })
+      ? await snapshot.sessions.all({ readAll: true, ...control })
       : undefined;
   const yielder = new Yielder(control);
   const lacksServerLogs = !hasServerLogs(incidents.cluster);

@@ -39,7 +39,7 @@ export async function disruptionOfLine(
   start: CorrelationStart,
   snapshot: Snapshot,
 ): Promise<LineDisruption | undefined> {
-  if (!('log' in start) || !snapshot.others.includes(start.log)) return undefined;
+  if (!('log' in start) || !snapshot.otherLogs.includes(start.log)) return undefined;
   // Identifying the clients among large logs would delay the first answer.
   if (!snapshot.ensembleIfBuilt && !isSmallEnoughToAnalyse(snapshot)) return undefined;
   const { uri } = start.log;

@@ -19,14 +19,14 @@ export interface Creation {
 }
 
 /**
- * Reads the session tables of the servers' logs. A large log is included only if `whole` is set or it has
+ * Reads the session tables of the servers' logs. A large log is included only if `readAll` is set or it has
  * already been read. Never rejects.
  */
-export async function serverTables(ensemble: Ensemble, whole = false): Promise<DatedTable[]> {
+export async function serverTables(ensemble: Ensemble, readAll = false): Promise<DatedTable[]> {
   const logs = [
     ...ensemble.members.flatMap(({ node }) => node.logs),
     ...ensemble.roster.unassignedLogs,
-  ].filter((log) => log.dialect.sessions && (whole || log.size <= MAX_FULL_READ_BYTES || isReadWhole(log)));
+  ].filter((log) => log.dialect.sessions && (readAll || log.size <= MAX_FULL_READ_BYTES || isReadWhole(log)));
   const tables = await mapConcurrently(logs, 2, async (log) => {
     const clock = ensemble.clocks.get(log.uri);
     const columns = await readOnce(log, 'sessions').catch(() => undefined);

@@ -19,7 +19,8 @@ export interface ApplicationFiles {
 }
 
 /**
- * Limits unless `whole` is set: the total bytes searched, and the size of a compressed log that is searched.
+ * Limits unless `readAll` is set: the total bytes searched, and the size of a compressed log that is
+ * searched.
  */
 const MAX_TOTAL_BYTES = 2 ** 30;
 const MAX_COMPRESSED_BYTES = 4 << 20;
@@ -32,13 +33,13 @@ const SERVER_FILE = /\/(?:myid|zoo\.cfg|zookeeper\.properties)$/;
 export async function findApplications(
   files: {
     readonly logs: readonly LogFile[];
-    readonly others: readonly LogFile[];
-    readonly foreign: readonly Unusable[];
+    readonly otherLogs: readonly LogFile[];
+    readonly nonLogFiles: readonly Unusable[];
   },
-  whole = false,
+  readAll = false,
 ): Promise<ApplicationFiles[]> {
-  const { logs, others, foreign } = files;
-  const clientLogs = await readClientLogs([...others, ...logs], whole);
+  const { logs, otherLogs, nonLogFiles } = files;
+  const clientLogs = await readClientLogs([...otherLogs, ...logs], readAll);
   // Lines quoted in notes would count twice if their original log is present.
   const originals = clientLogs.filter(({ log }) => !log.quoted);
   const parts = originals.length > 0 ? originals : clientLogs;
@@ -48,7 +49,7 @@ export async function findApplications(
     logs.filter((log) => !clientLogSet.has(log)),
     folderOf,
   );
-  const serverFiles = foreign.filter(({ uri }) => SERVER_FILE.test(uri));
+  const serverFiles = nonLogFiles.filter(({ uri }) => SERVER_FILE.test(uri));
   const serverFolders = new Set(serverFiles.map(({ uri }) => serverFolderOf(uri)));
   return [...listsBy(parts, ({ log }) => folderOf(log))].flatMap(([folder, inFolder]) => {
     const siblings = logsByFolder.get(folder) ?? [];
@@ -92,7 +93,10 @@ export const clientUrisOf = (applications: readonly ApplicationFiles[] = []): Re
       .map(({ uri }) => uri),
   );
 
-async function readClientLogs(logs: readonly LogFile[], whole: boolean): Promise<ApplicationFiles['parts']> {
+async function readClientLogs(
+  logs: readonly LogFile[],
+  readAll: boolean,
+): Promise<ApplicationFiles['parts']> {
   let bytes = 0;
   const isAffordable = (log: LogFile): boolean =>
     alreadyRead(log, 'clientLines') !== undefined ||
@@ -101,7 +105,7 @@ async function readClientLogs(logs: readonly LogFile[], whole: boolean): Promise
   const candidates = logs
     .filter(({ dialect }) => dialect.clients)
     .sort((a, b) => a.size - b.size)
-    .filter((log) => whole || isAffordable(log));
+    .filter((log) => readAll || isAffordable(log));
   const results = await mapConcurrently(candidates, CONCURRENCY, async (log) => ({
     log,
     // An unreadable log is reported by the answers that need it.

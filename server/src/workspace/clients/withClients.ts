@@ -17,7 +17,7 @@ import { inferIds } from './inferIds.ts';
 
 interface Files {
   readonly logs: readonly LogFile[];
-  readonly others: readonly LogFile[];
+  readonly otherLogs: readonly LogFile[];
   readonly settings: Settings;
 }
 
@@ -28,8 +28,8 @@ interface Files {
 export async function withClients(
   [ensemble, serverErrors]: readonly [Ensemble, ClockErrors],
   applications: readonly ApplicationFiles[],
-  { logs, others, settings }: Files,
-  whole = false,
+  { logs, otherLogs, settings }: Files,
+  readAll = false,
 ): Promise<[Ensemble, ClockErrors]> {
   if (applications.length === 0) return [ensemble, serverErrors];
   const { servers } = ensemble;
@@ -38,10 +38,10 @@ export async function withClients(
       ...entry,
       clock: ensemble.clocks.get(entry.log.uri) ?? entry.clock,
     })),
-    ...withHostErrors(await dateOtherLogs(others, logs, settings, servers), ensemble),
+    ...withHostErrors(await dateOtherLogs(otherLogs, logs, settings, servers), ensemble),
   ];
   const byUri = new Map(allLogs.map((entry) => [entry.log.uri, entry]));
-  const tables = await serverTables(ensemble, whole);
+  const tables = await serverTables(ensemble, readAll);
   const clients: ClientLog[] = [];
   for (const application of applications)
     clients.push(...(await readClient(application, byUri, tables, settings)));

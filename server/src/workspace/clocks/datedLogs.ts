@@ -26,7 +26,7 @@ export interface ClockOptions extends TaskControl {
   /** Measured errors, which the clocks then correct or report. */
   readonly errors?: ClockErrors | undefined;
   /** Reads large logs too, to resolve the hour that repeats when daylight saving time ends. */
-  readonly whole?: boolean;
+  readonly readAll?: boolean;
   /** If false, logs that have only uptimes stay undated. Dating them requires reading other logs. */
   readonly datesUptimes?: boolean;
 }

@@ -7,7 +7,7 @@ import { MIN_SETBACK_MS, type StepBack, StepSearch } from '../../passes/clockSte
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 
-/** The places where the timestamps of a log go back and stay there. */
+/** The positions at which the timestamps of a log go back, other than for a few out-of-order lines. */
 export interface StepsBack {
   /** In file order. */
   readonly steps: readonly StepBack[];
@@ -53,8 +53,8 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
 
 /** Returns the first block to search, so that at most {@link MAX_BLOCKS} blocks have out-of-order lines. */
 function firstSearched({ count, setbacks }: TimeIndex): number {
-  let found = 0;
+  let unorderedBlocks = 0;
   for (let index = count - 1; index > 0; index--)
-    if ((setbacks?.[index] ?? 0) > MIN_SETBACK_MS && ++found === MAX_BLOCKS) return index;
+    if ((setbacks?.[index] ?? 0) > MIN_SETBACK_MS && ++unorderedBlocks === MAX_BLOCKS) return index;
   return 0;
 }

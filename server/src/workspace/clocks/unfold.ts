@@ -28,14 +28,14 @@ const cache = new WeakMap<LogFile, CacheEntry>();
  *
  * Such an hour is called a fold. If the record order separates the two occurrences, the log is replaced by
  * one whose stamps are true time. Otherwise the first occurrence is assumed. {@link LogFile.folds} reports
- * either case. A large log that is not yet indexed is left unchanged unless `whole` is set.
+ * either case. A large log that is not yet indexed is left unchanged unless `readAll` is set.
  *
  * If the result is not `logs` itself, the caller must recompute `clocks`. Rejects with the signal's reason.
  */
 export async function resolveRepeatedHours(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
-  control: TaskControl & { readonly whole?: boolean } = {},
+  control: TaskControl & { readonly readAll?: boolean } = {},
 ): Promise<readonly LogFile[]> {
   const replacements = new Map<LogFile, LogFile>();
   for (const log of logs) {
@@ -50,11 +50,11 @@ export async function resolveRepeatedHours(
 async function unfoldedLog(
   log: LogFile,
   zone: string,
-  { whole = false, ...control }: TaskControl & { readonly whole?: boolean },
+  { readAll = false, ...control }: TaskControl & { readonly readAll?: boolean },
 ): Promise<LogFile | undefined> {
   const cachedEntry = cache.get(log);
   if (cachedEntry?.zone === zone) return cachedEntry.log;
-  const isDeferred = !whole && log.size > SMALL_BYTES;
+  const isDeferred = !readAll && log.size > SMALL_BYTES;
   const { timeIndexIfBuilt } = log;
   const timeIndex = isDeferred && timeIndexIfBuilt ? timeIndexIfBuilt() : await tryTimeIndex(log, control);
   if (!timeIndex?.range) return undefined;

@@ -55,7 +55,7 @@ export class AddressBook {
   /**
    * If an item's text contains server addresses, adds the field `named`: the text with server names inserted.
    */
-  withNames<T extends { readonly text: string; readonly withServerNames?: string }>(item: T): T {
+  withNames<T extends { readonly text: string; readonly named?: string }>(item: T): T {
     const named = this.named(item.text);
     return named === item.text ? item : { ...item, named };
   }

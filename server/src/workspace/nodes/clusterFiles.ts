@@ -49,11 +49,11 @@ const readClusterFile = cached(
  * content. Skips unreadable files. Rereads a file only if it has changed.
  */
 export async function clusterFilesAmong(
-  foreign: readonly Unusable[],
+  nonLogFiles: readonly Unusable[],
   bundles: Bundles,
   signal?: AbortSignal,
 ): Promise<ClusterFile[]> {
-  const candidates = foreign.filter(({ uri }) => NAMES.test(nameOf(uri))).slice(0, MAX_FILES);
+  const candidates = nonLogFiles.filter(({ uri }) => NAMES.test(nameOf(uri))).slice(0, MAX_FILES);
   const files = await mapConcurrently(candidates, CONCURRENCY, async (candidate) => {
     signal?.throwIfAborted();
     return readClusterFile(candidate, bundles);

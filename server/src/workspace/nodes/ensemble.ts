@@ -54,7 +54,7 @@ export interface Ensemble {
 /** Limits on how much is read to identify the servers. */
 export interface EnsembleLimits {
   /** Searches logs of any size. */
-  readonly whole?: boolean;
+  readonly readAll?: boolean;
   /**
    * The most bytes that may be decompressed. If the compressed logs are larger in total, they are left out.
    */

@@ -41,7 +41,7 @@ export interface RosterSources {
   /** Their logs belong to no server. */
   readonly applications?: readonly ApplicationFiles[] | undefined;
   /** Files that are not logs. They are searched for configurations. */
-  readonly foreign: readonly Unusable[];
+  readonly nonLogFiles: readonly Unusable[];
   readonly bundles: Bundles;
   /** Groups many logs in a thread. */
   readonly reader?: LogReader | undefined;
@@ -49,7 +49,7 @@ export interface RosterSources {
   readonly nameOf: (uri: string) => string;
 }
 
-/** Only the ends of a larger log are read, unless `whole` is set. In bytes. */
+/** Only the ends of a larger log are read, unless `readAll` is set. In bytes. */
 export const MAX_FULL_READ_BYTES = 64 << 20;
 /**
  * If the logs are larger in total, only the ends of those above {@link REDUCED_FULL_READ_BYTES} are read. In bytes.
@@ -59,12 +59,12 @@ const REDUCED_FULL_READ_BYTES = 4 << 20;
 const CONCURRENCY = 2;
 
 /**
- * Identifies the servers and assigns each log to one. With `whole`, logs of any size are searched in full for
- * role changes. Rejects with the signal's reason.
+ * Identifies the servers and assigns each log to one. With `readAll`, logs of any size are searched in full
+ * for role changes. Rejects with the signal's reason.
  */
 export async function rosterOf(
-  { logs: all, applications, foreign, bundles, reader, nameOf }: RosterSources,
-  { whole = false, ...control }: TaskControl & { readonly whole?: boolean } = {},
+  { logs: all, applications, nonLogFiles, bundles, reader, nameOf }: RosterSources,
+  { readAll = false, ...control }: TaskControl & { readonly readAll?: boolean } = {},
 ): Promise<Roster> {
   const clientUris = clientUrisOf(applications);
   const logs = clientUris.size > 0 ? all.filter(({ uri }) => !clientUris.has(uri)) : all;
@@ -75,7 +75,7 @@ export async function rosterOf(
     ({ dialect }) => !dialect.describesState && !dialect.sessions?.isTransactionLog,
   );
   const total = relevantLogs.reduce((sum, { size }) => sum + size, 0);
-  const maxWholeBytes = whole
+  const maxWholeBytes = readAll
     ? Infinity
     : total > MAX_TOTAL_BYTES
       ? REDUCED_FULL_READ_BYTES
@@ -100,7 +100,7 @@ export async function rosterOf(
     }
   });
   const files = [
-    ...(await clusterFilesAmong(foreign, bundles, control.signal)),
+    ...(await clusterFilesAmong(nonLogFiles, bundles, control.signal)),
     ...(await listsInNotes(logs)),
   ];
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
@@ -153,7 +153,7 @@ export async function rosterOf(
     nodes: nodes.map((node) => withTimings(node, configuredTimings)).sort(byId),
     unassignedLogs: unidentified.flatMap((group) => index.logsOf(group)),
     factsByLog,
-    attachments: foreign.flatMap(({ attachment }) => attachment ?? []),
+    attachments: nonLogFiles.flatMap(({ attachment }) => attachment ?? []),
     files,
     notes: [...notes, ...unidentified.flatMap((group) => sharedNotes(group, nameOf))],
   };

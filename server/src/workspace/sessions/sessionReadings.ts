@@ -36,17 +36,17 @@ export class SessionReadings {
   }
 
   /**
-   * Returns the sessions of all logs. Unless `whole` is set, large logs that have not been read are read in
+   * Returns the sessions of all logs. Unless `readAll` is set, large logs that have not been read are read in
    * the background. Rejects with the signal's reason.
    */
   async all({
-    whole = false,
+    readAll = false,
     ...control
-  }: TaskControl & { readonly whole?: boolean } = {}): Promise<SessionCatalogue> {
+  }: TaskControl & { readonly readAll?: boolean } = {}): Promise<SessionCatalogue> {
     const ensemble = (this.#ensemble = await this.#servers(control.signal));
-    const wanted = logsOf(ensemble).filter((log) => mayNameSessions(log) && (whole || !isLarge(log)));
+    const wanted = logsOf(ensemble).filter((log) => mayNameSessions(log) && (readAll || !isLarge(log)));
     await this.#read(wanted, control);
-    if (!whole) this.#readInBackground();
+    if (!readAll) this.#readInBackground();
     return this.#catalogueOf(ensemble);
   }
 
@@ -168,6 +168,6 @@ const logsOf = ({ members, roster, clients = [] }: Ensemble): LogFile[] => [
 
 const isLarge = ({ size }: LogFile): boolean => size > MAX_FULL_READ_BYTES;
 
-/** Whether a log is too large to decompress unless `whole` is requested. */
+/** Whether a log is too large to decompress unless `readAll` is requested. */
 const staysCompressed = (log: LogFile): boolean =>
   isLarge(log) && !log.decoded && log.compressed?.isUnpacked() === false;
