@@ -51,7 +51,7 @@ async function printAnswer(
   const notes = [...otherNotes(shown), ...maskingNotes];
   const zone = mostCommonZone(await snapshot.ensemble());
   const heading = { text: answerHeading(answer, zone) };
-  const layout = { ...outputStyleFor(zone, displayPath), explains: all, isFull: all };
+  const layout = { ...outputStyleFor(zone, displayPath), showsExplanations: all, isFull: all };
   const blocks = [...omissionBlocks(shown), ...findingBlocks(shown, layout)];
   if (paths.some((path) => path !== STDIN_PATH)) {
     for (const note of notes) warn(note);
