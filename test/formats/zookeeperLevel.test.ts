@@ -37,8 +37,8 @@ it('reads the same level from bytes as the record has, for every fixture and for
       }).dialect;
     assert.ok(dialect);
     for (const { line, level } of dialect.read({ firstLine: 0, lines, offsets: [] })) {
-      const { bytes, capitals } = blockOf(Buffer.from((lines[line] ?? '').replace(/\r$/, '')), dialect);
-      assert.equal(dialect.levelAt?.(bytes, capitals?.[0] ?? NaN, bytes.length), level, lines[line]);
+      const { bytes, levelStarts } = blockOf(Buffer.from((lines[line] ?? '').replace(/\r$/, '')), dialect);
+      assert.equal(dialect.levelAt?.(bytes, levelStarts?.[0] ?? NaN, bytes.length), level, lines[line]);
       records++;
     }
   }

@@ -35,11 +35,11 @@ it('matching by shape finds the same headers as the finder, whatever surrounds t
       0,
       randomInt(random, 0, 1) === 0 ? all.length : randomInt(random, 0, all.length),
     );
-    const { capitals, ...block } = blockOf(bytes, dialect, 7, 3);
+    const { levelStarts, ...block } = blockOf(bytes, dialect, 7, 3);
     assert.deepEqual(block, blockOf(bytes, plain, 7, 3), `round ${round}`);
-    assert.equal(capitals?.length, block.starts.length);
+    assert.equal(levelStarts?.length, block.starts.length);
     block.starts.forEach((start, header) => {
-      const at = capitals[header] ?? 0;
+      const at = levelStarts[header] ?? 0;
       assert.match(bytes.toString('latin1', at, at + 2), /^[A-Z]{2}$/);
       assert.match(bytes.toString('latin1', start, at), /[,.]\d{3}( \[myid:[^\n\]]*\])? - $/);
     });

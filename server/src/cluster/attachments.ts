@@ -5,7 +5,7 @@ import { plainText, possibleMargins, withoutMargin } from '../log/copiedText.ts'
 interface AttachmentFormat {
   /** Its name in the output of `log-lens detect`. */
   readonly title: () => string;
-  /** Recognises it by its first lines, joined, and its name. */
+  /** Whether a file is of this kind, given the text of its first lines and its name. */
   readonly matches: (head: string, name: string) => boolean;
   /** For a kind that may be large: only lines that contain one of these texts are read. */
   readonly needles?: readonly string[];

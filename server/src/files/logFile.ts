@@ -118,8 +118,8 @@ export interface CompressedLog {
   /** The timestamp of its first dated record, or undefined if its head has none. */
   readonly firstStamp: Stamp | undefined;
   /**
-   * Why part of it could not be read, worded to follow its name. Undefined if it is complete or has not been
-   * read yet.
+   * Why part of it could not be read, for display after the file name. Undefined if it is complete or has not
+   * been read yet.
    */
   problem(): string | undefined;
 }

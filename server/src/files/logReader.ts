@@ -61,8 +61,8 @@ export class LogReader {
   #store: IndexStore | undefined;
   readonly #cache = new IndexCache();
   /**
-   * Keyed by the beginning of a log. A log that grows or rotates during indexing waits, then resumes from the
-   * result.
+   * Keyed by the digest of a log's first bytes. A log that grows or rotates during indexing waits, then
+   * resumes from the result.
    */
   readonly #queue = new KeyedQueue();
   /** How many bytes the stored index of each log covers. */
@@ -93,13 +93,16 @@ export class LogReader {
     return this.#threads !== undefined && log.path !== undefined && log.size >= SMALL_BYTES;
   }
 
-  /** Whether an extracted log is large enough for threads, and they can read it while it is open. */
-  isLargeExtract({ range, size }: ByteSource): boolean {
+  /**
+   * Whether a log that was extracted from an archive is large enough for threads, and they can read it while
+   * it is open.
+   */
+  isLargeExtracted({ range, size }: ByteSource): boolean {
     return this.#threads !== undefined && range !== undefined && size >= SMALL_BYTES;
   }
 
-  /** Builds the time index of a log that passes {@link isLargeExtract}. Rejects like {@link run}. */
-  timeIndexOfExtract(log: FileToRead, control?: TaskControl): Promise<TimeIndex> {
+  /** Builds the time index of a log that passes {@link isLargeExtracted}. Rejects like {@link run}. */
+  timeIndexOfExtracted(log: FileToRead, control?: TaskControl): Promise<TimeIndex> {
     if (!this.#threads) throw new Error(noThreadsMessage());
     return indexWithScanner(threadScanner(this.#threads, log, 'index', control), log.dialect);
   }
@@ -156,10 +159,10 @@ export class LogReader {
       (await isGrownFrom(index, source)) ? idsFrom(scanner, 0) : undefined,
     );
     if (!ids) return;
-    const identity = await identityOf(log);
-    await this.#queue.run(queueKeyOf(identity), control.signal, async () => {
+    const key = await indexKeyOf(log);
+    await this.#queue.run(queueKeyOf(key), control.signal, async () => {
       // It may have grown meanwhile.
-      const latest = this.#cache.find({ ...identity, size: Infinity });
+      const latest = this.#cache.find({ ...key, size: Infinity });
       const complete = latest && !latest.ids && (await withIds(latest, index, ids, log.dialect));
       if (!complete) return;
       this.#cache.keep(complete);
@@ -184,9 +187,9 @@ export class LogReader {
     const { path, size } = log;
     if (path === undefined || size < HEAD_BYTES || this.#cache.isEmpty) return;
     try {
-      const identity = await identityOf({ ...log, path });
-      if (this.#queue.isTaken(queueKeyOf(identity))) return;
-      const earlier = this.#cache.find(identity);
+      const key = await indexKeyOf({ ...log, path });
+      if (this.#queue.isTaken(queueKeyOf(key))) return;
+      const earlier = this.#cache.find(key);
       if (earlier && size - resumeAt(earlier.timeIndex).byte < SMALL_BYTES) await log.timeIndex();
     } catch {
       return;
@@ -195,19 +198,19 @@ export class LogReader {
 
   /** Returns the index of exactly this state of a log, if there is one. */
   async #currentIndexOf(log: LogOnDisk): Promise<CachedIndex | undefined> {
-    const index = await this.#find(await identityOf(log));
+    const index = await this.#find(await indexKeyOf(log));
     return index?.fingerprint === log.fingerprint ? index : undefined;
   }
 
-  async #indexOf(log: LogOnDisk, ids: boolean, control: TaskControl): Promise<CachedIndex> {
+  async #indexOf(log: LogOnDisk, needsIds: boolean, control: TaskControl): Promise<CachedIndex> {
     const { path, fingerprint } = log;
-    const identity = await identityOf(log);
-    return this.#queue.run(queueKeyOf(identity), control.signal, async () => {
-      const found = await this.#find(identity);
+    const key = await indexKeyOf(log);
+    return this.#queue.run(queueKeyOf(key), control.signal, async () => {
+      const found = await this.#find(key);
       if (found?.fingerprint === fingerprint) return found;
       const earlier = found && wasEdited(found, log) ? undefined : found;
-      if (!earlier) this.#savedBytes.delete(keyOf(identity));
-      const read = await this.#read(log, earlier, ids || earlier?.ids !== undefined, control);
+      if (!earlier) this.#savedBytes.delete(keyOf(key));
+      const read = await this.#read(log, earlier, needsIds || earlier?.ids !== undefined, control);
       const index: CachedIndex = { ...joinIndexes(earlier, read), path, fingerprint };
       this.#cache.keep(index);
       await this.#save(index);
@@ -262,16 +265,16 @@ export class LogReader {
     );
   }
 
-  async #find(identity: IndexKey): Promise<CachedIndex | undefined> {
-    return this.#cache.find(identity) ?? this.#load(identity);
+  async #find(key: IndexKey): Promise<CachedIndex | undefined> {
+    return this.#cache.find(key) ?? this.#load(key);
   }
 
-  async #load(identity: IndexKey): Promise<CachedIndex | undefined> {
-    if (identity.size < SMALL_BYTES) return undefined;
-    const index = await this.#store?.load(identity);
-    if (index?.dialect !== identity.dialect) return undefined;
+  async #load(key: IndexKey): Promise<CachedIndex | undefined> {
+    if (key.size < SMALL_BYTES) return undefined;
+    const index = await this.#store?.load(key);
+    if (index?.dialect !== key.dialect) return undefined;
     this.#cache.keep(index);
-    if (index.path === identity.path) this.#savedBytes.set(keyOf(index), resumeAt(index.timeIndex).byte);
+    if (index.path === key.path) this.#savedBytes.set(keyOf(index), resumeAt(index.timeIndex).byte);
     return index;
   }
 
@@ -295,7 +298,7 @@ type IndexKey = Pick<CachedIndex, 'path' | 'beginning' | 'fingerprint' | 'dialec
 const queueKeyOf = ({ beginning, dialect }: IndexKey): string => `${beginning} ${dialect}`;
 
 /** Rejects with an I/O error. */
-async function identityOf(log: LogOnDisk): Promise<IndexKey> {
+async function indexKeyOf(log: LogOnDisk): Promise<IndexKey> {
   const { path, fingerprint, dialect, size } = log;
   return { path, beginning: await log.read(beginningOf), fingerprint, dialect: dialect.name, size };
 }

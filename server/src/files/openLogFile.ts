@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { bytesAt, withFile } from '../reading/source/byteSource.ts';
-import { withoutHole } from '../reading/source/hole.ts';
+import { withoutLeadingNuls } from '../reading/source/hole.ts';
 import { cachedFile } from '../reading/source/openFiles.ts';
 import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
@@ -43,10 +43,10 @@ export async function openLogFile(
       if (utf16In(head) || hasCrLineEnds(head))
         return { ...(await openArchivedLog(uri, path, await fileContent(path), store, reader)), fingerprint };
       const file = cachedFile(path, fingerprint);
-      const text = await withoutHole(source);
-      const read: LogFile['read'] = (use) => file.read(async (whole) => use(await withoutHole(whole)));
-      const access = text === source ? file : { read };
-      const log = await logOf(uri, path, basename(path), fingerprint, text, access, reader);
+      const logBytes = await withoutLeadingNuls(source);
+      const read: LogFile['read'] = (use) => file.read(async (whole) => use(await withoutLeadingNuls(whole)));
+      const access = logBytes === source ? file : { read };
+      const log = await logOf(uri, path, basename(path), fingerprint, logBytes, access, reader);
       return head[0] === 0 ? { ...log, beginsWithNuls: true } : log;
     });
   } catch (error) {

@@ -4,7 +4,7 @@ type Read = <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Re
 
 /** The largest log that is kept in memory. */
 const MAX_LOG_BYTES = 2 << 20;
-/** Bytes of all kept logs together. The oldest are dropped first. */
+/** The size in bytes of all kept logs together. The oldest are dropped first. */
 const MAX_CACHED_BYTES = 16 << 20;
 
 interface CachedBytes {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { makeFolder } from './makeFolder.ts';
 
-/** Bytes of all entries together. The least recently used are deleted first. */
+/** The size in bytes of all entries together. The least recently used are deleted first. */
 export const MAX_CACHE_BYTES = 256 << 20;
 /** A folder with up to this many entries is pruned after every write. */
 const FEW_ENTRIES = 32;

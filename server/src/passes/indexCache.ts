@@ -23,7 +23,7 @@ const OVERHEAD_BYTES = 1000;
  * its index from under another name. A digest (see seal.ts) then verifies that index.
  */
 export class IndexCache {
-  /** By beginning, then by {@link keyOf}; the least recently used beginnings first. */
+  /** Keyed by the digest of the first bytes, then by {@link keyOf}. The least recently used come first. */
   readonly #indexes = new Map<string, Map<string, CachedIndex>>();
   #bytes = 0;
 

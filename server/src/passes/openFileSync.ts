@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { countBytes } from '../log/timings.ts';
 import { type ByteSource, subSource } from '../reading/source/byteSource.ts';
-import { withoutHole } from '../reading/source/hole.ts';
+import { withoutLeadingNuls } from '../reading/source/hole.ts';
 import type { LogLocation } from './pass.ts';
 
 /**
@@ -24,7 +24,10 @@ export async function withLogSync<Result>(
           resolve(readFully(file, into, position));
         }),
     };
-    return await use(range ? subSource(whole, range.offset, range.size) : await withoutHole(whole), ino);
+    return await use(
+      range ? subSource(whole, range.offset, range.size) : await withoutLeadingNuls(whole),
+      ino,
+    );
   } finally {
     if (!range) closeSync(file);
   }

@@ -21,7 +21,7 @@ interface CachedResult {
   readonly savedSize: number;
 }
 
-/** Bytes of the entries that stay in memory. The least recently used are dropped first. */
+/** The size in bytes of the entries that stay in memory. The least recently used are dropped first. */
 const MAX_MEMORY_BYTES = 64 << 20;
 /** A growing log's result is saved again after this many new bytes. Fewer are quick to reread. */
 const MIN_GROWTH_BYTES = 4 << 20;

@@ -8,7 +8,7 @@ export interface FoundRoleChange {
   readonly stamp: Stamp;
   /** 0-based. NaN if the lines before it were not counted. */
   readonly line: number;
-  /** Byte in the log at which the line begins. */
+  /** The byte offset in the log at which the line begins. */
   readonly offset: number;
   /** The timestamp of the previous record, if it matters and there is one nearby. */
   readonly after: Stamp | undefined;

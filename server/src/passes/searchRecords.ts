@@ -103,7 +103,7 @@ interface CachedRecord {
 export class FoundHeader {
   /** 0-based. */
   line = 0;
-  /** Byte in the log at which the line begins. */
+  /** The byte offset in the log at which the line begins. */
   offset = 0;
   /** The texts on it, as indices, in order. */
   texts: readonly number[] = [];
@@ -172,8 +172,8 @@ export class FoundHeader {
     const start = this.offset - this.#bufferOffset;
     const lineFeed = this.#bytes.indexOf(LF, start);
     const end = lineFeed < 0 ? this.#bytes.length : lineFeed;
-    const text = start + byteOrderMark(this.#bytes, start, end);
-    return stamp(this.#dialect.headerFinder(this.line).stampAt(this.#bytes, text, end));
+    const textStart = start + byteOrderMark(this.#bytes, start, end);
+    return stamp(this.#dialect.headerFinder(this.line).stampAt(this.#bytes, textStart, end));
   }
 
   /** Decodes the record that starts on this line, if there is one. */

@@ -7,7 +7,7 @@ export interface JsonEntry {
   readonly end: number;
 }
 
-/** The entries of a JSON text, and why some may be missing, worded to follow the file's name. */
+/** The entries of a JSON text, and why some may be missing, for display after the file name. */
 export interface JsonEntries {
   readonly entries: readonly JsonEntry[];
   readonly problem: string | undefined;

@@ -8,7 +8,7 @@ import { type CompressionFormat, unpackStream } from './unpackers.ts';
 export interface UnpackedFile {
   /** The intact bytes, readable at any offset. */
   readonly source: CompressedBytes;
-  /** Why the rest is missing, worded to follow the file's name. Undefined if it is complete. */
+  /** Why the rest is missing, for display after the file name. Undefined if it is complete. */
   readonly problem: string | undefined;
 }
 

@@ -53,7 +53,7 @@ export async function openArchivedLog(
     work: (file: FileToRead) => Promise<Result>,
   ): Promise<Result | undefined> =>
     read(async (source) =>
-      reader.isLargeExtract(source)
+      reader.isLargeExtracted(source)
         ? unlessRewritten(work({ path, dialect, fingerprint, size: source.size, range: source.range }))
         : undefined,
     );
@@ -77,7 +77,7 @@ export async function openArchivedLog(
     timeIndex: runOnce(async (control) => {
       await content.withSource(() => Promise.resolve(), control);
       return (
-        (await inThreads(dialect, (file) => reader.timeIndexOfExtract(file, control))) ??
+        (await inThreads(dialect, (file) => reader.timeIndexOfExtracted(file, control))) ??
         original.timeIndex(control)
       );
     }),

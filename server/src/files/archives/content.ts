@@ -1,5 +1,5 @@
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
-import { withoutHole } from '../../reading/source/hole.ts';
+import { withoutLeadingNuls } from '../../reading/source/hole.ts';
 import { statOf } from '../../reading/source/quickFileCalls.ts';
 import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
 import { UTF16_HEAD_BYTES, utf16In, utf8Of } from '../../reading/text/utf16.ts';
@@ -107,7 +107,7 @@ export async function textContent(
   }
   const asText =
     head[0] === 0
-      ? withoutHole
+      ? withoutLeadingNuls
       : hasCrLineEnds(head)
         ? (source: ByteSource) => withLineFeeds(source)
         : identity;

@@ -12,7 +12,7 @@ import { jsonEntries, MAX_ENTRIES } from '../../unpack/jsonEntries.ts';
 import { Damaged } from '../../unpack/limits.ts';
 import { fileHeadOf } from './rearrangedLog.ts';
 
-/** The messages of an export. `problem` says why some are missing, worded to follow the file name. */
+/** The messages of an export. `problem` says why some are missing, for display after the file name. */
 interface ExportedMessages {
   readonly messages: readonly ExportedMessage[];
   readonly problem: string | undefined;

@@ -30,11 +30,11 @@ export interface ArchiveListing {
   readonly files: ReadonlyMap<string, Content>;
   /** True for a single compressed file, false for an archive. */
   readonly isSingle: boolean;
-  /** Notes on skipped entries, worded to follow the file name and a colon. */
+  /** Notes on skipped entries, for display after the file name. */
   readonly notes: readonly string[];
 }
 
-/** Thrown for a file whose content cannot be listed. The message is worded to follow its name. */
+/** Thrown for a file whose content cannot be listed. The message is shown after the file name. */
 export class CannotList extends Error {
   override name = 'NotPacked';
   /** True for a file that is not an archive or compressed, despite its name. */

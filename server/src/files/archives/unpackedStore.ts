@@ -25,7 +25,7 @@ export const STORE_LIMITS: StoreLimits = { memory: 256 * 2 ** 20, disk: 8 * 2 **
 export interface UnpackedBytes {
   /** The intact bytes. */
   readonly source: ByteSource;
-  /** Why some are missing, worded to follow the file name. Undefined if they are complete. */
+  /** Why some are missing, for display after the file name. Undefined if they are complete. */
   readonly problem: string | undefined;
 }
 
@@ -106,7 +106,7 @@ export class UnpackedStore {
         return stored;
       }
       const pending = this.#pending.get(key);
-      if (!pending) return this.#begin(key, unpack, control);
+      if (!pending) return this.#startUnpacking(key, unpack, control);
       try {
         return await pending;
       } catch {
@@ -116,7 +116,7 @@ export class UnpackedStore {
     }
   }
 
-  #begin(key: string, unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
+  #startUnpacking(key: string, unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
     const unpacking = this.#store(unpack, control)
       .then((file) => {
         for (const other of this.#files.keys()) if (isOtherVersionOfFile(other, key)) this.#drop(other);
@@ -130,7 +130,7 @@ export class UnpackedStore {
   }
 
   async #store(unpack: UnpackInto, control: TaskControl): Promise<StoredFile> {
-    let first: Uint8Array[] = [];
+    let buffered: Uint8Array[] = [];
     let size = 0;
     let target: TempFile | CompressedBytes | undefined;
     let problem: string | undefined;
@@ -139,11 +139,11 @@ export class UnpackedStore {
         size += chunk.length;
         if (!target && size <= this.#limits.small) {
           // The decompressor may reuse its buffer.
-          first.push(chunk.slice());
+          buffered.push(chunk.slice());
           return;
         }
-        target ??= await this.#create(first);
-        first = [];
+        target ??= await this.#create(buffered);
+        buffered = [];
         await target.add(chunk);
       }, control);
     } catch (error) {
@@ -153,7 +153,7 @@ export class UnpackedStore {
       }
       problem = error instanceof LimitReached ? limitText(error) : error.message;
     }
-    target ??= await withChunks(new CompressedBytes(), first);
+    target ??= await withChunks(new CompressedBytes(), buffered);
     if (target instanceof CompressedBytes) target.end();
     return {
       source: target,

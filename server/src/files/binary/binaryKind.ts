@@ -46,7 +46,7 @@ export interface Decoded {
    */
   readonly firstStamp?: Stamp;
   /**
-   * Describes the damaged parts that are missing from the text, worded to follow the file name. Computed
+   * Describes the damaged parts that are missing from the text, for display after the file name. Computed
    * together with the time index, and rejects like it.
    */
   notes(control?: TaskControl): Promise<readonly string[]>;
@@ -85,7 +85,7 @@ export interface TextPart {
   /** Its line numbers are NaN. */
   readonly timeIndex: TimeIndex;
   readonly read: WithSource;
-  /** Describes its damaged parts, worded to follow the file name. */
+  /** Describes its damaged parts, for display after the file name. */
   readonly notes: readonly string[];
   /** Returns an opaque position for the record at a byte of this part. {@link Decoded.byteAt} resolves it. */
   positionOf(byte: number): number;

@@ -9,7 +9,7 @@ import { runOnce } from '../runOnce.ts';
 import type { BinaryFile, DecodedFile } from './binaryKind.ts';
 
 /**
- * Decodes a file into chunks of text. Returns a description of any damage, worded to follow the file name.
+ * Decodes a file into chunks of text. Returns a description of any damage, for display after the file name.
  */
 export type Decode = (
   source: ByteSource,

@@ -8,7 +8,7 @@ import { idsOn } from './ids.ts';
 import { parseLine } from './line.ts';
 import { transactionsIn } from './records.ts';
 import { sessions } from './sessions.ts';
-import { sharedEventReader } from './sharedMoments.ts';
+import { sharedEventReader } from './sharedEvents.ts';
 import { beginsSnapshot, snapshotDialect } from './snapshot.ts';
 import { tokensOn } from './tokens.ts';
 

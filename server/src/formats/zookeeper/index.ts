@@ -18,7 +18,7 @@ import { searchTexts } from './searchTexts.ts';
 import { messageReader } from './serverMessages/index.ts';
 import { serverReader } from './servers.ts';
 import { sessionReader } from './sessions.ts';
-import { sharedEventReader } from './sharedMoments.ts';
+import { sharedEventReader } from './sharedEvents.ts';
 import { stepAt } from './startupSteps.ts';
 import { tokensOf } from './tokens.ts';
 

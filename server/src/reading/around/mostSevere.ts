@@ -149,14 +149,14 @@ export function rankHeaders(
   const inside = new WindowHeaders();
   let before = Infinity;
   let after = Infinity;
-  for (const [index, { stamps, starts, capitals, bytes }] of blocks) {
+  for (const [index, { stamps, starts, levelStarts, bytes }] of blocks) {
     for (let header = 0; header < stamps.length; header++) {
       const headerStamp = stamps[header] ?? NaN;
       if (!(headerStamp >= from && headerStamp <= to)) continue;
       const distance = Math.abs(headerStamp - stamp);
       if (headerStamp <= stamp) before = Math.min(before, distance);
       else after = Math.min(after, distance);
-      const at = (capitals ?? starts)[header];
+      const at = (levelStarts ?? starts)[header];
       const level =
         at === undefined ? undefined : dialect.levelAt?.(bytes, at, starts[header + 1] ?? bytes.length);
       inside.add(index, header, weightOf(level), distance);

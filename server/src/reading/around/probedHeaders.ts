@@ -3,7 +3,7 @@ const MAX_HEADERS = 2_048;
 
 /** A header that a probe found. */
 export interface ProbedHeader {
-  /** Byte in the file at which its line begins. */
+  /** The byte offset in the file at which its line begins. */
   readonly offset: number;
   readonly stamp: number;
 }

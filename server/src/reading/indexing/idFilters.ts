@@ -21,7 +21,7 @@ export interface IdFilters {
   readonly bits: Uint8Array;
 }
 
-/** Bytes of the file that share a filter. */
+/** How many bytes of the file share a filter. */
 export const CELL_BYTES = 262_144;
 /**
  * How far before and after a cell an id indexed under it may extend: a sign, leading zeros, or a ping's

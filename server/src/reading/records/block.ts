@@ -8,7 +8,7 @@ import { type BlockHeaders, findHeaders, type BlockMemory } from './slots.ts';
 
 /** One block of a file in memory, with the header lines in it. */
 export interface Block extends BlockHeaders {
-  /** Byte and 0-based line in the file at which the block begins. */
+  /** The byte offset and 0-based line in the file at which the block begins. */
   readonly offset: number;
   readonly firstLine: number;
   readonly bytes: Uint8Array;
@@ -20,7 +20,10 @@ export interface Block extends BlockHeaders {
 export const bytesOfBlocks = ({ offsets }: TimeIndex, index: number, end = index + 1): number =>
   (offsets[end] ?? 0) - (offsets[index] ?? 0);
 
-/** The memory needed for some blocks. For an extremely long line, it covers only the start. */
+/**
+ * Returns the buffer size needed for the blocks `[index, end)`. For an extremely long line, it covers only
+ * the start.
+ */
 export const bufferSizeOfBlocks = (timeIndex: TimeIndex, index: number, end = index + 1): number =>
   Math.min(bytesOfBlocks(timeIndex, index, end), 2 * MAX_LINE_BYTES);
 
@@ -65,8 +68,8 @@ export async function readRun(
     const part = bytes.subarray(start, end);
     const shape = slot && dialect.headerShape;
     const headers = shape ? slot.headersIn(start, end, shape) : headersIn(part, dialect, firstLine);
-    const { stamps, starts, headerLines, capitals } = headers;
-    blocks.push({ offset, firstLine, bytes: part, stamps, starts, headerLines, capitals });
+    const { stamps, starts, headerLines, levelStarts } = headers;
+    blocks.push({ offset, firstLine, bytes: part, stamps, starts, headerLines, levelStarts });
   }
   return blocks;
 }
@@ -90,8 +93,8 @@ function findHeadersByLine(bytes: Uint8Array, finder: HeaderFinder): BlockHeader
   for (let start = 0; start < bytes.length; line++) {
     const lineFeed = bytes.indexOf(LF, start);
     const end = lineFeed < 0 ? bytes.length : lineFeed;
-    const text = start + byteOrderMark(bytes, start, end);
-    const stamp = finder.stampAt(bytes, text, end > text && bytes[end - 1] === CR ? end - 1 : end);
+    const textStart = start + byteOrderMark(bytes, start, end);
+    const stamp = finder.stampAt(bytes, textStart, end > textStart && bytes[end - 1] === CR ? end - 1 : end);
     if (!Number.isNaN(stamp)) {
       stamps.push(stamp);
       starts.push(start);
@@ -107,8 +110,8 @@ function findHeadersByLine(bytes: Uint8Array, finder: HeaderFinder): BlockHeader
 }
 
 /**
- * Keeps only the header lines that may show a change ({@link Dialect.mayMatter}), without their continuation
- * lines.
+ * Filters a block down to the header lines that may show a changed value ({@link Dialect.mayMatter}), without
+ * their continuation lines.
  */
 export function changeLinesOf(block: Block, dialect: Dialect): Block {
   const { bytes, offset, firstLine } = block;

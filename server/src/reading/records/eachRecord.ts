@@ -142,9 +142,9 @@ class Batch {
 
   /** Finds the timestamp of the line `[start, lineFeed)`. The next line starts at `next`. */
   #addLine(start: number, lineFeed: number, next: number): number {
-    const text = start + byteOrderMark(this.#bytes, start, lineFeed);
-    const end = lineFeed > text && this.#bytes[lineFeed - 1] === CR ? lineFeed - 1 : lineFeed;
-    const stamp = this.#finder.stampAt(this.#bytes, text, end);
+    const textStart = start + byteOrderMark(this.#bytes, start, lineFeed);
+    const end = lineFeed > textStart && this.#bytes[lineFeed - 1] === CR ? lineFeed - 1 : lineFeed;
+    const stamp = this.#finder.stampAt(this.#bytes, textStart, end);
     this.#starts.push(start);
     this.#offsets.push(this.#nextLineOffset);
     this.#stamps.push(stamp);

@@ -32,8 +32,8 @@ export interface BlockHeaders {
   readonly stamps: Float64Array;
   readonly starts: Float64Array;
   readonly headerLines: Float64Array;
-  /** For each header line of a {@link HeaderShape}, the offset of its capitals in the block. */
-  readonly capitals?: Float64Array | undefined;
+  /** For each header line of a {@link HeaderShape}, the offset of its log level in the block. */
+  readonly levelStarts?: Float64Array | undefined;
 }
 
 /**
@@ -146,7 +146,7 @@ export class Slot {
     this.#headerCount += count;
     const column = (index: number): Float64Array =>
       new Float64Array(memory.buffer, columns + index * COLUMN_BYTES, count);
-    return { stamps: column(0), starts: column(1), headerLines: column(2), capitals: column(3) };
+    return { stamps: column(0), starts: column(1), headerLines: column(2), levelStarts: column(3) };
   }
 
   free(): void {
@@ -173,11 +173,11 @@ export function findHeaders(bytes: Uint8Array, shape: HeaderShape): BlockHeaders
   return more.length > 0 ? joined(parts) : first;
 }
 
-const copyOf = ({ stamps, starts, headerLines, capitals }: BlockHeaders): BlockHeaders => ({
+const copyOf = ({ stamps, starts, headerLines, levelStarts }: BlockHeaders): BlockHeaders => ({
   stamps: stamps.slice(),
   starts: starts.slice(),
   headerLines: headerLines.slice(),
-  ...(capitals && { capitals: capitals.slice() }),
+  ...(levelStarts && { levelStarts: levelStarts.slice() }),
 });
 
 function joined(parts: readonly BlockHeaders[]): BlockHeaders {
@@ -194,7 +194,7 @@ function joined(parts: readonly BlockHeaders[]): BlockHeaders {
     stamps: column(({ stamps }) => stamps),
     starts: column(({ starts }) => starts),
     headerLines: column(({ headerLines }) => headerLines),
-    capitals: column(({ capitals }) => capitals),
+    levelStarts: column(({ levelStarts }) => levelStarts),
   };
 }
 

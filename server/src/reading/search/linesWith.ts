@@ -21,7 +21,7 @@ export interface LineInChunk {
   readonly bytes: Uint8Array;
   readonly start: number;
   readonly end: number;
-  /** Byte in the source at which it begins. */
+  /** The byte offset in the source at which it begins. */
   readonly offset: number;
   /** 0-based. */
   readonly line: number;
@@ -71,9 +71,9 @@ export async function visitLinesWith(
       line += kernel.countLines(start, counted);
       counted = start;
       const stop = lineFeed < 0 ? length : lineFeed;
-      const text = start + byteOrderMark(chunk, start, stop);
-      const last = stop > text && chunk[stop - 1] === CR ? stop - 1 : stop;
-      const done = visit({ bytes: chunk, start: text, end: last, offset: offset + start, line });
+      const textStart = start + byteOrderMark(chunk, start, stop);
+      const last = stop > textStart && chunk[stop - 1] === CR ? stop - 1 : stop;
+      const done = visit({ bytes: chunk, start: textStart, end: last, offset: offset + start, line });
       if (done) await done;
       if (++visited % CHECK_EVERY === 0 && performance.now() > yieldAt) {
         await yieldToOthers();

@@ -9,7 +9,7 @@ const PROBE_BYTES = 4 << 10;
  * writing at the old offset. Everything before that offset becomes a hole, which reads as NULs. Rejects with
  * an I/O error.
  */
-export async function withoutHole(source: ByteSource): Promise<ByteSource> {
+export async function withoutLeadingNuls(source: ByteSource): Promise<ByteSource> {
   if (source.size < MIN_HOLE_BYTES || !(await isEmptyAt(source, 0, 1))) return source;
   let inHole = 0;
   let inText = MIN_HOLE_BYTES;
@@ -34,9 +34,9 @@ export async function withoutHole(source: ByteSource): Promise<ByteSource> {
   return start < MIN_HOLE_BYTES ? source : subSource(source, start, source.size - start);
 }
 
-/** Opens a log as `withFile` does, without its hole. */
+/** Opens a log as `withFile` does, without its leading NULs. */
 export const withLog = <Result>(path: string, use: (log: ByteSource) => Promise<Result>): Promise<Result> =>
-  withFile(path, async (source) => use(await withoutHole(source)));
+  withFile(path, async (source) => use(await withoutLeadingNuls(source)));
 
 async function isEmptyAt(source: ByteSource, position: number, count = PROBE_BYTES): Promise<boolean> {
   return (await bytesAt(source, position, count)).every((byte) => byte === 0);

@@ -95,8 +95,8 @@ function visitCompleteLines(
 }
 
 function visitLine(bytes: Uint8Array, start: number, end: number, offset: number, visit: LineVisitor): void {
-  const text = start + byteOrderMark(bytes, start, end);
-  visit(bytes, text, end > text && bytes[end - 1] === CR ? end - 1 : end, offset);
+  const textStart = start + byteOrderMark(bytes, start, end);
+  visit(bytes, textStart, end > textStart && bytes[end - 1] === CR ? end - 1 : end, offset);
 }
 
 /**
