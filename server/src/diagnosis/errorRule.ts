@@ -4,7 +4,7 @@ import type { Deployment } from '../advice/deployment.ts';
 import { quotedLine, type RawLine } from '../facts/attachments/attachments.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { type ConsoleOutput, consoleOutputs, lastOutputOf } from '../facts/ends/consoleOutput.ts';
-import { parseLineTime } from '../facts/ends/timeOn.ts';
+import { parseLineTime } from '../facts/ends/parseLineTime.ts';
 import { type Evidence, asEvidence } from '../facts/evidence.ts';
 import { isPasted } from '../facts/excerpts/shortExcerpts.ts';
 import { capitalised, serverName } from '../facts/names.ts';

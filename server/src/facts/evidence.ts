@@ -59,10 +59,10 @@ export async function lastLineUpTo(at: Instant, server: Server): Promise<LineLoc
       for (const index of blocks.reverse()) {
         if (to - (timeIndex.max[index] ?? to) >= (last?.ageMs ?? Infinity)) continue;
         const { stamps, headerLines, firstLine } = (await blockAt(log, index)).block;
-        for (let head = stamps.length - 1; head >= 0; head--) {
-          const ageMs = to - (stamps[head] ?? NaN);
+        for (let recordIndex = stamps.length - 1; recordIndex >= 0; recordIndex--) {
+          const ageMs = to - (stamps[recordIndex] ?? NaN);
           if (ageMs >= 0 && ageMs <= to - from && ageMs < (last?.ageMs ?? Infinity))
-            last = { uri: log.uri, line: firstLine + (headerLines[head] ?? 0), ageMs };
+            last = { uri: log.uri, line: firstLine + (headerLines[recordIndex] ?? 0), ageMs };
         }
       }
     } catch {

@@ -116,10 +116,10 @@ export class Snapshot {
   readonly #servers: KnownServers;
   readonly #files: ReadonlyMap<string, LogFile | Unusable>;
   readonly #notesFiles: readonly LogFile[];
-  #dated: { readonly basis: DatingBasis; readonly logs: readonly DatedLog[] } | undefined;
+  #datedCache: { readonly basis: DatingBasis; readonly logs: readonly DatedLog[] } | undefined;
   /** Shared by answers that cannot wait. */
   #dating: Promise<readonly DatedLog[]> | undefined;
-  #othersDated: Promise<readonly DatedLog[]> | undefined;
+  #datedOtherLogs: Promise<readonly DatedLog[]> | undefined;
   #building: Promise<Ensemble> | undefined;
   #isBuilding = false;
   #built: Ensemble | undefined;
@@ -205,30 +205,37 @@ export class Snapshot {
   async datedLogs({ readAll = false, signal }: TaskControl & { readonly readAll?: boolean } = {}): Promise<
     readonly DatedLog[]
   > {
-    if (this.#dated && this.#isCurrent(this.#dated.basis, readAll)) return this.#dated.logs;
+    if (this.#datedCache && this.#isCurrent(this.#datedCache.basis, readAll)) return this.#datedCache.logs;
     const basis = { servers: this.#servers.serverOfLog, readAll, unread: this.#unread() };
-    const dated = await datedLogs(this.logs, this.settings, {
+    const result = await datedLogs(this.logs, this.settings, {
       readAll,
       servers: basis.servers,
       errors: this.#clockErrors ?? this.#servers.clockErrors,
       ...(signal && { signal }),
     });
-    this.#dated = { basis, logs: withDistinctNodes(dated, this.#built) };
-    return this.#dated.logs;
+    this.#datedCache = { basis, logs: withDistinctNodes(result, this.#built) };
+    return this.#datedCache.logs;
   }
 
   /** Like {@link datedLogs}, for the logs of other programs. */
   async dateOtherLogs(): Promise<readonly DatedLog[]> {
-    this.#othersDated ??= dateOtherLogs(this.otherLogs, this.logs, this.settings, this.#servers.serverOfLog);
-    return withHostErrors(await this.#othersDated, this.#built);
+    this.#datedOtherLogs ??= dateOtherLogs(
+      this.otherLogs,
+      this.logs,
+      this.settings,
+      this.#servers.serverOfLog,
+    );
+    return withHostErrors(await this.#datedOtherLogs, this.#built);
   }
 
   /**
-   * Returns a log quoted in notes with its clock. If it is not among the `dated` logs, it gets its time zone
+   * Returns a log quoted in notes with its clock. If it is not among `analysedLogs`, it gets its time zone
    * from them.
    */
-  async datedExcerpt(excerpt: LogFile, dated: readonly DatedLog[]): Promise<DatedLog | undefined> {
-    const match = dated.find(({ log }) => log.uri === excerpt.uri && log.fingerprint === excerpt.fingerprint);
+  async datedExcerpt(excerpt: LogFile, analysedLogs: readonly DatedLog[]): Promise<DatedLog | undefined> {
+    const match = analysedLogs.find(
+      ({ log }) => log.uri === excerpt.uri && log.fingerprint === excerpt.fingerprint,
+    );
     return match ?? (await dateOtherLogs([excerpt], this.logs, this.settings, this.#servers.serverOfLog))[0];
   }
 
@@ -249,11 +256,12 @@ export class Snapshot {
   async datedLogsWithin(timeoutMs: number): Promise<readonly DatedLog[]> {
     const servers = this.#servers.serverOfLog;
     // Dating thousands of logs again each time one more has been read would monopolise the thread.
-    if (this.#hasManyLogs && this.#dated && this.#dated.basis.servers === servers) return this.#dated.logs;
+    if (this.#hasManyLogs && this.#datedCache && this.#datedCache.basis.servers === servers)
+      return this.#datedCache.logs;
     this.#dating ??= this.datedLogs().finally(() => (this.#dating = undefined));
     return (
       (await waitUpTo(timeoutMs, this.#dating)) ??
-      this.#dated?.logs ??
+      this.#datedCache?.logs ??
       datedLogs(this.logs, this.settings, { servers, errors: this.#servers.clockErrors, datesUptimes: false })
     );
   }

@@ -5,7 +5,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
-import { type SingleLogStep, stepsBack, uptimeSteps } from './loneSteps.ts';
+import { type SingleLogStep, stepsBack, uptimeSteps } from './singleLogSteps.ts';
 
 /**
  * A step of a server's clock. `source` is the evidence: a comparison with other servers' commits, the uptime

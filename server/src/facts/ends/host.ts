@@ -7,7 +7,7 @@ import {
 } from '../attachments/attachments.ts';
 import type { Cluster } from '../cluster.ts';
 import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
-import { parseLineTime } from './timeOn.ts';
+import { parseLineTime } from './parseLineTime.ts';
 
 /** Finds the process ends that the kernel and systemd report in dmesg, syslog and `systemctl status`. */
 export async function endsOnHosts(cluster: Cluster): Promise<EndReport[]> {

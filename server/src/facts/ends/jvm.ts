@@ -2,7 +2,7 @@ import { type AttachedFile, attachmentsOf, type RawLine } from '../attachments/a
 import type { Cluster } from '../cluster.ts';
 import { consoleOutputs } from './consoleOutput.ts';
 import type { EndReport } from './endReport.ts';
-import { parseLineTime } from './timeOn.ts';
+import { parseLineTime } from './parseLineTime.ts';
 
 /** Finds the process ends in the JVM's console output and crash reports. */
 export async function endsInJvmOutput(cluster: Cluster): Promise<EndReport[]> {

@@ -1,7 +1,7 @@
 import { type AttachedFile, attachmentsOf, type RawLine, serverNamedIn } from '../attachments/attachments.ts';
 import type { Cluster } from '../cluster.ts';
 import { type EndReport, type Pod, ZOOKEEPER_NAME } from './endReport.ts';
-import { parseLineTime } from './timeOn.ts';
+import { parseLineTime } from './parseLineTime.ts';
 
 const PROBE_KILL = /failed (?:liveness|startup) probe/;
 const PROBE_FAILURE = /(?:Liveness|Startup) probe (?:failed|errored)/;

@@ -104,19 +104,19 @@ async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 
     if (timeIndex.range.min <= to) wasWriting = true;
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= from)) {
       const { bytes, starts, stamps, firstLine, headerLines } = (await blockAt(log, index)).block;
-      const head = starts.findIndex((start, at) => {
-        const headStamp = stamps[at] ?? NaN;
+      const recordIndex = starts.findIndex((start, position) => {
+        const recordStamp = stamps[position] ?? NaN;
         return (
-          headStamp >= from &&
-          headStamp <= to &&
+          recordStamp >= from &&
+          recordStamp <= to &&
           dialect.stepAt?.(bytes, start, lineEnd(bytes, start)) === ENDING
         );
       });
-      if (head >= 0)
+      if (recordIndex >= 0)
         return {
           uri: log.uri,
-          line: firstLine + (headerLines[head] ?? 0),
-          at: clock.toInstant(stamp(stamps[head] ?? NaN)),
+          line: firstLine + (headerLines[recordIndex] ?? 0),
+          at: clock.toInstant(stamp(stamps[recordIndex] ?? NaN)),
         };
     }
     showsEnds ||= dialect.logsShutdown === true;

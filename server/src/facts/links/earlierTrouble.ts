@@ -215,14 +215,14 @@ async function readTrouble(
   const begin = from - 2 * dialect.resolution;
   const decode = async (blocks: Blocks): Promise<LogRecord[]> => {
     const isFiltered = dialect.mayMatter !== undefined;
-    const places: HeaderPosition[] = [];
+    const positions: HeaderPosition[] = [];
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= begin)) {
       const { stamps } = isFiltered ? await blocks.readChangedLines(index) : await blocks.at(index);
       stamps.forEach((stamp, header) => {
-        if (stamp >= begin && stamp <= to) places.push({ index, header, isFiltered });
+        if (stamp >= begin && stamp <= to) positions.push({ index, header, isFiltered });
       });
     }
-    return blocks.decode(places);
+    return blocks.decode(positions);
   };
   const records = await log.read((source) => withBlocks({ source, dialect, timeIndex, signal }, decode));
   return records.flatMap(

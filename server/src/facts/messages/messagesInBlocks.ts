@@ -71,8 +71,8 @@ function withTexts(
 ): LogRecord[] {
   const { stamps } = cachedBlock.block;
   return [...new Set(texts.flatMap(({ text }) => cachedBlock.headersWith(text)))]
-    .filter((head) => (stamps[head] ?? NaN) >= from && (stamps[head] ?? NaN) <= to)
-    .flatMap((head) => cachedBlock.recordsAt(head));
+    .filter((recordIndex) => (stamps[recordIndex] ?? NaN) >= from && (stamps[recordIndex] ?? NaN) <= to)
+    .flatMap((recordIndex) => cachedBlock.recordsAt(recordIndex));
 }
 
 /** Searches the newest of some blocks. `lastUnread` is the last one in which records may be missing. */

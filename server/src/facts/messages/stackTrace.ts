@@ -14,9 +14,9 @@ async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
   if (!log) return '';
   const timeIndex = await log.timeIndex();
   const { bytes, offset, firstLine, headerLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;
-  const head = line - firstLine;
-  const nextHead = headerLines.find((other) => other > head);
+  const headerLine = line - firstLine;
+  const nextHeaderLine = headerLines.find((other) => other > headerLine);
   return sectionOf(bytes, offset, firstLine)
-    .lines.slice(head + 1, nextHead)
+    .lines.slice(headerLine + 1, nextHeaderLine)
     .join('\n');
 }

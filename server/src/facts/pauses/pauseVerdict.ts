@@ -23,11 +23,11 @@ export interface PauseEvidence {
  * the ensemble has been analysed.
  */
 export function decidePause(
-  earlier: GcVerdict,
+  previous: GcVerdict,
   { monitor, ensemblePauses = [], quiet }: PauseEvidence,
 ): GcVerdict {
-  if (earlier.verdict === 'paused') return earlier;
-  const { gcWords = earlier.words, ...verdict } = earlier;
+  if (previous.verdict === 'paused') return previous;
+  const { gcWords = previous.words, ...verdict } = previous;
   const isGcRuledOut = verdict.verdict === 'none';
   if (monitor && monitor.pauses.length > 0) {
     const { pauses, question } = monitor;

@@ -206,9 +206,9 @@ const PEER_KINDS: readonly ScannedKind[] = [
 /** Reads the lines of a server that show the states of its peers, in time order. */
 async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
   const all: DatedPeerSign[] = [];
-  for (const dated of logs) {
-    const { log, clock } = dated;
-    for (const row of await scannedRows(dated, PEER_KINDS, omissions)) {
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
+    for (const row of await scannedRows(datedLog, PEER_KINDS, omissions)) {
       const { line, stamp } = row;
       const sign = log.dialect.servers?.peerSign(row);
       if (sign) all.push({ uri: log.uri, line, at: clock.toInstant(stamp), ...sign });

@@ -4,7 +4,7 @@ import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
 import type { RecordLocation } from '../../protocol/recordLocation.ts';
-import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../workspace/nodes/clusterStretch.ts';
+import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../workspace/nodes/clusterPeriod.ts';
 import { clusterTimeline } from '../../workspace/nodes/clusterTimeline.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Absences } from '../../workspace/nodes/voterHistory.ts';

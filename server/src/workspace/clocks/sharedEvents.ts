@@ -40,10 +40,10 @@ async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyM
   const events = new Map<string, SharedEvent>();
   const { sharedEventReader } = log.dialect;
   if (!sharedEventReader) return events;
-  const heads = log.dialect.headerFinder();
+  const headerFinder = log.dialect.headerFinder();
   const add = (bytes: Uint8Array, line: number, byteOffset: number, isFirst = false): void => {
     const event = sharedEventReader.keyOfLine(decoder.decode(bytes), isFirst);
-    const stamp = heads.stampAt(bytes, 0, bytes.length);
+    const stamp = headerFinder.stampAt(bytes, 0, bytes.length);
     if (event === undefined || !Number.isFinite(stamp)) return;
     // A file name is reused after the data was wiped, and only the later file still exists.
     if (!events.has(event) || event.startsWith(sharedEventKey.fileBegan('')))
@@ -77,12 +77,12 @@ export const lastEvents = cached((log: LogFile): Promise<ReadonlyMap<string, num
 async function readLastEvents(log: LogFile): Promise<ReadonlyMap<string, number>> {
   const { sharedEventReader } = log.dialect;
   const needles = sharedEventReader?.texts.map((text) => encoder.encode(text)) ?? [];
-  const heads = log.dialect.headerFinder();
+  const headerFinder = log.dialect.headerFinder();
   const events: [string, number][] = [];
   const add: OnLines = (lines) => {
     for (const bytes of lines.flatMap((line) => line.bytes ?? [])) {
       const event = sharedEventReader?.keyOfLine(decoder.decode(bytes), false);
-      const stamp = heads.stampAt(bytes, 0, bytes.length);
+      const stamp = headerFinder.stampAt(bytes, 0, bytes.length);
       if (event !== undefined && Number.isFinite(stamp)) events.push([event, stamp]);
     }
   };

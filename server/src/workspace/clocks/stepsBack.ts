@@ -44,9 +44,9 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
     await yielder.yieldIfDue();
     control.signal?.throwIfAborted();
     const { stamps, starts, headerLines, offset, firstLine } = (await blockAt(log, index)).block;
-    for (const [head, at] of stamps.entries())
+    for (const [recordIndex, at] of stamps.entries())
       if (Number.isFinite(at))
-        search.add(at, firstLine + (headerLines[head] ?? 0), offset + (starts[head] ?? 0));
+        search.add(at, firstLine + (headerLines[recordIndex] ?? 0), offset + (starts[recordIndex] ?? 0));
   }
   return { steps: search.finish(), searchedFrom: first > 0 ? stamp(min[first] ?? NaN) : undefined };
 }

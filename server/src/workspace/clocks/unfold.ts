@@ -137,11 +137,11 @@ async function findTransition(
   let line = lines[first] ?? 0;
   let records = 0;
   await log.read(async (source) => {
-    const heads = log.dialect.headerFinder(line);
+    const headerFinder = log.dialect.headerFinder(line);
     await eachLine(
       source,
       (bytes, start, end, offset) => {
-        const lineStamp = heads.stampAt(bytes, start, end);
+        const lineStamp = headerFinder.stampAt(bytes, start, end);
         if (Number.isFinite(lineStamp)) {
           search.add(lineStamp, line, offset);
           if (lineStamp >= from && lineStamp < to) records++;

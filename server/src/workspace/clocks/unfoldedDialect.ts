@@ -38,9 +38,9 @@ export function unfoldedDialect(
   return {
     ...base,
     headerFinder: (firstLine = 0) =>
-      new UnfoldedHeads(dialect.headerFinder(firstLine), toTrueTime, firstLine),
+      new UnfoldedHeaderFinder(dialect.headerFinder(firstLine), toTrueTime, firstLine),
     restamp: toTrueTime,
-    // The section's stamps come from these heads, so they are not passed to the wrapped dialect.
+    // The section's stamps come from this header finder, so they are not passed to the wrapped dialect.
     read: ({ firstLine, lines, offsets }, memory, purpose) =>
       dialect.read({ firstLine, lines, offsets }, memory, purpose).map((record): LogRecord => {
         const { eventPeriod, line } = record;
@@ -77,19 +77,19 @@ export function unfoldedDialect(
   };
 }
 
-class UnfoldedHeads implements HeaderFinder {
-  readonly #heads: HeaderFinder;
+class UnfoldedHeaderFinder implements HeaderFinder {
+  readonly #headerFinder: HeaderFinder;
   readonly #toTrueTime: (at: Stamp, line: number) => Stamp;
   #line: number;
 
-  constructor(heads: HeaderFinder, toTrueTime: (at: Stamp, line: number) => Stamp, firstLine: number) {
-    this.#heads = heads;
+  constructor(headerFinder: HeaderFinder, toTrueTime: (at: Stamp, line: number) => Stamp, firstLine: number) {
+    this.#headerFinder = headerFinder;
     this.#toTrueTime = toTrueTime;
     this.#line = firstLine;
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-    const localStamp = this.#heads.stampAt(bytes, start, end);
+    const localStamp = this.#headerFinder.stampAt(bytes, start, end);
     return this.#toTrueTime(localStamp, this.#line++);
   }
 }

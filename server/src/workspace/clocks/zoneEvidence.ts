@@ -7,7 +7,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { NodeSkews } from './skew/measureSkews.ts';
 import { messageText } from './skew/skewTexts.ts';
-import { lastSeen } from './socketSeen.ts';
+import { lastSeen } from './socketLastSeen.ts';
 
 /** The smallest difference between time zones, in minutes. */
 const QUARTER_HOUR_MINUTES = 15;

@@ -24,7 +24,8 @@ export function datedDialect(dialect: Dialect, starts: readonly RunStart[]): Dia
   return {
     ...dialect,
     timeBase: 'utc',
-    headerFinder: (firstLine = 0) => new DatedHeads(dialect.headerFinder(firstLine), starts, firstLine),
+    headerFinder: (firstLine = 0) =>
+      new DatedHeaderFinder(dialect.headerFinder(firstLine), starts, firstLine),
     restamp: (at, line) => stampOf(at + startAt(line)),
     read: (section, memory, purpose) =>
       dialect.read(section, memory, purpose).map((record) => datedRecord(record, startAt(record.line))),
@@ -33,21 +34,21 @@ export function datedDialect(dialect: Dialect, starts: readonly RunStart[]): Dia
   };
 }
 
-class DatedHeads implements HeaderFinder {
-  readonly #heads: HeaderFinder;
+class DatedHeaderFinder implements HeaderFinder {
+  readonly #headerFinder: HeaderFinder;
   readonly #starts: readonly RunStart[];
   #line: number;
   /** Index of the first start after the current line. */
   #next = 0;
 
-  constructor(heads: HeaderFinder, starts: readonly RunStart[], firstLine: number) {
-    this.#heads = heads;
+  constructor(headerFinder: HeaderFinder, starts: readonly RunStart[], firstLine: number) {
+    this.#headerFinder = headerFinder;
     this.#starts = starts;
     this.#line = firstLine;
   }
 
   stampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-    const uptime = this.#heads.stampAt(bytes, start, end);
+    const uptime = this.#headerFinder.stampAt(bytes, start, end);
     while ((this.#starts[this.#next]?.fromLine ?? Infinity) <= this.#line) this.#next++;
     this.#line++;
     if (!Number.isFinite(uptime)) return uptime;

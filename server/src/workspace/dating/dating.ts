@@ -41,16 +41,16 @@ export async function dateLogs(
   // A log that is too large to decompress for dating becomes usable once something else has decompressed it.
   const state = [[...logs], settings, logs.map(({ compressed }) => compressed?.isUnpacked())];
   const cachedResult = recentResults.find((entry) => areSame(entry.state, state));
-  if (cachedResult) return [...cachedResult.dated];
-  const dated = await dateAll(logs, undated, settings, signal);
-  if (logs.some(couldNotBeRead)) return dated;
-  recentResults.unshift({ state, dated });
+  if (cachedResult) return [...cachedResult.result];
+  const result = await dateAll(logs, undated, settings, signal);
+  if (logs.some(couldNotBeRead)) return result;
+  recentResults.unshift({ state, result });
   recentResults.length = Math.min(recentResults.length, MAX_KEPT);
-  return [...dated];
+  return [...result];
 }
 
 /** Caches the most recent results, with all the inputs that they depend on. */
-const recentResults: { readonly state: readonly unknown[]; readonly dated: readonly LogFile[] }[] = [];
+const recentResults: { readonly state: readonly unknown[]; readonly result: readonly LogFile[] }[] = [];
 const MAX_KEPT = 4;
 
 async function dateAll(

@@ -46,7 +46,7 @@ const MAX_TOTAL_STAMPS = 400_000;
 /** Bytes that are parsed for pauses: the total for all runs, and the minimum for each. */
 const MAX_PAUSE_BYTES = 8 << 20;
 const MIN_PAUSE_BYTES = 64 << 10;
-const HEADS_PER_BATCH = 100;
+const RECORDS_PER_BATCH = 100;
 const MAX_PAUSES = 2_000;
 /** Pauses shorter than the rounding errors at both ends are no evidence. */
 const MIN_PAUSE_MS = 5;
@@ -111,12 +111,12 @@ async function* recordBatches(
   index: number,
 ): AsyncGenerator<LogRecord[]> {
   const block = await readBlock(source, dialect, timeIndex, index);
-  for (let head = 0; head < block.starts.length; head += HEADS_PER_BATCH) {
+  for (let first = 0; first < block.starts.length; first += RECORDS_PER_BATCH) {
     yield recordsOf(
       block,
       dialect,
-      head,
-      Math.min(block.starts.length, head + HEADS_PER_BATCH),
+      first,
+      Math.min(block.starts.length, first + RECORDS_PER_BATCH),
       'collections',
     );
     await new Promise((resolve) => setImmediate(resolve));

@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
-import type { ClusterState, ClusterPeriod, LeadershipEnd } from './clusterStretch.ts';
-import type { Member } from './ensemble.ts';
 import type { FileLocation } from '../../log/server.ts';
+import type { ClusterState, ClusterPeriod, LeadershipEnd } from './clusterPeriod.ts';
+import type { Member } from './ensemble.ts';
 
 /** The state of the cluster between two consecutive changes in any server. */
 export interface Piece {

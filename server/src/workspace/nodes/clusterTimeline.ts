@@ -1,6 +1,6 @@
 import type { Instant, Interval } from '../../log/instant.ts';
+import type { ClusterPeriod, LeadershipEnd } from './clusterPeriod.ts';
 import { joinPieces, type Piece } from './clusterPieces.ts';
-import type { ClusterPeriod, LeadershipEnd } from './clusterStretch.ts';
 import { type Ensemble, isObserver, type Member } from './ensemble.ts';
 import { isOnlyInWrongList, membershipOf } from './membership.ts';
 import { isMemberRole, type QuorumMember, Quorums } from './quorums.ts';

@@ -61,15 +61,15 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
     ...changes.flatMap((change) =>
       roleHints.some(({ location }) => location.byteOffset === change.offset)
         ? []
-        : placedChange(log, change),
+        : locatedChange(log, change),
     ),
     ...roleHints,
   ];
   return {
     ...ends,
     facts: joinFacts(
-      scan.bannerFacts.map((fact) => placedFact(log, fact)),
-      [...ends.facts, ...scan.facts.map((fact) => placedFact(log, fact))],
+      scan.bannerFacts.map((fact) => locatedFact(log, fact)),
+      [...ends.facts, ...scan.facts.map((fact) => locatedFact(log, fact))],
     ),
     roleChanges: all.sort((a, b) => a.location.byteOffset - b.location.byteOffset),
     lost,
@@ -90,8 +90,8 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
   const hasMissingLines = rest.hasMissingLines || isMixed || log.quoted !== undefined;
   const isExcerpt = hasMissingLines || rest.hasOnlyWarnings;
   return {
-    facts: (isExcerpt ? withAddressOwners(facts) : facts).map((fact) => placedFact(log, fact)),
-    roleChanges: changes.map((change) => placedChange(log, change)),
+    facts: (isExcerpt ? withAddressOwners(facts) : facts).map((fact) => locatedFact(log, fact)),
+    roleChanges: changes.map((change) => locatedChange(log, change)),
     ...rest,
     hasMissingLines,
   };
@@ -115,23 +115,23 @@ function withAddressOwners(facts: readonly FoundFact[]): readonly FoundFact[] {
   });
 }
 
-const placedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): LocatedFact => ({
-  at: placeIn(log, line, offset),
+const locatedFact = (log: LogFile, { line, offset, ...fact }: FoundFact): LocatedFact => ({
+  at: locationIn(log, line, offset),
   ...fact,
 });
 
-const placedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): LocatedRoleChange => ({
-  location: placeIn(log, line, offset),
+const locatedChange = (log: LogFile, { line, offset, ...change }: FoundRoleChange): LocatedRoleChange => ({
+  location: locationIn(log, line, offset),
   ...change,
 });
 
-const placeIn = ({ uri }: LogFile, line: number, byteOffset: number): FileLocation => ({
+const locationIn = ({ uri }: LogFile, line: number, byteOffset: number): FileLocation => ({
   uri,
   line: Number.isNaN(line) ? undefined : line,
   byteOffset,
 });
 
-/** Merges two lists. A fact that is in both keeps its place from the first, and the counts are added. */
+/** Merges two lists. A fact that is in both keeps its location from the first, and the counts are added. */
 function joinFacts(first: readonly LocatedFact[], second: readonly LocatedFact[]): LocatedFact[] {
   const all = new Map<string, LocatedFact>();
   for (const fact of [...first, ...second]) {

@@ -7,7 +7,7 @@ import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
 export interface Conflict {
   /** One sentence, without file names or line numbers. */
   readonly words: string;
-  /** Places of the two facts. */
+  /** The locations of the two facts. */
   readonly at: readonly FileLocation[];
 }
 
@@ -29,14 +29,17 @@ export function conflictsOf(
     ...(group.sharedName === undefined
       ? []
       : [
-          { words: t('the logs in {0} come from several servers', group.sharedName), at: firstPlaces(group) },
+          {
+            words: t('the logs in {0} come from several servers', group.sharedName),
+            at: firstLocation(group),
+          },
         ]),
     ...differingAddresses(peerFacts, myid),
     ...TIMINGS.flatMap((trait) => differingTimings(group.ownFacts, trait)),
   ];
 }
 
-const firstPlaces = ({ ownFacts }: Group): FileLocation[] => ownFacts.slice(0, 1).map(({ at }) => at);
+const firstLocation = ({ ownFacts }: Group): FileLocation[] => ownFacts.slice(0, 1).map(({ at }) => at);
 
 /** Finds logs or files that state a different id. */
 function otherIds({ ownFacts }: Group, myid: number | undefined): Conflict[] {
@@ -60,14 +63,14 @@ function sharedIds(group: Group, sameId: readonly Group[], myid: number | undefi
     .filter((other) => other !== group && group.logs.length > 0)
     .map((other) => ({
       words: t('{0} also has myid {1}, but different addresses', displayName(other), myid),
-      at: [...idPlaces(group, myid), ...idPlaces(other, myid)],
+      at: [...idLocations(group, myid), ...idLocations(other, myid)],
     }));
 }
 
 const displayName = (group: Group): string =>
   group.names[0] ?? valuesOf(group.ownFacts, 'host')[0] ?? [...ownHosts(group)][0] ?? t('another server');
 
-const idPlaces = ({ ownFacts }: Group, myid: number): FileLocation[] =>
+const idLocations = ({ ownFacts }: Group, myid: number): FileLocation[] =>
   ownFacts
     .filter(({ trait, value }) => trait === 'myid' && Number(value) === myid)
     .slice(0, 1)

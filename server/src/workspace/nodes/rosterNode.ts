@@ -17,7 +17,7 @@ export interface RosterNode {
   /** Hosts and addresses, without ports, its own first. */
   readonly addresses: readonly string[];
   readonly logs: readonly LogFile[];
-  /** All facts about it, each with its place. */
+  /** All facts about it, each with its location. */
   readonly facts: readonly LocatedFact[];
   readonly conflicts: readonly Conflict[];
 }

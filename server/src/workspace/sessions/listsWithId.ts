@@ -15,8 +15,8 @@ export function listsWithId(lists: readonly BigUint64Array[]): (id: bigint) => n
   let entry = 0;
   lists.forEach((ids, list) => {
     const halves = halvesOf(ids);
-    for (let at = 0; at < halves.length; at += 2, entry++) {
-      const bucket = bucketOf(halves[at] ?? 0, halves[at + 1] ?? 0);
+    for (let index = 0; index < halves.length; index += 2, entry++) {
+      const bucket = bucketOf(halves[index] ?? 0, halves[index + 1] ?? 0);
       nextInChain[entry] = bucketHeads[bucket] ?? -1;
       listOf[entry] = list;
       bucketHeads[bucket] = entry;
@@ -25,8 +25,8 @@ export function listsWithId(lists: readonly BigUint64Array[]): (id: bigint) => n
   return (id) => {
     const listIndexes = new Set<number>();
     const bucket = bucketOf(Number(BigInt.asUintN(32, id)), Number(id >> 32n));
-    for (let at = bucketHeads[bucket] ?? -1; at >= 0; at = nextInChain[at] ?? -1)
-      listIndexes.add(listOf[at] ?? 0);
+    for (let index = bucketHeads[bucket] ?? -1; index >= 0; index = nextInChain[index] ?? -1)
+      listIndexes.add(listOf[index] ?? 0);
     return [...listIndexes].reverse();
   };
 }

@@ -108,10 +108,10 @@ export async function findOnlySilence(
   if (next.log !== log || next.byteOffset - byteOffset > MAX_WHOLE_BYTES) return undefined;
   const bytes = new Uint8Array(Math.max(0, next.byteOffset - byteOffset));
   await log.read((source) => source.read(bytes, byteOffset)).catch(() => 0);
-  const heads = log.dialect.headerFinder();
+  const headerFinder = log.dialect.headerFinder();
   const times: Instant[] = [];
   for (let start = 0, end; (end = bytes.indexOf(0x0a, start)) >= 0; start = end + 1) {
-    const localStamp = heads.stampAt(bytes, start, end);
+    const localStamp = headerFinder.stampAt(bytes, start, end);
     if (Number.isFinite(localStamp)) times.push(clock.toInstant(stamp(localStamp)));
   }
   const silences = times.flatMap((after, index) => {

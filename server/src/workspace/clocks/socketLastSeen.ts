@@ -90,11 +90,11 @@ async function logContinues(
 ): Promise<boolean> {
   const bytes = new Uint8Array(Math.min(LOOKAHEAD_BYTES, source.size - offset));
   const all = bytes.subarray(0, await source.read(bytes, offset));
-  const heads = dialect.headerFinder();
+  const headerFinder = dialect.headerFinder();
   for (let start = 0; ;) {
     const lineEnd = all.indexOf(LF, start);
     if (lineEnd < 0) return false;
-    const nextStamp = heads.stampAt(all, start, lineEnd);
+    const nextStamp = headerFinder.stampAt(all, start, lineEnd);
     if (nextStamp > at && nextStamp <= at + withinMs) return true;
     start = lineEnd + 1;
   }
