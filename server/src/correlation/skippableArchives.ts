@@ -77,12 +77,12 @@ function endsBefore(
 }
 
 function startsAfter(
-  begins: Instant,
+  start: Instant,
   { pivot, zone }: CorrelationQuery,
 ): Pick<LogHits, 'landing' | 'explanation'> {
-  const [span, start] = [formatSpan(begins - pivot), formatMoment(begins, zone)];
+  const [span, startText] = [formatSpan(start - pivot), formatMoment(start, zone)];
   return {
     landing: 'starts-after',
-    explanation: t('skipped, because it starts {0} later ({1})', span, start),
+    explanation: t('skipped, because it starts {0} later ({1})', span, startText),
   };
 }

@@ -145,9 +145,9 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
       ...(knownBug && { knownBug: { ...knownBug, at: toOriginalLine(knownBug.at) } }),
     },
     lines: problem.lines.map(({ named, ...line }) => {
-      const written = lines[line.line]?.originalText;
+      const originalText = lines[line.line]?.originalText;
       // Quote the original line, not the text that was restored for parsing.
-      const quote = written === undefined ? named !== undefined && { named } : { text: written };
+      const quote = originalText === undefined ? named !== undefined && { named } : { text: originalText };
       return { ...toOriginalLine(line), ...quote, instant: 0, undated: true };
     }),
   };

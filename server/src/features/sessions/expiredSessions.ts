@@ -110,16 +110,16 @@ export async function expiryProblems(
     const last = group.at(-1) as DiagnosedDisruption;
     const { title, words, cause, lines, ...span } = await toProtocolDisruption(last, cluster);
     const heldTwice = await ephemeralOverlapText(last, cluster);
-    const isCut = truncatedClients.has(last.client);
+    const isTruncated = truncatedClients.has(last.client);
     return {
       ensemble: cluster.ensemble.name,
       from: Math.min(span.from, group.length > 1 ? (group[0]?.from ?? Infinity) : Infinity),
       to: span.to,
       count: group.length,
-      ...(isCut && { atLeast: true as const }),
+      ...(isTruncated && { atLeast: true as const }),
       cause,
       ...(heldTwice && { clientImpact: [heldTwice] }),
-      words: sentences(introSentence(last, group.length, isCut), words),
+      words: sentences(introSentence(last, group.length, isTruncated), words),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };
@@ -148,7 +148,7 @@ const isSamePause = ({ cause }: Incident | Problem, disruption: DiagnosedDisrupt
 function introSentence(
   { client, id, outcome }: Disruption,
   count: number,
-  isCut: boolean,
+  isTruncated: boolean,
 ): string | undefined {
   const name = client?.name ?? '';
   if (outcome !== 'expired')
@@ -157,7 +157,7 @@ function introSentence(
     return id === undefined
       ? t('{0} lost its session.', name)
       : t('{0} lost session {1}.', name, formatSessionId(id));
-  return isCut
+  return isTruncated
     ? t('{0} lost at least {1} sessions in this way. The last one follows.', name, count)
     : t('{0} lost {1} sessions in this way. The last one follows.', name, count);
 }
