@@ -20,7 +20,7 @@ export interface MessageTrace {
    */
   readonly openedBy?: readonly string[];
   readonly stamp: Stamp;
-  /** The position of the record. 0-based. */
+  /** The 0-based line of the record. */
   readonly line: number;
   readonly byteOffset: number;
 }
@@ -34,7 +34,7 @@ export interface SocketEnd {
 
 /** Collects the traces of messages from the records of one log, given in file order. Some are added only after a later record. */
 export interface MessageCollector {
-  take(record: LogRecord): void;
+  add(record: LogRecord): void;
   /** All traces so far, unordered. */
   readonly traces: readonly MessageTrace[];
   /** Connections that ended, in file order. */
@@ -48,5 +48,5 @@ export interface MessageReader {
   /** The kinds that show sessions. They may be on millions of lines. */
   readonly sessionKinds: readonly string[];
   /** Creates a collector for one log. */
-  reader(): MessageCollector;
+  createCollector(): MessageCollector;
 }

@@ -55,7 +55,7 @@ export class BurstDetector {
   #second = NaN;
   #count = 0;
 
-  /** Takes the next timestamp in file order. */
+  /** Takes the next timestamp in file order, and returns whether its record is part of a burst. */
   isBurst(at: number): boolean {
     const second = Math.floor(at / 1_000);
     this.#count = second === this.#second ? this.#count + 1 : 1;

@@ -29,7 +29,7 @@ async function readMessages(
   if (!messages || !catalogue) return { traces: [], ends: [], isTruncated: false };
   const rare = catalogue.textsOf(messages.kinds) ?? [];
   const texts = [...rare, ...(catalogue.textsOf(messages.sessionKinds) ?? [])].map(({ text }) => text);
-  const collector = messages.reader();
+  const collector = messages.createCollector();
   let frequentLeft = MAX_FREQUENT;
   await searchRecords(
     source,
@@ -38,7 +38,7 @@ async function readMessages(
     (found) => {
       const isFrequent = found.texts.every((index) => index >= rare.length);
       const record = isFrequent && frequentLeft-- <= 0 ? undefined : found.record();
-      if (record) collector.take(record);
+      if (record) collector.add(record);
     },
     control,
   );

@@ -23,7 +23,10 @@ class EncodingWriter extends PortMessageWriter {
   }
 }
 
-/** Runs the server of a workspace thread, whose client is the main thread at the other end of the port. */
+/**
+ * Runs the server of a workspace thread, whose client is the main thread at the other end of the port.
+ * `indexer` is the path of the script for reader threads.
+ */
 export function serveInThread(port: MessagePort, indexer: string): void {
   const connection = createConnection(
     ProposedFeatures.all,

@@ -16,7 +16,7 @@ export interface WantedText {
   readonly isWanted?: ((bytes: Uint8Array, at: number) => boolean) | undefined;
 }
 
-/** A line with a wanted text: `bytes[start, end)` without its end, valid during the call only. */
+/** A line with a wanted text: `bytes[start, end)` without the line end, valid during the call only. */
 export interface LineInChunk {
   readonly bytes: Uint8Array;
   readonly start: number;
@@ -27,15 +27,15 @@ export interface LineInChunk {
   readonly line: number;
 }
 
-/** Milliseconds of work before it yields. */
-const WORK_MS = 2;
-const CHECK_EVERY = 16;
+/** The longest time that the search runs without yielding, in ms. */
+const MAX_BUSY_MS = 2;
+const LINES_PER_TIME_CHECK = 16;
 const LF = 0x0a;
 const CR = 0x0d;
 
 /**
  * Visits every line of the source that holds a wanted text, in order, each once. Lines longer than a chunk
- * come in pieces. A visitor sees the bytes where they are read, which is faster than `findText` where many
+ * come in pieces. The visitor gets the read buffer without a copy, which is faster than `findText` if many
  * lines are wanted. Yields every few milliseconds. Rejects with the signal's reason or an I/O error.
  */
 export async function visitLinesWith(
@@ -48,7 +48,7 @@ export async function visitLinesWith(
   const { chunk } = kernel;
   let carriedOver = 0;
   let line = 0;
-  let yieldAt = performance.now() + WORK_MS;
+  let yieldAt = performance.now() + MAX_BUSY_MS;
   for (let position = 0; position < source.size;) {
     control.signal?.throwIfAborted();
     const read = await source.read(chunk.subarray(carriedOver, CHUNK_BYTES), position);
@@ -60,7 +60,7 @@ export async function visitLinesWith(
     const length = lastLineFeed < 0 ? filled : lastLineFeed + 1;
     const offset = position - carriedOver;
     const positions = findMatches(kernel, texts, length);
-    let counted = 0;
+    let countedUpTo = 0;
     let end = 0;
     let visited = 0;
     for (const match of positions) {
@@ -68,26 +68,26 @@ export async function visitLinesWith(
       const start = match === 0 ? 0 : chunk.lastIndexOf(LF, match - 1) + 1;
       const lineFeed = chunk.subarray(0, length).indexOf(LF, match);
       end = lineFeed < 0 ? length : lineFeed + 1;
-      line += kernel.countLines(start, counted);
-      counted = start;
+      line += kernel.countLines(start, countedUpTo);
+      countedUpTo = start;
       const stop = lineFeed < 0 ? length : lineFeed;
       const textStart = start + byteOrderMark(chunk, start, stop);
       const last = stop > textStart && chunk[stop - 1] === CR ? stop - 1 : stop;
-      const done = visit({ bytes: chunk, start: textStart, end: last, offset: offset + start, line });
-      if (done) await done;
-      if (++visited % CHECK_EVERY === 0 && performance.now() > yieldAt) {
+      const pending = visit({ bytes: chunk, start: textStart, end: last, offset: offset + start, line });
+      if (pending) await pending;
+      if (++visited % LINES_PER_TIME_CHECK === 0 && performance.now() > yieldAt) {
         await yieldToOthers();
         control.signal?.throwIfAborted();
-        yieldAt = performance.now() + WORK_MS;
+        yieldAt = performance.now() + MAX_BUSY_MS;
       }
     }
-    line += kernel.countLines(length, counted);
+    line += kernel.countLines(length, countedUpTo);
     chunk.copyWithin(0, length, filled);
     carriedOver = filled - length;
     position += read;
     control.progress?.(position);
     await yieldToOthers();
-    yieldAt = performance.now() + WORK_MS;
+    yieldAt = performance.now() + MAX_BUSY_MS;
   }
   returnKernel(kernel);
 }

@@ -65,7 +65,7 @@ class TraceCollector implements MessageCollector {
     ];
   }
 
-  take(record: LogRecord): void {
+  add(record: LogRecord): void {
     if (!Number.isFinite(record.stamp)) return;
     const { myid } = record.fields;
     if (typeof myid === 'number') this.#ownId = myid;
@@ -87,5 +87,5 @@ const MAX_CLOSED_CONNECTIONS = 10_000;
 export const messageReader: MessageReader = {
   kinds: KINDS,
   sessionKinds: SESSION_KINDS,
-  reader: () => new TraceCollector(),
+  createCollector: () => new TraceCollector(),
 };

@@ -36,8 +36,8 @@ export async function sampledTraces(
   const texts = messages && catalogue?.textsOf(messages.kinds);
   if (!messages || !texts) return [];
   const tracesOf = (rows: readonly TableRow[]): MessageTrace[] => {
-    const collector = messages.reader();
-    for (const row of rows) collector.take(row);
+    const collector = messages.createCollector();
+    for (const row of rows) collector.add(row);
     return collector.traces.map((trace) => ({ ...trace, line: NaN }));
   };
   const table = (
