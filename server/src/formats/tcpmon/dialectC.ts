@@ -1,7 +1,7 @@
 import { toCurrentTag, toCurrentValue } from './currentNames.ts';
-import { endStampParser } from './dialectF.ts';
+import { lineProtocolParser } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { endStampFinder, type LinePrefixes, type TagReader, tagsInOrder } from './lineProtocol.ts';
+import { lineProtocolStampFinder, type LinePrefixes, type TagReader, tagsInOrder } from './lineProtocol.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
   ['tcp', 'tcp,LocalAddr='],
@@ -20,8 +20,8 @@ const OPTIONAL_TAGS = ['ProcessName', 'TimerName'];
 export const syntaxC: ExportSyntax = {
   id: 'C',
   name: 'tcpmon line protocol, 2023-09-15 to 2023-10-09',
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf, toCurrentValue),
-  stampAt: endStampFinder(LINE_PREFIXES),
+  parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf, toCurrentValue),
+  stampAt: lineProtocolStampFinder(LINE_PREFIXES),
 };
 
 const tagsOf: TagReader = (line, measurement, start, end) => {

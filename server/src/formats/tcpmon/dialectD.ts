@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { endStampParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
+import { lineProtocolParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
 import { epochAt, textEnd } from './epoch.ts';
 import { explainBrokenTimer, factToken, tagTokens } from './explain.ts';
 import type { ExportSyntax, Parser } from './exportSyntax.ts';
 import {
   parseLineEnd,
-  endStampFinder,
+  lineProtocolStampFinder,
   fieldSpaceAt,
   findMeasurement,
   type TagReader,
@@ -65,7 +65,7 @@ export const syntaxD: ExportSyntax = {
   tokens: tokensBetweenSamples,
 };
 
-const findEndStamp = endStampFinder(LINE_PREFIXES);
+const findEndStamp = lineProtocolStampFinder(LINE_PREFIXES);
 
 const tagsOf: TagReader = (line, measurement, start, end) =>
   tagsWithProcess(line, measurement, start, end, PROCESS_START).filter(
@@ -73,7 +73,7 @@ const tagsOf: TagReader = (line, measurement, start, end) =>
   );
 
 function parserD(): Parser {
-  const parseWholeLine = endStampParser(LINE_PREFIXES, tagsOf);
+  const parseWholeLine = lineProtocolParser(LINE_PREFIXES, tagsOf);
   let socket: { readonly tags: readonly NameValue[]; readonly process: string[] } | undefined;
   return (line) => {
     if (line.startsWith(PROCESS_END)) {

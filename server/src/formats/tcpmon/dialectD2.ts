@@ -1,8 +1,8 @@
 import { merged } from '../../log/merged.ts';
 import { isBareValue, isBrokenTimer, hasProcessTag, tokensBetweenSamples } from './dialectD.ts';
-import { endStampParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
+import { lineProtocolParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { endStampFinder, type TagReader } from './lineProtocol.ts';
+import { lineProtocolStampFinder, type TagReader } from './lineProtocol.ts';
 
 const PROCESS_START = ',Process="';
 
@@ -13,8 +13,8 @@ const PROCESS_START = ',Process="';
 export const syntaxD2: ExportSyntax = {
   id: 'D2',
   name: 'tcpmon line protocol of 2023-10-11 16:30, a build that broke its timer lines',
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf),
-  stampAt: endStampFinder(LINE_PREFIXES),
+  parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf),
+  stampAt: lineProtocolStampFinder(LINE_PREFIXES),
   isPartOfSample: isBrokenTimer,
   isDistinctiveLine: (line) => hasProcessTag(line, PROCESS_START),
   isValue: isBareValue,

@@ -1,6 +1,6 @@
-import { endStampParser, tagsWithProcess } from './dialectF.ts';
+import { lineProtocolParser, tagsWithProcess } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { endStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
+import { lineProtocolStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
   ['tcp', 'tcp,LocalAddr="'],
@@ -15,8 +15,8 @@ const LINE_PREFIXES: LinePrefixes = [
 export const syntaxE: ExportSyntax = {
   id: 'E',
   name: 'tcpmon line protocol of 2023-10-11 afternoon, tags in quotes',
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf),
-  stampAt: endStampFinder(LINE_PREFIXES),
+  parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf),
+  stampAt: lineProtocolStampFinder(LINE_PREFIXES),
 };
 
 const tagsOf: TagReader = (line, measurement, start, end) =>

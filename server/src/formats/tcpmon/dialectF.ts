@@ -2,7 +2,7 @@ import { ConstantValueFilter } from './constantValueFilter.ts';
 import { toCurrentValue } from './currentNames.ts';
 import type { ExportSyntax, Parser } from './exportSyntax.ts';
 import {
-  endStampFinder,
+  lineProtocolStampFinder,
   type LinePrefixes,
   parseParts,
   cachingTags,
@@ -34,8 +34,8 @@ export const syntaxF: ExportSyntax = {
   id: 'F',
   name: 'tcpmon line protocol since 2023-10-11',
   // Raw data from builds before 91c4bc1 is also read in this dialect, with its old field names.
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf, toCurrentValue),
-  stampAt: endStampFinder(LINE_PREFIXES),
+  parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf, toCurrentValue),
+  stampAt: lineProtocolStampFinder(LINE_PREFIXES),
   changeFilter: (min) => new ConstantValueFilter(min),
 };
 
@@ -43,7 +43,7 @@ export const syntaxF: ExportSyntax = {
  * Creates a parser for lines that end in their timestamp. `convertField` converts a field to its current
  * form.
  */
-export function endStampParser(
+export function lineProtocolParser(
   linePrefixes: LinePrefixes,
   read: TagReader,
   convertField?: (convertField: NameValue) => NameValue,

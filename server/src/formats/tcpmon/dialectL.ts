@@ -1,7 +1,7 @@
 import { merged } from '../../log/merged.ts';
-import { endStampParser } from './dialectF.ts';
+import { lineProtocolParser } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { endStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
+import { lineProtocolStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
 const LINE_PREFIXES: LinePrefixes = [
@@ -25,8 +25,8 @@ const REQUIRED_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
 export const syntaxL: ExportSyntax = {
   id: 'L',
   name: 'line protocol of InfluxDB from tcpmon since 2023-10-19',
-  parser: () => endStampParser(LINE_PREFIXES, tagsOf, toDialectFValue),
-  stampAt: endStampFinder(LINE_PREFIXES),
+  parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf, toDialectFValue),
+  stampAt: lineProtocolStampFinder(LINE_PREFIXES),
   // Hosts and interfaces have only integers. Without the suffix, the line is tcpmon's own export.
   isValue: (text) => /^(?:-?\d+[ui]|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[^"]*")$/.test(text),
 };

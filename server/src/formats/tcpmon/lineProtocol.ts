@@ -73,7 +73,7 @@ export function findMeasurement(
  * Creates a function that reads only the timestamp, from bytes. It accepts the same lines as
  * {@link parseParts}.
  */
-export function endStampFinder(
+export function lineProtocolStampFinder(
   linePrefixes: LinePrefixes,
 ): (bytes: Uint8Array, start: number, end: number, precision: Precision) => Stamp {
   const wanted = linePrefixes.map(([, opening]) => new TextEncoder().encode(opening));

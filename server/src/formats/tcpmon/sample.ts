@@ -4,8 +4,8 @@ import type { Stamp } from '../../log/instant.ts';
 export type Measurement = 'tcp' | 'nic' | 'net';
 
 /**
- * A `name=value` on a line, converted to the current name and form (dialect F). Columns are in UTF-16 units,
- * with `end` excluded. Both are 0 if the pair is on an earlier line.
+ * A `name=value` on a line, converted to the current name and form (those of dialectF.ts). Columns are in
+ * UTF-16 units, with `end` excluded. Both are 0 if the pair is on an earlier line.
  */
 export interface NameValue {
   readonly name: string;
@@ -36,10 +36,10 @@ export interface Sample {
   readonly stampEnd: number;
 }
 
-/** The tag called `name`; undefined when the line has none. */
+/** Returns the value of a tag. Undefined if the line has no such tag. */
 export const tagValue = (sample: Sample, name: string): string | undefined =>
   sample.tags.find((pair) => pair.name === name)?.value;
 
-/** The field called `name`; undefined when the line has none. */
+/** Returns the value of a field, unparsed. Undefined if the line has no such field. */
 export const fieldText = (sample: Sample, name: string): string | undefined =>
   sample.values.find((pair) => pair.name === name)?.value;

@@ -67,7 +67,7 @@ export type StampForm = (typeof TIME_DECORATORS)[number];
  * the order.
  */
 export interface DecoratorLayout {
-  readonly timestamp: { readonly column: number; readonly form: StampForm } | undefined;
+  readonly timestamp: { readonly index: number; readonly form: StampForm } | undefined;
   /** The names of the decorators: `[date][uptime][level][tags]`. */
   readonly description: string;
 }
@@ -79,9 +79,9 @@ export interface DecoratorLayout {
 export function layoutOf({ decorators }: DecoratedLine): DecoratorLayout {
   const description = decorators.map(({ kind }) => `[${DECORATOR_NAMES[kind]}]`).join('');
   for (const form of TIME_DECORATORS) {
-    const columns = decorators.flatMap(({ kind }, column) => (kind === form ? [column] : []));
-    const column = form === 'nanos' ? columns.at(-1) : columns[0];
-    if (column !== undefined) return { timestamp: { column, form }, description };
+    const indices = decorators.flatMap(({ kind }, index) => (kind === form ? [index] : []));
+    const index = form === 'nanos' ? indices.at(-1) : indices[0];
+    if (index !== undefined) return { timestamp: { index, form }, description };
   }
   return { timestamp: undefined, description };
 }

@@ -16,11 +16,12 @@ const LETTER_S = 0x73;
  */
 export class UnifiedHeaderFinder implements HeaderFinder {
   private readonly reader = new StampReader();
-  private readonly column: number;
+  /** Which of a line's decorators holds the timestamp, counted from 0. */
+  private readonly decoratorIndex: number;
   private readonly form: StampForm | undefined;
 
   constructor({ timestamp }: DecoratorLayout) {
-    this.column = timestamp?.column ?? -1;
+    this.decoratorIndex = timestamp?.index ?? -1;
     this.form = timestamp?.form;
   }
 
@@ -28,7 +29,7 @@ export class UnifiedHeaderFinder implements HeaderFinder {
     if (this.form === undefined) return isBlank(bytes, start, end) ? NO_STAMP : UNDATED;
     if (start >= end || bytes[start] !== OPEN_BRACKET) return NO_STAMP;
     let at = start;
-    for (let column = 0; column < this.column; column++) {
+    for (let index = 0; index < this.decoratorIndex; index++) {
       while (at < end && bytes[at] !== CLOSE_BRACKET) at++;
       at++;
       if (at >= end || bytes[at] !== OPEN_BRACKET) return NO_STAMP;

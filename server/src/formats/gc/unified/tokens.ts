@@ -18,8 +18,8 @@ export function tokensOf(fullLine: string, layout: DecoratorLayout): Token[] {
   const line = limitLine(fullLine);
   const { decorators, messageStart } = decoratorsOf(line);
   const painter = new TokenPainter(line);
-  const timestampColumn = layout.timestamp?.column;
-  decorators.forEach((decorator, column) => paintDecorator(painter, decorator, column === timestampColumn));
+  const timestampIndex = layout.timestamp?.index;
+  decorators.forEach((decorator, index) => paintDecorator(painter, decorator, index === timestampIndex));
   const tags = decorators.find(({ kind }) => kind === 'tags')?.text;
   const message = messageOf(line.slice(messageStart), tags);
   const { gcEvent, cpu, idLength } = message;
