@@ -6,7 +6,7 @@ import { MESSAGES, messageTitle } from '../../server/src/features/clocks/message
 import { HEAD_BYTES, headOf, recogniseAll } from '../../server/src/formats/detect.ts';
 import { formats } from '../../server/src/formats/index.ts';
 import { LAYOUTS, layoutText } from '../../server/src/formats/layoutNames.ts';
-import { timed } from '../../server/src/formats/timed/index.ts';
+import { genericLog } from '../../server/src/formats/timed/index.ts';
 import { COMMANDS, help, OPTIONS } from '../../server/src/terminal/help.ts';
 import { checkTranslated, inChinese } from '../support/inChinese.ts';
 import { textsIn } from '../support/sourceTexts.ts';
@@ -37,7 +37,8 @@ describe('the Chinese texts', () => {
     );
   });
 
-  it('exist for the titles of formats', () => checkTranslated([...formats, timed].map(({ title }) => title)));
+  it('exist for the titles of formats', () =>
+    checkTranslated([...formats, genericLog].map(({ title }) => title)));
 
   it('exist for the names of layouts and of messages between servers', () =>
     checkTranslated([...LAYOUTS, ...MESSAGES]));

@@ -3,8 +3,8 @@ import type { FileHead, LogFormat, Recognition } from '../log/format.ts';
 import { formats } from './index.ts';
 import { recognisePasted } from './pasted.ts';
 import { isRecognised, MIN_CONFIDENCE, type Recognised } from './recognised.ts';
-import { recogniseShared } from './sharedWithBroker.ts';
-import { timed } from './timed/index.ts';
+import { splitKafkaLog } from './sharedWithBroker.ts';
+import { genericLog } from './timed/index.ts';
 import { asOtherPaste, asServerPaste } from './tolerant/index.ts';
 
 export { layoutText } from './layoutNames.ts';
@@ -78,7 +78,7 @@ export function detectAny(head: FileHead): Recognised | undefined {
 /** Recognises a log in no supported format, if its lines have dates or are known messages. */
 export function detectGenericLog(head: FileHead): Recognised | undefined {
   const unquoted = withoutQuotes(head);
-  const recognition = timed.recognise(unquoted ?? head);
+  const recognition = genericLog.recognise(unquoted ?? head);
   const detected = isRecognised(recognition) ? recognition : undefined;
   return unquoted ? detected : asOtherPaste(head, detected);
 }
@@ -104,7 +104,7 @@ export function verdictOn(head: FileHead, candidates: readonly LogFormat[] = for
   const unquoted = withoutQuotes(head);
   const verdict = verdictByLayout(head, unquoted, candidates);
   if (unquoted || candidates !== formats) return verdict;
-  const detected = asServerPaste(head, 'found' in verdict ? verdict.found : recogniseShared(head));
+  const detected = asServerPaste(head, 'found' in verdict ? verdict.found : splitKafkaLog(head));
   return detected ? { found: detected } : verdict;
 }
 

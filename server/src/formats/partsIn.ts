@@ -4,7 +4,7 @@ import { sourceFilter } from './layouts/collector.ts';
 import { FRAME, LEVEL } from './layouts/loggerTextStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
-import { timed } from './timed/index.ts';
+import { genericLog } from './timed/index.ts';
 
 /**
  * Finds the logs that share one file. Empty if the file holds a single log.
@@ -82,10 +82,15 @@ function otherSources(
       : sources.map((source) => ({ source, isOwn: sourceFilter(sourceOf, source) }));
   return groups.flatMap(({ source, isOwn }): LogPart[] => {
     const partHead = { name, lines: unclaimedLines.filter(isOwn) };
-    const detected = [...candidates.filter((candidate) => candidate !== format && !candidate.isBinary), timed]
+    const detected = [
+      ...candidates.filter((candidate) => candidate !== format && !candidate.isBinary),
+      genericLog,
+    ]
       .map((candidate) => candidate.recognise(partHead))
       .find(isRecognised);
-    return detected ? [{ ...createPart(source || timed.id, detected, isOwn), isFromOwnServer: true }] : [];
+    return detected
+      ? [{ ...createPart(source || genericLog.id, detected, isOwn), isFromOwnServer: true }]
+      : [];
   });
 }
 

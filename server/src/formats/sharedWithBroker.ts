@@ -1,13 +1,16 @@
 import type { Dialect, FileHead, HeaderFinder, LogPart } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
-import { timed } from './timed/index.ts';
+import { genericLog } from './timed/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
 
 // Kafka's scripts give the broker and ZooKeeper the same logging configuration, so both write to one
 // server.log.
 
-/** How Kafka's layout ends the lines of a ZooKeeper server. */
+/**
+ * A text that identifies a ZooKeeper server's line in Kafka's layout, which ends with the logger in
+ * parentheses.
+ */
 export const SERVER_MARK = '(org.apache.zookeeper.server.';
 
 const KAFKA_HEADER = /^\[\d{4}-\d\d-\d\d [\d:,]{12}\] [A-Z]{4,5} /;
@@ -20,11 +23,11 @@ const MIN_LINES = 2;
 export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEADER.test(lines[0] ?? '');
 
 /** Splits a broker's log that also has the lines of a ZooKeeper server. Undefined for any other file. */
-export function recogniseShared(head: FileHead): Recognised | undefined {
+export function splitKafkaLog(head: FileHead): Recognised | undefined {
   const serverLines = head.lines.filter((line) => KAFKA_HEADER.test(line) && SERVER_LOGGER.test(line));
   if (serverLines.length < MIN_LINES) return undefined;
   const server = zookeeper.recognise({ name: head.name, lines: serverLines });
-  const broker = timed.recognise(head);
+  const broker = genericLog.recognise(head);
   if (!isRecognised(server) || !isRecognised(broker)) return undefined;
   const serverPart = createPart('zookeeper', server, (line) => SERVER_LOGGER.test(line));
   const brokerPart = createPart('kafka', broker, (line) => !SERVER_LOGGER.test(line));

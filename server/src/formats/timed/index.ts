@@ -16,16 +16,16 @@ import { readJournalEntry, readJavaLoggingRecord, readTimedLine } from './timedL
  * The log of any other program with timestamped lines. It shows what happened around the servers, and is
  * tried if no other format fits.
  */
-export const timed: LogFormat = {
+export const genericLog: LogFormat = {
   id: 'other',
   languageId: 'log',
   title: 'log of another program',
   isGeneric: true,
   recognise({ lines }: FileHead) {
     const position = learnEpochPosition(lines) ?? learnDatePosition(lines);
-    if (!position) return { format: timed, confidence: 0, reason: t('too few lines have a timestamp') };
+    if (!position) return { format: genericLog, confidence: 0, reason: t('too few lines have a timestamp') };
     return {
-      format: timed,
+      format: genericLog,
       confidence: 0.5,
       reason: t('the lines have timestamps such as {0}', position.example),
       dialect: dialectOf(position),

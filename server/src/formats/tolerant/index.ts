@@ -12,7 +12,7 @@ import type { LineNormaliser } from '../layouts/normalise.ts';
 import { normalisedDialect } from '../layouts/normalisedDialect.ts';
 import { partsIn } from '../partsIn.ts';
 import type { Recognised } from '../recognised.ts';
-import { timed } from '../timed/index.ts';
+import { genericLog } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { type Paste, readPaste } from './paste.ts';
 import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
@@ -155,7 +155,7 @@ function datedPaste(paste: Paste, { lines }: FileHead): Recognised {
 }
 
 const recognitionOf = (dialect: Dialect): Recognised => ({
-  format: timed,
+  format: genericLog,
   confidence: 0.5,
   reason: t('the lines have messages that ZooKeeper logs'),
   dialect,

@@ -44,10 +44,11 @@ export function readPaste(rawLines: readonly string[]): Paste | undefined {
   const unwrapped = joinCount > 0 ? pasteOf(joined, joinCount) : undefined;
   if (!asPasted || !unwrapped) return asPasted ?? unwrapped;
   const gain = countUnderstood(unwrapped) - countUnderstood(asPasted);
-  // A single join proves nothing: the line after the longest may be a separate line.
+  // A single join is weak evidence of wrapping: the longest line of any text looks as if it were wrapped.
   return gain > 0 || (gain === 0 && joinCount > 1) ? unwrapped : asPasted;
 }
 
+/** Counts the records whose message is known, from a server or a client. */
 const countUnderstood = ({ records }: Paste): number =>
   records.filter(({ header }) => header.isKnown || header.writer === 'client').length;
 
@@ -66,8 +67,8 @@ function isClientFailure(exception: string): boolean {
 }
 
 /**
- * The lines of clients' stack traces that are not Java's: those below a dated message, and the frames of
- * Python and .NET.
+ * Returns the lines of clients' stack traces in languages other than Java: any line below a client's dated
+ * message, and the frames of Python and .NET.
  */
 const foreignTraceLines = (
   records: readonly PastedRecord[],
@@ -107,16 +108,16 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | unde
 
 function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
   const records: PastedRecord[] = [];
-  const orphans: NumberedLine[] = [];
+  const linesBeforeFirstRecord: NumberedLine[] = [];
   for (const [index, line] of lines.entries()) {
     const last = records.at(-1);
     const truncated = index === 0 && line.kind === 'text' ? truncatedRecord(line) : undefined;
     if (truncated) records.push(truncated);
     else if (line.kind === 'header' && beginsRecord(line.header, last))
       records.push({ header: line.header, first: line, missingStart: '', rest: [] });
-    else (last?.rest ?? orphans).push(line);
+    else (last?.rest ?? linesBeforeFirstRecord).push(line);
   }
-  const headerless = headerlessRecord(orphans);
+  const headerless = headerlessRecord(linesBeforeFirstRecord);
   return headerless ? [headerless, ...records] : records;
 }
 
