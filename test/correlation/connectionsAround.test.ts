@@ -51,7 +51,10 @@ describe('a connection around a moment', () => {
     const offsets = [{ pattern: '*', value: 3_600_000 }];
     const answer = await connectionsAt([uri], { end: learner }, FIRST_SECOND - 3600, { offsets });
     assert.deepEqual(retransmissionSteps(answer), [`10.255.0.143:2888 +1 at ${FIRST_SECOND + 1 - 3600}`]);
-    assert.deepEqual((await connectionsAt([uri], { end: learner }, FIRST_SECOND, { offsets })).covering, []);
+    assert.deepEqual(
+      (await connectionsAt([uri], { end: learner }, FIRST_SECOND, { offsets })).logsWithData,
+      [],
+    );
   });
 
   it('is the requested one if there are two between the same addresses', async () => {

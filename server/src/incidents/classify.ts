@@ -5,7 +5,7 @@ import { periodsInRole } from '../facts/roles/periods.ts';
 import { writersIn } from '../facts/storage/writes.ts';
 import { countBelow } from '../log/bisect.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
-import type { Writer } from '../protocol/incidents.ts';
+import type { Writer } from '../protocol/correlation.ts';
 import { type OutageGroup, timeWithoutWrites } from './groupOutages.ts';
 
 /** An incident with its diagnosed outages, before its texts are built. */

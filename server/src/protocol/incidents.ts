@@ -377,38 +377,3 @@ export interface PauseOrFreeze extends ServerName {
   words: string;
   at?: LineLocation;
 }
-
-/** A key line around an instant, with our summary: `server 9 timed out waiting for server 8`. */
-export interface Highlight extends LineLocation, Partial<ServerName> {
-  instant: number;
-  /** Milliseconds after the pivot; negative before it. */
-  deltaMs: number;
-  level?: string;
-  /** Our summary: `fsync took 23 to 91 ms, 16 ×`. */
-  title: string;
-  /** The line's own message. */
-  text: string;
-  /** `text` with server names after their addresses. Absent if it has no known address. */
-  named?: string;
-  /** How many similar lines it represents, including itself. */
-  count: number;
-}
-
-/** The writes of one session in a time range, according to a transaction log. */
-export interface Writer {
-  session: string;
-  /** The address of its client, if a server's log names it. */
-  client?: string;
-  transactions: number;
-  bytes: number;
-  /**
-   * The transactions (`ofAll`) and bytes of all sessions together. Only the first 100,000 transactions are
-   * counted.
-   */
-  ofAll: number;
-  allBytes: number;
-  /** The znode paths that got most of its bytes. `*` replaces a number. */
-  paths: string[];
-  /** Its first transaction in the span. */
-  first: IncidentLine;
-}

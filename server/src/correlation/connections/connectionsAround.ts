@@ -42,13 +42,13 @@ export interface ConnectionsAround {
   readonly window: Interval;
   readonly connections: readonly MeasuredConnection[];
   /** A lower bound on the number of connections that were skipped. */
-  readonly more: number;
+  readonly skippedConnections: number;
   /** True when not everything in the window was read. */
   readonly isTruncated: boolean;
   /** Logs that measure connections and have data in the window. */
-  readonly covering: readonly LogFile[];
+  readonly logsWithData: readonly LogFile[];
   /** All logs that measure connections. */
-  readonly measuring: readonly LogFile[];
+  readonly socketLogs: readonly LogFile[];
   /** Logs that were not read, and why. */
   readonly skipped: readonly { readonly log: LogFile; readonly reason: string }[];
 }
@@ -76,8 +76,8 @@ export async function connectionsAround(
   control: TaskControl = {},
 ): Promise<ConnectionsAround> {
   const window = connectionWindowAround(at);
-  const question: SocketQuery = { end, window, at, ...(peer ? { peer } : {}) };
-  const measuring = logs.filter(({ dialect }) => dialect.connections?.reader);
+  const endpointQuery: SocketQuery = { end, window, at, ...(peer ? { peer } : {}) };
+  const socketLogs = logs.filter(({ dialect }) => dialect.connections?.reader);
   const skipped: { log: LogFile; reason: string }[] = [];
   const queryLog = async (log: LogFile, query: SocketQuery): Promise<MeasuredSockets | undefined> => {
     const clock = clocks.get(log.uri);
@@ -94,8 +94,8 @@ export async function connectionsAround(
       return undefined;
     }
   };
-  const measured = await mapConcurrently(measuring, CONCURRENCY, (log) => queryLog(log, question));
-  const answers = measuring.flatMap((log, index): LogSockets[] => {
+  const measured = await mapConcurrently(socketLogs, CONCURRENCY, (log) => queryLog(log, endpointQuery));
+  const answers = socketLogs.flatMap((log, index): LogSockets[] => {
     const sockets = measured[index];
     return sockets ? [{ log, sockets }] : [];
   });
@@ -121,10 +121,19 @@ export async function connectionsAround(
     sides: [sideOf(end, other), sideOf(other, end)],
   }));
   // The maximum and not the sum, because the logs of both ends may have skipped the same connections.
-  const more = Math.max(0, ...answers.map(({ sockets }) => sockets.more));
-  const covering = answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log);
+  const skippedConnections = Math.max(0, ...answers.map(({ sockets }) => sockets.skippedConnections));
+  const logsWithData = answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log);
   const isTruncated = answers.some(({ sockets }) => sockets.unread.length > 0);
-  return { at, window, connections, more, isTruncated, covering, measuring, skipped };
+  return {
+    at,
+    window,
+    connections,
+    skippedConnections,
+    isTruncated,
+    logsWithData,
+    socketLogs,
+    skipped,
+  };
 }
 
 interface LogSockets {
@@ -219,10 +228,10 @@ const cache = cachedByKey<MeasuredSockets | undefined>();
 async function readSocketsCached(
   log: LogFile,
   clock: Clock,
-  question: SocketQuery,
+  query: SocketQuery,
   control: TaskControl,
 ): Promise<MeasuredSockets | undefined> {
-  const { end, peer, window } = question;
+  const { end, peer, window } = query;
   const key = [
     formatEndpoint(end),
     peer ? formatEndpoint(peer) : '',
@@ -231,7 +240,7 @@ async function readSocketsCached(
     clock.offsetMs,
   ].join(' ');
   // The read ignores `control`: the first caller may cancel while others still wait for it.
-  const measured = await cache(log, key, () => readSockets(log, clock, question));
+  const measured = await cache(log, key, () => readSockets(log, clock, query));
   control.signal?.throwIfAborted();
   return measured;
 }

@@ -223,7 +223,7 @@ class SocketReader {
           values: seconds.get(second) ?? {},
         })),
       })),
-      more: this.#skipped.size,
+      skippedConnections: this.#skipped.size,
       exported: sorted(this.#exported).map(secondToInstant),
       hosts: this.#hosts,
       unread: sorted(this.#unread).map(secondToInstant),
@@ -264,7 +264,7 @@ export interface SocketSeries {
 export interface MeasuredSockets {
   readonly series: readonly SocketSeries[];
   /** How many connections were skipped, because there are too many. */
-  readonly more: number;
+  readonly skippedConnections: number;
   /** Seconds of the window in which any sockets were exported. */
   readonly exported: readonly Instant[];
   /** Addresses of the log's host that were found. */

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { searchLog } from '../../files/searchLog.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { Highlight, Writer } from '../../protocol/incidents.ts';
+import type { Highlight, Writer } from '../../protocol/correlation.ts';
 import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';

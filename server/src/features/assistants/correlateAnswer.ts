@@ -47,7 +47,9 @@ export async function correlateAnswer(context: ToolContext, input: ToolInput): P
   const start = fileLine ?? { time: formatIso(await parseTime(at, snapshot), await commonZoneOf(snapshot)) };
   const correlation = await correlate(snapshot, { ...options, ...start }, [], control);
   const withIncident = await withWhatHappenedAround(correlation, snapshot, control);
-  return formatCorrelation(context, (await prepareForDisplay(withIncident, snapshot, false)).shown);
+  // Secrets are masked later, in the finished text.
+  const { shown } = await prepareForDisplay(withIncident, snapshot, false);
+  return formatCorrelation(context, shown);
 }
 
 const commonZoneOf = async (snapshot: Snapshot): Promise<string> => mostCommonZone(await snapshot.ensemble());
@@ -61,7 +63,7 @@ function parseFileLine(context: ToolContext, at: string): { uri: string; line: n
 }
 
 function formatCorrelation(context: ToolContext, answer: Correlation): string {
-  const { pivot, window, incident, still = [], keyLines = [], gc = [] } = answer;
+  const { pivot, window, incident, still: pauses = [], keyLines = [], gc = [] } = answer;
   const zone = pivot.zone.name;
   const moment = formatMoment(instant(pivot.instant), zone);
   const { uri, line } = pivot;
@@ -90,7 +92,7 @@ function formatCorrelation(context: ToolContext, answer: Correlation): string {
       ...whatHappenedBlocks(answer, style),
       ...listSection(
         t('Pauses and freezes'),
-        still.map((pause) => pauseRow(pause, zone)),
+        pauses.map((pause) => pauseRow(pause, zone)),
       ),
       ...listSection(
         t('GC pauses by server'),

@@ -4,7 +4,8 @@ import type { TroubleCategory } from '../../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../../facts/messages/troubleTexts.ts';
 import { serverName } from '../../facts/names.ts';
 import type { Interval } from '../../log/instant.ts';
-import type { Highlight, LineLocation } from '../../protocol/incidents.ts';
+import type { Highlight } from '../../protocol/correlation.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 

@@ -23,8 +23,8 @@ export function summaryBlocks(
   format: EvidenceFormat,
   style: OutputStyle,
 ): OutputBlock[] {
-  const { incident, still = [], keyLines = [] } = answer;
-  if (!incident && still.length + keyLines.length === 0) return [];
+  const { incident, still: pauses = [], keyLines = [] } = answer;
+  if (!incident && pauses.length + keyLines.length === 0) return [];
   return [
     ...whatHappenedBlocks({ ...answer, ...(incident && { incident: { ...incident, lines: [] } }) }, style),
     ...listSection(t('Pauses and freezes'), pauseRows(answer)),
@@ -59,12 +59,12 @@ export function whatHappenedBlocks(
   ];
 }
 
-function pauseRows({ still = [], gc = [], pivot }: Correlation): string[] {
+function pauseRows({ still: pauses = [], gc = [], pivot }: Correlation): string[] {
   // A GC log may have pauses that are too short for this list.
-  const isAllClear = still.length === 0 && !gc.some(({ verdict }) => verdict === 'paused');
+  const isAllClear = pauses.length === 0 && !gc.some(({ verdict }) => verdict === 'paused');
   return isAllClear
     ? [t('None found in these logs.')]
-    : still.map((pause) => pauseRow(pause, pivot.zone.name));
+    : pauses.map((pause) => pauseRow(pause, pivot.zone.name));
 }
 
 export const pauseRow = ({ words, from, to }: PauseOrFreeze, zone: string): string =>

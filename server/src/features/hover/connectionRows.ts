@@ -21,21 +21,24 @@ export function connectionRows(
   details: ConnectionDetails,
   display: DisplayOptions,
 ): { rows: PopupRow[]; notes: string[] } {
-  const { connections, measuring, covering, skipped, at, skippedNote } = details;
+  const { connections, socketLogs, logsWithData, skipped, at, skippedNote } = details;
   const notes = [
     ...skipped.map(({ log, reason }) => t('{0} was skipped: {1}.', display.nameOf(log.uri), reason)),
     ...(skippedNote === '' ? [] : [t('{0}.', skippedNote)]),
   ];
-  const [first] = measuring;
+  const [first] = socketLogs;
   if (!first)
     return { rows: [[t('Connection'), t('no tcpmon data or packet capture for this connection')]], notes };
   const title = t(first.recognition.format.title);
   const span = describeSpan(details, display);
-  if (covering.length === 0) return { rows: [[t('Connection'), t('no {0} covers {1}', title, span)]], notes };
+  if (logsWithData.length === 0)
+    return { rows: [[t('Connection'), t('no {0} covers {1}', title, span)]], notes };
   const [only, ...others] = connections;
   if (!only) {
-    const reasonsMissing = new Set(covering.flatMap(({ dialect }) => dialect.connections?.whyMissing ?? []));
-    const logs = logNamesText(covering, display);
+    const reasonsMissing = new Set(
+      logsWithData.flatMap(({ dialect }) => dialect.connections?.whyMissing ?? []),
+    );
+    const logs = logNamesText(logsWithData, display);
     const text = details.isTruncated
       ? t('not found in {0} from {1} (only part of the data was searched)', logs, span)
       : t('not found in {0} from {1}', logs, span);
@@ -66,7 +69,7 @@ export function connectionRows(
  * Returns the rows for an endpoint with several connections: their number, and those with retransmissions.
  */
 function multipleConnectionRows(
-  { connections, more }: ConnectionDetails,
+  { connections, skippedConnections }: ConnectionDetails,
   span: string,
   display: DisplayOptions,
 ): PopupRow[] {
@@ -81,15 +84,20 @@ function multipleConnectionRows(
     ]);
   });
   const count =
-    more > 0
-      ? t('checked {0} from {1}; at least {2} more were not checked', connections.length, span, more)
+    skippedConnections > 0
+      ? t(
+          'checked {0} from {1}; at least {2} more were not checked',
+          connections.length,
+          span,
+          skippedConnections,
+        )
       : t('{0} recorded from {1}', connections.length, span);
   const unread = connections.flatMap(({ sides }) => sides).find(({ notRead }) => notRead.length > 0);
   const rows: PopupRow[] = [[t('Connections'), count]];
   if (unread) rows.push(notReadRow(unread, display));
   if (retransmitting.length === 0) {
     const none =
-      more > 0
+      skippedConnections > 0
         ? t('none in the recorded samples of the checked connections')
         : t('none in the recorded samples');
     return [...rows, [t('Retransmitted'), none]];

@@ -94,9 +94,9 @@ function connectionDetailRows(
   connection: ConnectionDetails,
   display: DisplayOptions,
 ): ReturnType<typeof connectionRows> {
-  const { packets, measuring, at } = connection;
+  const { packets, socketLogs, at } = connection;
   if (!packets) return connectionRows(connection, display);
-  const measured = measuring.length > 0 ? connectionRows(connection, display) : { rows: [], notes: [] };
+  const measured = socketLogs.length > 0 ? connectionRows(connection, display) : { rows: [], notes: [] };
   return { rows: [...packetRows(packets, at, display), ...measured.rows], notes: measured.notes };
 }
 

@@ -72,7 +72,7 @@ const FILLS: Readonly<Record<string, string>> = {
 };
 
 function drawLane(
-  { node, myid, roles, still, lines }: PictureLane,
+  { node, myid, roles, still: pauses, lines }: PictureLane,
   scale: Scale,
   y: number,
   isCompact: boolean,
@@ -97,7 +97,7 @@ function drawLane(
       const tooltip = t('{0} for {1}', roleText, formatSpan(to - from));
       return box(from, to, y, BAND_HEIGHT, `fill="${fill ?? 'url(#away)'}"`, tooltip);
     });
-  const pauseBars = still.map(({ from, to, words: tooltip }) => {
+  const pauseBars = pauses.map(({ from, to, words: tooltip }) => {
     const label = formatSpan(Math.round((to - from) / 100) * 100);
     const [x, end] = [scale(from), scale(to)];
     const fits = end - x > label.length * LETTER_WIDTH + 8;

@@ -7,8 +7,8 @@ import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
-import type { GcVerdict } from '../../protocol/correlation.ts';
-import type { Highlight, IncidentLine, IncidentsAnswer } from '../../protocol/incidents.ts';
+import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
+import type { IncidentLine, IncidentsAnswer } from '../../protocol/incidents.ts';
 import type {
   Report,
   ReportedClock,
