@@ -17,5 +17,5 @@ const RULES = [
   ),
 ];
 
-/** Colours a line as the grammar does. */
+/** Colours a line as syntaxes/transaction-log.tmLanguage.json does. */
 export const coloursOn = (line: string): Colour[] => paint(colouredPart(line), RULES);

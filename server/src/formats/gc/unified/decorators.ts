@@ -68,7 +68,7 @@ export type StampForm = (typeof TIME_DECORATORS)[number];
  */
 export interface DecoratorLayout {
   readonly timestamp: { readonly index: number; readonly form: StampForm } | undefined;
-  /** The names of the decorators: `[date][uptime][level][tags]`. */
+  /** The names of the decorators: `[time][uptime][level][tags]`. */
   readonly description: string;
 }
 
