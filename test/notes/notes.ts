@@ -39,7 +39,7 @@ object at 0x7f3a2c001000
 ${FENCE}
 `;
 
-/** The 0-based line and column of a text in the notes. */
+/** Returns a 0-based position inside the first occurrence of a text in the notes. */
 export function positionOf(text: string, notes = NOTES): { line: number; character: number } {
   const lines = notes.split('\n');
   const line = lines.findIndex((candidate) => candidate.includes(text));

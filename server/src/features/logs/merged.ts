@@ -72,15 +72,15 @@ export async function mergeLogs(
     if (records.length > 2 * MAX_RECORDS) sortAndTruncate();
     await yielder.yieldIfDue();
     try {
-      const read = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, control);
-      for (const entry of read.records) {
+      const result = await recordsIn(log, index, { from, to: Math.min(to, cutAt) }, control);
+      for (const entry of result.records) {
         const key = transactionKey(entry.record);
         const first = key === undefined ? undefined : transactions.get(key);
         if (first) (first.copies ??= []).push(index);
         else records.push(entry);
         if (key !== undefined && !first) transactions.set(key, entry);
       }
-      cutAt = Math.min(cutAt, read.cutAt);
+      cutAt = Math.min(cutAt, result.cutAt);
     } catch (error) {
       control.signal?.throwIfAborted();
       notes.push(t('{0} was skipped: {1}.', snapshot.nameOf(log.log.uri), readingProblem(error)));
@@ -98,22 +98,22 @@ export async function mergeLogs(
     await yielder.yieldIfDue();
     const [time = ''] = formatTime(instant(at), zone).split(' ');
     const delta = asciiPunctuation(formatDelta(at - around).replace('±0', '0.000 s'));
-    const server = `${time}  ${delta.padStart(DELTA_WIDTH)}  ${sources[index] ?? ''}  `;
+    const prefix = `${time}  ${delta.padStart(DELTA_WIDTH)}  ${sources[index] ?? ''}  `;
     const { level = '', message, line, fields } = record;
     const exception = typeof fields['exception'] === 'string' ? [fields['exception']] : [];
     const distance = Math.abs(at - around);
     if (distance < nearest.distance) nearest = { line: lines.length, distance };
     const kind = LEVEL_COLOURS[level];
-    if (kind) tokens.add(lines.length, { start: server.length, end: server.length + level.length, kind });
+    if (kind) tokens.add(lines.length, { start: prefix.length, end: prefix.length + level.length, kind });
     const [text = '', ...more] = message.split('\n');
     // The original columns are valid only if no character is replaced.
     const column = text !== '' && asciiPunctuation(text) === text ? firstLine.indexOf(text) : -1;
     if (column >= 0)
       for (const span of logs[log]?.log.dialect.colours?.([firstLine])[0] ?? [])
         if (span.start >= column && span.end <= column + text.length)
-          tokens.add(lines.length, span, server.length + LEVEL_WIDTH - column);
+          tokens.add(lines.length, span, prefix.length + LEVEL_WIDTH - column);
     lines.push(
-      server + level.padEnd(LEVEL_WIDTH) + asciiPunctuation([text, ...more, ...exception].join(' | ')),
+      prefix + level.padEnd(LEVEL_WIDTH) + asciiPunctuation([text, ...more, ...exception].join(' | ')),
     );
     places.push([log, line]);
     columns.push(column);
@@ -125,6 +125,7 @@ export async function mergeLogs(
     nearest: nearest.line,
     tokens: tokens.data,
     columns,
+    // The time, the difference and the source are each followed by two spaces.
     prefixLength: '00:00:00.000'.length + DELTA_WIDTH + (sources[0]?.length ?? 0) + 6 + LEVEL_WIDTH,
     ...(cutAt < Infinity ? { cutAt } : {}),
     notes: notes.map(asciiPunctuation),

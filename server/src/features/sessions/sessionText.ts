@@ -166,12 +166,12 @@ function logRows(
 ): SessionRow[] {
   if (!seen)
     return [[t('Found in'), pending.length > 0 ? t('none of the logs read so far') : t('none of the logs')]];
-  const at = (line: SessionLocation): string =>
+  const timeAndLocation = (line: SessionLocation): string =>
     `${formatMoment(instant(line.instant), zone)}  ${formatLocation(line)}`;
   return [
     [t('Found in'), countText(seen.logs, seen.lines)],
-    ...(seen.first ? [[t('First line'), at(seen.first)]] : []),
-    ...(seen.last ? [[t('Last line'), at(seen.last)]] : []),
+    ...(seen.first ? [[t('First line'), timeAndLocation(seen.first)]] : []),
+    ...(seen.last ? [[t('Last line'), timeAndLocation(seen.last)]] : []),
   ];
 }
 
