@@ -63,7 +63,7 @@ Only the first runs indicate what to expect on new logs, and these samples are s
 
 const KNOWN_BUGS = `## Known bugs
 
-A cause names a bug of ZooKeeper's if the logs have its signature: "probably" if the process that logged it has an affected version, and "possibly" if its version is unknown. A bug is never named for a version that has the fix. It is \`cause.knownBug\` in JSON.
+A cause names a known ZooKeeper bug if the logs have its signature: "probably" if the process that logged it has an affected version, and "possibly" if its version is unknown. A bug is never named for a version that has the fix. It is \`cause.knownBug\` in JSON.
 
 A branch that is not under "Fixed in" has the fix only if it began later. The versions are from ZooKeeper's source up to 3.9.5.
 

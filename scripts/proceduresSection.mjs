@@ -18,7 +18,7 @@ function exampleDeployment(states, version = [3, 8, 4]) {
     state: states[index],
     version,
     jdk: 17,
-    launcher: { is: 'systemd', unit: 'zookeeper' },
+    launcher: { kind: 'systemd', unit: 'zookeeper' },
     configPath: '/etc/zookeeper/zoo.cfg',
     dataDir: '/var/lib/zookeeper',
     dataLogDir: '/var/lib/zookeeper',
