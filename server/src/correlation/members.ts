@@ -99,7 +99,7 @@ export function memberInPeriod({ node, periods }: Member, period: RolePeriod | u
 }
 
 function memberWithRoleChanges(member: Member, at: Instant, { from, to }: Correlation['window']): MemberAt {
-  const turns = member.periods
+  const roleChanges = member.periods
     .filter((period) => period.role !== 'unknown' && period.from > from && period.from <= to)
     .slice(0, MAX_ROLE_CHANGES)
     .map((period) => ({
@@ -107,5 +107,5 @@ function memberWithRoleChanges(member: Member, at: Instant, { from, to }: Correl
       role: period.role,
       ...(period.epoch === undefined ? {} : { epoch: period.epoch }),
     }));
-  return { ...memberAt(member, at), ...(turns.length > 0 ? { turns } : {}) };
+  return { ...memberAt(member, at), ...(roleChanges.length > 0 ? { turns: roleChanges } : {}) };
 }

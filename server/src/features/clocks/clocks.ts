@@ -30,9 +30,11 @@ import { messageTitle } from './messageNames.ts';
 export async function clocks(snapshot: Snapshot, signal?: AbortSignal): Promise<ClocksAnswer> {
   const { skippedNote, nameOf } = snapshot;
   const answers: Omit<ClocksAnswer, 'unread'>[] = [];
-  for (const part of await snapshot.ensembles(signal)) {
-    const { reference, nodes, notes } = await measureClocks(await part.ensemble(signal), nameOf, { signal });
-    const ensemble = part.ensembleName;
+  for (const ensembleSnapshot of await snapshot.ensembles(signal)) {
+    const { reference, nodes, notes } = await measureClocks(await ensembleSnapshot.ensemble(signal), nameOf, {
+      signal,
+    });
+    const ensemble = ensembleSnapshot.ensembleName;
     answers.push({
       ...(reference && { reference: { ...reference, node: withEnsembleName(ensemble, reference.node) } }),
       nodes: ensemble === undefined ? nodes : nodes.map((node) => ({ ...node, ensemble })),
@@ -63,8 +65,8 @@ const MAX_BACKGROUND_BYTES = 1 << 30;
  */
 export async function logsWithWrongClock(snapshot: Snapshot): Promise<string[]> {
   const uris: string[] = [];
-  for (const part of await snapshot.ensembles()) {
-    const ensemble = await part.ensemble();
+  for (const ensembleSnapshot of await snapshot.ensembles()) {
+    const ensemble = await ensembleSnapshot.ensemble();
     const logs = ensemble.members.flatMap(({ node }) => node.logs);
     const serverLogs = logs.filter(({ dialect }) => dialect.messages);
     if (serverLogs.reduce((sum, { size }) => sum + size, 0) > MAX_BACKGROUND_BYTES) continue;
@@ -155,15 +157,15 @@ function nodeClock(
       : [];
   });
   const offsetMs = clocks.get(serverLogUriOf(member))?.offsetMs ?? 0;
-  const memberEras = skews.eras.flatMap((era, position) =>
-    era.node === index ? [{ era, position, skew: skewOf(measured, position, offsetMs) }] : [],
+  const memberEras = skews.eras.flatMap((era, eraIndex) =>
+    era.node === index ? [{ era, eraIndex, skew: skewOf(measured, eraIndex, offsetMs) }] : [],
   );
   const steps = [
     ...measured.steps.filter((step) => step.node === index && step.to < step.from).map(toProtocolStep),
     ...skews.moves.filter((move) => move.node === index).map((move) => toProtocolMove(move, members)),
   ];
   const isReference =
-    reference !== undefined && memberEras.some(({ position }) => position === reference.era);
+    reference !== undefined && memberEras.some(({ eraIndex }) => eraIndex === reference.era);
   const [only] = memberEras;
   const skew = memberEras.length === 1 ? only?.skew : undefined;
   const base = {

@@ -68,7 +68,9 @@ export async function incidents(
 ): Promise<IncidentsAnswer> {
   await readServerLogs(snapshot);
   const ensembles = await snapshot.ensembles(control.signal);
-  const answers = await mapConcurrently(ensembles, 1, (part) => incidentsOfEnsemble(part, params, control));
+  const answers = await mapConcurrently(ensembles, 1, (ensembleSnapshot) =>
+    incidentsOfEnsemble(ensembleSnapshot, params, control),
+  );
   const answer = only(answers) ?? joinIncidents(answers);
   const extended = await withUndated(answer, snapshot, (standIn) =>
     incidents(standIn, { isBrief: true }, control),

@@ -155,14 +155,14 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
  */
 export async function referencesInNotes(
   foreign: readonly Unusable[],
-  { inNotes }: SearchTarget,
+  { findInNotes }: SearchTarget,
   signal?: AbortSignal,
 ): Promise<Location[]> {
-  if (!inNotes) return [];
+  if (!findInNotes) return [];
   const locations: Location[] = [];
   for (const { uri, lines } of await notesAmong(foreign, signal)) {
     for (const [line, text] of lines.entries())
-      for (const { start, end } of inNotes(text))
+      for (const { start, end } of findInNotes(text))
         locations.push({
           uri,
           range: { start: { line, character: start }, end: { line, character: end } },

@@ -14,7 +14,7 @@ export interface SearchTarget {
   /** Whether a token refers to the target. */
   isNamedBy(token: Token): boolean;
   /** Finds the target on a line of notes, in UTF-16 columns. Absent if notes are not searched for it. */
-  readonly inNotes?: (line: string) => readonly { readonly start: number; readonly end: number }[];
+  readonly findInNotes?: (line: string) => readonly { readonly start: number; readonly end: number }[];
 }
 
 /** Returns the search target for a token, or undefined if the token has no meaning in other logs. */
@@ -43,9 +43,9 @@ export function searchTargetOf(token: Token): SearchTarget | undefined {
       spellings: printedEndpoint(endpoint),
       endpoint,
       isNamedBy: (other) => other.kind === 'endpoint' && isSameEndpoint(other.endpoint, endpoint),
-      inNotes: (line) =>
+      findInNotes: (line) =>
         line.includes(String(endpoint.port))
-          ? endpointsOnPastedLine(line).filter((named) => isSameEndpoint(named.endpoint, endpoint))
+          ? endpointsOnPastedLine(line).filter((candidate) => isSameEndpoint(candidate.endpoint, endpoint))
           : [],
     };
   }

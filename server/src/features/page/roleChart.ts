@@ -22,8 +22,8 @@ export async function roleChartAround(
 ): Promise<OutputBlock[]> {
   const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (incident.to - incident.from));
   const span = { from: instant(incident.from - marginMs), to: instant(incident.to + marginMs) };
-  for (const part of await snapshot.ensembles(control.signal)) {
-    const { cluster, serverIncidents } = await findIncidents(part, control);
+  for (const ensembleSnapshot of await snapshot.ensembles(control.signal)) {
+    const { cluster, serverIncidents } = await findIncidents(ensembleSnapshot, control);
     if (cluster.ensemble.name !== incident.ensemble) continue;
     const pauses = await serverPausesIn(cluster, span, control);
     const servers = cluster.servers.map((server) => ({

@@ -57,34 +57,38 @@ export async function buildReport(
   const numbered = all.incidents.map((incident, index) => ({ ...incident, number: index + 1 }));
   const requested = requestedIncident(about, numbered);
   const reports: Report[] = [];
-  const parts = await snapshot.ensembles(control.signal);
-  for (const part of parts) {
-    const { cluster } = await findIncidents(part, control);
+  const ensembleSnapshots = await snapshot.ensembles(control.signal);
+  for (const ensembleSnapshot of ensembleSnapshots) {
+    const { cluster } = await findIncidents(ensembleSnapshot, control);
     const isOwn = ({ ensemble }: ReportedIncident): boolean => ensemble === cluster.ensemble.name;
-    const isRequested = requested ? isOwn(requested) : parts.length === 1 || covers(cluster, about);
+    const isRequested = requested
+      ? isOwn(requested)
+      : ensembleSnapshots.length === 1 || covers(cluster, about);
     const span =
       isRequested &&
       (requested ? spanAround(requested) : clipToLogs(about, cluster.span ?? spanOfProblems(all)));
     if (!span) continue;
     const ownAnswer =
-      parts.length === 1 ? all : await incidentsIn(part, all === latest ? {} : requestedSpan, control);
+      ensembleSnapshots.length === 1
+        ? all
+        : await incidentsIn(ensembleSnapshot, all === latest ? {} : requestedSpan, control);
     const ownIncidents = numbered.filter(isOwn);
-    const partReport = await ensembleReport(
-      part,
+    const reportOfEnsemble = await ensembleReport(
+      ensembleSnapshot,
       span,
       requested ? [requested] : ownIncidents,
       ownAnswer,
       control,
     );
-    const patterns = partReport.patterns.map((pattern) => {
+    const patterns = reportOfEnsemble.patterns.map((pattern) => {
       const incident = ownIncidents[pattern.newIn ?? -1];
       return incident ? { ...pattern, newIn: incident.number - 1 } : pattern;
     });
-    reports.push({ ...partReport, patterns });
+    reports.push({ ...reportOfEnsemble, patterns });
   }
   const [first, ...more] = reports;
   if (!first) throw new CannotAnswer(t('The logs do not cover that time.'));
-  return parts.length === 1 ? first : joinReports([first, ...more], all);
+  return ensembleSnapshots.length === 1 ? first : joinReports([first, ...more], all);
 }
 
 const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>
