@@ -32,7 +32,7 @@ describe('the address book', () => {
       book.named('GOODBYE /10.255.0.141:41168, /10.255.0.143:2888, /10.255.0.97:50000, /10.255.0.1:2888'),
       'GOODBYE /10.255.0.141:41168 (server 8), /10.255.0.143:2888 (server 9), /10.255.0.97:50000 (host of server 2), /10.255.0.1:2888',
     );
-    assert.deepEqual(book.serverAt('10.255.0.141'), { myid: 8, isItself: true });
+    assert.deepEqual(book.serverAt('10.255.0.141'), { myid: 8, isServerEndpoint: true });
     assert.equal(
       book.named('info : 10.255.0.141:2888:3888:participant'),
       'info : 10.255.0.141:2888:3888:participant',

@@ -34,8 +34,8 @@ const MAX_PRECEDING_MS = 60_000;
 const MAX_PROVISIONAL_BYTES = 8 << 20;
 
 /**
- * Says for each server which GC pauses overlap the window or end shortly before it, or that there are none.
- * `servers` maps logs to their servers. Rejects with the signal's reason only.
+ * Says for each server which GC pauses overlap the queried time window or end shortly before it, or that
+ * there are none. `servers` maps logs to their servers. Rejects with the signal's reason only.
  */
 export async function gcVerdicts(
   logs: readonly DatedLog[],

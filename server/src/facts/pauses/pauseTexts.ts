@@ -7,7 +7,10 @@ import type { Instant } from '../../log/instant.ts';
 /** How many pauses are described individually. */
 const MAX_DESCRIBED = 3;
 
-/** Describes pauses as `0.21 s Full GC (Ergonomics) ending 1.3 s before`: first those that cover the pivot, then the longest. */
+/**
+ * Describes pauses as `0.21 s Full GC (Ergonomics) ending 1.3 s before`: first those that cover the pivot
+ * (the instant from which a correlation starts), then the longest.
+ */
 export function pausedText(pauses: readonly Pause[], { pivot }: PauseQuestion, plusMinusMs = 0): string {
   const covers = ({ from, to }: Pause): number => (from <= pivot && pivot <= to ? 1 : 0);
   const length = ({ from, to }: Pause): number => to - from;
@@ -75,7 +78,7 @@ export function noPauseText(
   return withPlusMinus(parts.join(t('; ')), plusMinusMs);
 }
 
-/** A query for the pauses around a pivot, the instant from which a correlation starts. */
+/** A query for the pauses around a pivot. */
 export interface PauseQuestion {
   readonly pivot: Instant;
   readonly window: Pick<CorrelationWindow, 'from' | 'to'>;

@@ -17,7 +17,7 @@ export interface Timing {
 
 export type Timings = { readonly [Name in Limit | 'tickTime']?: Timing | undefined };
 
-/** Finds the timings of a server: its own, else those that all other servers have. */
+/** Finds the timings of a server: its own, or else those that all other servers have. */
 export function timingsOf(member: Member | undefined, ensemble: Ensemble | undefined): Timings {
   const timings: { [Name in Limit | 'tickTime']?: Timing } = {};
   for (const name of ['tickTime', 'initLimit', 'syncLimit'] as const) {

@@ -2,7 +2,7 @@ import { rotationStem } from '../nodes/nodeNames.ts';
 import type { RunInLog } from './ownStart.ts';
 import type { Run } from './runs.ts';
 
-/** A run assembled from its pieces in a rotation set, in order. Most runs have one piece. */
+/** One run of a JVM, assembled in order from its pieces in rotated GC logs. Most runs have one piece. */
 export interface JoinedRun {
   readonly run: Run;
   /** The log that holds the newest piece. */

@@ -2,7 +2,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { localClock } from '../../log/clock.ts';
 import type { AnchorInRun, Run } from './runs.ts';
 
-/** The bounds of a run's start time, derived from its own file or rotation set. */
+/** The bounds of a JVM's start time, derived from its own GC log or that log's rotated files. */
 export interface OwnStartBounds {
   readonly earliest: number;
   readonly latest: number;
@@ -13,7 +13,7 @@ export interface OwnStartBounds {
   readonly source: 'dates' | 'headings' | 'collector' | 'neighbours';
 }
 
-/** A run and its log. `zone` is the time zone for dates in that log that have none. */
+/** One run of a process, and its log. `zone` is the time zone for dates in that log that have none. */
 export interface RunInLog {
   readonly log: LogFile;
   readonly run: Run;
@@ -29,8 +29,8 @@ const MAX_SPREAD_MS = 2_000;
 const ROTATION_MS = 2_000;
 
 /**
- * Derives a run's start from its own file and the `others` in its rotation set. Undefined if they do not show
- * it.
+ * Derives a run's start from its anchors: the dates that appear among its uptimes. `others` are the runs in
+ * the other files of its rotation set. Undefined if they do not show it.
  */
 export function startFromOwnFiles(logRun: RunInLog, others: readonly RunInLog[]): OwnStartBounds | undefined {
   const { run } = logRun;

@@ -25,14 +25,16 @@ const FEW_SERVERS = 16;
 
 /** Reads the sessions in the logs on first use. Each log is read once, until it changes. */
 export class SessionReadings {
-  readonly #servers: (signal?: AbortSignal) => Promise<Ensemble>;
-  readonly #failed = new Map<LogFile, string>();
+  readonly #getEnsemble: (signal?: AbortSignal) => Promise<Ensemble>;
+  readonly #readErrors = new Map<LogFile, string>();
   #ensemble: Ensemble | undefined;
-  #last: { ensemble: Ensemble; read: number; isComplete: boolean; catalogue: SessionCatalogue } | undefined;
+  #cached:
+    | { ensemble: Ensemble; finishedCount: number; isComplete: boolean; catalogue: SessionCatalogue }
+    | undefined;
   #reading: Promise<void> | undefined;
 
-  constructor(servers: (signal?: AbortSignal) => Promise<Ensemble>) {
-    this.#servers = servers;
+  constructor(getEnsemble: (signal?: AbortSignal) => Promise<Ensemble>) {
+    this.#getEnsemble = getEnsemble;
   }
 
   /**
@@ -43,7 +45,7 @@ export class SessionReadings {
     readAll = false,
     ...control
   }: TaskControl & { readonly readAll?: boolean } = {}): Promise<SessionCatalogue> {
-    const ensemble = (this.#ensemble = await this.#servers(control.signal));
+    const ensemble = (this.#ensemble = await this.#getEnsemble(control.signal));
     const wanted = logsOf(ensemble).filter((log) => mayNameSessions(log) && (readAll || !isLarge(log)));
     await this.#read(wanted, control);
     if (!readAll) this.#readInBackground();
@@ -56,7 +58,7 @@ export class SessionReadings {
    */
   async soon({ waits = true } = {}): Promise<SessionCatalogue | undefined> {
     const startedAt = performance.now();
-    const request = this.#servers().then(
+    const request = this.#getEnsemble().then(
       (ensemble) => (this.#ensemble = ensemble),
       () => undefined,
     );
@@ -65,11 +67,11 @@ export class SessionReadings {
       void request.then(() => this.#readInBackground());
       return undefined;
     }
-    if (this.#last?.ensemble === ensemble && (this.#last.isComplete || (this.#reading && !waits)))
-      return this.#last.catalogue;
+    if (this.#cached?.ensemble === ensemble && (this.#cached.isComplete || (this.#reading && !waits)))
+      return this.#cached.catalogue;
     this.#readInBackground();
     if (!waits) return this.#catalogueOf(ensemble);
-    const missingBytes = this.#missing().reduce((sum, { size }) => sum + size, 0);
+    const missingBytes = this.#unreadLogs().reduce((sum, { size }) => sum + size, 0);
     if (missingBytes <= MAX_AWAITED_BYTES)
       await waitUpTo(startedAt + MAX_WAIT_MS - performance.now(), this.#reading);
     return this.#catalogueOf(ensemble);
@@ -84,21 +86,21 @@ export class SessionReadings {
 
   /** Reads the remaining logs in the background, smallest first. */
   #readInBackground(): void {
-    const missing = this.#reading ? [] : this.#missing();
-    if (missing.length === 0) return;
-    this.#reading = this.#readAndPrepare(missing.sort((a, b) => a.size - b.size)).finally(() => {
+    const unreadLogs = this.#reading ? [] : this.#unreadLogs();
+    if (unreadLogs.length === 0) return;
+    this.#reading = this.#readAndPrepare(unreadLogs.sort((a, b) => a.size - b.size)).finally(() => {
       this.#reading = undefined;
-      if (this.#missing().length > 0) this.#readInBackground();
+      if (this.#unreadLogs().length > 0) this.#readInBackground();
     });
   }
 
-  #missing(): LogFile[] {
+  #unreadLogs(): LogFile[] {
     const logs = this.#ensemble ? logsOf(this.#ensemble) : [];
     return logs.filter(
       (log) =>
         mayNameSessions(log) &&
         !alreadyRead(log, 'sessions') &&
-        !this.#failed.has(log) &&
+        !this.#readErrors.has(log) &&
         !staysCompressed(log),
     );
   }
@@ -118,10 +120,10 @@ export class SessionReadings {
     await mapConcurrently(logs, CONCURRENCY, async (log) => {
       try {
         await readOnce(log, 'sessions', control);
-        this.#failed.delete(log);
+        this.#readErrors.delete(log);
       } catch (error) {
         control.signal?.throwIfAborted();
-        this.#failed.set(log, t('cannot be read: {0}', readingProblem(error)));
+        this.#readErrors.set(log, t('cannot be read: {0}', readingProblem(error)));
       }
     });
   }
@@ -131,14 +133,15 @@ export class SessionReadings {
     const logs = logsOf(ensemble).filter(mayNameSessions);
     const read = logs.filter((log) => alreadyRead(log, 'sessions') !== undefined);
     const others = logs.filter((log) => alreadyRead(log, 'sessions') === undefined);
-    const failed = others.filter((log) => this.#failed.has(log));
+    const failed = others.filter((log) => this.#readErrors.has(log));
     const finishedCount = read.length + failed.length;
-    if (this.#last?.ensemble === ensemble && this.#last.read === finishedCount) return this.#last.catalogue;
+    if (this.#cached?.ensemble === ensemble && this.#cached.finishedCount === finishedCount)
+      return this.#cached.catalogue;
 
-    const unread = others.filter((log) => !this.#failed.has(log));
+    const unread = others.filter((log) => !this.#readErrors.has(log));
     const compressed = unread.filter(staysCompressed);
     const skipped = [
-      ...failed.map((log) => ({ log, why: this.#failed.get(log) ?? '' })),
+      ...failed.map((log) => ({ log, why: this.#readErrors.get(log) ?? '' })),
       ...compressed.map((log) => ({
         log,
         why: t('not searched for sessions because it is a large compressed file'),
@@ -152,7 +155,7 @@ export class SessionReadings {
       }),
     );
     const catalogue = new SessionCatalogue(ensemble, tables, pending, skipped);
-    this.#last = { ensemble, read: finishedCount, isComplete: read.length === logs.length, catalogue };
+    this.#cached = { ensemble, finishedCount, isComplete: read.length === logs.length, catalogue };
     return catalogue;
   }
 }

@@ -22,9 +22,9 @@ const MARGIN_BYTES = GAP_BYTES / 2;
 const END_BYTES = 256 << 10;
 
 /**
- * Finds the messages between servers in a log: all of them if its table is complete, otherwise those around
- * its first and last role changes. The results have no line numbers. Rejects with the signal's reason or an
- * I/O error.
+ * Finds the messages between servers in a log: all of them if its message table is complete, otherwise those
+ * around its first and last role changes. The results have no line numbers. Rejects with the signal's reason
+ * or an I/O error.
  */
 export async function sampledTraces(
   log: LogFile,
