@@ -18,7 +18,7 @@ export const pausesWithoutOutage = cached(async (server: Server): Promise<Server
   if (!first || !last) return [];
   const gcPauses = await gcPausesOf(server, undefined, { maxBlocks: MAX_GC_BLOCKS });
   const pauses: ServerPause[] = [];
-  // Several threads stall at once.
+  // In a ZGC allocation stall, several threads stop at once. Count that as one pause.
   for (const pause of gcPauses.sort((a, b) => a.from - b.from))
     if (!pauses.slice(-1).some((previous) => coversHalf(previous, pause))) pauses.push(pause);
   const monitorPauses = reportedPauses(server, { from: first.from, to: last.to });
@@ -46,7 +46,7 @@ function keptRole({ server, from, to }: ServerPause): boolean {
 
 /** Fewer pauses do not count as a series. */
 const MIN_SERIES = 5;
-/** The share of the time that a series of pauses takes at least. */
+/** The minimum share of the time that the pauses of a series take. */
 const MIN_SHARE = 0.1;
 
 /** Keeps the pauses that belong to a series: five in a row that together take a tenth of the time. They must be in time order. */

@@ -16,7 +16,7 @@ export interface QuorumMember {
 
 const MEMBER_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['leading', 'following', 'observing']);
 
-/** Whether a role is one in an ensemble that has a leader. */
+/** Whether a server is leading, following or observing in a period. */
 export const isMemberRole = ({ role }: RolePeriod): boolean => MEMBER_ROLES.has(role);
 
 /** A leader notices a silent follower at most this many ticks after syncLimit. */
@@ -65,7 +65,7 @@ export class Quorums<Server extends QuorumMember> {
     );
   }
 
-  /** Whether the configuration makes the voters for which `isUp` holds a quorum. */
+  /** Whether the voters that pass `isUp` form a quorum, according to the configuration. */
   isQuorum(isUp: (server: Server) => boolean, at: number): boolean {
     const voters = this.votersAt(at);
     const up = voters.filter(isUp);
