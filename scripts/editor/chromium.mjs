@@ -66,7 +66,16 @@ export async function openPage(runFolder) {
     // Without these, an extension that uses the clipboard waits forever.
     permissions: ['clipboard-read', 'clipboard-write'],
   });
+  await context.addInitScript(stopEndlessAnimations);
   return context.newPage();
+}
+
+/** Runs in the page. Without a GPU, drawing one spinner or progress bar takes much of a core. */
+function stopEndlessAnimations() {
+  const { document, CSSStyleSheet } = globalThis;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('.codicon, .codicon::before, .progress-bit { animation: none !important }');
+  document.adoptedStyleSheets.push(sheet);
 }
 
 function findChromium() {

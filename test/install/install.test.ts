@@ -93,6 +93,9 @@ describe('installing the package', () => {
         cwd: project.path,
       });
     git('init', '--quiet');
+    // Compressing the samples for each clone would take longer than the build.
+    git('config', 'core.compression', '0');
+    git('config', 'pack.window', '0');
     git('add', '--all');
     git('commit', '--quiet', '--message', 'As it is now');
 
