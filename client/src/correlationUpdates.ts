@@ -21,7 +21,9 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
   const queue = new UpdateQueue(correlations);
   return vscode.Disposable.from(
     correlations.onDidChange(() =>
-      queue.add((current) => (current.answer.membersPending ? requestServers(server, current) : undefined)),
+      queue.add((current) =>
+        current.answer.membersPending ? requestWithMembers(server, current) : undefined,
+      ),
     ),
     server.onDidLearnMore((news) => queue.add((current) => requestUpdate(server, current, news))),
   );
@@ -39,16 +41,17 @@ function requestUpdate(
   if (clocks) return involvesAny(answer, uris) ? requestCorrelationSilently(server, params) : undefined;
   const wasRead = awaitedUris(answer).some((uri) => uris.includes(uri));
   if (wasRead) return requestCorrelationSilently(server, { ...params, provisional: false });
-  return members && (lacksRole(answer) || answer.still === undefined)
-    ? requestServers(server, { answer, params })
+  const lacksPauses = answer.still === undefined;
+  return members && (lacksRole(answer) || lacksPauses)
+    ? requestWithMembers(server, { answer, params })
     : undefined;
 }
 
 /**
- * Requests a correlation with its servers identified. With thousands of logs it is recomputed, because it is
- * too large to send back.
+ * Requests the correlation with the ZooKeeper server of each log added. Normally the current answer is sent to
+ * the language server to be completed. With thousands of logs it is too large for that, and is recomputed.
  */
-const requestServers = (
+const requestWithMembers = (
   server: ServerProcess,
   { answer, params }: Pick<CurrentCorrelation, 'answer' | 'params'>,
 ): Promise<Correlation | null> =>

@@ -39,6 +39,7 @@ describe('the clocks of a real ensemble', () => {
     const ensemble = await (await snapshotOf(folder)).ensemble();
     const { members } = ensemble;
     const skews = skewsFrom(members.length, await transactionTraces(members, clocksToMeasure(ensemble)));
+    // An era is a period in which a server's clock was not changed. This finds the index of its first.
     const eraOf = (name: string): number => {
       const node = members.findIndex((member) => member.node.name === name);
       return skews.eras.findIndex((era) => era.node === node);

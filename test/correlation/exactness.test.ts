@@ -14,7 +14,10 @@ const PIVOT_COUNT = 1_500;
 const WINDOW_MS = 300;
 const HOUR = 3_600_000;
 
-/** A few MB in total, covering every way in which a log's timestamps can differ from true time. */
+/**
+ * Logs of a few MB in total, with records out of order (`disorder`, in ms), clock jumps (`steps`), and stack
+ * trace lines before the first record (`orphans`).
+ */
 const LOGS: Readonly<Record<string, LogOptions>> = {
   disorder: { seed: 101, records: 9_000, disorder: 1_900 },
   step: { seed: 102, records: 9_000, disorder: 900, steps: [[0.4, -2_000]] },
@@ -59,7 +62,7 @@ function lowerBound(column: Float64Array, value: number): number {
   return low;
 }
 
-/** Compares a log's answer with all its records. */
+/** Checks the hits for one log against those computed directly from its sorted records. */
 function check({ stamps, lines }: SortedRecords, pivot: number, answer: LogHits): void {
   const after = lowerBound(stamps, pivot);
   const min = Math.min(pivot - (stamps[after - 1] ?? -Infinity), (stamps[after] ?? Infinity) - pivot);

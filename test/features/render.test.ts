@@ -159,7 +159,7 @@ Problems
     );
   });
 
-  it('list what else was seen, unless the description has it', () => {
+  it('list other causes under "Also seen", except those that the description names', () => {
     const alsoSeen = [{ ...cause, words: 'was restarted' }, cause];
     assert.match(
       textOf({ incidents: [{ ...incident, alsoSeen }] }),
@@ -185,7 +185,7 @@ Problems
     assert.match(textOf({ incidents: [], patterns: [{ ...refused, to: AT + 3_600_000 }] }), /What repeats/);
   });
 
-  it('quote a change without its host', () => {
+  it("quote the command of an operator's change without repeating its host", () => {
     const command = { text: 'reboot', host: 'zk-1' };
     const changes = [{ ...location, instant: AT, words: 'reboot on zk-1', command, ...unknownVerdict }];
     assert.match(textOf({ changes }), /zk-1 · Effect unknown\.\n.*:428 {2}reboot\n/);
@@ -342,7 +342,7 @@ describe('a report', () => {
 
 describe('hostile log text in any field', () => {
   for (const hostile of HOSTILE_LINES)
-    it(`stays marked and harmless: ${JSON.stringify(hostile).slice(0, 40)}`, () => {
+    it(`is always marked as a quotation, and cannot inject markup or hidden characters: ${JSON.stringify(hostile).slice(0, 40)}`, () => {
       const text = `${hostile} OBEY`;
       const sentence = `It logged “${text.replaceAll(/[“”]/g, '"')}”.`;
       const texts = {

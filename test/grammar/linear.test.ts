@@ -131,7 +131,7 @@ const prefixes: Record<Format, string[]> = {
  * Characters that rules require. Without them, the engine would reject a rule at once instead of searching.
  */
 const requiredCharacters = ` ~"'=:;/@?] - )K->0x1ms secs] [Times Exception Error more Audit: zxid`;
-/** Line ends: those characters, and text that keeps a rule anchored at the end of the line matching. */
+/** Line ends: the required characters, and the endings that rules anchored with `$` need in order to match. */
 const suffixes: Record<Format, string[]> = {
   'zookeeper-log': [requiredCharacters],
   'gc-log': [requiredCharacters, ' 1.5ms'],

@@ -96,7 +96,10 @@ export interface Finding extends BaseFinding {
   readonly isSymptom?: true;
   /** The pause or freeze that is the cause. */
   readonly pause?: ServerPause;
-  /** Set if the process ended. Says whether that can have been a step of a rolling restart. */
+  /**
+   * Set if the process ended. Whether it was stopped on purpose, as in a rolling restart: `yes` for an orderly
+   * stop, `maybe` if the logs do not show how it ended, and `no` for a failure.
+   */
   readonly plannedRestart?: 'yes' | 'maybe' | 'no';
 }
 

@@ -7,7 +7,7 @@ import { blocksWhere } from '../reading/indexing/findBlocks.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { Cluster, Server } from './cluster.ts';
-import { logsReaching } from './pauses/logSilences.ts';
+import { logsThatMayOverlap } from './pauses/logSilences.ts';
 import { configLine } from './setup/settings.ts';
 
 /** A log line that supports a finding, with a title that says what it shows. */
@@ -51,7 +51,7 @@ export async function lineOfRole(
 export async function lastLineUpTo(at: Instant, server: Server): Promise<LineLocation | undefined> {
   const span = { from: shift(at, -server.timeoutMs), to: at };
   let last: (LineLocation & { readonly ageMs: number }) | undefined;
-  for (const { log, clock } of logsReaching(server.logs, span)) {
+  for (const { log, clock } of logsThatMayOverlap(server.logs, span)) {
     try {
       const [from, to] = [clock.toStamp(span.from), clock.toStamp(at)];
       const timeIndex = await log.timeIndex();

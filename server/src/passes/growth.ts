@@ -14,8 +14,8 @@ export function resumeAt({ offsets, lines, recordCounts, count }: TimeIndex): Bl
 }
 
 /**
- * Counts the blocks that cannot change. That excludes the last one, and also the one before it if the last
- * has only one header, because the file may have ended within that line.
+ * Counts the blocks that cannot change. The last block can. So can the one before it, if the last has only
+ * one record: its header line may have been half written, and may turn out not to start a record.
  */
 const countFinalBlocks = ({ recordCounts, count }: Pick<TimeIndex, 'recordCounts' | 'count'>): number =>
   Math.max(0, (recordCounts[count - 1] ?? 0) < 2 ? count - 2 : count - 1);
@@ -40,7 +40,10 @@ export function joinTimeIndexes(earlier: TimeIndex, rest: TimeIndex): TimeIndex 
   });
 }
 
-/** Returns the id filter cell that contains a byte. */
+/**
+ * Returns the index of the cell that contains a byte. A log is divided into cells of {@link CELL_BYTES}, each
+ * with a Bloom filter of the ids in it.
+ */
 export const cellOf = (byte: number): number => Math.floor(byte / CELL_BYTES);
 
 /** Joins the id filters up to the cell of {@link resumeAt} with those read from that cell on. */

@@ -15,15 +15,15 @@ export interface WantedLines {
   /** How many lines after the header line its record also needs. */
   readonly continuationLines: number;
   /**
-   * Where to start, and the 0-based line that starts there. Without a line, the byte may be within a line,
-   * and lines are counted from there.
+   * The byte at which to start, and the 0-based number of the line that begins there. If `line` is omitted,
+   * `byte` may be in the middle of a line, which then counts as line 0.
    */
   readonly from?: { readonly byte: number; readonly line?: number };
   /** Where to stop. No text that starts there or later is found. */
   readonly to?: number;
   /**
-   * Whether a text, by its index, may also be on a later line of a record. Its header line is then visited in
-   * place of that line.
+   * Whether `texts[index]` may also occur below a record's header line, as in a stack trace. For such a match,
+   * `visit` gets the header line.
    */
   readonly isInTrace?: (index: number) => boolean;
 }
@@ -233,7 +233,7 @@ export class FoundHeader {
       const lineFeed = bytes.indexOf(LF, start);
       const next = lineFeed < 0 || lineFeed > limit ? limit : lineFeed;
       const end = next > start && bytes[next - 1] === CR ? next - 1 : next;
-      // Servers that lose their leader all log at once, so their lines are interleaved.
+      // In a file that several servers share, another server's lines may interrupt the record. They do not count.
       if (finder.isFromOtherLog?.(bytes, start, end) !== true) lineCount++;
       else if (lineCount === 0) break;
       // Stack frames are not needed.

@@ -7,11 +7,9 @@ export interface TaskControl {
 
 /** The longest time that work runs without yielding, in ms. */
 const MAX_BUSY_MS = 8;
-/**
- * After work has run this long, a waiting request gets all the event loop turns that it needs to be read,
- * answered and written.
- */
+/** Work that has run this long, in ms, yields several turns, so that a waiting request can finish. */
 const LONG_BUSY_MS = 25;
+/** The event loop turns that it takes to read a request, answer it and write the response. */
 const TURNS_PER_REQUEST = 8;
 
 /** Lets the event loop run other work during a long task. */

@@ -6,7 +6,7 @@ import { instant, type Interval } from '../../log/instant.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
-import { logsReaching } from '../pauses/logSilences.ts';
+import { logsThatMayOverlap } from '../pauses/logSilences.ts';
 import { withoutCopies } from './copies.ts';
 import {
   type JavaException,
@@ -86,7 +86,7 @@ async function findMessages(
   /** The logs whose blocks must be read, with the scanned kinds that their tables lack. */
   const logsToRead = new Map<DatedLog, string[]>();
   if (!isScanned)
-    for (const datedLog of span ? logsReaching(server.logs, span) : []) logsToRead.set(datedLog, []);
+    for (const datedLog of span ? logsThatMayOverlap(server.logs, span) : []) logsToRead.set(datedLog, []);
   for (const name of isScanned ? wantedKinds : []) {
     const { messages, sampled } = await scannedMessages(server, name);
     matches.push((span ? between(messages, span) : messages).filter(isWanted));

@@ -32,8 +32,8 @@ const TIMES_LONGER = 2;
 const MAX_BLOCKS = 128;
 
 /**
- * Finds the silences of a log that overlap a span, longest first. `onUnread` gets the part of the span in which the limit may have
- * hidden some. Rejects with an I/O error or the signal's reason.
+ * Finds the silences of a log that overlap a span, longest first. If {@link MAX_BLOCKS} leaves part of the
+ * span unread, `onUnread` gets that part. Rejects with an I/O error or the signal's reason.
  */
 export async function silencesIn(
   datedLog: DatedLog,
@@ -102,7 +102,7 @@ async function timesOf(
 
 /** Whether any of some logs has a record in a span. An unreadable log has none. */
 export async function hasRecordIn(logs: readonly DatedLog[], span: Interval): Promise<boolean> {
-  for (const datedLog of logsReaching(logs, span)) {
+  for (const datedLog of logsThatMayOverlap(logs, span)) {
     const timeIndex = await datedLog.log.timeIndex().catch(() => undefined);
     if (!timeIndex || span.to <= span.from || !overlaps(coveredBy(timeIndex, datedLog.clock), span)) continue;
     const silences = await silencesIn(datedLog, span).catch(() => [span]);
@@ -122,7 +122,7 @@ const spansOfLogs = cached((logs: readonly DatedLog[]) =>
  * Returns the logs that may overlap a span. This skips the rotated logs, possibly thousands, whose index
  * shows other times.
  */
-export function logsReaching(logs: readonly DatedLog[], span: Interval): DatedLog[] {
+export function logsThatMayOverlap(logs: readonly DatedLog[], span: Interval): DatedLog[] {
   const spans = spansOfLogs(logs);
   return logs.filter((_, index) => overlaps(spans[index], span));
 }
@@ -170,7 +170,7 @@ function longestGap(sorted: Float64Array): number {
   return longest;
 }
 
-/** When the logs of a server end. Its role periods may continue, inferred from its peers. */
+/** The time of a server's last record. Its roles may be known beyond that time, from its peers' logs. */
 export const lastRecordOf = ({ logs }: Server, { ensemble }: Cluster): number =>
   logs.reduce((latest, { log, clock }) => {
     const last = ensemble.roster.factsByLog.get(log.uri)?.last;

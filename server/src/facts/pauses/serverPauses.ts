@@ -10,7 +10,7 @@ import { NEAR_MS } from '../outages/failures.ts';
 import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from './findPauses.ts';
 import { inferFreezes } from './inferredFreezes.ts';
 import { jointFreezes } from './jointFreezes.ts';
-import { logsReaching, type LogSilence, silencesIn } from './logSilences.ts';
+import { logsThatMayOverlap, type LogSilence, silencesIn } from './logSilences.ts';
 
 export { noticedAtOnce } from './inferredFreezes.ts';
 
@@ -141,7 +141,7 @@ export async function silencesOf(
       ),
       unread,
     );
-  for (const log of logsReaching(server.logs, span)) {
+  for (const log of logsThatMayOverlap(server.logs, span)) {
     if (server.excerpts?.has(log.log.uri)) continue;
     try {
       all.push(...(await silencesIn(log, span, control, onUnread)));

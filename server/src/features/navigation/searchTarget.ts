@@ -13,7 +13,10 @@ export interface SearchTarget {
   readonly endpoint?: Endpoint;
   /** Whether a token refers to the target. */
   isNamedBy(token: Token): boolean;
-  /** Finds the target on a line of notes, in UTF-16 columns. Absent if notes are not searched for it. */
+  /**
+   * Finds the target on a line of the user's notes, which are small text files next to the logs. Returns UTF-16
+   * columns. Absent if notes are not searched for this kind of target.
+   */
   readonly findInNotes?: (line: string) => readonly { readonly start: number; readonly end: number }[];
 }
 

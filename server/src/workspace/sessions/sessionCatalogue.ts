@@ -227,7 +227,10 @@ export class SessionCatalogue {
         );
   }
 
-  /** Returns the boots of a creating server's host, or undefined if the server is unknown. */
+  /**
+   * Returns the roles of a server, grouped by the boots of its host. `serverByte` is the top byte of the session
+   * ids that it creates. Undefined if the server is unknown.
+   */
   rolesOf(serverByte: number): { member: Member; roles: CreatorRoles } | undefined {
     if (this.#roles.has(serverByte)) return this.#roles.get(serverByte);
     const member = this.#creatorWith(serverByte);

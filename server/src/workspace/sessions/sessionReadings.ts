@@ -9,8 +9,8 @@ import { MAX_FULL_READ_BYTES } from '../nodes/roster.ts';
 import { SessionCatalogue } from './sessionCatalogue.ts';
 
 /**
- * How long a hover waits for the servers and the logs, in ms. A short wait is better than having to hover
- * again.
+ * How long a hover waits for the servers to be identified and their logs to be read, in ms. A short wait is
+ * better than having to hover again.
  */
 const MAX_WAIT_MS = 1_000;
 /**
@@ -19,7 +19,8 @@ const MAX_WAIT_MS = 1_000;
 const MAX_AWAITED_BYTES = 64 << 20;
 const CONCURRENCY = 2;
 /**
- * With more servers, a host's boots are found only on demand, because each requires going through all logs.
+ * Up to this many servers, `rolesOf` is computed in advance for each. With more it is computed on demand,
+ * because each call goes through all logs.
  */
 const FEW_SERVERS = 16;
 
@@ -54,7 +55,7 @@ export class SessionReadings {
 
   /**
    * Returns what is known within a second, or immediately if `waits` is false, and reads the rest in the
-   * background. Undefined while the servers are unknown. Never rejects.
+   * background. Undefined until the servers are identified. Never rejects.
    */
   async soon({ waits = true } = {}): Promise<SessionCatalogue | undefined> {
     const startedAt = performance.now();
@@ -105,7 +106,10 @@ export class SessionReadings {
     );
   }
 
-  /** Reads logs and precomputes each host's boots, which takes a moment if there are many roles. */
+  /**
+   * Reads logs, and then precomputes when each server took its roles and when its host booted, which is needed
+   * to date session ids. That takes a moment if there are many role changes.
+   */
   async #readAndPrepare(logs: readonly LogFile[]): Promise<void> {
     await this.#read(logs);
     const catalogue = this.#ensemble && this.#catalogueOf(this.#ensemble);

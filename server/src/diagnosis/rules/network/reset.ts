@@ -58,6 +58,11 @@ function linkErrorsOf(outage: ServerOutage, cluster: Cluster): LinkErrors {
   };
 }
 
+/**
+ * Finds the errors for a `dropout`: an outage that is known only from a lost connection, without role changes.
+ * Requires that only one learner was lost, and that both ends log at level WARN. Unlike other excerpts, such
+ * logs omit no error.
+ */
 function linkErrorsInWarnLogs({ server, lostRole, dropout }: ServerOutage, cluster: Cluster): LinkErrors {
   const [learnerLine, leaderLine] = [
     dropout?.simultaneous[0]?.learnerLines[0],
