@@ -6,7 +6,7 @@ import { type Skews, skewsFrom } from '../../server/src/workspace/clocks/skew/sk
 import { isClockWrong, messageText, skewText } from '../../server/src/workspace/clocks/skew/skewTexts.ts';
 import { seeded, randomInt } from '../log/random.ts';
 
-/** How far a server's clock is ahead at a true moment. */
+/** How far a server's clock is ahead, as a function of the real time. */
 type ClockOffset = (at: number) => number;
 
 /**
@@ -37,7 +37,7 @@ function messages(
   }).flat();
 }
 
-/** The skew against the first server, in a server's only or n-th period between clock steps. */
+/** Returns a server's skew against the first server. `index` selects a period between its clock steps. */
 function skewOf(skews: Skews, node: number, index = 0): { from: number; to: number } {
   const { eras } = skews;
   const reference = eras.findIndex((era) => era.node === 0);

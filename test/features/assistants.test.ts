@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { joinWithinLimit, firstNotes } from '../../server/src/features/assistants/answerText.ts';
+import { joinWithinLimit, limitedNotes } from '../../server/src/features/assistants/answerText.ts';
 import { tools } from '../../server/src/features/assistants/tools.ts';
 import { markLogText, markedQuote } from '../../server/src/features/render/assistant.ts';
 
@@ -16,7 +16,7 @@ describe('answers for assistants', () => {
 
   it('show the first notes and count the others', () => {
     const notes = ['1', '2', '3', '4', '5', '6', '7'];
-    assert.deepEqual(firstNotes(notes), ['1', '2', '3', '4', '5', '… 2 more']);
+    assert.deepEqual(limitedNotes(notes), ['1', '2', '3', '4', '5', '… 2 more']);
   });
 
   it('truncate long log text', () => {

@@ -53,7 +53,7 @@ it('the end of a process is dated by the end of its connection to the leader', a
   );
 });
 
-it('a damaged archive is named in incidents and nodes', async () => {
+it('the `incidents` and `nodes` commands name a damaged archive', async () => {
   const lines = Array.from({ length: 3_000 }, (_, index) =>
     runs(`10:01:00.${String(index % 1_000).padStart(3, '0')}`),
   );

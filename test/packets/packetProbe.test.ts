@@ -80,7 +80,11 @@ async function checkInstant(
 }
 
 describe('a capture that is not indexed', () => {
-  for (const format of ['pcap', 'pcap of nanoseconds', 'two clocks'] as const satisfies LongCaptureFormat[])
+  for (const format of [
+    'pcap',
+    'pcap of nanoseconds',
+    'pcapng of mixed resolutions',
+  ] as const satisfies LongCaptureFormat[])
     it(`gives the same answer around an instant as the full index: ${format}`, async () => {
       const bytes = longCapture(TIMES, format);
       const whole = await readCapture(bytes);
@@ -117,7 +121,7 @@ describe('a capture that is not indexed', () => {
     const [early, late] = [TIMES.slice(0, COUNT / 2), TIMES.slice(COUNT / 2)];
     const setBack = longCapture([...late, ...early], 'pcap');
     assert.equal(await partAround(setBack, around), undefined, 'a clock that was set back');
-    const sections = [early, late].map((times) => longCapture(times, 'two clocks'));
+    const sections = [early, late].map((times) => longCapture(times, 'pcapng of mixed resolutions'));
     const later = { ...around, stamp: late[9] ?? 0, from: late[9] ?? 0, to: late[9] ?? 0 };
     assert.equal(await partAround(Buffer.concat(sections), later), undefined, 'several sections');
     const damaged = Buffer.from(longCapture(TIMES, 'pcap'));

@@ -185,7 +185,7 @@ describe('a capture as text', () => {
 
   it('finds the next packet after damage if all packets are equally long', async () => {
     const times = Array.from({ length: 3_000 }, (_, at) => Date.UTC(2026, 11, 18) + at);
-    const bytes = Buffer.from(longCapture(times, 'two clocks'));
+    const bytes = Buffer.from(longCapture(times, 'pcapng of mixed resolutions'));
     bytes.fill(0xff, 1_000, 1_010);
     const { lines, notes } = await readCapture(bytes);
     assert.equal(lines.length, times.length - 1);

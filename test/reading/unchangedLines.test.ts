@@ -58,22 +58,25 @@ function volatileExport(random: () => number, oddLines: readonly string[]): stri
   return lines.join('\n') + '\n';
 }
 
-/** Decodes all records of an export that may matter, and the subset that can show a change. */
+/**
+ * Decodes the lines that may show a change, before (`all`) and after (`filtered`) `filterChanges`. That
+ * filter always keeps the first `minLines` of each group of samples.
+ */
 async function decodeAllAndFiltered(
   text: string,
-  min: number,
-): Promise<{ all: LogRecord[]; few: LogRecord[] }> {
+  minLines: number,
+): Promise<{ all: LogRecord[]; filtered: LogRecord[] }> {
   const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
   const source = sourceOf(Buffer.from(text));
   const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
   return withBlocks({ source, dialect, timeIndex, signal: undefined }, async (blocks) => {
-    const places: HeaderPosition[] = [];
+    const positions: HeaderPosition[] = [];
     for (let index = 0; index < timeIndex.count; index++) {
       const { starts } = await blocks.readChangedLines(index);
-      starts.forEach((_, header) => places.push({ index, header, isFiltered: true }));
+      starts.forEach((_, header) => positions.push({ index, header, isFiltered: true }));
     }
-    const all = await blocks.decode(places);
-    return { all, few: await blocks.decode(await blocks.filterChanges(places, min)) };
+    const all = await blocks.decode(positions);
+    return { all, filtered: await blocks.decode(await blocks.filterChanges(positions, minLines)) };
   });
 }
 
@@ -81,24 +84,28 @@ const significant = (records: readonly LogRecord[]): LogRecord[] => records.filt
 
 it('every change is reported even though unchanged lines are skipped', async () => {
   const random = seeded(29);
-  let [changes, left] = [0, 0];
+  let [changes, keptShare] = [0, 0];
   for (let round = 0; round < 40; round++) {
     const text = volatileExport(random, []);
-    const { all, few } = await decodeAllAndFiltered(text, 1 + (round % 4));
-    assert.deepEqual(significant(few), significant(all), `turn ${round}`);
+    const { all, filtered } = await decodeAllAndFiltered(text, 1 + (round % 4));
+    assert.deepEqual(significant(filtered), significant(all), `round ${round}`);
     changes += significant(all).length;
-    left += few.length / all.length / 40;
-    const lines = new Set(few.map(({ line }) => line));
+    keptShare += filtered.length / all.length / 40;
+    const lines = new Set(filtered.map(({ line }) => line));
     let before = '';
-    for (const [line, written] of text.split('\n').entries()) {
-      const part = `${written.slice(0, 3)}${written.slice(-10)}`;
-      const begins = part !== before && written !== '';
+    for (const [line, lineText] of text.split('\n').entries()) {
+      const part = `${lineText.slice(0, 3)}${lineText.slice(-10)}`;
+      const begins = part !== before && lineText !== '';
       before = part;
-      if (begins) assert.ok(lines.has(line), `turn ${round}: the first of a second, line ${line}`);
+      if (begins)
+        assert.ok(
+          lines.has(line),
+          `round ${round}: line ${line} begins a group of samples, and must be kept`,
+        );
     }
   }
   assert.ok(changes > 150, `${changes} changes`);
-  assert.ok(left < 0.6, `${Math.round(left * 100)} % of the lines are left`);
+  assert.ok(keptShare < 0.6, `${Math.round(keptShare * 100)} % of the lines are left`);
 });
 
 it('nothing is skipped if a line is irregular', async () => {
@@ -113,8 +120,8 @@ it('nothing is skipped if a line is irregular', async () => {
   const random = seeded(31);
   for (const line of odd) {
     for (let round = 0; round < 2; round++) {
-      const { all, few } = await decodeAllAndFiltered(volatileExport(random, [line]), 1);
-      assert.deepEqual(few, all, line);
+      const { all, filtered } = await decodeAllAndFiltered(volatileExport(random, [line]), 1);
+      assert.deepEqual(filtered, all, line);
     }
   }
 });

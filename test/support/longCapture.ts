@@ -1,7 +1,7 @@
 import { captureOf } from './captureFile.ts';
 
-/** How a long capture is stored: `two clocks` is a pcapng of two interfaces, one of which counts nanoseconds. */
-export type LongCaptureFormat = 'pcap' | 'pcap of nanoseconds' | 'two clocks';
+/** How a long capture is stored. The pcapng has two interfaces: one counts microseconds, the other nanoseconds. */
+export type LongCaptureFormat = 'pcap' | 'pcap of nanoseconds' | 'pcapng of mixed resolutions';
 
 const PING = '00:00:00.000000 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 PING 0x1';
 /** The size of the Ethernet and IPv4 headers. */
@@ -13,7 +13,9 @@ const TCP_OFFSET = 34;
  */
 export function longCapture(times: readonly number[], format: LongCaptureFormat): Uint8Array {
   const packets =
-    format === 'two clocks' ? packetsWithTwoClocks() : packetsWithOneClock(format === 'pcap of nanoseconds');
+    format === 'pcapng of mixed resolutions'
+      ? pcapngPackets()
+      : pcapPackets(format === 'pcap of nanoseconds');
   const parts = times.map((ms, index) => {
     const packet = Buffer.from(packets.packetAt(index, ms));
     const tcp = packets.packetHeaderBytes + TCP_OFFSET;
@@ -32,7 +34,7 @@ interface PacketTemplate {
   packetAt(index: number, ms: number): Buffer;
 }
 
-function packetsWithOneClock(isNano: boolean): PacketTemplate {
+function pcapPackets(isNano: boolean): PacketTemplate {
   const file = Buffer.from(captureOf(PING, { isNano, isBigEndian: isNano, snapLength: 60 }));
   const packet = file.subarray(24);
   return {
@@ -47,7 +49,7 @@ function packetsWithOneClock(isNano: boolean): PacketTemplate {
   };
 }
 
-function packetsWithTwoClocks(): PacketTemplate {
+function pcapngPackets(): PacketTemplate {
   const [micros, nanos] = [false, true].map((isNano) => {
     const file = Buffer.from(captureOf(PING, { kind: 'pcapng', isNano, snapLength: 60 }));
     const interfaceOffset = file.readUInt32LE(4);
@@ -58,7 +60,7 @@ function packetsWithTwoClocks(): PacketTemplate {
       packet: file.subarray(packetOffset),
     };
   });
-  if (!micros || !nanos) throw new Error('two clocks');
+  if (!micros || !nanos) throw new Error('expected two interfaces');
   return {
     fileHeader: Buffer.concat([micros.section, micros.clock, nanos.clock]),
     packetHeaderBytes: 28,

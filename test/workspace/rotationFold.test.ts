@@ -50,7 +50,7 @@ describe('the parts of a rotated log', () => {
     ]);
   });
 
-  it('keep their own rows on both sides of a time between them', async () => {
+  it('keep their own rows if the time falls in the gap between the two', async () => {
     assert.deepEqual(await rows(rotatedLogs(['node8'], 5), '2023-10-24T12:00:00Z'), [
       'node8/zookeeper.log.2',
       'node8/zookeeper.log.3',
@@ -72,7 +72,7 @@ describe('the parts of a rotated log', () => {
     ]);
   });
 
-  it('do not collapse if there is only one', async () => {
+  it('do not collapse if that would hide only one part', async () => {
     assert.deepEqual(await rows(rotatedLogs(['node8'], 2), '2023-10-24T11:30:00Z'), [
       'node8/zookeeper.log',
       'node8/zookeeper.log.1',

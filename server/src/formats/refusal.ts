@@ -6,7 +6,8 @@ import { isJsonExport } from './layouts/jsonExport.ts';
 export interface Refusal {
   readonly reason: string;
   /**
-   * Whether the content shows that the file is a log, although unsupported. Undefined if only its name could.
+   * Whether the content shows that the file is a log, although unsupported. Undefined if the content is
+   * inconclusive, so that the file name has to decide.
    */
   readonly isLog: boolean | undefined;
 }
@@ -39,7 +40,7 @@ export const specificRefusalOf = (head: FileHead): string | undefined =>
 const LEADING_DATE = /^\W{0,2}(?:1\d{9}(?:\d{3})?|\d{1,2}[/.-]\d{1,2}[/.-]\d{4})\b/;
 
 /**
- * Whether the records of a rejected file start with dates, which means that the dates were not understood.
+ * Whether a rejected file has dates in an unsupported format: at least half of its records start with one.
  */
 export function hasUnreadDates({ lines }: FileHead): boolean {
   const records = lines.filter((line) => LEVEL.test(line));

@@ -91,6 +91,8 @@ class PacketProbe {
     const start = before && (await this.#packetsAround(before.stamp - MAX_DISORDER_MS)).low;
     const after = (await this.#packetsAround(to + MAX_DISORDER_MS)).high;
     const end = after && (await this.#packetsAround(after.stamp + MAX_DISORDER_MS)).high;
+    // A packet's line depends on earlier packets of its TCP connection. The printer tracks connections from
+    // the start of the previous fixed-size window of the file, so the part has to begin there.
     const windowStart = Math.floor((start?.offset ?? 0) / trackingWindowBytes) * trackingWindowBytes;
     const firstTracked = await this.#packetFrom(windowStart - trackingWindowBytes);
     return { start: firstTracked?.offset ?? this.#firstOffset, end: end?.offset ?? this.#source.size };

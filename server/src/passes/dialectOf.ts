@@ -12,15 +12,15 @@ interface CachedDialects {
 }
 
 /**
- * The most recently recognised files, newest first. Large logs are read in many parts, alternating between
+ * The most recently recognised files, newest first. Large logs are read in many chunks, alternating between
  * files.
  */
 let recentFiles: readonly CachedDialects[] = [];
 const MAX_RECENT_FILES = 16;
 
 /**
- * Finds the dialect of a file, or with a `name`, that of one of the logs in it. Undefined if there is none.
- * Rejects with an I/O error.
+ * Finds the dialect of a file. If several logs share the file, `name` selects among their dialects.
+ * Undefined if there is none. Rejects with an I/O error.
  */
 export async function dialectOf(
   path: string,

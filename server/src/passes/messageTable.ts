@@ -7,7 +7,7 @@ export interface TableRow extends Pick<
   LogRecord,
   'line' | 'endLine' | 'byteOffset' | 'stamp' | 'level' | 'kind' | 'message' | 'fields' | 'causes'
 > {
-  /** How many lines it represents. More than 1 only for a `counted` kind. */
+  /** How many lines it represents. More than 1 only for frequent messages, which are merged per second. */
   readonly count: number;
 }
 

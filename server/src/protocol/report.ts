@@ -48,7 +48,10 @@ export interface Report {
   /** Present if only the latest incidents are listed: the number of outages in the requested period. */
   totalOutages?: number;
   problems: Problem[];
-  /** `newIn` counts from 0 among all incidents of these logs. */
+  /**
+   * A pattern's `newIn` is the incident in which it first appears, as a 0-based index among all incidents of
+   * these logs, not only this report's.
+   */
   patterns: Pattern[];
   ensembles: EnsembleName[];
   changes: Change[];
@@ -116,7 +119,7 @@ export interface ReportedClock {
   uri: string;
   node?: string;
   zone: string;
-  /** Why that time zone was chosen, worded to follow its name. */
+  /** Why that time zone was chosen, as a phrase: `from the log's timestamps`. */
   reason: string;
   /** How far the clock was ahead, in ms. Already subtracted from all times. */
   offsetMs: number;

@@ -69,7 +69,7 @@ export interface LogDisplayInfo {
   line?: number;
   /** The UTC offset in all its timestamps, such as `+08:00`. No setting changes its time zone. */
   writtenOffset?: string;
-  /** Why the file is not a readable log, worded to follow its name. Absent if it is one. */
+  /** Why the file is not a readable log, shown after the file's name. Absent if it is one. */
   refusal?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A file or folder that looks like a log, an archive or supported data but was not read. `reason` is worded
- * to follow its name.
+ * A file or folder that looks like a log, an archive or supported data but was not read. `reason` is shown
+ * after the file's name.
  */
 export interface UnreadFile {
   uri: string;

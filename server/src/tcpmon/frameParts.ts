@@ -4,12 +4,12 @@ import type { TextSize } from './itemPrinter.ts';
 /** The subject of a frame, by its field in tcpmon's Metric: 1 sockets, 2 interfaces, 3 the host. */
 export type FrameKind = 1 | 2 | 3;
 
-/** The result of measuring a frame, apart from the sizes of its items. */
+/** A frame's kind, time and extent. The printed sizes of its items are in {@link FrameParts}. */
 export interface MeasuredFrame {
   readonly kind: FrameKind;
   /** Seconds since the epoch. */
   readonly second: number;
-  /** Where its items begin and end in the body. */
+  /** Where its items begin and end in the frame's body. */
   readonly start: number;
   readonly end: number;
 }

@@ -37,7 +37,7 @@ export interface ScannedFiles {
   readonly leftOut?: readonly LeftOut[];
 }
 
-/** Something that was skipped. `reason` is worded to follow its name. */
+/** Something that was skipped. `reason` is shown after the name of what was skipped. */
 interface LeftOut {
   readonly uri: string;
   readonly reason: string;

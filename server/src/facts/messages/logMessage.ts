@@ -6,7 +6,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
 export type { MessageKind, ScannedException, ScannedKind } from '../../formats/zookeeper/catalogue/kinds.ts';
 
-/** A record of a server log, in true time. */
+/** A record of a server log, with its time corrected for the time zone and clock offset. */
 export interface LogMessage extends LineLocation {
   readonly at: Instant;
   readonly byteOffset: number;
@@ -20,8 +20,8 @@ export interface LogMessage extends LineLocation {
   /** The exception and each `Caused by`, outermost first. */
   readonly exceptions: readonly JavaException[];
   /**
-   * How many lines it represents. More than 1 only for a `counted` kind, such as the sessions that expired
-   * within one second.
+   * How many lines it represents. More than 1 only for frequent messages, such as session expiries, whose
+   * lines are merged into one message per second.
    */
   readonly count: number;
 }

@@ -15,9 +15,9 @@ export function onsetOf(outage: ServerOutage): Interval {
   const availableFrom =
     lostRole.role === 'unknown' || lostRole.beganBefore ? -Infinity : (lostRole.servingFrom ?? lostRole.from);
   // Neither is the error of a second process that was started by mistake.
-  const ownFrom = lostRole.hasSecondStart && nextRole.startsAtLastRecord ? from : availableFrom;
+  const earliestCause = lostRole.hasSecondStart && nextRole.startsAtLastRecord ? from : availableFrom;
   return {
-    from: instant(Math.max(ownFrom, from - NEAR_MS - (isLogged ? server.timeoutMs : 0))),
+    from: instant(Math.max(earliestCause, from - NEAR_MS - (isLogged ? server.timeoutMs : 0))),
     // An error of the next process is not the cause.
     to: instant(
       isLogged
@@ -37,8 +37,8 @@ export const troublesAtStart = (
     : troublesBetween(outage.server, onsetOf(outage)).filter(({ category }) => kinds.includes(category));
 
 /**
- * Whether the outage began with silence on an open connection, which shows that more than one port was
- * blocked.
+ * Whether the outage began with silence on an open connection between leader and follower. A fault of the
+ * election port alone cannot explain such an outage.
  */
 export function beganWithSilence({ server, from, to, lostRole }: ServerOutage): boolean {
   const isRestart = periodsBegunIn(server, 'starting', { from, to }).length > 0;

@@ -29,9 +29,9 @@ const KINDS = [
 ] as const;
 
 /**
- * Finds where servers rolled back a committed transaction, in time order. A leader always has every committed transaction, so neither
- * the resync of a learner nor the truncation of uncommitted proposals does that. Only the lines of one server are compared in time, so
- * clocks that differ do not matter.
+ * Finds where servers rolled back a committed transaction, in time order. A leader always has every committed
+ * transaction, so neither the resync of a learner nor the truncation of uncommitted proposals is a rollback.
+ * Each server is compared only with its own earlier lines, so clock differences between servers do not matter.
  */
 export async function rollbacksOf(cluster: Cluster): Promise<Rollback[]> {
   const positions = new Map<Server, ZxidPosition[]>();
@@ -129,7 +129,8 @@ function isCommitted(position: ZxidPosition, isOnQuorum: (position: ZxidPosition
   const period = periodAt(server, at);
   if (!period || !isServing(period) || kind === 'truncating-log') return false;
   if (kind !== 'transaction-log-created') return true;
-  // A server logs a proposal before it is committed. Without a quorum for it, it loses its role after one timeout.
+  // A server logs a proposal before it is committed. If no quorum accepts the proposal, the server loses its
+  // role after one timeout, so keeping the role for two implies a commit.
   const isAccepted = period.role === 'standalone' || isOnQuorum(position);
   return period.to - at >= (isAccepted ? WRITING_MS : 2 * server.timeoutMs);
 }

@@ -15,7 +15,7 @@ const MAX_NOTES = 5;
 const MAX_NOTE_LENGTH = 300;
 
 /** Returns the first notes, truncated, and the number of remaining ones. */
-export function firstNotes(notes: readonly string[]): string[] {
+export function limitedNotes(notes: readonly string[]): string[] {
   const shown = notes.slice(0, MAX_NOTES).map((note) => visibleText(note).slice(0, MAX_NOTE_LENGTH));
   return notes.length > MAX_NOTES ? [...shown, t('… {0} more', notes.length - MAX_NOTES)] : shown;
 }

@@ -8,7 +8,7 @@ import { findingBlocks } from '../render/findingBlocks.ts';
 import { answerHeading, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, parseTimeRange } from './input.ts';
 import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
@@ -39,7 +39,7 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
     [
       answerHeading(answer, zone),
       ...toAssistantRows(allBlocks.filter((block) => 'summary' in block)),
-      ...firstNotes(notes),
+      ...limitedNotes(notes),
       unreadNote(context),
       rows.length > 0 ? untrustedTextNote() : '',
       hasEvidence && foldedCount === 0

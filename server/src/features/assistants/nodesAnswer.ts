@@ -6,7 +6,7 @@ import { byEnsemble, type EnsembleNodes, type Node, type NodeRole } from '../../
 import { formatSpan } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { nodes } from '../servers/nodes.ts';
-import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, stringArgument } from './input.ts';
 import { formatLocation, type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
@@ -16,7 +16,7 @@ export async function nodesAnswer(context: ToolContext, input: ToolInput): Promi
   const answer = await nodes(context.snapshot, context.control.signal);
   const { nodes: servers, notes } = answer;
   const serverQuery = stringArgument(input, 'server');
-  const header = [untrustedTextNote(), ...firstNotes(notes), unreadNote(context)];
+  const header = [untrustedTextNote(), ...limitedNotes(notes), unreadNote(context)];
   if (serverQuery !== undefined) {
     const matches = servers.filter((node) => matchesName(node, serverQuery));
     if (matches.length === 0) throw new CannotAnswer(unknownServerText(serverQuery, servers));

@@ -6,7 +6,7 @@ import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { markedQuote } from '../render/assistant.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, parseTimeRange, stringArgument } from './input.ts';
 import { describeRecord } from './recordsAnswer.ts';
 import { type FileMatches, searchTimeRange, searchWholeFile, MAX_SEARCH_BYTES } from './searchFile.ts';
@@ -61,7 +61,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   if (total === 0)
     return [
       t('"{0}" was not found in {1}.', query, searchedLogs),
-      ...firstNotes(problems),
+      ...limitedNotes(problems),
       unreadNote(context),
     ]
       .join('\n')
@@ -96,7 +96,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
         ? t('Only the first matches are shown. Narrow the search with "file", "from" and "to".')
         : '',
       untrustedTextNote(),
-      ...firstNotes(problems),
+      ...limitedNotes(problems),
       unreadNote(context),
     ],
     sections.flat(),

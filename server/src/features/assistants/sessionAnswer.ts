@@ -6,7 +6,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { withDisruptions } from '../sessions/disruptions.ts';
 import { explainSessionId } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';
-import { joinWithinLimit, firstNotes, untrustedTextNote } from './answerText.ts';
+import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, stringArgument } from './input.ts';
 import { type ToolContext, unreadNote } from './toolContext.ts';
 
@@ -37,7 +37,7 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
     ...rest.flatMap((section) => `\n${section}`.split('\n')),
   ];
   return joinWithinLimit(
-    [untrustedTextNote(), ...firstNotes(answer.logs?.notes ?? []), unreadNote(context)],
+    [untrustedTextNote(), ...limitedNotes(answer.logs?.notes ?? []), unreadNote(context)],
     rows,
     (omitted) => t('… {0} more. Search for {1} with from and to.', omitted, answer.id),
   );

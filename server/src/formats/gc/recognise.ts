@@ -20,15 +20,15 @@ export interface GcDetection {
   readonly isPartialMatch?: true;
 }
 
-/** A clock for tracking brackets where timestamps do not matter. */
+/** A dummy clock for the header finder, which is used here only to count open `[` brackets. */
 const NO_CLOCK = new LegacyClock('none');
 
-/** How many lines inside an open bracket are accepted without further proof. */
+/** How many unrecognised lines in a row count as GC output while the `[` of a GC event is still open. */
 const MAX_EVENT_LINES = 60;
 
 /**
- * The share of lines that must be GC output. The lower share applies if at least three lines prove the
- * format.
+ * The share of lines that must be GC output. The lower share applies if there are at least three proofs:
+ * lines that are unmistakably GC output by themselves.
  */
 const MIN_SHARE = 0.5;
 const MIN_SHARE_WITH_PROOFS = 0.3;

@@ -19,8 +19,8 @@ export const nonBlankLines = (lines: readonly string[]): JoinedLine[] =>
   });
 
 /**
- * Joins lines that were wrapped at a column or between words. `startsLine` finds texts that cannot be the
- * rest of the line above.
+ * Joins lines that were wrapped at a column or between words. A line for which `startsLine` is true is never
+ * joined to the one above.
  */
 export function unwrap(lines: readonly JoinedLine[], startsLine: (text: string) => boolean): JoinedLine[] {
   // A word that is longer than the width stays whole.

@@ -11,7 +11,7 @@ export interface SkewRange {
 /** A position in a server's logs at which its clock was changed. */
 export interface EraBorder {
   readonly node: number;
-  /** Returns the side of the border that a trace is on, or undefined if that is unknown. */
+  /** Returns whether a message was sent or received before or after the change. Undefined if unknown. */
   side(trace: ServerTrace): 'before' | 'after' | undefined;
 }
 
@@ -44,7 +44,10 @@ export interface Skews {
 
 const MAX_MOVES = 12;
 
-/** Calculates the skews among `count` servers. `borders` are the known changes of their clocks, in time order. */
+/**
+ * Calculates the skews among `count` servers. Each of the `traces` is the logged sending or receipt of a message
+ * between them. `borders` are the known changes of their clocks, in time order.
+ */
 export function skewsFrom(
   count: number,
   traces: readonly ServerTrace[],
@@ -135,7 +138,8 @@ function solve(
     }
     return { from, to, atMost, bound };
   });
-  // The smallest slack leaves only one solution. Doubling it allows for clock drift.
+  // Widening the bounds just enough to agree would narrow a skew to a single value. Twice that leaves a
+  // range, which allows for clock drift.
   const slack = 2 * minSlack(eras.length, edges);
   const closure = closureOf(eras.length, edges, slack);
   if (!closure) throw new Error('the bounds contradict each other though they were widened');
