@@ -100,10 +100,10 @@ describe('the real ensemble, without any settings', () => {
       const node = all.find(({ myid }) => myid === id);
       return !node || roleAt(node, at) !== role;
     });
-    const incidents = new Set(truth.map(({ t: at }) => at)).size;
+    const instantCount = new Set(truth.map(({ t: at }) => at)).size;
     const share = (100 * (truth.length - wrong.length)) / truth.length;
     t.diagnostic(
-      `${truth.length - wrong.length} of ${truth.length} roles right at ${incidents} instants: ${share.toFixed(1)} %`,
+      `${truth.length - wrong.length} of ${truth.length} roles right at ${instantCount} instants: ${share.toFixed(1)} %`,
     );
     for (const { t: at, event, id, role } of wrong)
       t.diagnostic(

@@ -222,11 +222,11 @@ describe('the output of grep --color', () => {
   });
 });
 
-describe('notes', () => {
+describe("an operator's notes", () => {
   const notes =
     '# Log\n\n```\n[ops@zk-1 10:01:00 ~]$ systemctl restart zookeeper\nMon Mar  2 10:01:10 UTC 2026\n```\n';
   for (const [description, change] of Object.entries(MANGLINGS).slice(0, 4))
-    it(`show their changes ${description}`, async () => {
+    it(`reveal a restart command when saved ${description}`, async () => {
       const { changes = [] } = await diagnose({ ...RESTARTED, 'notes.md': change(notes) });
       assert.deepEqual(
         changes.map(({ words, line }) => [words, line]),

@@ -53,8 +53,9 @@ function trickyText(seed: number, size: number): string {
   return parts.join('').slice(0, size);
 }
 
+// A file has one Bloom filter for each cell, a range of CELL_BYTES, which shows the ids that may occur in it.
 describe('id filters', () => {
-  it('from the kernel equal those of a naive implementation, however small the reads', async () => {
+  it('from the WebAssembly scanner equal those of a naive implementation, however small the reads', async () => {
     for (const [seed, size, maxRead] of [
       [1, 900_000, undefined],
       [2, 2 * CELL_BYTES, 70_001],
@@ -95,9 +96,9 @@ describe('id filters', () => {
   it('have no false negatives and few false positives', async () => {
     const text = trickyText(12, 6 * CELL_BYTES);
     const filters = filtersOf([await scan(text)]);
-    const filed = idsIn(text);
-    assert.ok(filed.length > 10_000);
-    for (const { id, at } of filed)
+    const occurrences = idsIn(text);
+    assert.ok(occurrences.length > 10_000);
+    for (const { id, at } of occurrences)
       assert.ok(findCellsWith(filters, id).includes(Math.floor(at / CELL_BYTES)));
     const quiet = filtersOf([await scan('Expiring session 0x2001776d0d90000 '.padEnd(5 * CELL_BYTES))]);
     assert.deepEqual(findCellsWith(quiet, 0x2001776d0d90000n), [0]);

@@ -28,7 +28,7 @@ async function assertSameIndex(bytes: Uint8Array, maxRead?: number): Promise<Tim
 const text = (lines: readonly string[], end = '\n'): Uint8Array => Buffer.from(lines.join(end), 'latin1');
 const HEADER = '2023-10-24 10:32:31,666 [myid:8] - WARN  [x:Y@1] - ';
 
-describe('the kernel finds the same time index as the plain pass', () => {
+describe('the WebAssembly kernel finds the same time index as the plain pass', () => {
   const logs = [
     { seed: 1, records: 30_000, disorder: 3_000 },
     { seed: 2, records: 20_000, lineEnd: '\r\n' as const, lastLineEnd: false },
@@ -201,7 +201,7 @@ describe('the kernel finds the same time index as the plain pass', () => {
   });
 });
 
-it('the checked-in kernels match their sources', async () => {
+it('the checked-in WebAssembly kernels match their sources', async () => {
   const { kernelText, TARGETS } = (await import(
     new URL('../../scripts/kernel.mjs', import.meta.url).href
   )) as {

@@ -11,14 +11,14 @@ describe('the sessions for a hover', () => {
       await new Promise((resolve) => setImmediate(resolve));
       return emptyEnsemble;
     });
-    assert.notEqual(await sessions.soon(), undefined);
+    assert.notEqual(await sessions.knownSoFar(), undefined);
   });
 
   it('are awaited for up to a second', async (test) => {
     test.mock.timers.enable({ apis: ['setTimeout'] });
     let provide: (ensemble: Ensemble) => void = () => undefined;
     const sessions = new SessionReadings(() => new Promise((resolve) => (provide = resolve)));
-    const answer = sessions.soon();
+    const answer = sessions.knownSoFar();
     test.mock.timers.tick(900);
     provide(emptyEnsemble);
     assert.notEqual(await answer, undefined);
@@ -29,15 +29,15 @@ describe('the sessions for a hover', () => {
     let provide: (ensemble: Ensemble) => void = () => undefined;
     const servers = new Promise<Ensemble>((resolve) => (provide = resolve));
     const sessions = new SessionReadings(() => servers);
-    const answer = sessions.soon();
+    const answer = sessions.knownSoFar();
     test.mock.timers.tick(1_000);
     assert.equal(await answer, undefined);
     provide(emptyEnsemble);
-    assert.notEqual(await sessions.soon(), undefined);
+    assert.notEqual(await sessions.knownSoFar(), undefined);
   });
 
   it('are unknown if the servers cannot be identified', async () => {
     const sessions = new SessionReadings(() => Promise.reject(new Error('no')));
-    assert.equal(await sessions.soon(), undefined);
+    assert.equal(await sessions.knownSoFar(), undefined);
   });
 });

@@ -62,8 +62,8 @@ export function queryServer(
 }
 
 /**
- * Lists client connections with a tool of the operating system, because the server would refuse one more
- * connection.
+ * Lists client connections with a tool of the operating system, because a server at its limit would also
+ * refuse the connection for `cons`.
  */
 export function listConnections(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const port = commonValue(deployment, servers, ({ client }) => client?.port);

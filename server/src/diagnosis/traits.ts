@@ -17,7 +17,7 @@ export const faultKey = (cause: Pick<Cause, 'id'>): string | undefined =>
 /** Whether the process ended, by a crash or otherwise. */
 export const endsProcess = ({ kind }: Cause): boolean => kind === 'ended' || kind === 'crashed';
 
-/** Whether the cause is only that the process ended. */
+/** Whether the cause says how the process ended (stopped, killed, crashed), but names no underlying fault. */
 export const isOnlyProcessEnd = ({ id }: Cause): boolean => id.startsWith('ended/');
 
 /** Whether the server was stopped on purpose. */

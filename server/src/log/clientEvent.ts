@@ -16,7 +16,7 @@ export type ClientEventKind =
   | 'read-timeout'
   /** An attempt to connect timed out. */
   | 'connect-timeout'
-  /** The connection was closed, reset or broken. See `wasConnected`. */
+  /** The connection was closed, reset or broken. It may have been established, or only an attempt. */
   | 'connection-closed'
   /** No TCP connection. `failure` says why. */
   | 'connection-refused'
@@ -36,7 +36,8 @@ export type ClientEventKind =
   | 'leadership-lost'
   /** The application reports that it did not run for the `ms` before this line; see `isGc`. */
   | 'paused'
-  /** The `version` of the Java client's jar. Like the next kinds, it is about the process and not about a session. */
+  // The remaining kinds are about the process, not about a session.
+  /** The `version` of the Java client's jar. */
   | 'version'
   /** FIPS mode forbids SASL with a password. */
   | 'password-sasl-refused'

@@ -1,3 +1,5 @@
+// tcpmon's data files are binary: a series of frames, each a sample of sockets, interfaces or host counters.
+// They are shown as text, which is generated ("printed") on demand, using the indexes built here.
 import type { Stamp } from '../log/instant.ts';
 import { PRINTED_BLOCK_BYTES, type TimeIndex } from '../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -10,8 +12,8 @@ const MS_PER_SECOND = 1000;
 
 /**
  * Maps the blocks of printed text to positions in a data file. Blocks are about 64 KiB, and start at a
- * socket, an interface or a host. The index takes 36 bytes per frame and 44 per block: 8 MB for a file that
- * prints to 11.8 GB.
+ * socket, an interface or a host. The index takes 36 bytes per frame and 44 per block: 8 MB for a file whose
+ * text is 11.8 GB.
  */
 export interface FileIndex {
   /** Columns with an entry for each frame, in file order. */

@@ -67,7 +67,7 @@ export async function run(argv: readonly string[], print: Print): Promise<number
 async function runCommand(command: Command, args: Arguments, print: Print): Promise<number> {
   if (command === 'records') return records(args, print);
   if (command === 'merge') return merge(args, print);
-  // Imported only here, so that other commands do not load the protocol's code.
+  // Imported only here, so that other commands do not load the MCP server's code.
   if (command === 'mcp') return (await import('./mcp.ts')).mcp(args);
   const pieces: string[] = [];
   const code = await withProgress(async () =>

@@ -374,11 +374,11 @@ export class Snapshot {
   }
 
   /**
-   * Returns the sessions known so far, like {@link SessionReadings.soon}. Does not wait if there are
+   * Returns the sessions known so far, like {@link SessionReadings.knownSoFar}. Does not wait if there are
    * thousands of logs. Never rejects.
    */
   async sessionsSoon(): Promise<SessionCatalogue | undefined> {
-    if (!this.context.complete) return this.sessions.soon({ waits: !this.#hasManyLogs });
+    if (!this.context.complete) return this.sessions.knownSoFar({ waits: !this.#hasManyLogs });
     void this.context.complete.then((all) => all.sessionsSoon()).catch(() => undefined);
     return undefined;
   }

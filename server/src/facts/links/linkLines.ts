@@ -9,7 +9,10 @@ import { allRecords, MAX_EXCERPT_BYTES } from '../excerpts/shortExcerpts.ts';
 import type { ScannedKind } from '../messages/logMessage.ts';
 import { scannedRows } from '../messages/scannedRows.ts';
 
-/** A line about the connection between a leader and a learner. `writer` and `learner` are filled in from all other lines. */
+/**
+ * A line about the connection between a leader and a learner. If it does not name its `writer` or `learner`,
+ * they are inferred from other lines.
+ */
 export interface LinkLine extends LinkEvent, LineLocation {
   readonly at: Instant;
   /** The host part of `address`. */
@@ -19,8 +22,8 @@ export interface LinkLine extends LinkEvent, LineLocation {
 }
 
 /**
- * The message kinds about links between leader and learner. If the scan kept only a sample of them,
- * `readTroubles` reports that.
+ * The message kinds about links between leader and learner. The scan may keep only a sample of them. The
+ * note that warns the user of this is added in messages/readTroubles.ts, not here.
  */
 const LINK_KINDS: readonly ScannedKind[] = [
   'learner-lost-leader',
@@ -37,7 +40,8 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
   for (const datedLog of logs) {
     const { log, clock } = datedLog;
     const lines: LinkLine[] = [];
-    // The scan skips stack frames. In a short log, they are all that shows a probe of the quorum port.
+    // Read a short log in full, because the scan skips stack frames. There, only the frames distinguish a
+    // port check on the quorum port from a lost learner.
     const records = log.size <= MAX_EXCERPT_BYTES ? await allRecords(log) : [];
     for (const row of await scannedRows(datedLog, LINK_KINDS)) {
       const event = log.dialect.servers?.linkEvent(records.find(({ line }) => line === row.line) ?? row);

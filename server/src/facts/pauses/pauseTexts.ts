@@ -8,7 +8,7 @@ import type { Instant } from '../../log/instant.ts';
 const MAX_DESCRIBED = 3;
 
 /**
- * Describes pauses as `0.21 s Full GC (Ergonomics) ending 1.3 s before`: first those that cover the pivot
+ * Describes pauses as `0.21 s Full GC (Ergonomics), ended 1.3 s before`: first those that cover the pivot
  * (the instant from which a correlation starts), then the longest.
  */
 export function pausedText(pauses: readonly Pause[], { pivot }: PauseQuestion, plusMinusMs = 0): string {
@@ -48,7 +48,7 @@ function totalOf(pauses: readonly Pause[]): number {
   return total;
 }
 
-/** Says `no pause over 50 ms in the 10 s before`, how far the logs reach, and which pause came before. */
+/** Says `no pause over 50 ms in the preceding 10 s`, how far the logs reach, and which pause came before. */
 export function noPauseText(
   { pivot, window, isPeriod }: PauseQuestion,
   { gapText }: Coverage,
@@ -84,7 +84,7 @@ export interface PauseQuestion {
   readonly window: Pick<CorrelationWindow, 'from' | 'to'>;
   /** True if the question is about the whole window, which ends at the pivot, rather than about the pivot. */
   readonly isPeriod?: boolean;
-  /** Whether a large log that was never read may be left out for now. */
+  /** True for a quick first answer, which may skip large logs that have not been read yet. */
   readonly provisional: boolean;
 }
 

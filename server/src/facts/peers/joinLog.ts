@@ -99,7 +99,10 @@ export const elapsedMs = (lines: readonly Message[]): number => (lines.at(-1)?.a
 export const neverJoined = ({ isOpen, isEndUnknown }: ServerOutage): boolean =>
   isOpen === true || isEndUnknown === true;
 
-/** Whether only its warnings suggest that the server was unavailable. An available server also warns of a peer that cannot join. */
+/**
+ * Whether the outage is inferred only from the server's warnings. Those are no proof: a healthy server logs
+ * the same warnings when it is the peer that cannot join.
+ */
 export const isOnlySuspected = ({ isOpen, isEndUnknown }: ServerOutage): boolean =>
   isEndUnknown === true && !isOpen;
 
@@ -111,8 +114,8 @@ export function isSuperseded({ at }: Message, outage: ServerOutage): boolean {
 }
 
 /**
- * Whether failures continued until the server joined or its process ended. The pauses between attempts
- * double.
+ * Whether failures continued until the server joined or its process ended. The wait between attempts doubles
+ * each time, so the last failure may be well before that.
  */
 export function persists(failures: readonly Message[], outage: ServerOutage): boolean {
   const { server, to } = outage;
@@ -138,8 +141,8 @@ export async function startErrors(
   if (!last || isSuperseded(last, outage)) return [];
   // The listener retries. Up to 3.5 it logs its address before each attempt, and later only after success.
   const retry = filterByKind(own, 'election-port-bound').find(({ at }) => at > last.at);
-  const hasPassed = retry !== undefined && outage.to - retry.at > 3 * outage.server.timeoutMs;
-  return last.kind === 'election-listener-failed' && hasPassed ? [] : errors;
+  const retrySucceeded = retry !== undefined && outage.to - retry.at > 3 * outage.server.timeoutMs;
+  return last.kind === 'election-listener-failed' && retrySucceeded ? [] : errors;
 }
 
 /** Matches the error for binding another host's address, from glibc, macOS, musl and a Chinese locale. */

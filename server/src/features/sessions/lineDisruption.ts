@@ -28,7 +28,7 @@ const DISRUPTION_KIND = 'session-disrupted';
 const NEAR_LINES = 12;
 const MAX_KEY_LINES = 5;
 
-/** The disruption that a line of a client reports. */
+/** The session disruption that a line in a client's log belongs to: when it began, and its diagnosis. */
 export interface LineDisruption extends LookBack {
   /** Absent if the logs are too large to be analysed now. */
   readonly incident?: Incident;
@@ -68,7 +68,7 @@ export async function disruptionOfLine(
   if (!incidents) return { from: episode.from, reason };
   const catalogue = await (isSmallEnoughToAnalyse(snapshot)
     ? snapshot.sessions.all()
-    : snapshot.sessions.soon({ waits: false }));
+    : snapshot.sessions.knownSoFar({ waits: false }));
   const records = sessionRecordsOf(owner.session.id, catalogue, owner);
   const sessionDisruptions = (await disruptionsOf(records, incidents)).filter(
     ({ events }) => events[0] === episode.events[0],

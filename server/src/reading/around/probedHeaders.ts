@@ -1,7 +1,7 @@
-/** How many headers are kept per file: one per half megabyte of a gigabyte. */
+/** How many headers are kept per file: enough for one every 512 KB in a 1 GB file. */
 const MAX_HEADERS = 2_048;
 
-/** A header that a probe found. */
+/** The position and timestamp of a log record's first line (its header). */
 export interface ProbedHeader {
   /** The byte offset in the file at which its line begins. */
   readonly offset: number;
@@ -9,8 +9,8 @@ export interface ProbedHeader {
 }
 
 /**
- * Remembers the headers that probes found in an unindexed file, so that the next probe starts near its
- * target.
+ * Remembers the record headers seen during probes: binary searches for a time in an unindexed file. The next
+ * search can then start near its target.
  */
 export class ProbedHeaders {
   readonly #offsets = new Float64Array(MAX_HEADERS);

@@ -57,7 +57,7 @@ export class SessionReadings {
    * Returns what is known within a second, or immediately if `waits` is false, and reads the rest in the
    * background. Undefined until the servers are identified. Never rejects.
    */
-  async soon({ waits = true } = {}): Promise<SessionCatalogue | undefined> {
+  async knownSoFar({ waits = true } = {}): Promise<SessionCatalogue | undefined> {
     const startedAt = performance.now();
     const request = this.#getEnsemble().then(
       (ensemble) => (this.#ensemble = ensemble),
