@@ -60,6 +60,17 @@ describe('addresses and ports', () => {
     await checkNoDiagnosis('bind-address/port-in-use', notLocal);
   });
 
+  it('recognises an address that is not local in the wording of macOS, Alpine and a Chinese locale', async () => {
+    for (const error of ["Can't assign requested address", 'Address not available', '无法指定被请求的地址']) {
+      const logs = restarted(cannotListen(`java.net.BindException: ${error}`));
+      await checkDiagnosis('bind-address/not-local', logs, {
+        certainty: 'proven',
+        words: /not an address of its host/,
+        evidence: new RegExp(error),
+      });
+    }
+  });
+
   it('names the client port and the port of the AdminServer', async () => {
     const inUse = 'java.net.BindException: Address already in use';
     await checkDiagnosis('bind-address/port-in-use', failsToStart('Unexpected exception', inUse), {

@@ -146,8 +146,7 @@ export async function startErrors(
 }
 
 /** Matches the error for binding another host's address, from glibc, macOS, musl and a Chinese locale. */
-export const NOT_LOCAL =
-  /Can(?:no|')t assign requested address|PeerAddress not available|无法指定被请求的地址/;
+export const NOT_LOCAL = /Can(?:no|')t assign requested address|Address not available|无法指定被请求的地址/;
 
 /** The address that a server failed to listen on: in the error, or in the line before it. */
 export async function boundAddress(

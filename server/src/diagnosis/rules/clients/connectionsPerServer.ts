@@ -13,7 +13,7 @@ export const connectionsPerServer: Rule = {
   doc: {
     title: 'A server reached maxCnxns',
     evidence: '`Too many connections N - max is N`.',
-    fix: 'List the connections with `ss -tn`: the server would refuse one more. Spread the clients over all servers, or raise `maxCnxns` in `zoo.cfg` and [restart](#restart) them.',
+    fix: 'List the connections with `ss -tn`, because the server would refuse the connection that `cons` needs. Spread the clients over all servers, or raise `maxCnxns` in `zoo.cfg` and [restart](#restart) them.',
   },
   async problems(cluster) {
     const refusals = await collectMessages(cluster, (server) => messagesOf(server, ['too-many-connections']));
