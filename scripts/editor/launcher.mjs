@@ -14,6 +14,12 @@ import { startServer } from './server.mjs';
 const relay = path.join(path.dirname(fileURLToPath(import.meta.url)), 'testOutputRelay.cjs');
 const timeoutExitCode = 124;
 const crashExitCode = 70;
+/** Tests in the extension host cannot see highlighting, and computing it takes a tenth of their CPU time. */
+const settingsForTests = {
+  'editor.maxTokenizationLineLength': 1,
+  'editor.experimental.asyncTokenization': false,
+  'editor.cursorBlinking': 'solid',
+};
 
 const request = readCommandLine(process.argv.slice(2));
 const version = process.env.LOG_LENS_EDITOR_VERSION ?? '1.100';
@@ -43,7 +49,7 @@ async function launch() {
   server = await startServer({
     server: await ensureVsCodeServer(version),
     runFolder,
-    settings: settingsIn(request.userDataFolder),
+    settings: { ...(request.tests && settingsForTests), ...settingsIn(request.userDataFolder) },
     forTests: true,
     env: { LOG_LENS_TEST_OUTPUT: outputFile, LOG_LENS_TEST_ENTRY: request.tests ?? '' },
   });
