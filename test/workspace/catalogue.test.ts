@@ -37,6 +37,21 @@ describe('the catalogue', () => {
     assert.equal(await lineCount(await catalogue.find(uri)), 2);
   });
 
+  it('sees a file that is written while an earlier lookup finds it empty', async () => {
+    const folder = new LogFolder();
+    // Each delay puts the write between two other steps of the first lookup.
+    for (let delay = 0; delay < 60; delay++) {
+      const catalogue = new LogCatalogue();
+      const uri = folder.write(`${delay}.log`, '');
+      const earlier = catalogue.find(uri);
+      for (let step = 0; step < delay; step++) await Promise.resolve();
+      appendFileSync(folder.at(`${delay}.log`), zookeeperLine('10:00:00,000', 'LOOKING'));
+      assert.equal(problemOf(await catalogue.find(uri)), 'a log', `during the lookup, delay ${delay}`);
+      await earlier;
+      assert.equal(problemOf(await catalogue.find(uri)), 'a log', `after the lookup, delay ${delay}`);
+    }
+  });
+
   it('notices when a file is replaced by one of another format', async () => {
     const catalogue = new LogCatalogue();
     const folder = new LogFolder();

@@ -46,7 +46,12 @@ export class LogCatalogue {
       return isLog(log) ? viewThrough(log, slice) : log;
     }
     const pending = this.#pending.get(uri);
-    if (pending) return pending;
+    if (pending) {
+      const file = await pending;
+      // That lookup began earlier, perhaps when a file that was being copied was still empty.
+      if (isLog(file) || !uri.startsWith('file:') || (await isUnchanged(file))) return file;
+      return this.#find(uri, bundles);
+    }
     const lookup = this.#find(uri, bundles).finally(() => this.#pending.delete(uri));
     this.#pending.set(uri, lookup);
     return lookup;

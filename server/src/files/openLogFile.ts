@@ -30,8 +30,9 @@ export async function openLogFile(
 ): Promise<LogFile | Unusable> {
   try {
     const path = pathOfUri(uri);
+    // Taken before the file is read, so that a write in between makes the result outdated.
+    const fingerprint = await fingerprintOf(path);
     return await withFile(path, async (source) => {
-      const fingerprint = await fingerprintOf(path);
       const binary = await binaryLog(uri, path, source, fingerprint);
       if (binary) return binary;
       const bytes = new Uint8Array(Math.min(UTF16_HEAD_BYTES, source.size));
