@@ -222,20 +222,23 @@ const REASONS: readonly (readonly [path: RegExp, reason: string])[] = [
   [/^server\/src\/unpack/, 'bytes in, bytes out: it knows no log, and writes nothing to disk'],
   [
     /^server\/src\/tcpmon/,
-    'it prints what tcpmon stored; files/ brings it the bytes, formats/ read the text',
+    'it converts tcpmon data files to text; files/ brings it the bytes, formats/ read the text',
   ],
   [
     /^server\/src\/packets/,
-    'it prints what tcpdump stored; files/ brings it the bytes, formats/ read the text',
+    'it converts packet captures to text; files/ brings it the bytes, formats/ read the text',
   ],
   [
     /^server\/src\/transactions/,
-    'it prints what ZooKeeper stored: bytes in, text out; formats/ read the text',
+    'it converts transaction logs and snapshots to text; formats/ read the text',
   ],
   [/^server\/src\/files/, 'it finds, opens and unpacks logs, and knows no server, ensemble or clock'],
   [/^server\/src\/workspace/, 'many files, but no editor and no single format: ask formats/detect.ts'],
   [/^server\/src\/facts/, 'it says what the logs show, and knows no cause, incident or answer'],
-  [/^server\/src\/diagnosis/, 'a rule opens no file and converts no clock: add a question to facts/'],
+  [
+    /^server\/src\/diagnosis/,
+    'a rule opens no file and converts no clock: get the data from a function in facts/',
+  ],
   [/^server\/src\/correlation/, 'it sees logs through workspace/ and records through log/'],
   [/^server\/src\/features/, 'answers are data: no connection, and no format by name'],
   [/^server\/src\/lsp/, 'it only ties features/ to the connection: move what computes to features/'],

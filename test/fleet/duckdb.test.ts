@@ -63,7 +63,7 @@ function pivotsAmong(records: readonly ProtocolRecord[]): Pivot[] {
 }
 
 describe('the recipe for DuckDB', () => {
-  /** Undefined if it could not be installed. */
+  /** Stays unset if `before` fails, for example because DuckDB could not be installed. */
   let database: DuckDb;
   let records: ProtocolRecord[] = [];
   const folder = new LogFolder();

@@ -217,7 +217,7 @@ describe('log lines quoted in a text', () => {
       for (const [begin, end] of FENCES) {
         const text = `What we saw:\n\n${begin}\n${line.repeat(40)}${end}\n\nand nothing else.\n`;
         assert.equal(formatOf(text), undefined, begin);
-        assert.equal(formatOf(text.replace(`${end}\n\nand`, 'and')), undefined, 'never ended');
+        assert.equal(formatOf(text.replace(`${end}\n\nand`, 'and')), undefined, 'unclosed fence');
       }
       const refusals = recogniseAll(headOfFile('x', `So:\n\`\`\`\n${line.repeat(40)}\`\`\`\n`));
       assert.match(
@@ -227,11 +227,11 @@ describe('log lines quoted in a text', () => {
     });
 
     it(`${id}: fence markers inside a real log do not hide it`, () => {
-      assert.equal(formatOf(line.repeat(20) + '```\n' + line.repeat(20)), id, 'one mark');
+      assert.equal(formatOf(line.repeat(20) + '```\n' + line.repeat(20)), id, 'one fence marker');
       assert.equal(
         formatOf(`${line.repeat(20)}\`\`\`\n${line}\`\`\`\n${line.repeat(20)}`),
         id,
-        'a pair of marks',
+        'a pair of fence markers',
       );
       assert.equal(formatOf(`\`\`\`\n${line.repeat(20)}\`\`\`\n`), id, 'nothing but a quotation');
     });

@@ -144,7 +144,7 @@ ${HEADER}Reading configuration from: /etc/zookeeper/zoo.cfg
 describe('non-text bytes', () => {
   const dialect = dialectOf(zookeeper, `${HEADER}x`);
 
-  it('NULs before a header, as copytruncate leaves them, do not hide it from the finder or the reader', () => {
+  it('NULs before a header, as copytruncate leaves them, do not hide it from indexing or parsing', () => {
     for (const nuls of ['\0', '\0'.repeat(5_000)]) {
       const text = `${nuls}${HEADER}Reading configuration from: /z\n${nuls}\tat a.B.c(B.java:1)\n${HEADER}x\n`;
       assert.deepEqual(

@@ -4,7 +4,7 @@ import { it } from 'node:test';
 import { zookeeper } from '../../server/src/formats/zookeeper/index.ts';
 import { blockOf } from '../../server/src/reading/records/block.ts';
 
-it('reads the same level from bytes as the record has, for every fixture and for unusual headers', () => {
+it('reads the same level from raw bytes as by parsing the record, for all fixtures and unusual headers', () => {
   const folder = new URL('../fixtures/zookeeper/', import.meta.url);
   const texts = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
   const odd = [

@@ -33,7 +33,7 @@ export interface ScannedFiles {
   readonly isCut?: boolean;
   /** A description of what was skipped, or '' if nothing was. */
   readonly skippedNote?: string;
-  /** The same information for each archive and each link. */
+  /** The archives and links that were skipped in whole or in part, each with its reason. */
   readonly leftOut?: readonly LeftOut[];
 }
 
@@ -117,13 +117,13 @@ export class Snapshot {
   readonly #files: ReadonlyMap<string, LogFile | Unusable>;
   readonly #notesFiles: readonly LogFile[];
   #datedCache: { readonly basis: DatingBasis; readonly logs: readonly DatedLog[] } | undefined;
-  /** Shared by answers that cannot wait. */
+  /** The dating in progress, shared by concurrent calls of {@link datedLogsWithin}. */
   #dating: Promise<readonly DatedLog[]> | undefined;
   #datedOtherLogs: Promise<readonly DatedLog[]> | undefined;
   #building: Promise<Ensemble> | undefined;
   #isBuilding = false;
   #built: Ensemble | undefined;
-  /** This snapshot's own errors. The shared ones may since have been measured on other logs. */
+  /** The clock errors measured on this snapshot's logs. Another snapshot may overwrite those in `#servers`. */
   #clockErrors: KnownServers['clockErrors'];
   #ensembles: readonly Snapshot[] = [this];
 
@@ -271,10 +271,10 @@ export class Snapshot {
   }
 
   /** Whether the inputs of an earlier dating are unchanged. */
-  #isCurrent({ servers, readAll, unread }: DatingBasis, wanted: boolean): boolean {
+  #isCurrent({ servers, readAll, unread }: DatingBasis, wantsReadAll: boolean): boolean {
     return (
       servers === this.#servers.serverOfLog &&
-      readAll === wanted &&
+      readAll === wantsReadAll &&
       (unread === 0 || unread === this.#unread())
     );
   }

@@ -21,6 +21,7 @@ export type NodeBranch =
   | {
       readonly kind: 'period';
       readonly period: ClusterHistoryEntry;
+      /** True if all periods in the list begin on the same day. */
       readonly isOneDay: boolean;
       /** True before the first leader. */
       readonly isStart: boolean;
@@ -34,7 +35,9 @@ export type NodeBranch =
   | { readonly kind: 'facts'; readonly node: Node }
   | { readonly kind: 'fact'; readonly fact: Fact }
   | { readonly kind: 'location'; readonly at: RecordLocation }
+  /** The logs whose server is unknown. */
   | { readonly kind: 'others'; readonly uris: readonly string[] }
+  /** The number of logs that are still being read. */
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'note'; readonly text: string };
 

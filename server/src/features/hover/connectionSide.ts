@@ -17,7 +17,10 @@ export interface DisplayOptions {
   readonly nameOf: (uri: string) => string;
 }
 
-/** Returns the rows with the measurements at one end of a connection. The first row names that end. */
+/**
+ * Returns the rows with the measurements at one end of a connection. The first row names that end with `label`.
+ * `at` is the hovered time, and `title` is the name of the log format that holds the measurements.
+ */
 export function sideRows(
   side: ConnectionSide,
   label: string,

@@ -42,7 +42,7 @@ export function recurrencePage(answer: IncidentsAnswer, index: number, style: Ou
   if (!recurrence) throw new CannotAnswer(t('No incident found in these logs.'));
   const entry = recurrenceEntry(recurrence, answer, style);
   const maxOccurrences = Math.max(...answer.recurrences.map(({ incidents }) => incidents.length));
-  // A verdict is about the most frequent recurrence.
+  // Whether a change helped is judged only on the most frequent recurrence, so only its page lists changes.
   const changes =
     recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(style)) : [];
   return findingPage(

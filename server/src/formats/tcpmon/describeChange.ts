@@ -16,7 +16,7 @@ const SECOND_MS = 1000;
 
 /** Describes a change. Undefined if it is not worth a record, like most counter resets. */
 export function describeChange(change: SeriesChange): ChangeDescription | undefined {
-  const description = describeInOrder(change);
+  const description = describeByKind(change);
   if (!description || change.isOnThisLine) return description;
   return {
     ...description,
@@ -26,7 +26,7 @@ export function describeChange(change: SeriesChange): ChangeDescription | undefi
   };
 }
 
-function describeInOrder(change: SeriesChange): ChangeDescription | undefined {
+function describeByKind(change: SeriesChange): ChangeDescription | undefined {
   const { series, from, to, hasKnownTime } = change;
   // The series without a field tracks which seconds were exported.
   if (series.field === '') return describeGap(change);
@@ -170,7 +170,7 @@ export const GAP_EXPLANATION =
   'There is no data for this period. tcpmon failed to collect it, or the export dropped it.';
 /**
  * Explains a gap that a tcpmon bug may cause: an export with several workers ends while up to 256 records are
- * still queued (17ee1ba, 2023-10-12, to 1.0.0).
+ * still queued. tcpmon has the bug from commit 17ee1ba (2023-10-12) to version 1.0.0.
  */
 export const LOST_TAIL_EXPLANATION =
   'There is no data for this period. tcpmon failed to collect it, or the export dropped it. Builds since 2023-10-12 drop up to the last 256 records (about 85 s) of each data file on export, so check the raw data file.';

@@ -65,7 +65,7 @@ async function withProbe(
   }
 }
 
-/** Records that wait for a lock while others are written are out of order by less than this. */
+/** How far records may be out of order, because a thread takes its timestamp before it gets the log's lock. */
 export const MAX_DISORDER_MS = 5_000;
 /** Enough for a few records. A probe reads more if they contain no header. */
 const PROBE_BYTES = 2 * 1024;

@@ -102,16 +102,13 @@ function grouped({ min, max }: StampSpans): StampSpans {
 export interface WindowBlocks {
   /** In file order. */
   readonly near: readonly number[];
-  /**
-   * The number of headers in blocks that are too far from the pivot to be read. They may also be in the
-   * window.
-   */
+  /** The number of records in the blocks that were left out for size. They may also be in the window. */
   readonly recordsBeyond: number;
 }
 
 /**
- * Finds the blocks with timestamps in a window. If they exceed `maxBytes`, it keeps those nearest to the
- * pivot `stamp`.
+ * Finds the blocks with timestamps in a window. If they exceed `maxBytes`, it keeps those nearest to
+ * `stamp`.
  */
 export function blocksAround(
   timeIndex: TimeIndex,
@@ -146,6 +143,6 @@ function takeUpTo(timeIndex: TimeIndex, blocks: readonly number[], maxBytes: num
 const bytesOf = (timeIndex: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + bytesOfBlocks(timeIndex, index), 0);
 
-/** Counts the headers in some blocks. */
+/** Counts the records in some blocks. */
 export const countRecords = ({ recordCounts }: TimeIndex, blocks: readonly number[]): number =>
   blocks.reduce((sum, index) => sum + (recordCounts[index] ?? 0), 0);

@@ -63,6 +63,7 @@ async function dateAll(
   const names = nodeNames(logs);
   const datedByUri = new Map<string, LogFile>();
   const nodeOf = ({ path }: LogFile): string | undefined => names.get(path ?? '');
+  // Only a log with dates, in a format that recognises process starts and exits (`stepAt`), can date another.
   const serverLogs = listsBy(
     logs.filter((log) => log.dialect.stepAt && isDated(log)),
     nodeOf,
@@ -90,7 +91,7 @@ function groupsOf(logs: readonly LogFile[], names: ReadonlyMap<string, string>):
   return [...listsBy(logs, (log) => groupKeyOf(log, names) ?? log.uri).values()];
 }
 
-/** When a run started and how that is known, or why it is unknown. */
+/** When a JVM run started and how that is known, or why it is unknown. */
 type DatedStart =
   | {
       readonly startedAt: number;
@@ -260,11 +261,11 @@ function withStarts(log: LogFile, runs: readonly (readonly [Run, DatedStart | un
   const cachedEntry = datedCache.get(log);
   if (cachedEntry?.key === key) return cachedEntry.log;
   const plusMinusMs = Math.max(...zoneSources.map((source) => source.plusMinusMs ?? 0));
-  const all = datedText(sources[0] ?? '', plusMinusMs);
+  const datingText = datedText(sources[0] ?? '', plusMinusMs);
   const reason =
     zoneSources.length < runs.length
-      ? t('{0} of {1} JVM runs {2}', zoneSources.length, runs.length, all)
-      : all;
+      ? t('{0} of {1} JVM runs {2}', zoneSources.length, runs.length, datingText)
+      : datingText;
   const dialect = datedDialect(log.dialect, starts);
   let timeIndex: ReturnType<LogFile['timeIndex']> | undefined;
   const datedLog: LogFile = {

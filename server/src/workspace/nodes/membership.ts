@@ -54,7 +54,8 @@ function readMembership(ensemble: Ensemble): Membership {
 
 /**
  * Returns the distinct dynamic configurations, oldest first. Those next to a zoo.cfg that lists the servers
- * itself are leftovers, and are ignored.
+ * itself are leftovers, and are ignored. `isChange` marks a version that a `reconfig` created: the counter in
+ * its zxid is above 0.
  */
 function dynamicVersions(
   files: readonly ConfigFile[],
@@ -86,10 +87,10 @@ function loggedReconfigurations({ members, roster, clocks }: Ensemble): {
         const at = change.kind === 'reconfigured' ? clocks.get(uri)?.toInstant(stamp) : undefined;
         if (at === undefined || !Number.isFinite(at)) return [];
         const { role, epoch, servingFrom = -Infinity } = roleAt(member, at) ?? {};
-        const isFirstHand =
+        const isLoggedAtCommit =
           role === 'leading' ||
           (servingFrom <= at && !members.some((other) => roleAt(other, at)?.role === 'leading'));
-        return isFirstHand ? { at, location, epoch } : [];
+        return isLoggedAtCommit ? { at, location, epoch } : [];
       }),
     ),
   );
@@ -114,6 +115,7 @@ const lastLeader = ({ members }: Ensemble): Member | undefined =>
  */
 export function isOnlyInWrongList({ node }: Member, ensemble: Ensemble): boolean {
   const leader = node.logs.length === 0 ? lastLeader(ensemble) : undefined;
+  // A `seen` fact means that the server connected to another one, so it does exist.
   if (!leader || node.facts.some(({ trait }) => trait === 'seen')) return false;
   const files = configFilesOf(ensemble.roster);
   const inLogs = node.facts.flatMap(({ at }) => ensemble.memberOf(at.uri)?.node ?? []);

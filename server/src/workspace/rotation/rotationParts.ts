@@ -85,8 +85,8 @@ function rotatedLogOf(all: readonly RotatedFile[]): RotatedLog | undefined {
     (a, b) => a.from - b.from || (a.to ?? a.from) - (b.to ?? b.from) || (a.name < b.name ? 1 : -1),
   );
   const name = rotationStem(first.name);
-  // Without a log extension, allow no overlap: `10.0.0.7` and `10.0.0.8` are hosts, and `zk.1` and `zk.2` may
-  // be.
+  // Without a log extension, allow no overlap, because the number may identify a host instead of a rotation:
+  // `10.0.0.7` and `10.0.0.8`, or `zk.1` and `zk.2`.
   const maxOverlapMs = /\.(?:log|out|txt)$/i.test(name) ? undefined : 0;
   if (parts.length < 2 || !/[a-z]/i.test(name) || !areConsecutive(parts, maxOverlapMs)) return undefined;
   if (parts.some(({ to }) => to === undefined) && !namesConfirmOrder(parts)) return undefined;
@@ -99,7 +99,7 @@ function namesConfirmOrder(parts: readonly RotatedFile[]): boolean {
   return byName?.every((part, index) => part === parts[index]) ?? false;
 }
 
-/** Records that wait for a lock while others are written are out of order by less than this. */
+/** How far records may be out of order, because a thread takes its timestamp before it gets the log's lock. */
 const OUT_OF_ORDER_MS = 5_000;
 
 /**
@@ -151,9 +151,9 @@ export function missingBetween(
   before: RotatedFile,
   after: RotatedFile,
 ): string[] {
-  const counts = parts.map((part) => rotationNumber(name, part.name));
-  const isDescending = counts.every(
-    (count, index) => count >= 0 && (index === 0 || count < (counts[index - 1] ?? 0)),
+  const numbers = parts.map((part) => rotationNumber(name, part.name));
+  const isDescending = numbers.every(
+    (number, index) => number >= 0 && (index === 0 || number < (numbers[index - 1] ?? 0)),
   );
   if (!isDescending) return [];
   const [from, to] = [rotationNumber(name, after.name) + 1, rotationNumber(name, before.name)];
@@ -163,6 +163,6 @@ export function missingBetween(
 /** Returns the rotation number: 3 for `zookeeper.log.3`, 0 for `zookeeper.log`, and NaN for other names. */
 function rotationNumber(stem: string, name: string): number {
   if (name === stem) return 0;
-  const count = name.startsWith(`${stem}.`) ? name.slice(stem.length + 1) : '';
-  return /^[1-9]\d{0,4}$/.test(count) ? Number(count) : NaN;
+  const suffix = name.startsWith(`${stem}.`) ? name.slice(stem.length + 1) : '';
+  return /^[1-9]\d{0,4}$/.test(suffix) ? Number(suffix) : NaN;
 }

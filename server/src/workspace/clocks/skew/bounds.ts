@@ -11,6 +11,10 @@ export interface ServerTrace {
   readonly kind: TraceKind;
   /** Identifies the message. It is the same at both ends. */
   readonly key: string;
+  /**
+   * For the end of a connection, the keys of the messages that opened it. If one of those was sent twice, `key`
+   * may refer to either connection.
+   */
   readonly openedBy?: readonly string[] | undefined;
   /** The time by the server's own clock, in ms since the epoch. */
   readonly at: number;
