@@ -114,7 +114,7 @@ describe('the accuracy script on generated tcpmon data', () => {
   });
 });
 
-describe('the accuracy script on provoked incidents', () => {
+describe('the accuracy script on incidents with injected faults', () => {
   const INCIDENTS = join(import.meta.dirname, 'fixtures/incidents');
 
   it('passes if the server at fault and the cause are reported', async () => {
@@ -125,7 +125,7 @@ describe('the accuracy script on provoked incidents', () => {
     assert.match(out, /frozen processes named where service was lost *\| 5 of 5 /);
   });
 
-  it('fails if another server was at fault, or nothing was provoked', async () => {
+  it('fails if another server was at fault, or no fault was injected', async () => {
     const folder = modifiedCopy(
       (copy) => {
         const truth = join(copy, 'truth.jsonl');

@@ -55,7 +55,7 @@ describe('a dropout in an excerpt', () => {
     assert.deepEqual(await rowsFor(followerError(at, 2)), ['04T10:00:00 Dropped out · server 2']);
   });
 
-  it('joins the lines of both ends, and leaves its length and the quorum unknown', async () => {
+  it("combines the leader's and the follower's lines, and leaves its duration and the quorum unknown", async () => {
     const { incidents } = await answerForText(
       leaderError('04 10:00:00,000', '10.7.0.2:5001'),
       goodbye('04 10:00:00,002', '10.7.0.2:5001'),
@@ -168,7 +168,7 @@ describe('a dropout in an excerpt', () => {
     );
   });
 
-  it('has a length if the excerpt shows the rejoin', async () => {
+  it('has a duration if the excerpt shows the rejoin', async () => {
     const { incidents } = await answerForText(
       followerError('04 10:00:00,000', 2),
       '--\n',

@@ -13,7 +13,7 @@ const indexOf = (bytes: Uint8Array, resume?: ResumePoint): Promise<LogIndex> =>
   indexLog(sourceOf(bytes), dialect, { resume });
 
 describe('the index of a log', () => {
-  it('has the same time index as a plain pass', async () => {
+  it('has the same time index as buildTimeIndex', async () => {
     const { bytes } = generateLog({ seed: 61, records: 9_000, disorder: 900 });
     const index = await indexOf(bytes);
     assert.deepEqual(index.timeIndex, await buildTimeIndex(sourceOf(bytes), dialect.headerFinder()));

@@ -15,9 +15,9 @@ import { dialect, generateLog, sourceOf } from './generatedLog.ts';
 
 import assert from 'node:assert/strict';
 
-const shape: HeaderShape = dialect.headerShape ?? assert.fail('ZooKeeper heads have one shape');
+const shape: HeaderShape = dialect.headerShape ?? assert.fail('the ZooKeeper dialect has no header shape');
 
-/** Asserts that the kernel and the plain pass agree on these bytes, reading at most `maxRead` at a time. */
+/** Asserts that the kernel and the TypeScript code agree, reading at most `maxRead` bytes at a time. */
 async function assertSameIndex(bytes: Uint8Array, maxRead?: number): Promise<TimeIndex> {
   const plain = await buildTimeIndex(sourceOf(bytes), dialect.headerFinder());
   const scanned = await scanTimeIndex(sourceOf(bytes, maxRead), shape);
@@ -28,7 +28,7 @@ async function assertSameIndex(bytes: Uint8Array, maxRead?: number): Promise<Tim
 const text = (lines: readonly string[], end = '\n'): Uint8Array => Buffer.from(lines.join(end), 'latin1');
 const HEADER = '2023-10-24 10:32:31,666 [myid:8] - WARN  [x:Y@1] - ';
 
-describe('the WebAssembly kernel finds the same time index as the plain pass', () => {
+describe('the WebAssembly kernel finds the same time index as the TypeScript code', () => {
   const logs = [
     { seed: 1, records: 30_000, disorder: 3_000 },
     { seed: 2, records: 20_000, lineEnd: '\r\n' as const, lastLineEnd: false },

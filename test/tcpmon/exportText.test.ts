@@ -78,7 +78,7 @@ describe('the text decoded from tcpmon raw data', () => {
     assert.ok(Math.max(...sizes) < 1.3 * PRINTED_BLOCK_BYTES);
   });
 
-  it('prints only the records around an instant when asked about it', async () => {
+  it('reads only a small part of the data to find the records around an instant', async () => {
     const busy = [dataFile(FIRST_SECOND, 120, 100)];
     const { text, index, open } = await decodeTcpmon(busy);
     const { source, raws } = open();
@@ -91,7 +91,7 @@ describe('the text decoded from tcpmon raw data', () => {
     assert.ok(fractionRead < 0.06, `${Math.round(fractionRead * 100)} % of the data were read`);
   });
 
-  it('gives the same change lines as filtering the fully printed text', async () => {
+  it('selects the same lines that may show a changed value as a filter over the full text', async () => {
     const unusual = metric('tcp', FIRST_SECOND + 40, [
       [
         3,
@@ -140,7 +140,7 @@ describe('the text decoded from tcpmon raw data', () => {
     assert.ok(lines > 1_000 && lines < index.timeIndex.lines[index.timeIndex.count]! / 10, `${lines} lines`);
   });
 
-  it('names its own host on the lines that may show a change, whichever text was read before', async () => {
+  it('has the right host name on the selected lines after the data of another host was read', async () => {
     for (const host of ['a', 'longer', 'a']) {
       const { text, open } = await decodeTcpmon([dataFile(FIRST_SECOND, 1, 2)], host);
       const { bytes } = await open().source.changeLines(0, dialectOf(text));

@@ -64,6 +64,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     vscode.workspace.onDidChangeConfiguration((change) => {
       if (change.affectsConfiguration('logLens')) scheduleRefresh();
     }),
+    // The server has read more of the logs, so the time zone or the log's server may have changed.
     server.onDidLearnMore(scheduleRefresh),
     incidents.onDidAnswer(scheduleRefresh),
   );
@@ -80,14 +81,14 @@ class CursorStatusItems implements vscode.Disposable {
 
   /** With `offsetMinutes`, the time at the cursor is shown in that time zone too. */
   show(answer: CursorAnswer | null, uri: vscode.Uri, offsetMinutes = 0): void {
-    const { member, about = [], instant, zone, deltaMs, spanMs } = answer ?? {};
+    const { member, about: mentionedIds = [], instant, zone, deltaMs, spanMs } = answer ?? {};
     const remark =
       instant === undefined || offsetMinutes === 0
         ? zone?.short
         : `· ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
     this.shownUri = uri.toString();
     const tooltip = [
-      member && `${memberText(member)}${addressOwnersText(about)}`,
+      member && `${memberText(member)}${addressOwnersText(mentionedIds)}`,
       deltaMs !== undefined && t('{0}: {1}', t('Time since the previous log entry'), formatExact(deltaMs)),
       zone && t('Time zone: {0} {1}', zoneLabel(zone.name), zone.reason),
       t('Set the clock of this log'),

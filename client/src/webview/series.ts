@@ -24,8 +24,8 @@ export function barMs(viewport: Viewport): number {
 }
 
 /**
- * Returns the start of the bar that contains an instant. Bars are aligned to the seconds of the series, which
- * a clock correction may have shifted.
+ * Returns the start of the bar that contains an instant. A clock correction may have shifted the times of the
+ * series by a fraction of a second, so the bars are shifted by the same fraction.
  */
 function barStart({ times }: ChartLineModel, at: number, barLengthMs: number): number {
   const shift = (times[0] ?? 0) % 1000;

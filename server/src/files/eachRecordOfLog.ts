@@ -3,8 +3,9 @@ import { eachRecord } from '../reading/records/eachRecord.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
- * Yields all records in a stream of a log's text, like {@link eachRecord}. In decoded text, records that were
- * stored together are merged. The stream must begin with a whole record, at the 0-based line `firstLine`.
+ * Yields all records in a stream of a log's text, like {@link eachRecord}. If the text was decoded from a
+ * binary file, the lines of one binary record, such as a tcpmon sample of one socket, are merged into one
+ * record. The stream must begin with a whole record, at the 0-based line `firstLine`.
  */
 export async function* eachRecordOfLog(
   chunks: AsyncIterable<Uint8Array>,

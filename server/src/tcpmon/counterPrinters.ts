@@ -70,12 +70,12 @@ class CounterLines {
   }
 
   #printValue(index: number, tags: Uint8Array, suffix: Uint8Array, into: TextBuffer): void {
-    into.putShort(tags);
-    into.putShort(this.#labels[index] as Uint8Array);
+    into.putFewBytes(tags);
+    into.putFewBytes(this.#labels[index] as Uint8Array);
     const value = this.#values[index] ?? 0;
     if (value < 0) into.putBig(this.#bigValues.get(index) ?? 0n);
     else into.putInteger(value);
-    into.putShort(suffix);
+    into.putFewBytes(suffix);
   }
 
   #valueLength(index: number): number {

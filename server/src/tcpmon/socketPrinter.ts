@@ -57,7 +57,7 @@ export class SocketPrinter implements ItemPrinter {
     for (let index = 0; index < this.#timerCount; index++) {
       into.put(tags);
       into.put(this.#timers[index]?.bytes ?? FIXED_TEXTS.nextProcess);
-      into.putShort(suffix);
+      into.putFewBytes(suffix);
     }
     for (let index = 0; index < SOCKET_FIELDS.length; index++) this.#printValue(index, tags, suffix, into);
   }
@@ -65,13 +65,13 @@ export class SocketPrinter implements ItemPrinter {
   #printValue(index: number, tags: Uint8Array, suffix: Uint8Array, into: TextBuffer): void {
     const { type, slot } = SOCKET_FIELDS[index] as SocketField;
     into.put(tags);
-    into.putShort(LABELS[index] as Uint8Array);
+    into.putFewBytes(LABELS[index] as Uint8Array);
     const value = this.#numbers[slot] ?? 0;
     if (type === 'state') printState(value, into);
     else if (type === 'fixed') into.putFixed(value);
     else if (type === 'int64') into.putBig(this.#int64[slot] ?? 0n);
     else into.putInteger(value);
-    into.putShort(suffix);
+    into.putFewBytes(suffix);
   }
 
   #valueLength(index: number): number {
@@ -99,7 +99,7 @@ export class SocketPrinter implements ItemPrinter {
       into.beginLine(tags.length + timer.length);
       into.text.put(tags);
       into.text.put(timer);
-      into.text.putShort(suffix);
+      into.text.putFewBytes(suffix);
       into.endLine(stamp, false);
     }
     const isWanted = into.mayShowChange(LABELS);
@@ -248,6 +248,6 @@ export class SocketPrinter implements ItemPrinter {
 
 function printState(state: number, into: TextBuffer): void {
   const name = STATE_BYTES[state];
-  if (name) into.putShort(name);
+  if (name) into.putFewBytes(name);
   else into.putAscii(`"${state}"`);
 }

@@ -1,7 +1,7 @@
 import { MalformedError, type ProtobufReader } from './protobufReader.ts';
 import { TextBuffer } from './textBuffer.ts';
 
-/** The maximum size of the tags, which each of a socket's 53 lines repeats. */
+/** The maximum size of the tags. They are repeated on 53 lines, one for each value of a socket. */
 const MAX_TAG_BYTES = 64 << 10;
 
 const encoder = new TextEncoder();
@@ -22,7 +22,7 @@ export class Tags {
 
   add(bytes: Uint8Array): void {
     this.text.reserve(bytes.length);
-    this.text.putShort(bytes);
+    this.text.putFewBytes(bytes);
   }
 
   addNumber(value: number): void {

@@ -27,7 +27,7 @@ export class TextBuffer {
   }
 
   /** Writes a few bytes faster than {@link put}. */
-  putShort(bytes: Uint8Array): void {
+  putFewBytes(bytes: Uint8Array): void {
     let at = this.length;
     for (let index = 0; index < bytes.length; index++) this.bytes[at++] = bytes[index] ?? 0;
     this.length = at;

@@ -6,7 +6,8 @@ import { openLog, until, writeLog } from './incident';
 const LINE = '2021-03-04 10:32:31,100 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n';
 const COUNT = 1_000;
 
-// Runs last, because a server that has seen this many logs keeps its thread.
+// Runs last: with this many logs, the language server starts a worker thread, which would still be running
+// during later tests.
 describe('A thousand logs', () => {
   let logs: vscode.Uri[] = [];
   before(() => {

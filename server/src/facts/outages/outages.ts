@@ -24,8 +24,8 @@ export interface ServerOutage extends Interval {
   /** True if the logs end before it is available again. */
   readonly isOpen?: true;
   /**
-   * True if this is only the part of an outage up to the end of an earlier process run. The collected zoo.cfg
-   * may be newer than that run.
+   * True if the server was restarted during the outage, and this object covers the outage only until one of
+   * the earlier processes ended (see runs.ts). The collected zoo.cfg may have been edited since then.
    */
   readonly isEarlierRun?: true;
   /** True if an excerpt does not show when it rejoined: `to` is then not an end. */
@@ -86,7 +86,10 @@ export function outagesOf(server: Server): ServerOutage[] {
   return outages;
 }
 
-/** Whether a process ran for a while and then ended. A rotated log of a quiet server shows no role before that. */
+/**
+ * Whether a period with an unknown role ended because the process failed, or exited after running for a while.
+ * The role is unknown if the log of a quiet server was rotated after its last election.
+ */
 const ranUntilDown = (
   { from, to, note }: RolePeriod,
   next: RolePeriod | undefined,
@@ -182,5 +185,5 @@ function hasTimedOut({ server: { timeoutMs, pingMs }, from }: ServerOutage, { se
   );
 }
 
-/** How much the ends of logs differ if they are collected one after the other, in ms. */
+/** Logs that are collected from one server after another end within this time of each other, in ms. */
 const COLLECTING_MS = 5_000;

@@ -14,8 +14,9 @@ interface SilentServer extends LogSilence {
 }
 
 /**
- * Finds servers that froze together, as on a shared host. The timeouts that they log on resuming show neither
- * a network fault nor when the others froze. `knownPauses` are those found for each server separately.
+ * Finds servers that froze together, as on a shared host. When they resume, they log timeouts waiting for each
+ * other. Those timeouts are no evidence of a network fault, and cannot be used to date the freeze.
+ * `knownPauses` are the pauses found for each server separately.
  */
 export async function jointFreezes(
   silencesByServer: ReadonlyMap<Server, readonly LogSilence[]>,
@@ -33,7 +34,8 @@ export async function jointFreezes(
         other.server !== leader.server &&
         roleIn(other) !== undefined &&
         wasConnected(other, leader) &&
-        // With a short timeout, a learner that only timed out logs that soon as well.
+        // A short timeout needs a narrower window: a learner that merely timed out could log
+        // within RESUME_MS too.
         Math.abs(other.to - leader.to) <= Math.min(RESUME_MS, leader.server.timeoutMs / 10),
     );
     const group = [leader, ...learners];
@@ -90,6 +92,7 @@ async function frozenSince(
   group: readonly SilentServer[],
   knownPauses: readonly ServerPause[],
 ): Promise<number | undefined> {
+  // The freeze cannot have begun before the last line that any of them logged.
   const lastSign = Math.max(...group.map(({ from }) => from));
   const starts = group.flatMap(({ server, to }) =>
     knownPauses

@@ -95,7 +95,7 @@ function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[]
   });
 }
 
-/** A server that is looking for a leader resends its vote, at first within a few seconds. */
+/** A server that is still looking for a leader resends its vote, at first within this time, in ms. */
 const SEARCH_MS = 7_000;
 
 /** Whether a server's process started recently. It then receives old votes again. */
@@ -105,7 +105,10 @@ function hasJustStarted({ periods }: Server, at: Instant): boolean {
   return startIndex >= 0 && at < (serving?.servingFrom ?? serving?.from ?? Infinity) + SAME_EVENT_MS;
 }
 
-/** Whether a server missed the election of a new leader a while ago. It then reads old votes, and drops servers that already left it. */
+/**
+ * Whether a server missed the election of a new leader a while ago. Its log is then misleading: it processes
+ * stale votes and, if it was the leader, times out on followers that have already moved to the new one.
+ */
 function hasMissedElection({ periods }: Server, at: Instant, peers: readonly Peer[]): boolean {
   const rolePeriod = periods.findLast(
     (period, index) => isServing(period) && (period.from <= at - SAME_EVENT_MS || index === 0),
@@ -139,8 +142,8 @@ const isFollowed = (myid: number, at: Instant, peers: readonly Peer[]): boolean 
   ).length >= 2;
 
 /**
- * Whether the leader that a server could find at `foundAt` has a log, which shows no join of that server
- * since its vote.
+ * Whether the leader's log shows that server `myid` did not rejoin after its vote at `votedAt`. Checks the
+ * server that was leading at `foundAt`, and is false if that server has no log.
  */
 const missesJoin = (myid: number, votedAt: Instant, foundAt: Instant, peers: readonly Peer[]): boolean =>
   peers.some(
@@ -208,7 +211,8 @@ function inferFromFollower(myid: number, { server, followed }: Peer): PeerObserv
     const around = { from: shift(to, -SAME_EVENT_MS), to: shift(to, SAME_EVENT_MS) };
     const loss = troublesBetween(server, around).find(({ category }) => category.startsWith('leader-'));
     const location = { uri: began?.uri ?? '', line: began?.line ?? 0 };
-    // A quiet log may begin only with the loss.
+    // The log of a quiet follower may begin with the loss of its leader. That leader must have been leading
+    // more than a timeout earlier, so its period is extended to before the log.
     const since =
       period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * SAME_EVENT_MS)) : from;
     const all: PeerObservation[] = [
@@ -279,7 +283,10 @@ type InferredPeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };
 const wasAvailableBefore = ({ role, how, reporter }: PeerObservation): boolean =>
   (role === 'looking' || role === 'down') && (how !== 'looking' || reporter.periods[0]?.beganBefore === true);
 
-/** Whether the leader's log covers its whole term, and so would have shown an earlier join than the first sign of a server. */
+/**
+ * Whether a server that is first observed as its process ends had never joined the leader. If the leader's log
+ * covers its whole term and shows joins, it would have shown this server's join too.
+ */
 const hasNotJoined = ({ at, how }: PeerObservation, peers: readonly Peer[]): boolean =>
   how === 'ended' &&
   peers.some(({ server, signs }) => {

@@ -19,14 +19,14 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
   const { incident, keyLines = [], pivot, logs, unread = [] } = answer;
   if (!incident && keyLines.length === 0) return undefined;
   const lines = evidenceOf(answer);
-  const otherClocks = logs.filter(
+  const logsNeedingZoneNote = logs.filter(
     ({ uri, zone, offsetMs, clockAheadMs }) =>
       lines.some((line) => line.uri === uri) &&
       (zone.name !== pivot.zone.name || zone.assumed || (offsetMs !== 0 && clockAheadMs !== 0)),
   );
   const notes = [
     describeZone(pivot),
-    ...otherClocks.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
+    ...logsNeedingZoneNote.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
     ...(answer.window.notes ?? []),
     ...clockRows(answer, 'markdown'),
     ...unusableLogRows(logs.filter(({ uri }) => !unread.some((file) => file.uri === uri))),
@@ -47,7 +47,8 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
 }
 
 /**
- * Returns the key lines, the incident's evidence and the pivot's line, without duplicates and in time order.
+ * Returns the key lines, the incident's evidence and the line that the user asked about (the pivot), without
+ * duplicates and in time order.
  */
 function evidenceOf({ pivot, incident, keyLines = [] }: Correlation): IncidentLine[] {
   const { uri, line, instant, text } = pivot;

@@ -67,7 +67,7 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   const until = formatToSecond(to).replace(formatToSecond(from).slice(0, 11), '');
   const scope = [
     ...countTexts({ ...report, servers: servers.length }),
-    // Lines without dates cover no time.
+    // `to` is 0 if no line has a date. There is then no time range to show.
     ...(to === 0
       ? []
       : [t('{0} to {1}', formatToSecond(from), until), ...(began ? [began] : []), zoneCaption(zone)]),
@@ -183,7 +183,7 @@ const MAX_TITLE_LENGTH = 140;
 function titleOf({ summary: [first], omissions, incidents, problems }: Report): string {
   if (!first)
     return omissions ? t('No incident found, but the analysis is incomplete') : t('No incident found');
-  // The details of a single finding follow directly below.
+  // With a single finding, one sentence is enough: the summary below the title has the rest.
   const sentences = splitSentences(first.words).slice(
     0,
     incidents.length + problems.length === 1 ? 1 : undefined,

@@ -74,8 +74,8 @@ export interface Decoded {
    */
   silences?(quorumPorts: readonly number[], control?: TaskControl): Promise<readonly WireSilence[]>;
   /**
-   * Creates a joiner that merges consecutive records that were stored together. Absent if each line is a
-   * complete record.
+   * Creates a joiner that merges the lines decoded from one binary record, such as a tcpmon sample of one
+   * socket. Absent if each line is a complete record.
    */
   recordJoiner?(): JoinsRecords;
 }

@@ -3,6 +3,7 @@ import { HEAP_AFTER_GC, type Measure } from '../../log/measure.ts';
 const heapAfter: Measure = {
   unit: 'bytes',
   kind: 'level',
+  // Only lines that contain this text are parsed, as in `900M->800M`.
   texts: ['->'],
   read: ({ kind, detail, fields: { afterKb } }) =>
     kind === 'pause' && !detail && typeof afterKb === 'number'

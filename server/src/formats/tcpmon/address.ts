@@ -51,9 +51,9 @@ export function formatAddress(text: string): string {
 }
 
 /**
- * Restores an address from an OpenTSDB import file (dialect B), which writes `_` for `:` and `all` for `*`:
- * `__ffff_10.255.0.143_2888`, `all_22`. The port follows the last `_`. The rest is unambiguous unless an
- * interface name contains `_`.
+ * Restores an address from the OpenTSDB import files that early tcpmon versions exported (see dialectB.ts).
+ * They write `_` for `:` and `all` for `*`: `__ffff_10.255.0.143_2888`, `all_22`. The port follows the last
+ * `_`. The rest is unambiguous unless an interface name contains `_`.
  */
 export function restoreUnderscoredAddress(text: string): string {
   const [address = '', zone] = text.replaceAll('all', '*').split('%', 2);

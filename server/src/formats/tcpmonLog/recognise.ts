@@ -18,8 +18,8 @@ export interface TcpmonLogDetection {
     /** The resolution of the timestamps in milliseconds: 1000, unless a build writes fractions. */
     readonly resolution: number;
     /**
-     * The UTC offset, such as `+08:00`, if all timestamps share it and the daemon wrote them. An export may
-     * have run in another time zone, so its offset says nothing about the host.
+     * The UTC offset, such as `+08:00`, if all timestamps share it and the daemon wrote them. The command
+     * `tcpmon export` may have run in another time zone, so the offset in its log says nothing about the host.
      */
     readonly offset?: string;
   };

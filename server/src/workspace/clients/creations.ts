@@ -8,11 +8,11 @@ import { isReadWhole } from '../nodes/logFacts.ts';
 import { MAX_FULL_READ_BYTES } from '../nodes/roster.ts';
 import type { DatedTable } from '../sessions/creatorRoles.ts';
 
-/** When the servers created a session. */
+/** The creation of a session, according to the servers' logs. */
 export interface Creation {
   readonly id: bigint;
   readonly at: Instant;
-  /** The clock of the log that shows it first. */
+  /** The clock of the log that `at` was taken from. */
   readonly clock: DatedTable['clock'];
   /** The number of logs that show the creation. */
   readonly witnesses: number;
@@ -36,8 +36,8 @@ export async function serverTables(ensemble: Ensemble, readAll = false): Promise
 }
 
 /**
- * Finds the first server log line about a session's creation. Falls back to its transaction, whose clock is
- * never corrected.
+ * Finds when a session was created, from the earliest server log line that shows it. The createSession entry
+ * in a transaction log is only a fallback, because its time is never corrected for clock errors.
  */
 export function creationOf(id: bigint, tables: readonly DatedTable[]): Creation | undefined {
   const sightings = tables.flatMap(({ table, clock }) => {

@@ -5,13 +5,16 @@ import type { RolePeriod } from './roles.ts';
 /** The tolerance for clock differences and for the time that servers take to notice a loss, in ms. */
 export const TOLERANCE_MS = 2_000;
 
-/** The period from when the others lost a server, after its last record, to the end of their logs. */
+/**
+ * A period after the end of a server's own log, in which the other servers' logs show that it was gone. It
+ * lasts from when they lost contact with it to the end of their logs.
+ */
 export interface Absence extends Interval {
   /** True if they saw its process end, false if it merely stopped responding. */
   readonly hasEnded: boolean;
 }
 
-/** By the id of the server. */
+/** The absence of each server, by its myid. */
 export type Absences = ReadonlyMap<number | undefined, Absence>;
 
 /** Extends a server's last role to the start of its absence, and appends a `down` period. */
