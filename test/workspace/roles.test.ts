@@ -126,6 +126,27 @@ describe('the roles of a server', () => {
     assert.deepEqual(await rolesIn(text), ['observing 0–9', 'looking 9–12', 'observing 12–12']);
   });
 
+  it('are unknown after a critical thread died, if the log is at level WARN', async () => {
+    const history = await roleHistory(
+      log(
+        [0, 'main:ServerCnxnFactory', 'maxCnxns is not configured, using default value 0.', 'WARN'],
+        [
+          9,
+          'SyncThread:8:ZooKeeperCriticalThread',
+          'Severe unrecoverable error, from thread : SyncThread:8',
+          'ERROR',
+        ],
+        [50, 'main:Util', 'Last transaction was partial.', 'ERROR'],
+      ),
+    );
+    const roles = (isAtLevelWarn: boolean): string[] =>
+      rolePeriods([{ ...history, isAtLevelWarn }]).map(
+        ({ role, from, to }) => `${role} ${(to - from) / 1_000} s`,
+      );
+    assert.deepEqual(roles(true), ['unknown 9 s', 'looking 0 s', 'unknown 41 s']);
+    assert.deepEqual(roles(false), ['unknown 9 s', 'looking 41 s']);
+  });
+
   it('count one start for a server that reads its configuration twice', async () => {
     const standaloneWarning = 'Either no config or no quorum defined in config, running in standalone mode';
     const text = log(

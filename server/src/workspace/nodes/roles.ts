@@ -79,7 +79,7 @@ type MutablePeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };
 export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePeriod[] {
   const tracker = new RoleTracker();
   for (const roleHistory of roleHistories) {
-    tracker.open(roleHistory.from);
+    tracker.open(roleHistory);
     let { unread } = roleHistory;
     for (const change of roleHistory.roleChanges) {
       if (unread && change.at >= unread.to) {
@@ -87,7 +87,6 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
         unread = undefined;
       }
       tracker.applyChange(change);
-      if (roleHistory.isAtLevelWarn && change.change.kind === 'lost') tracker.beginUnknown(change.at);
     }
     tracker.settleFailure(Infinity);
     if (unread) tracker.skip(unread);
@@ -115,13 +114,15 @@ class RoleTracker {
   #failure: Pick<DatedRoleChange, 'at' | 'location'> | undefined;
 
   #hadAdminPort = false;
+  #isAtLevelWarn = false;
 
   get #current(): MutablePeriod | undefined {
     return this.periods.at(-1);
   }
 
   /** Begins a log. The last role continues if the previous log ended recently. */
-  open(at: Instant): void {
+  open({ from: at, isAtLevelWarn = false }: LogRoleHistory): void {
+    this.#isAtLevelWarn = isAtLevelWarn;
     const current = this.#current;
     const continues = current !== undefined && at - current.to <= MAX_LOG_GAP_MS;
     this.#previousEnd = continues ? current.to : undefined;
@@ -134,10 +135,6 @@ class RoleTracker {
     if (current && at > current.to) current.to = at;
   }
 
-  beginUnknown(at: Instant): void {
-    this.#begin('unknown', at);
-  }
-
   skip({ from, to, note }: NonNullable<LogRoleHistory['unread']>): void {
     this.#begin('unknown', from, undefined, note);
     this.#begin('unknown', to);
@@ -145,8 +142,10 @@ class RoleTracker {
 
   /** Ends the role at the death of a critical thread, if the server has not given it up by `until`. */
   settleFailure(until: number): void {
-    if (this.#failure && until - this.#failure.at > FAILING_MS)
-      this.#fail(this.#failure.at, this.#failure.location);
+    const failure = this.#failure;
+    if (!failure || until - failure.at <= FAILING_MS) return;
+    this.#fail(failure.at, failure.location);
+    if (this.#isAtLevelWarn) this.#begin('unknown', failure.at);
   }
 
   #fail(at: Instant, location: FileLocation): void {
@@ -224,6 +223,7 @@ class RoleTracker {
         }
         if (this.#failure && current?.role !== 'unknown') this.#fail(at, location);
         else if (current?.role !== 'looking') this.#begin('looking', at, location);
+        if (this.#isAtLevelWarn) this.#begin('unknown', at);
         break;
       case 'fails': {
         // Threads of the previous role may still die while the next one begins.
