@@ -4,6 +4,7 @@ import { cachedByArguments } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { MAX_DISORDER_MS } from '../../reading/around/probe.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 import { byRotation, nameOf, rotationSets } from './rotation.ts';
@@ -99,9 +100,6 @@ function namesConfirmOrder(parts: readonly RotatedFile[]): boolean {
   return byName?.every((part, index) => part === parts[index]) ?? false;
 }
 
-/** How far records may be out of order, because a thread takes its timestamp before it gets the log's lock. */
-const OUT_OF_ORDER_MS = 5_000;
-
 /**
  * Whether each part begins where the previous one ends. They may overlap by `maxOverlapMs`, or by default by
  * half of the shorter.
@@ -111,7 +109,7 @@ function areConsecutive(parts: readonly RotatedFile[], maxOverlapMs: number | un
     const before = parts[index - 1];
     if (!before) return true;
     const lengths = [before, part].flatMap(({ from, to }) => (to === undefined ? [] : [to - from]));
-    return overlap(before, part) <= Math.max(OUT_OF_ORDER_MS, maxOverlapMs ?? Math.min(...lengths) / 2);
+    return overlap(before, part) <= Math.max(MAX_DISORDER_MS, maxOverlapMs ?? Math.min(...lengths) / 2);
   });
 }
 
