@@ -88,7 +88,7 @@ export class Correlations implements vscode.Disposable {
   set(current: CurrentCorrelation): void {
     this.#current = current;
     this.#isMarked = true;
-    // A correlation around a time has no log of its own, so the next step goes to the first log.
+    // A correlation around a time has no starting line, so the first step must go to index 0.
     this.#stopIndex = current.answer.pivot.uri === undefined ? -1 : 0;
     void vscode.commands.executeCommand('setContext', 'logLens.hasCorrelation', true);
     this.#changed.fire();
@@ -104,8 +104,8 @@ export class Correlations implements vscode.Disposable {
   }
 
   /**
-   * Returns the locations to step through: the starting line, then every other log that has a record and is
-   * not a copy.
+   * Returns the locations to step through: the starting line, then the nearest record of every other log.
+   * Duplicates, such as a replicated transaction, are skipped (see {@link findCopies}).
    */
   stops(): JumpStop[] {
     const { answer } = this.#current ?? {};

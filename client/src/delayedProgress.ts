@@ -2,10 +2,8 @@
 const PROGRESS_DELAY_MS = 500;
 
 /**
- * Runs `work`, and calls `showProgress` if it is slow. That gets a promise for the end of the work, and a
- * function that stops waiting.
- *
- * Returns undefined as soon as it is stopped, without waiting for uninterruptible work such as the server's
+ * Runs `work`, and calls `showProgress` if it is slow. `done` resolves when the work ends. Calling `stop`
+ * makes this function return undefined at once, without waiting for uninterruptible work such as the server's
  * startup.
  */
 export async function withDelayedProgress<Result>(

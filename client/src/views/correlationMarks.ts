@@ -130,8 +130,8 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
 }
 
 /**
- * Creates a status bar item that opens the Correlated Logs view. With two logs stacked, there is no room to
- * open the view automatically.
+ * Creates a status bar item that opens the Correlated Logs view. When one log opens below the other, there is
+ * no room to show the view automatically.
  */
 function correlationStatus(correlations: Correlations, viewId: string): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('logLens.correlation', vscode.StatusBarAlignment.Left);

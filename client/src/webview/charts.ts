@@ -58,7 +58,7 @@ export function paintChart(
 ): void {
   const { context, theme, viewport } = brush;
   const all = seriesInView(chart, selectedNode, viewport);
-  // Every server stores the same transactions.
+  // Only the transactions chart has clients. Every server stores the same transactions, so one is enough.
   const series = chart.clients ? all.slice(0, 1) : all;
   paintHeader(brush, chart, series, lanes, row.y + 10);
   const [highlighted, ...others] = series;
@@ -165,8 +165,8 @@ function paintLine(brush: Brush, columns: readonly PixelColumn[], colour: string
 }
 
 /**
- * Paints silences as areas. No line joins them, because it would suggest traffic while a connection is
- * closed.
+ * Paints the time without data on a connection as filled areas. No line joins them, because it would suggest
+ * traffic while the connection is closed.
  */
 function paintRamps(brush: Brush, columns: readonly PixelColumn[], colour: string, plot: Plot): void {
   const { context } = brush;

@@ -17,8 +17,8 @@ import { joinCommands, hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /**
- * Restarts servers one at a time, unavailable ones first and the leader last. Warns if that stops writes, and
- * ends with `check` (`false` for none).
+ * Advises restarting servers one at a time, unavailable ones first and the leader last. Warns if that stops
+ * writes, and ends with `check` (`false` for none).
  */
 export const restart = (
   deployment: Deployment,
@@ -27,8 +27,8 @@ export const restart = (
 ): Steps => [restartStep(deployment, targets), check];
 
 /**
- * Restarts the servers that are still unavailable. A server does not retry after a fatal error, even if its
- * process keeps running. The steps of `ifItFails` come before the final check.
+ * Advises restarting the servers that are still unavailable. A server does not retry after a fatal error,
+ * even if its process keeps running. The steps of `ifItFails` come before the final check.
  */
 export function restartIfStillOut(
   deployment: Deployment,
@@ -50,7 +50,7 @@ export function restartIfStillOut(
   ];
 }
 
-/** Stops servers before their files are touched. */
+/** Advises stopping servers before their files are touched. */
 export function stop(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const warning = outageWarning(deployment, membersIn(deployment, servers));
   const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.kind === 'pod');
@@ -66,14 +66,17 @@ export function stop(deployment: Deployment, servers: readonly Server[]): Advice
   };
 }
 
-/** Starts servers that an earlier step stopped. */
+/** Advises starting servers that an earlier step stopped. */
 export const start = (deployment: Deployment, servers: readonly Server[], note?: string): AdviceStep => ({
   text: sentences(t('Start {0}.', formatTargets(deployment, servers)), note),
   command: launchCommand(deployment, servers, 'start'),
   servers,
 });
 
-/** The step that verifies that servers are available again. A server outside the quorum reports no mode, whatever role it has logged. */
+/**
+ * The step that verifies that servers are available again. A server outside the quorum reports no mode,
+ * whatever role it has logged.
+ */
 export function checkServing(deployment: Deployment, targets: Targets): AdviceStep {
   // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
   const srvr = commonValue(
@@ -172,7 +175,7 @@ function launchCommand(
   });
 }
 
-/** Starts servers that are still down, unless someone took them down on purpose. */
+/** Advises starting servers that are still down, unless someone took them down on purpose. */
 export function startUnlessStopIntended(deployment: Deployment, servers: readonly Server[]): Steps {
   const out = serversOf(membersIn(deployment, servers).filter(({ state }) => state === 'out'));
   const starting = out.filter(({ periods }) => periods.at(-1)?.role === 'starting');
@@ -191,8 +194,8 @@ export function startUnlessStopIntended(deployment: Deployment, servers: readonl
 }
 
 /**
- * Restarts whichever servers the operator changed. Only `expected` are known to be among them, so those are
- * checked.
+ * Advises restarting whichever servers the operator changed. The final check covers only `expected`, the
+ * servers that are known to be among them.
  */
 export function restartChangedServers(deployment: Deployment, expected: readonly Server[]): Steps {
   const warning = outageWarning(deployment, deployment.members, true);

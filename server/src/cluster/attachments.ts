@@ -17,7 +17,9 @@ const START_SCRIPT =
 /** Matches the failure messages of any JVM or shell. */
 const FAILURE =
   /^(?:# |Terminating due to |Exception.{0,80})?java\.lang\.\w{1,30}Error|Java Runtime Environment|Cannot create worker GC thread|Java Virtual Machine|initialization of VM|^Error: (?:Could not|JAVA_HOME|Exception thrown)|^[\w ]{1,30}, exiting abnormally|: (?:Permission denied|No space left on device|Read-only file system|Operation not permitted|exec format error)\r?$/m;
-/** File names that a server's console output has, but another program's does not. */
+/**
+ * Matches file names that are typical of a server's console output, such as `zookeeper.out` or `nohup.out`.
+ */
 const OUTPUT_NAME =
   /zoo|zk|^(?:nohup|std(?:out|err)|console|out(?:put)?|previous|current|container|docker)\b/i;
 /** Matches a server's records in any layout. A file with them is a log that could not be parsed. */
@@ -29,7 +31,7 @@ const MAX_FAILURE_LINES = 40;
 export const isOutputOfZooKeeper = (name: string, text: string): boolean =>
   OUTPUT_NAME.test(name) || START_SCRIPT.test(text);
 
-/** The first format that matches wins. */
+/** The kinds of attachment: files other than logs that serve as evidence. The first that matches wins. */
 export const ATTACHMENT_FORMATS = {
   'jvm-crash': {
     title: () => t('JVM crash report (hs_err)'),

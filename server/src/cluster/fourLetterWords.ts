@@ -18,7 +18,7 @@ export interface AnsweredValue {
 
 const MODES = /^(?:leader|follower|observer|standalone|read-only)$/;
 
-/** Whether outputs show different roles, so that they may be those of several servers. */
+/** Whether pasted `srvr` or `mntr` output shows different modes, so that it may be from several servers. */
 export function hasSeveralModes(lines: readonly string[]): boolean {
   const modes = lines.flatMap((line) => /^(?:Mode:|zk_server_state)\s+(\S+)$/.exec(line)?.[1] ?? []);
   return new Set(modes).size > 1;

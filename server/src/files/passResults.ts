@@ -37,7 +37,7 @@ async function read<Name extends PassName>(
 ): Promise<PassResult<Name>> {
   const { dialect } = log;
   const pass: Pass<PassResult<Name>> = passes[name];
-  // A thread detects the dialect from the file alone, so it would miss corrected stamps.
+  // A worker thread detects the dialect from the file alone, so it would miss `restamp`'s corrections.
   const fromThread =
     dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control);
   return (

@@ -4,7 +4,7 @@ import type { LogRecord } from '../log/record.ts';
 import { type LineMapping, mappedDialect } from './mappedDialect.ts';
 import { restoreLine, restoreLineBytes, mayBeAltered } from './restoreLine.ts';
 
-/** How many lines are compared. */
+/** How many altered lines are parsed in both forms, raw and restored, to see whether they differ. */
 const MAX_COMPARED_LINES = 200;
 
 /**
@@ -48,7 +48,7 @@ const isSameRecord = (first: LogRecord | undefined, second: LogRecord | undefine
   first?.level === second?.level &&
   restoreLine(first?.message ?? '').text === restoreLine(second?.message ?? '').text;
 
-/** The codes with which grep ends a match and ripgrep starts one. */
+/** The ANSI colour codes with which grep ends a match and ripgrep starts one. */
 const MATCH_CODES = ['\x1b[m\x1b[K', '\x1b[0m\x1b[1m\x1b[31m'];
 
 /**

@@ -32,8 +32,8 @@ export async function withNotJoined(
     existingIncidents,
     cluster,
   );
-  // A wait that is only suspected is dropped if another server was unavailable then, because healthy servers
-  // also warn about such a peer.
+  // A wait with no evidence that the server was unavailable (`shownBy: 'nothing'`) is dropped if another
+  // server was unavailable then, because healthy servers also warn about such a peer.
   const explained = [
     ...evident,
     ...existingIncidents.flatMap(({ primary, outages }) => (primary.dropout ? [] : outages)),
@@ -58,7 +58,7 @@ export async function withNotJoined(
   const diagnosedWaits = [...evident, ...(await diagnoseWaits(suspected, existingIncidents, cluster))].filter(
     (wait) => !isDropout(wait),
   );
-  // Each failed attempt to join looks like a dropout in an excerpt.
+  // In an excerpt, each failed attempt to join looks like a dropout (a lost connection to the leader).
   const isJoinAttempt = ({ outages }: DiagnosedIncident): boolean =>
     outages.every(
       (outage) => outage.cause.isSymptom && diagnosedWaits.some((wait) => isPartOf(outage, wait)),

@@ -1,6 +1,6 @@
 /**
- * The kinds of span that get a colour. The grammars can produce all but the last two, which require parsing
- * values.
+ * The kinds of span that get a colour. The TextMate grammars can produce all but the last two, which require
+ * parsing values.
  */
 export const COLOUR_KINDS = [
   'timestamp',

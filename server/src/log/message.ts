@@ -15,8 +15,8 @@ export interface MessageTrace {
   /** Identifies the message, and is the same in both servers' logs. A key with two causes is unusable. */
   readonly key: string;
   /**
-   * The keys of the messages that opened its connection. If one has two causes, this key is ambiguous and
-   * unusable.
+   * The keys of the messages that opened the connection on which this one was sent. If one of those has two
+   * causes, this key is ambiguous and unusable.
    */
   readonly openedBy?: readonly string[];
   readonly stamp: Stamp;
@@ -32,7 +32,10 @@ export interface SocketEnd {
   readonly stamp: Stamp;
 }
 
-/** Collects the traces of messages from the records of one log, given in file order. Some are added only after a later record. */
+/**
+ * Collects the traces of messages from the records of one log, given in file order. Some are added only after
+ * a later record.
+ */
 export interface MessageCollector {
   add(record: LogRecord): void;
   /** All traces so far, unordered. */

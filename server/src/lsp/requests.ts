@@ -50,8 +50,8 @@ import {
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 
 /**
- * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the error
- * is shown to the user.
+ * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
+ * error is shown to the user.
  */
 export interface Request {
   readonly handler: Handler;

@@ -13,7 +13,7 @@ const MAX_RECENT = 16;
  * unless the receiver asks for it.
  */
 const DUPLICATE_WINDOW_MICROS = 1_000;
-/** The same limit for a packet with an IP id. The id identifies it, so it may have waited in a queue. */
+/** The window for a packet with an IP id. The id identifies a duplicate even after a delay in a queue. */
 const DUPLICATE_WITH_ID_WINDOW_MICROS = 100_000;
 
 /** The tracked state of one direction of a connection. */

@@ -190,8 +190,9 @@ export function blockOfPacket({ packets, count }: PacketIndex, packet: number): 
 }
 
 /**
- * Returns a key for a packet in a partial index, where its absolute number is unknown. The key is its block's
- * offset plus its number within the block. It is unique, because every packet takes more than one byte.
+ * Returns a key for a packet, for an index of part of a file, where absolute packet numbers are unknown. The
+ * key is its block's offset plus its number within the block. It is unique, because every packet takes more
+ * than one byte.
  */
 export function packetKey(index: PacketIndex, packet: number): number {
   const block = blockOfPacket(index, packet);

@@ -56,7 +56,7 @@ export class LinePrinter {
     this.#lineBytes = lineBytes;
   }
 
-  /** Prints a TCP segment, and what was read of its data. */
+  /** Prints a TCP segment, and the ZooKeeper message decoded from its payload, if any. */
   printSegment(
     frame: FrameReader,
     segment: Segment,

@@ -30,7 +30,7 @@ export interface ClientLines {
 export const clientLines: Pass<ClientLines> = { urgency: 'soon', read: readClientLines };
 
 const MAX_LINES = 50_000;
-/** How many consecutive ambiguous lines are kept. */
+/** How many consecutive ambiguous lines, which other programs may write too, are kept. */
 const MAX_AMBIGUOUS = 2_000;
 /** How many bytes are read for a line and those below it. */
 const MAX_BYTES = 4_096;
@@ -104,7 +104,10 @@ function lineEnd(bytes: Uint8Array, from: number): number {
 
 const portOf = (address: string): string => address.slice(address.lastIndexOf(':'));
 
-/** Keeps an ambiguous line only if its library is in the log, and its port is one that led to a session. */
+/**
+ * Drops ambiguous lines that are probably another program's. One is kept only if the log has unambiguous
+ * lines of its client library, and any port in it is 2181 or led to a session.
+ */
 function withoutUnrelated(lines: readonly DatedClientLine[]): DatedClientLine[] {
   const libraries = new Set(lines.flatMap(({ isAmbiguous, library }) => (isAmbiguous ? [] : [library])));
   if (libraries.size > 0) libraries.add(undefined);

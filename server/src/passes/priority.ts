@@ -13,7 +13,7 @@ export function setLowPriority(low: boolean): void {
     setPriority(low ? PRIORITY_BELOW_NORMAL : PRIORITY_NORMAL);
     isLow = low;
   } catch {
-    // The thread works with its usual priority.
+    // The thread keeps its current priority.
   }
 }
 

@@ -14,8 +14,8 @@ export interface RolesInTable extends CollectedRoleChanges {
 }
 
 /**
- * Derives the role changes of a server from the rows of its table in file order, and from the last timestamp
- * before each start.
+ * Derives the role changes of a server from the rows of its message table, given in file order.
+ * `stampsBefore` maps the byte offset of each process start to the last timestamp before it.
  */
 export function rolesInTable(
   rows: readonly TableRow[],

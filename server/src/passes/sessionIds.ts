@@ -18,7 +18,7 @@ export class SessionIds {
     return new SessionIds(all, await hashesOf(all));
   }
 
-  /** Takes ids in ascending order with their {@link hashesOf}. */
+  /** Wraps ids that are already sorted. `hashes` is the result of {@link hashesOf} for them. */
   static from(all: BigUint64Array, hashes: Float64Array): SessionIds {
     return new SessionIds(all, hashes);
   }
@@ -124,7 +124,7 @@ async function unionOfAll(lists: readonly BigUint64Array[]): Promise<BigUint64Ar
   return runs[0] ?? new BigUint64Array();
 }
 
-/** More than the number of ids in any logs. A hash times this is still a safe integer. */
+/** The number of ids that can be found by hash. A 32-bit hash times this is still a safe integer. */
 const INDEX_RANGE = 2 ** 21;
 const BUCKETS = 64;
 const BUCKET_BITS = 26;
@@ -158,7 +158,7 @@ export async function hashesOf(ids: BigUint64Array): Promise<Float64Array> {
   return keys;
 }
 
-/** Reads the low and the high half of each id. Little-endian, as all machines that Node runs on. */
+/** Views each id as its low and its high 32 bits. Assumes a little-endian machine. */
 export const halvesOf = (ids: BigUint64Array): Uint32Array =>
   new Uint32Array(ids.buffer, ids.byteOffset, 2 * ids.length);
 

@@ -31,10 +31,11 @@ type FileJob = LogLocation &
       }
     | ({ readonly kind: 'buildTimeIndex'; readonly from: BlockStart } & LogJob)
     | { readonly kind: 'find'; readonly needles: readonly Uint8Array[]; readonly searchRange: SearchRange }
+    /** Runs a pass. `before` is its serialised earlier result, from which it may resume. */
     | ({ readonly kind: 'pass'; readonly pass: PassName; readonly before?: Uint8Array | undefined } & LogJob)
   );
 
-/** The first `size` bytes of a file, if it is still read by the dialect with this name. */
+/** A job on the first `size` bytes of a file. It fails if the file no longer has the named dialect. */
 interface LogJob {
   readonly dialect: string;
   readonly size: number;
@@ -77,8 +78,8 @@ const MAX_LINES = 4_000;
 export interface WorkerData {
   readonly kernel: WebAssembly.Module;
   /**
-   * Whether it runs at a lower priority than the thread that answers. Searches never do, because the user is
-   * waiting.
+   * Whether jobs run at a lower priority than the thread that answers requests. Searches are exempt, because
+   * the user is waiting.
    */
   readonly isLowPriority: boolean;
 }
@@ -188,10 +189,7 @@ async function find(
   return { ...(await findText(source, needles, onLines, control, searchRange)), lines };
 }
 
-/**
- * Returns the buffers of all columns in an answer, which are transferred to the other thread instead of
- * copied.
- */
+/** Returns the buffers of the typed arrays in an answer, which are transferred instead of copied. */
 function buffersOf(answer: unknown): ArrayBuffer[] {
   if (ArrayBuffer.isView(answer)) return [answer.buffer as ArrayBuffer];
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) return [];

@@ -20,7 +20,11 @@ const MS_PER_SECOND = 1000;
 
 export const isPlausibleSecond = (second: number): boolean => second >= FIRST_SECOND && second <= LAST_SECOND;
 
-/** Measures and prints the frames of one host (`Metric` of tcpmon's proto/tcpmon.proto) as tcpmon exports them. */
+/**
+ * Prints the frames of one host as tcpmon exports them, or measures that text without printing it. A frame is
+ * a `Metric` of tcpmon's proto/tcpmon.proto. Its `kind` is 1 for sockets, 2 for interfaces and 3 for the
+ * host.
+ */
 export class FramePrinter {
   readonly #printers: Readonly<Record<FrameKind, ItemPrinter>>;
   readonly #hostTag: Uint8Array;
@@ -38,12 +42,15 @@ export class FramePrinter {
     this.#printers = { 1: new SocketPrinter(hostname), 2: interfaces, 3: hosts };
   }
 
-  /** See `MeasureKernel.inputBuffer`. */
+  /** Returns a WebAssembly buffer from which frames are measured without a copy. Invalidates the last one. */
   inputBuffer(bytes: number): Uint8Array {
     return this.#loadedKernel.inputBuffer(bytes);
   }
 
-  /** See `MeasureKernel.measureFrames`. */
+  /**
+   * Measures frames with the WebAssembly fast path, up to the first that it cannot handle. Returns the number
+   * of bytes consumed.
+   */
   measureOrdinary(
     bytes: Uint8Array,
     parts: FrameParts,
@@ -61,8 +68,8 @@ export class FramePrinter {
   }
 
   /**
-   * Checks every field of a frame's body, and measures its items into `parts`. Rejects with {@link MalformedError}
-   * when the body is damaged, or with the signal's reason.
+   * Checks every field of a frame's body, and measures its items into `parts`. Rejects with {@link
+   * MalformedError} when the body is damaged, or with the signal's reason.
    */
   async measure(body: Uint8Array, parts: FrameParts, yielder: Yielder): Promise<MeasuredFrame> {
     try {

@@ -79,7 +79,10 @@ class FrameWalker {
     }
   }
 
-  /** Visits the next frame and the ordinary ones after it in the buffer; false when the next frame is damaged. */
+  /**
+   * Visits the next frame, and any buffered frames after it that the WebAssembly fast path can measure.
+   * Returns false if the next frame is damaged.
+   */
   async #visitNext(): Promise<boolean> {
     const reader = this.#reader;
     const length = bodyLength(await reader.peek(FRAME_HEADER_BYTES));

@@ -29,8 +29,8 @@ export async function detectInArchive(path: string, settings: Settings): Promise
 }
 
 /**
- * Whether a file is a JSON or CSV export. A log that is merely reordered keeps its name, and is detected
- * directly.
+ * Whether a file is a JSON or CSV export. A newest-first log is converted too, but keeps its name, and does
+ * not count.
  */
 const isExport = (file: LogFile | Unusable): boolean =>
   file.convertedUri !== undefined &&
@@ -70,7 +70,7 @@ async function detectionOf(log: LogFile, clocks: Awaited<ReturnType<typeof clock
   };
 }
 
-/** Describes a file that is not a log. One that is used as evidence has a format. */
+/** Describes a file that is not a log. An attachment, such as a thread dump, has its kind as `format`. */
 export const nonLogDetection = ({ uri, reason, attachment }: Unusable): Detection => ({
   file: displayPath(uri),
   format: attachment?.kind ?? null,
@@ -87,6 +87,7 @@ export interface Detection {
   confidence: number;
   dialect: string | null;
   reason: string;
+  /** Why other formats did not accept the file. */
   refusals: { format: string; reason: string }[];
   /** Notes on damage to the file, or on what it is used for. */
   notes?: readonly string[];

@@ -8,8 +8,8 @@ import { BufferedReader } from './bufferedReader.ts';
 import { Damaged, LimitReached } from './limits.ts';
 
 /**
- * The input piece size, which is smaller near the end. The decoder discards the output of a piece in which it
- * finds damage.
+ * How many bytes are fed to the decoder at once. Pieces are smaller near the end, because the decoder
+ * discards the output of a piece in which it finds damage.
  */
 const PIECE_BYTES = 4 << 10;
 const LAST_PIECE_BYTES = 64;
@@ -40,7 +40,7 @@ export async function* unpackXz(source: ByteSource, control: TaskControl): Async
 /** Streams the bytes of a source piece by piece. */
 class CompressedPieces {
   readonly stream: ReadableStream<Uint8Array>;
-  /** The system's error, which the decoder would hide. */
+  /** The I/O error from reading the source, which the decoder would hide. */
   problem: Error | undefined;
 
   constructor(source: ByteSource, end: number, { progress }: TaskControl) {

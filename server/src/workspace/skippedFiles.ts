@@ -6,7 +6,10 @@ import { MAX_NOTES_BYTES } from '../files/excerpts/notesLog.ts';
 import { alreadyRead } from '../files/passResults.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Names the files that a limit kept from being read. That is known once the servers have been identified. Never rejects. */
+/**
+ * Returns notes on the files that were not read because of a limit. They are complete only once the servers
+ * have been identified. Never rejects.
+ */
 export async function skippedFileNotes({ isCut, otherLogs, notes, nameOf }: Snapshot): Promise<string[]> {
   const skipped = isCut ? [t('Only the first {0} files of a folder were read.', MAX_FILES)] : [];
   const unsearched = otherLogs.filter(

@@ -3,7 +3,10 @@ import { clientBugs } from './clientBugs.ts';
 import { dataBugs } from './dataBugs.ts';
 import { joiningBugs } from './joiningBugs.ts';
 
-/** The bugs by their headings in docs/causes.md. Their versions are from the source at each release tag. */
+/**
+ * The known bugs, grouped by their headings in docs/causes.md. The affected versions come from ZooKeeper's
+ * source at each release tag.
+ */
 export const bugGroups: Readonly<Record<string, readonly BugDefinition[]>> = {
   'Data and starting': dataBugs,
   'Syncing and elections': joiningBugs,

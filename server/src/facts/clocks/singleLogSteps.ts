@@ -13,7 +13,7 @@ import type { Omissions } from '../omissions.ts';
 export interface SingleLogStep {
   /** Negative if the clock was set back. */
   readonly byMs: number;
-  /** The last record before the step, and the first one after it. */
+  /** The step happened after `after` and before `before`, the times of the records on either side of it. */
   readonly after: Instant;
   readonly before: Instant;
   readonly location: LineLocation & { readonly byteOffset: number };
@@ -29,7 +29,10 @@ const MAX_JUMPS = 32;
 /** The fastest rate at which a slewed wall clock drifts from the uptime. chrony's limit is one twelfth. */
 const MAX_SLEW = 1 / 12;
 
-/** Finds where the dates of a GC log jump relative to the JVM's uptime, which no clock change affects. Never rejects. */
+/**
+ * Finds where the dates of a GC log jump relative to the JVM's uptime, which no clock change affects. Never
+ * rejects.
+ */
 export async function uptimeSteps(log: LogFile, clock: Clock): Promise<SingleLogStep[]> {
   if (!log.dialect.hasPauses || log.dating || log.quoted || log.dialect.timeBase !== 'utc') return [];
   const blocks = await blocksWithJumps(log).catch(() => []);
@@ -57,7 +60,9 @@ export async function uptimeSteps(log: LogFile, clock: Clock): Promise<SingleLog
   });
 }
 
-/** Reads the blocks of a GC log around which its dates and its uptime move apart. They are found by bisection. */
+/**
+ * Reads the blocks of a GC log around which its dates and its uptime move apart. They are found by bisection.
+ */
 async function blocksWithJumps(log: LogFile): Promise<CachedBlock[]> {
   const { count, setbacks } = await log.timeIndex();
   const suspects: number[] = [];
@@ -99,7 +104,7 @@ async function jvmStartAt(log: LogFile, index: number, count: number): Promise<n
 }
 
 /**
- * Timestamps that go back further come from files that were concatenated out of order, or from a change of
+ * The largest step back. Larger ones come from files that were concatenated out of order, or from a change of
  * the time zone.
  */
 const MAX_STEP_BACK_MS = 14 * 60_000;

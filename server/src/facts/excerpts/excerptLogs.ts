@@ -16,9 +16,9 @@ export interface ExcerptLogs {
   readonly fragments: readonly DatedLog[];
 }
 
-/** A log that ends this soon after the leader was lost was cut off there, in ms. */
+/** A log that ends within this many ms after the loss of the leader counts as an excerpt. */
 const CUT_OFF_MS = 5_000;
-/** One match of grep with its context is smaller than this. */
+/** A single grep match with its context lines is smaller than this. */
 const MAX_MATCH_BYTES = 16 << 10;
 
 /** Finds the server logs that are excerpts or fragments. */

@@ -8,7 +8,7 @@ import { middleOf, packetVerdicts } from './packetVerdicts.ts';
 import { quorumPortsOf } from './quorumPorts.ts';
 import { readSegments } from './readSegments.ts';
 
-/** Packets are read for at most this many spans of an ensemble. */
+/** The maximum number of suspected freezes per ensemble that are checked against packet captures. */
 const MAX_SPANS = 100;
 
 /** The packet captures of an ensemble; none if there is too much to decompress. */

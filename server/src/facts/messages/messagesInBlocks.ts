@@ -21,7 +21,7 @@ const MAX_SEARCHED_BLOCKS = 512;
 /** With more texts than this, parsing a whole block is faster than looking for each. */
 const MAX_TEXTS = 12;
 
-/** Kinds or scanned exceptions, or every warning and error. */
+/** What to find: a list of message kinds or texts from `SCANNED_EXCEPTIONS`, or every warning and error. */
 export type WantedKinds = readonly string[] | 'warnings';
 
 /** A superset of the wanted records. `unread` is the period in which some may be missing. */

@@ -27,7 +27,10 @@ export interface WarningGroup {
 const STEP_BLOCKS = 32;
 /** How many of a server's newest blocks are searched: 64 MiB or more. */
 const MAX_BLOCKS = 2_048;
-/** After this many records of a server, only errors are searched for. After as many errors, the search ends. */
+/**
+ * After this many warnings of one server, only errors are searched for. After as many errors, the search
+ * ends.
+ */
 const MAX_WARNINGS = 5_000;
 const MAX_TEMPLATE = 200;
 
@@ -120,16 +123,19 @@ async function* newestFirst(
   }
 }
 
-/** A word with a digit is a number, an id, an address or a name that varies. */
+/** Matches a word. One that contains a digit is a number, id, address or name that varies, and is masked. */
 const WORD = /[\w.:/%@<>-]+/g;
 
-/** `DIGEST-MD5`, `X509Util`. */
+/** Matches a fixed name with a digit, which is not masked: `DIGEST-MD5`, `X509Util`. */
 const NAME_WITH_DIGIT = /^[a-zA-Z.-]{0,80}[A-Z]\d{1,3}[a-zA-Z]{0,40}[.:]?$/;
 
 const maskWord = (word: string): string =>
   /\d/.test(word) && !NAME_WITH_DIGIT.test(word) ? `…${/[.:]$/.exec(word)?.[0] ?? ''}` : word;
 
-/** A text with `…` for what varies. Secrets are masked first, because the name that marks one may be replaced. */
+/**
+ * Replaces the varying words of a text with `…`. Secrets are masked first, because the key that identifies a
+ * secret may itself be replaced.
+ */
 export const maskedText = (text: string): string =>
   maskSecrets(text.slice(0, 2 * MAX_TEMPLATE))
     .replace(WORD, maskWord)

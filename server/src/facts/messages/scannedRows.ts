@@ -22,17 +22,14 @@ export async function scannedRows(
   return rowsOf(table, kinds).filter(({ stamp }) => Number.isFinite(stamp));
 }
 
-/**
- * The time from the start of a log to where its message table becomes complete. Before that, it has only a
- * sample.
- */
+/** Returns the period at the start of a log for which its message table keeps only a sample of the rows. */
 export function spanBefore({ stamp }: Truncation, { log, clock }: DatedLog): Interval {
   const first = log.timeIndexIfBuilt?.()?.range?.min ?? log.compressed?.firstStamp;
   const to = clock.toInstant(stamp);
   return { from: instant(Math.min(to, first === undefined ? -Infinity : clock.toInstant(first))), to };
 }
 
-/** The spans in which the tables of some scanned logs have only a sample of one kind. */
+/** Returns the periods in which messages of one kind were only sampled. Logs not yet scanned are skipped. */
 export const sampledSpans = (logs: readonly DatedLog[], kind: ScannedKind): Interval[] =>
   logs.flatMap((datedLog) => {
     const table = alreadyRead(datedLog.log, 'scanLog')?.table;

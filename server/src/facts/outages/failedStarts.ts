@@ -49,10 +49,10 @@ export function failedJoins({ server, from, to }: ServerOutage): TroubleMessage[
 export const isFailedFollowAttempt = (period: RolePeriod, { timeoutMs }: Server): boolean =>
   period.role === 'following' && !isServing(period) && period.to - period.from <= 3 * timeoutMs;
 
-/** A process ends this soon after the failure that ends it, in ms. */
+/** The longest time between a fatal error and the exit of the process, in ms. */
 const ENDING_MS = 2_000;
 
-/** The failure with which a process exited, while its server was unavailable for another cause. */
+/** Finds the error that made a process exit during an outage that had begun for another reason. */
 export function exitFailureDuring({ server, nextRole, from, to }: ServerOutage): TroubleMessage | undefined {
   if (nextRole.role === 'down' || nextRole.role === 'starting') return undefined;
   const down = periodsBegunIn(server, 'down', { from, to }).find((period) => period.from > from);

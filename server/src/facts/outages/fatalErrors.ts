@@ -54,7 +54,7 @@ export const errorsDuring = cached(async (outage: ServerOutage): Promise<FatalEr
 });
 
 export const NO_SNAPSHOT = /No snapshot found, but|Not able to find valid snapshots/;
-/** How long before a failure the snapshots are searched if the start is not logged, in ms. */
+/** How far before a failure to search for invalid snapshots if the process start is not logged, in ms. */
 const LOADING_MS = 60_000;
 /** The records about one failure follow each other within this time, in ms. */
 const SAME_FAILURE_MS = 2_000;

@@ -22,7 +22,7 @@ export interface LoggedPause {
 
 /** Pauses in a span of one log. */
 export interface PauseSearchResult {
-  /** Those that are long enough, in time order. Only stalls of single threads overlap. */
+  /** The pauses of at least {@link MIN_PAUSE_MS}, in time order. Only stalls of single threads overlap. */
   readonly pauses: readonly LoggedPause[];
   /** How many pauses of any length were read. */
   readonly examinedCount: number;
@@ -34,17 +34,19 @@ export interface PauseSearchResult {
 export const MIN_PAUSE_MS = 50;
 /** Shorter pauses are routine, in ms. */
 export const MIN_LONG_PAUSE_MS = 500;
-/** The maximum number of blocks that one query reads: 16 MiB. */
+/** The maximum number of blocks that one query reads: about 8 MiB. */
 const MAX_BLOCKS = 256;
 /** The maximum number of cached blocks for each log. */
 const MAX_CACHED = 4096;
-/** How much the times of two lines about the same pause may differ: its own line and the safepoint's. In ms. */
+/**
+ * How much the times of two lines about the same pause may differ: its own line and the safepoint's. In ms.
+ */
 const TOLERANCE_MS = 5;
 
 interface BlockPauses {
   readonly pauses: readonly LoggedPause[];
   readonly examinedCount: number;
-  /** Whether it prints a long duration, of a pause or of anything else. */
+  /** Whether the block matches {@link LONG_DURATION}, so that it may contain a long pause. */
   readonly isCandidate: boolean;
 }
 
@@ -52,8 +54,9 @@ const pausesByBlock = cached(() => new Map<number, BlockPauses>());
 const blocksWithoutLongPause = cached(({ count }: TimeIndex) => new Uint8Array(count));
 
 /**
- * Finds the pauses of at least {@link MIN_PAUSE_MS} in a span of a log. It reads the blocks of the span and their neighbours, since a pause is
- * logged at one of its ends. Each block is decoded once, until the file changes. Rejects with an I/O error.
+ * Finds the pauses of at least {@link MIN_PAUSE_MS} in a span of a log. It reads the blocks of the span and
+ * their neighbours, since a pause is logged at one of its ends. Each block is decoded once, until the file
+ * changes. Rejects with an I/O error.
  */
 export async function findPauses(
   log: LogFile,
@@ -81,8 +84,9 @@ const LONG_DURATION =
   /(?<![\d.,[]|Application time: )(?:(?:[1-9]\d{0,9}(?:[.,]\d{1,20})?|0[.,][4-9]\d{0,20}) ?s|(?:[4-9]\d\d|\d{4,12})(?:[.,]\d{1,20})? ?ms)|Total: \d{9}/;
 
 /**
- * Finds the pauses of at least {@link MIN_LONG_PAUSE_MS} in a span of any length. Only blocks that print a long duration are decoded, the newest
- * `maxBlocks` of them. `unreadUntil` is set if there are more. Rejects with an I/O error.
+ * Finds the pauses of at least {@link MIN_LONG_PAUSE_MS} in a span of any length. Only blocks that print a
+ * long duration are decoded, the newest `maxBlocks` of them. `unreadUntil` is set if there are more. Rejects
+ * with an I/O error.
  */
 export async function findLongPauses(
   log: LogFile,

@@ -12,13 +12,13 @@ export interface SlowPing extends Interval {
 }
 
 export interface SlowPings {
-  /** Those that no pause of the JVM explains, slowest first. */
+  /** The slow replies that no pause of the JVM explains, slowest first. */
   readonly pings: readonly SlowPing[];
   /** How many of the sessions in the logged pings share their Java hash code with another one. */
   readonly collidingSessions: number;
 }
 
-/** A reply normally takes under a millisecond. In ms. */
+/** A reply counts as slow from this many ms. It normally takes under one. */
 const MIN_SLOW_MS = 200;
 
 /** Finds the slow ping replies that a patched build logs as `ping() takes`. */

@@ -10,7 +10,10 @@ export interface PeerAddress {
 
 export const WILDCARD = '0.0.0.0';
 
-/** Finds the last address in a text: `zk1:3888`, `/10.0.0.1:3888`, `zk1/10.0.0.1:3888`, `zk1/<unresolved>:3888`. */
+/**
+ * Finds the last address in a text: `zk1:3888`, `/10.0.0.1:3888`, `zk1/10.0.0.1:3888`,
+ * `zk1/<unresolved>:3888`.
+ */
 export function lastAddressIn(text: string): PeerAddress | undefined {
   for (const word of text.split(/[\s,|]/).reverse()) {
     const [, hosts, port] = /^([\w.:/<>[\]%-]{1,300}):(\d{1,5})\.?$/.exec(word) ?? [];

@@ -2,12 +2,14 @@ import { type Cluster, isServing } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { type Dial, failureOf } from './dials.ts';
 
-/** A server that looks for a leader retries at least once a minute, in ms. */
+/**
+ * The longest gap between retries, in ms. A server that looks for a leader retries every minute or sooner.
+ */
 const RETRY_MS = 70_000;
 
 /**
- * Finds the failures to reach a peer with which the only log ends, if that log shows no role. A few pasted
- * lines show the error, but not whether the server was unavailable.
+ * Finds failed connections to peers at the end of a pasted log. Applies only if there is a single server and
+ * its log never shows it serving: a few lines show the error, but not whether there was an outage.
  */
 export async function lastFailures({ servers, span }: Cluster, failure: Dial['failure']): Promise<Message[]> {
   const [server, other] = servers;

@@ -4,7 +4,7 @@ import type { ServerOutage } from '../outages/outages.ts';
 import { joinLogOf, filterByKind, peerIdOf, fullText } from './joinLog.ts';
 import { serverWithId } from './peers.ts';
 
-/** One attempt to sync a learner, in the log of one end. */
+/** One attempt to sync a learner, as the leader's or the learner's log shows it. */
 export interface Sync {
   readonly learner: Server;
   readonly start: Message;
@@ -14,7 +14,9 @@ export interface Sync {
 
 const GAVE_UP = /Waiting for a quorum of followers|initTicks/;
 
-/** Finds the syncs that a leader ended with a timeout, where the server of the outage is either end. */
+/**
+ * Finds the syncs that a leader ended with a timeout. The outage's server may be the leader or the learner.
+ */
 export async function abandonedSyncs(outage: ServerOutage, cluster: Cluster): Promise<Sync[]> {
   const { own, others } = await joinLogOf(outage, cluster);
   const syncs: Sync[] = [];
@@ -53,7 +55,7 @@ export async function abandonedSyncs(outage: ServerOutage, cluster: Cluster): Pr
   return syncs.filter(isOwn);
 }
 
-/** Finds the syncs in a learner's own log, each up to the first message of some kinds. */
+/** Finds the syncs in a learner's own log. Each ends at the first message of one of `endKinds`. */
 export async function ownSyncs(
   outage: ServerOutage,
   cluster: Cluster,

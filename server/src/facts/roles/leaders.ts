@@ -44,7 +44,9 @@ export function nextLeaderAt(cluster: Cluster, after: number): number {
   return all[bisect(all.length, (index) => (all[index]?.from ?? Infinity) > after)]?.from ?? Infinity;
 }
 
-/** How long each leadership overlaps a span, in ms. A leader is assumed to keep leading after its log ends. */
+/**
+ * How long each leadership overlaps a span, in ms. A leader is assumed to keep leading after its log ends.
+ */
 export const leadershipOverlaps = (
   { from, to }: Interval,
   cluster: Cluster,

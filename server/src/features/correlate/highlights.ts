@@ -9,7 +9,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 
-/** The rank of each kind of trouble as an explanation. Causes weigh more than symptoms. */
+/** How well each category of message explains an event. Causes weigh more than symptoms. */
 const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {
   'disk-full': 100,
   'out-of-memory': 100,

@@ -24,14 +24,14 @@ const MAX_MESSAGES = 3;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /**
- * The start of a freeze or crash is often taken from the last line before it, so a line this close is not a
- * precursor.
+ * A line this shortly before an incident is not a precursor, because the start of a freeze or crash is often
+ * taken from the last line logged.
  */
 const LAST_LINE_MS = 250;
 
 /**
- * Finds what the occurrences of a recurrence have in common, the strongest trait first. `skipped` has the
- * logs that were too large or too many to compare. Rejects with the signal's reason.
+ * Finds what the occurrences of a recurring incident have in common, the strongest trait first. `skipped` has
+ * the logs that were too large or too many to compare. Rejects with the signal's reason.
  */
 export async function findCommonTraits(
   occurrences: readonly Incident[],
@@ -59,7 +59,8 @@ export async function findCommonTraits(
       leadTimes.length / 2;
   const precursors = findPrecursors(messages, comparison)
     .filter((precursor) => !isPartOfIncident(precursor))
-    // One job logs many lines, so keep one precursor per log, besides the known events.
+    // A periodic job logs many different lines, so keep one precursor per log. Known events, such as a
+    // snapshot or a purge, are all kept.
     .filter(
       ({ message }, index, candidates) =>
         message.event ?? candidates.findIndex((other) => other.message.log === message.log) === index,
@@ -73,7 +74,7 @@ export async function findCommonTraits(
   return { traits: traits.filter((trait) => trait !== undefined), skipped };
 }
 
-/** Returns the dated logs without gaps: those of the server's host first, then by increasing size. */
+/** Returns the logs that have dates and are not excerpts: the server's own first, then smallest first. */
 function comparableLogs(
   logs: readonly DatedLog[],
   server: Server | undefined,

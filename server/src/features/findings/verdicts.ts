@@ -6,7 +6,7 @@ import { paragraph, formatRoughly } from './sentences.ts';
 
 type Judgement = Pick<Change, 'verdict' | 'verdictWords' | 'observedAfterMs'>;
 
-/** The data on a recurring fault from which the effect of a change is judged. */
+/** The history of a recurring fault, used to judge whether an operator's change had an effect on it. */
 export interface Observation {
   /** When the occurrences began, in order. Empty if nothing recurs. */
   readonly starts: readonly number[];
@@ -36,8 +36,9 @@ interface Period {
 }
 
 /**
- * Judges changes, given in time order, with the exact test for two Poisson rates. The rate from a change to
- * the next one is compared with the earlier rate, counted from the last change that had an effect.
+ * Judges an operator's changes, given as times in ascending order, with the exact test for two Poisson rates.
+ * The rate from a change to the next one is compared with the earlier rate, counted from the last change that
+ * had an effect.
  */
 export function judgeChanges(instants: readonly number[], observation: Observation): Judgement[] {
   const { starts, covered, isExcerpt, lookalikes, end } = observation;
@@ -149,7 +150,7 @@ function judgeByRates(situation: Situation): VerdictWithText {
   ];
 }
 
-/** Judges a change after which the recurrence was not seen. */
+/** Judges a change after which the fault did not occur again. */
 function judgeWithoutOccurrences({
   before,
   after,

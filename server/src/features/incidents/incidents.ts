@@ -51,8 +51,8 @@ import { withUndated } from './undated.ts';
 
 interface IncidentsOptions extends IncidentsParams {
   /**
-   * Skips the patterns of repeated warnings if every incident has a cause. They are slow to find, and would
-   * not be shown.
+   * Skips the slow search for repeated warnings when they would not be shown, such as when every incident has
+   * a cause.
    */
   readonly isBrief?: boolean;
 }

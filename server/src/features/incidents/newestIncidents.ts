@@ -10,8 +10,8 @@ import { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolIncident, toProtocolSpan } from './incidents.ts';
 
 /**
- * The amount of unread logs from which the newest incidents are shown first. Smaller logs are read completely
- * in about the same time.
+ * With at least this many unread bytes, the newest incidents are shown first. Smaller logs can be read
+ * completely in about the time that this preview takes.
  */
 const MIN_UNREAD_BYTES = 1e9;
 /** How much of each server's logs is read. */
@@ -27,8 +27,8 @@ export const isSlowToAnalyse = ({ logs }: Snapshot): boolean =>
   MIN_UNREAD_BYTES;
 
 /**
- * Finds the incidents in the newest `bytes` of each server's logs. Returns undefined if the newest log of a server is still compressed. Rejects
- * with an I/O error or the signal's reason.
+ * Finds the incidents in the newest `bytes` of each server's logs. Returns undefined if the newest log of a
+ * server is still compressed. Rejects with an I/O error or the signal's reason.
  */
 export async function newestIncidents(
   snapshot: Snapshot,

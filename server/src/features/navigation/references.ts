@@ -34,10 +34,9 @@ export const decodedLogsToSearch = (logs: readonly LogFile[]): LogFile[] =>
   logs.filter((log) => log.decoded && log.dialect.ids !== undefined);
 
 /**
- * Finds every mention of a search target in the logs, in any spelling.
- *
- * `report` receives the matches as they are found. The result has all of them, in log order. Unreadable logs
- * are skipped. Rejects with the signal's reason.
+ * Finds every mention of a search target in the logs, in any spelling.  `report` receives the matches as they
+ * are found. The result has the first {@link MAX_REFERENCES}, in log order. Unreadable logs are skipped.
+ * Rejects with the signal's reason.
  */
 export async function findReferences(
   logs: readonly LogFile[],

@@ -44,6 +44,7 @@ export function sessionAnswer(id: bigint, fullLookup?: SessionLookup): SessionAn
 
 type RoleStartInfo = Pick<SessionAnswer, 'roleStart'> & Pick<SessionInLogs, 'noRoleStart' | 'boot'>;
 
+/** Finds when the session's server took its role. The id's timestamp bits were read from its clock then. */
 function findRoleStart(
   id: bigint,
   decoded: DecodedSessionId,
@@ -272,7 +273,7 @@ export function bootNotes(
   });
 }
 
-/** Explains in sentences what a catalogue lacks, and why. */
+/** Returns notes on clock errors, assumed time zones, and the logs or sessions that were not indexed. */
 export function catalogueNotes(catalogue: SessionCatalogue, nameOf: (uri: string) => string): string[] {
   return [
     ...clockErrorNotes(catalogue.ensemble.clocks.values()),

@@ -11,8 +11,9 @@ import { serverNameOf, sliceTitle } from './sliceTitle.ts';
 const SLICE_BYTES = 256 * 1024;
 
 /**
- * Maps locations in a decoded binary log to locations in slices of its text, because an editor can show only
- * those. `locations` must be in line order. Rejects with an I/O error or the signal's reason.
+ * Maps locations in a decoded binary log to locations in slices, the read-only documents that show parts of
+ * its text. An editor cannot show the file itself. `locations` must be in line order. Rejects with an I/O
+ * error or the signal's reason.
  */
 export async function toSliceLocations(
   log: LogFile,

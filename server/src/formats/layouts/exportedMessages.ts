@@ -4,7 +4,8 @@ import { lineOfFields, findField } from './json.ts';
 import type { JsonValue } from './jsonLine.ts';
 import { mixesServers, ServerAttribution, UNKNOWN_SERVER } from './mixedServers.ts';
 
-// Whatever its format, an export is a list of records with named fields, often the newest first.
+// Converts exports from log collectors, such as Kibana or Grafana, to log lines. In any format, an export is
+// a list of records with named fields, often the newest first.
 
 /** One message of an export. */
 export interface ExportedMessage {
@@ -13,7 +14,7 @@ export interface ExportedMessage {
   readonly source: string;
   /** When it was collected, in ISO 8601, with `Z` only if the export gives a time zone. Empty if unknown. */
   readonly timestamp: string;
-  /** The sort key: that time, or else the first date in its text. NaN if it has neither. */
+  /** The sort key: the collection time, or else the first date in the text. NaN if it has neither. */
   readonly time: number;
   /** The 0-based line of the export on which it begins, if known. */
   readonly line?: number;

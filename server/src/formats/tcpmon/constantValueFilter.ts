@@ -8,12 +8,13 @@ interface TrackedValue {
 }
 
 /**
- * Finds lines of dialect F whose value never changes for their socket, interface or host.
- * {@link ChangeTracker} reports nothing about such lines and does not depend on them, except for the first
- * line of each second of a measurement. Values are distinguished by all tags except the Process, as in
- * {@link trackedValue}. If any line is not plain (non-ASCII, damaged, with an old name, or from another
- * host), all lines are needed. It works on strings, because a loop over bytes is slow until the JIT has
- * optimised it, and this runs only once per answer.
+ * Finds the lines of a tcpmon export (dialect F) whose value never changes for their socket, interface or
+ * host. {@link ChangeTracker} reports nothing about such lines, so they need not be parsed. The first
+ * `minLines` lines of each measurement (`tcp`, `nic`, `net`) in each second are always kept. Values are
+ * distinguished by all tags except `Process`, as in {@link trackedValue}. If any line is not plain
+ * (non-ASCII, damaged, with an old field name, or from another host), all lines are kept. The filter works on
+ * strings, because a loop over bytes is slow until the JIT has optimised it, and this runs only once per
+ * answer.
  */
 export class ConstantValueFilter implements ChangeFilter {
   readonly #minLines: number;
@@ -30,6 +31,7 @@ export class ConstantValueFilter implements ChangeFilter {
    */
   #tags = '';
   #owner = '';
+  /** The previous line's measurement, by its second byte, which differs between `tcp`, `nic` and `net`. */
   #measurement = 0;
   #stamp = NaN;
   #count = 0;

@@ -1,9 +1,9 @@
 import { type Stamp, stamp as stampOf } from '../../log/instant.ts';
 
-/** A counter, or a word such as a state. */
+/** A counter, or a text value such as a TCP state. */
 export type ReadingValue = bigint | string;
 
-/** One value of a series at one second. */
+/** The value of a series, such as one socket's retransmission counter, at one second. */
 export interface SeriesReading {
   readonly stamp: Stamp;
   readonly value: ReadingValue;
@@ -140,7 +140,8 @@ const firstOf = ({ first, firstValue }: SeriesRun): SeriesReading => ({ stamp: f
 const lastOf = ({ last, lastValue }: SeriesRun): SeriesReading => ({ stamp: last, value: lastValue });
 
 /**
- * Whether a counter's `value` is between `from` and the run's first value. A word must equal one of the two.
+ * Whether a counter's `value` is between `from` and the run's first value. A text value must equal one of the
+ * two.
  */
 function isBetween(from: ReadingValue, value: ReadingValue, { firstValue: to }: SeriesRun): boolean {
   if (value === from || value === to) return true;

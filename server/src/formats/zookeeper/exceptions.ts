@@ -277,7 +277,7 @@ export const linesAfter = (lines: readonly string[], index: number): readonly st
 
 /**
  * Finds and explains an exception class on a line. Undefined if there is none. `following` are the next
- * lines.
+ * lines, whose stack frames show whether it came from file I/O.
  */
 export function exceptionOn(
   line: string,

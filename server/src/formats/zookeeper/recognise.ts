@@ -14,7 +14,9 @@ export interface ZooKeeperDetection {
   readonly name?: string;
 }
 
-/** The share of header lines that must be ZooKeeper's: if some are certainly a server's, and if none is. */
+/**
+ * The minimum share of header lines from ZooKeeper classes. It is lower if any line is certainly a server's.
+ */
 const MIN_SHARE_WITH_SERVER = 0.3;
 const MIN_SHARE_WITHOUT_SERVER = 0.9;
 
@@ -34,7 +36,7 @@ const headersAmong = (lines: readonly string[]): { readonly header: Header; read
 export function isMostlyServer(lines: readonly string[]): boolean {
   const ownedHeaders = headersAmong(lines);
   const count = (wanted: LineOwner): number => ownedHeaders.filter(({ owner }) => owner === wanted).length;
-  // The banner of a server comes from classes that clients have too.
+  // A server's startup banner is logged by classes that clients use too, so many lines may be ambiguous.
   return count('server') > count('other') && count('server') * 4 > count('ambiguous');
 }
 

@@ -109,7 +109,7 @@ function explanationOf(
     : explainMessage(classified, fields, stampOf(line), lines);
 }
 
-/** Returns the tokens, plus a fact token with `explanation` for each run of words between them. */
+/** Fills the gaps between tokens with `fact` tokens, so that hovering there shows `explanation`. */
 export function fillGapsWithExplanation(
   tokens: readonly Token[],
   line: string,
@@ -135,8 +135,8 @@ export function fillGapsWithExplanation(
 const FRAME = /^\s*(?:at [\w$.<>/@-]+\(|\.\.\. \d+ )/;
 
 /**
- * Finds the tokens on a continuation line: ids, words, text that completes the record's message, and an
- * exception class, which is explained for the class that logged the record.
+ * Finds the tokens on a continuation line: ids, known words, the rest of the message and exceptions. The
+ * explanation of an exception depends on the class that logged the record.
  */
 function continuationTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';

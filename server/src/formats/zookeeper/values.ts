@@ -50,6 +50,7 @@ const zxidIn = (radix: 10 | 16): ValueReader => ({
   },
 });
 const notAnId: ValueReader = { kind: 'other', value: () => ({ kind: 'other' }) };
+/** Reads the sessions and timeouts in the Base64 payload of a learner's ping reply. */
 const touches: ValueReader = {
   kind: 'touches',
   value: (text) => {
@@ -79,7 +80,7 @@ const PATTERNS: readonly ValuePattern[] = [
     keywords: ['closesession sessionid:0x'],
     read: session,
   },
-  // ConnectionBean: the getter has added 0x already.
+  // ConnectionBean: a doubled prefix, `0x0x…`.
   { pattern: /\b((?:0x){2}[0-9a-f]{1,16})\b/dgi, keywords: ['0x0x'], read: session },
   // Values next to ids that are not ids themselves.
   {
@@ -158,7 +159,7 @@ const PATTERNS: readonly ValuePattern[] = [
     read: zxidIn(16),
   },
   { pattern: /\bSnapshotting: ([0-9a-f]{1,16})\b/dg, keywords: ['snapshotting: '], read: zxidIn(16) },
-  // File names. Those of rotated logs look similar: `zookeeper.log.20231024`.
+  // Names of data files, such as `log.100000001`, but not of rotated logs: `zookeeper.log.20231024`.
   {
     pattern: /(?<![\w.-])(?:log|snapshot)\.([0-9a-f]{5,16})\b/dg,
     keywords: ['log.', 'snapshot.'],
@@ -220,7 +221,8 @@ const PATTERNS: readonly ValuePattern[] = [
     keywords: ['revalidating client', 'session'],
     read: session,
   },
-  // A hex number too long for the zxid of any real epoch, unless it is padded, as addresses in frames are.
+  // A hex number too long for the zxid of any real epoch, unless it is padded, as memory addresses in stack
+  // frames are.
   { pattern: /\b(0x[1-9a-f][0-9a-f]{14,15})\b/dg, keywords: ['0x'], read: bareSession },
 ];
 

@@ -20,7 +20,7 @@ export interface Neighbourhood {
   /**
    * At most `limit` records in the window, in time order with ties in file order. Severe and near ones are
    * preferred, and the nearest is always included. An event that extends into the window counts as inside.
-   * Details appear only if the window has nothing else.
+   * Detail records, such as GC phases, appear only if the window has nothing else.
    */
   readonly hits: readonly LogRecord[];
   /** How many records in the window {@link hits} leaves out. Details count only if there is nothing else. */
@@ -33,7 +33,7 @@ export interface StampWindow {
   readonly from: number;
   readonly to: number;
   readonly limit: number;
-  /** Whether records include their kind, which list rows normally omit. */
+  /** Whether to set each record's `kind`. By default, records have only what a row in a list shows. */
   readonly kinds?: boolean;
 }
 
@@ -65,19 +65,19 @@ async function readNeighbourhood(blocks: Blocks, around: StampWindow): Promise<N
 
 const purposeOf = ({ kinds }: Pick<StampWindow, 'kinds'>): Purpose | undefined => (kinds ? undefined : 'row');
 
-/** How many records are decoded for one answer. A busier window keeps those nearest to the pivot. */
+/** How many records are decoded for one answer. A busier window keeps those nearest to its `stamp`. */
 const MAX_DECODED = 20_000;
 /** How many headers are read beyond each edge of the window, because an event may extend into it. */
 const EDGE_HEADERS = 40;
 /** No event lasts this long, so headers further away are not read. */
 const MAX_DURATION_MS = 24 * 3_600_000;
-/** How many details are shown if there is nothing else. */
+/** How many detail records are shown if the window has nothing else. */
 const MAX_DETAILS = 5;
 
 interface WindowRecords {
   readonly records: LogRecord[];
   readonly total: number;
-  /** The nearest records on both sides, if both are in the window and all of it was read. */
+  /** The distances to the nearest records on both sides, if both are in the window and all of it was read. */
   readonly around?: NearestDistances | undefined;
 }
 
@@ -139,11 +139,11 @@ async function mostSevereIn(blocks: Blocks, around: StampWindow): Promise<Window
   };
 }
 
-/** How many bytes are read for one window. A wider window keeps the blocks nearest to the pivot. */
+/** How many bytes are read for one window. A wider window keeps the blocks nearest to its `stamp`. */
 const MAX_BYTES = 16 << 20;
-/** The same limit if only header lines that may show a change are kept. */
+/** The byte limit for a filtered read, which keeps only the lines that pass `Dialect.mayMatter`. */
 const MAX_BYTES_FILTERED = 192 << 20;
-/** How many of those records are decoded: four seconds of a host with 5,000 sockets. */
+/** How many records of a filtered read are decoded: four seconds of a host with 5,000 sockets. */
 const MAX_DECODED_FILTERED = 80_000;
 
 const inFileOrder = (a: HeaderPosition, b: HeaderPosition): number =>

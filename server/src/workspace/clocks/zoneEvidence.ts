@@ -16,7 +16,7 @@ const MAX_ERROR_MS = 5 * 60_000;
 
 /**
  * Infers the time zone of a server whose logs show none, from its messages with servers whose time zone is
- * known. Undefined unless they differ by a consistent multiple of 15 minutes.
+ * known. Undefined unless the clocks differ by a consistent multiple of 15 minutes.
  */
 export function zoneByMessages(
   member: Member,

@@ -14,7 +14,7 @@ export interface CandidateComparison {
   readonly isDistinct: boolean;
   /** They share an election address. */
   readonly isLinked: boolean;
-  /** A myid ran in both at the same time: two ensembles, or a duplicate myid in one. */
+  /** Both ran a server with the same myid at the same time: two ensembles, or a duplicate myid in one. */
   readonly hasDuplicateId: boolean;
   /** They give a server different addresses. */
   readonly hasOtherAddress: boolean;
@@ -68,8 +68,8 @@ const lastLogs = ({ byMyid }: Candidate, myid: number): ServerLog[] =>
 const areTwoProcesses: PairTest = (a, b) => ranConcurrently(a.activity, b.activity);
 
 /**
- * Standalone servers whose paths differ only in numbers, such as `zk1` and `zk2`, were meant to be one
- * ensemble.
+ * Whether two standalone logs are from unrelated servers. Paths that differ only in numbers, such as `zk1`
+ * and `zk2`, do not count: those servers were meant to be one ensemble.
  */
 const areTwoStandalones: PairTest = (a, b) =>
   a.location.replace(/\d+/g, '') !== b.location.replace(/\d+/g, '') &&
@@ -93,12 +93,15 @@ function addressesDiffer(a: readonly string[], b: readonly string[]): boolean {
   return !names(a).some((x) => names(b).some((y) => x === y || isShortFor(x, y) || isShortFor(y, x)));
 }
 
-/** Whether both know a full ensemble, and they share no server id. */
+/** Whether both candidates name at least three servers, and share no server id. */
 const haveDisjointIds = (large: Candidate, small: Candidate): boolean =>
   Math.min(large.addresses.size, small.addresses.size) >= MIN_ENSEMBLE_SIZE &&
   ![...small.addresses.keys()].some((myid) => large.addresses.has(myid));
 
-/** Whether a leader in `later` began an epoch that `earlier` had reached before. The epoch of an ensemble only grows. */
+/**
+ * Whether a leader in `later` began an epoch that `earlier` had reached before. The epoch of an ensemble only
+ * grows.
+ */
 function repeatsEpoch(earlier: Candidate, later: Candidate): boolean {
   const epochsOf = ({ logs }: Candidate): { epoch: number; at: number; isNew: boolean }[] =>
     logs
@@ -115,7 +118,7 @@ function repeatsEpoch(earlier: Candidate, later: Candidate): boolean {
 
 /**
  * Whether a standalone server is a member that was started without its server list. It then writes to a
- * member's folder, or is next to the members while one of them has no log.
+ * member's folder, or to a sibling folder while one of the members has no log.
  */
 function isMemberOf(ensemble: Candidate, standalone: Candidate): boolean {
   return standalone.logs.slice(-MAX_COMPARED_LOGS).some((log) => {

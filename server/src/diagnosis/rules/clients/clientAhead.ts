@@ -9,7 +9,8 @@ import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
 
 /**
- * Refusals must go on for longer than this. Within it, a lagging follower catches up, or the client moves on.
+ * Refusals count only if they last longer than this. A lagging follower catches up sooner, or the client
+ * moves to another server.
  */
 const LAG_MS = 10_000;
 const MIN_REFUSALS = 3;

@@ -48,8 +48,8 @@ export const requestTooLarge: Rule = {
 };
 
 /**
- * Whether an oversized packet came from a session. A real client's first packet is small, so one without a
- * session is a probe.
+ * Whether an oversized packet came from a session. A real client's first packet is small, so an oversized one
+ * before any session comes from a port scan or an HTTP probe.
  */
 function isFromRealSession(refusal: Message): boolean {
   const length = frameLength(refusal);

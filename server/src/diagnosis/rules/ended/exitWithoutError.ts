@@ -35,8 +35,8 @@ export async function findExitWithoutError(
 }
 
 /**
- * Returns the evidence for such an exit: the exit line or the next start, and the JVM's shutdown or else the
- * last log line.
+ * Returns the evidence for an exit without an error. It quotes the exit or the next start, and the JVM's
+ * shutdown or else the last log line.
  */
 export async function endEvidence(
   outage: ServerOutage,

@@ -113,8 +113,8 @@ async function findingOf(
 }
 
 /**
- * Brings a standalone server back into its ensemble. Its data may be the only copy, so it is emptied only if
- * there is a quorum to sync from.
+ * Advises how to bring a standalone server back into its ensemble. Its data may be the only copy, so it is
+ * emptied only if there is a quorum to sync from.
  */
 function rejoinSteps(deployment: Deployment, server: Server): Steps {
   const [name, servers] = [serverName(server), [server]];
@@ -139,8 +139,8 @@ function rejoinSteps(deployment: Deployment, server: Server): Steps {
 }
 
 /**
- * Turns standalone servers into an ensemble. The order matters: two empty servers would elect a leader, which
- * would wipe the data of the third.
+ * Advises how to turn standalone servers into an ensemble. The order matters: two empty servers would elect a
+ * leader, which would wipe the data of the third.
  */
 const formEnsemble: Advice = (deployment, servers) => [
   t('If they should be one ensemble, choose the server whose data you keep. Their data cannot be merged.'),

@@ -18,7 +18,7 @@ import type { Rule } from '../../rule.ts';
 
 /** A running client notices its read timeout within this time, even on a busy host, in ms. */
 const MIN_LATENESS_MS = 400;
-/** A client that resumes logs its lines within this time, in ms. */
+/** A client logs its lines within this many ms of resuming from a freeze. */
 const RESUME_MS = 1_500;
 
 export const clientFrozen: Rule = {
@@ -75,8 +75,8 @@ interface Freeze {
 }
 
 /**
- * Detects a freeze when the session timeout is unknown. A running Java client never waits twice as long as in
- * its first timeout.
+ * Detects a freeze when the session timeout is unknown. A running Java client never reports a silence more
+ * than twice as long as in its first read timeout.
  */
 function freezeFromLateTimeout(events: readonly ClientEvent[]): Freeze | undefined {
   // This does not hold from 3.9.3, where the logged times add up over several attempts.

@@ -22,7 +22,7 @@ export interface LegacyTraits {
   readonly startedAt: number;
 }
 
-/** The dialect of JDK 8 and earlier, in which each outermost bracket is an event. */
+/** Creates the parser for GC logs of JDK 8 and earlier, in which each outermost `[…]` is one event. */
 export function legacyDialect(traits: LegacyTraits): Dialect {
   const starts = new JvmStarts(traits.startedAt);
   const clock = (): LegacyClock => new LegacyClock(traits.timeBase, starts);
@@ -72,8 +72,8 @@ function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
 }
 
 /**
- * Returns the records of one group. All start at its header line, because a reader that walks the file sees
- * the line of a nested event as a continuation.
+ * Returns the records of one group. All are placed at its header line, because the header finder treats the
+ * line of a nested event as a continuation line.
  */
 function recordsOf(section: Section, group: LineGroup, clock: LegacyClock): LogRecord[] {
   const lines = section.lines.slice(group.from, group.from + group.endsInBracket.length).map(limitLine);

@@ -6,7 +6,10 @@ import { DECIMAL, parseDecimal, parseKilobytes, lastHeapChange, SIZE } from '../
 /** A message of the unified log, without its decorators. */
 export interface GcMessage {
   readonly gcEvent: GcEvent;
-  /** Links an announcement to its summary: the GC id, the part of a cycle and the name. */
+  /**
+   * Links the line at the start of a pause to its summary. It joins the GC id, ZGC's generation (`y`, `Y` or
+   * `O`) and the name.
+   */
   readonly key: string;
   /** Whether the message announces the start of a pause. Its timestamp is then the exact start. */
   readonly isAnnouncement: boolean;

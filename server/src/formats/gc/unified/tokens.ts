@@ -107,6 +107,7 @@ function paintGenerations(painter: TokenPainter, line: string, from: number): vo
   }
 }
 
+/** Explains the line that a pause logs when it starts, before its duration is known. */
 const explainAnnouncement = ({ title, cause }: GcEvent) => ({
   title: t('{0}: start of the pause', cause === undefined ? title : `${title} (${cause})`),
   rows: [],

@@ -16,7 +16,7 @@ export class JoinTraces {
   readonly #add: AddTrace;
   /** The last record before the learner contacted the leader. */
   #beforeContact: LogRecord | undefined;
-  /** The name of the current join, once the sync has begun. See {@link joinOf}. */
+  /** Identifies the current join once the sync has begun: `server 2 (joining at zxid 0x100000005)`. */
   #join: string | undefined;
   /** The epochs whose first transaction is already traced. */
   readonly #epochs = new Set<string>();

@@ -27,7 +27,7 @@ export const lossTraceOf = (
 ): MessageTrace =>
   merged(traceOf(side, 'loss', keyOf(join), record), { openedBy: [firstPacketKey(join), syncDataKey(join)] });
 
-/** Whether this side timed out, which means that it had the connection open until then. */
+/** Whether the server that logged the record timed out, so that it had the connection open until then. */
 export const timedOutReading = ({ fields }: LogRecord): boolean =>
   /Read timed out/.test(String(fields['exception'] ?? ''));
 

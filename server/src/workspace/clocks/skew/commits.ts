@@ -9,17 +9,17 @@ import type { TimeIndex } from '../../../reading/indexing/timeIndex.ts';
 import { findText, type OnLines, type SearchRange } from '../../../reading/search/findText.ts';
 import { yieldingSource } from '../../../reading/source/byteSource.ts';
 
-/** A new session in a server log. All servers of an ensemble log it within milliseconds. */
+/** The commit of a new session in a server log. All servers of an ensemble log it within milliseconds. */
 export interface Commit {
   readonly session: string;
-  /** By the clock of its log. */
+  /** When it was logged, according to `clock`. */
   readonly at: Instant;
   readonly log: LogFile;
   readonly clock: Clock;
   readonly byteOffset: number;
 }
 
-/** Up to this many bytes between the ends of a log are searched in full. */
+/** The unread middle of a log is searched in full up to this size, and sampled if it is larger. */
 const MAX_WHOLE_BYTES = 16 << 20;
 /** The maximum number of samples from a larger log, and the size of each. */
 const MAX_SAMPLES = 32;
@@ -99,7 +99,10 @@ function samplesOf(timeIndex: TimeIndex, clock: Clock, middle: UnreadMiddle): Se
   return ranges;
 }
 
-/** Finds the only silence of at least `minMs` between two commits of a log; undefined if there is none, or several. */
+/**
+ * Finds the only gap of at least `minMs` in a log between two commits. `after` and `before` are the times of
+ * the records that precede and follow it. Undefined if there is no such gap, or several.
+ */
 export async function findOnlySilence(
   { log, clock, byteOffset }: Commit,
   next: Commit,

@@ -7,8 +7,9 @@ import { sharedEvents } from '../sharedEvents.ts';
 import type { ServerTrace } from './bounds.ts';
 
 /**
- * Compares servers' clocks with that of their leader, which timestamps each transaction. Servers log a new session or file after its
- * transaction, and a client's request to close its session before it. Rejects with the signal's reason.
+ * Collects events that bound each server's clock against its leader's, which timestamps every transaction. A
+ * server logs a new session or transaction log file after the transaction, and a client's close request
+ * before it. Rejects with the signal's reason.
  */
 export async function transactionTraces(
   members: readonly Member[],

@@ -97,7 +97,8 @@ export const serverLists: Rule = {
     ).usual;
     const listsDiffer = ownList && otherList;
     const isShownInLogs = persistentRejections.length + ignoredVotes.length > 0;
-    // The collected zoo.cfg is known to be in use only by the last run of a server that is still unavailable.
+    // The collected zoo.cfg may have been edited, so it is trusted only for the last run of a server that is
+    // still unavailable.
     const isConfigCurrent = outage.isOpen && !outage.isEarlierRun;
     const isOutlier =
       listsDiffer && isConfigCurrent && findOutliers(lists, ({ ids }) => ids).outliers.includes(ownList);
