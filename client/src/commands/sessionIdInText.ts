@@ -1,4 +1,4 @@
-/** A number that may be a session id, with the name that may precede it (`s=0x2001776d0d90000`) or Java's suffix `L`. */
+/** Matches a possible session id, with an optional name (`s=0x2001776d0d90000`) or Java's suffix `L`. */
 const CANDIDATE =
   /(?<!\w)(?:[a-z]{1,12}=)?(?<number>(?:0x){1,2}[0-9a-f]{1,16}|-?\d{1,20}|[0-9a-f]{1,16})L?(?!\w)/gi;
 
@@ -29,7 +29,10 @@ export function sessionIdIn(text: string): string | undefined {
   return undefined;
 }
 
-/** Reads a number that is long enough for a session id. Fifteen or sixteen digits are too few for a decimal id, so they are hex. */
+/**
+ * Parses a number that is long enough to be a session id. Fifteen or sixteen digits are too few for a decimal
+ * id, so they are read as hex.
+ */
 function parseLongId(text: string): string | undefined {
   if (/^-?\d+$/.test(text) && text.length >= MIN_DECIMAL_DIGITS) {
     const value = BigInt(text);

@@ -53,7 +53,7 @@ export async function pickCorrelatedLog(
   const layout = await rememberLayout();
   const originColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
   const restore = (): Promise<void> => restoreLayout(layout).then(moveGroupBack);
-  // Read the answer only now, because a better one may have arrived while the editors were arranged.
+  // Read the correlation only now, because it may have been updated while the editors were arranged.
   const answer = correlations.current?.answer;
   if (!answer) return restore().then(() => undefined);
   let group: Promise<vscode.ViewColumn> | undefined;
@@ -86,7 +86,8 @@ export async function pickCorrelatedLog(
     current = pick.activeItems[0] ?? pick.items.find(isSelectable);
     preview.show(current?.location);
   };
-  // A better answer may arrive while the list is open. Select its cause, unless the user has selected a row.
+  // The correlation may be updated while the list is open. Select its cause, unless the user has already
+  // selected another row.
   const changeListener = correlations.onDidChange(() => {
     const latest = correlations.current?.answer ?? answer;
     const first = initialRow(rowsOf(latest, expandedKeys, []), latest);

@@ -17,7 +17,7 @@ import { fileAndLine } from '../labels.ts';
 /** The key of the quick pick row that represents all logs without a row of their own. */
 export const HIDDEN_LOGS = 'hidden logs';
 
-/** The logs below the key lines. */
+/** The logs of the quick pick's section "other logs", below the key lines. */
 export interface OtherLogs {
   readonly shown: readonly (LogHits | FoldedLogs)[];
   /** Logs with nothing near the correlated time. */
@@ -54,7 +54,7 @@ export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<st
   return { shown: [...shown, ...copies, ...foldRotatedFiles([...hidden])], silent: [], copies: [] };
 }
 
-/** The number of rows that fit above the previewed log, not counting the cause and the last row. */
+/** How many rows fit above the previewed log, not counting the cause row and the final row. */
 const MAX_ROWS = 10;
 
 /**

@@ -32,8 +32,9 @@ export type PickRow = vscode.QuickPickItem & {
   readonly key: string;
   readonly location: EditorLocation | undefined;
   readonly uri: string;
+  /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
   readonly remark?: string | undefined;
-  /** Set on a row that represents folded rows. Enter expands it. */
+  /** On a row that represents folded rows: the key to add to `expandedKeys` when Enter expands it. */
   readonly folded?: string;
 };
 
@@ -66,7 +67,7 @@ const NEAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before',
 
 /**
  * Builds the rows of a correlation in three sections: cause, key lines and other logs. Folded rows whose keys
- * are in `unfolded` are expanded.
+ * are in `expandedKeys` are expanded.
  */
 export function rowsOf(
   answer: Correlation,
@@ -183,7 +184,7 @@ function foldedRow({ parts, words, key }: FoldedLogs, answer: Correlation): Pick
   };
 }
 
-/** Builds one row for the logs that have nothing near the correlated time, and those that repeat a line above. */
+/** Builds one row for the logs with nothing near the correlated time, and those that repeat a line above. */
 function hiddenLogsRow({ silent, copies }: OtherLogs): PickRow[] {
   const counts = [
     silent.length > 0 && t('{0} logs have nothing near this time', silent.length),

@@ -1,9 +1,6 @@
 import { type Chart, type IncidentCause, isNetworkFault } from '#protocol';
 
-/**
- * The charts that say nothing about the network. All others show retransmissions, silence or a socket's
- * field.
- */
+/** The charts unrelated to the network. All others show retransmissions, silences or a socket metric. */
 const NON_NETWORK_CHARTS: ReadonlySet<string> = new Set(['heap-after-gc', 'transactions']);
 
 /** Puts the network's charts first for a network fault, because a small window shows only the first charts. */

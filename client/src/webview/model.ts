@@ -23,6 +23,7 @@ export interface TimelineModel extends Omit<Timeline, 'lanes' | 'counted'>, Chos
 
 /** The times of one type of event in the whole ensemble, such as expired sessions. */
 export interface EventSeries {
+  /** The type of event. */
   readonly is: Timeline['counted'][number]['is'];
   readonly times: Float64Array;
 }
@@ -36,6 +37,7 @@ export interface ChartLineModel {
   readonly node: string;
   readonly times: Float64Array;
   readonly values: readonly number[];
+  /** For each client of the chart, its share of each value. */
   readonly shares?: readonly (readonly number[])[];
 }
 

@@ -18,10 +18,10 @@ export interface DeployedServer extends Installation {
   readonly metrics?: ServerMetrics | undefined;
 }
 
-/** The state of an ensemble at the end of the logs, which advice is written for. Any part may be unknown. */
+/** The state of an ensemble at the end of the logs, used to tailor advice. Any part may be unknown. */
 export interface Deployment {
   readonly members: readonly DeployedServer[];
-  /** Whether the remaining available servers form a quorum; undefined if the logs do not show it. */
+  /** Whether the available servers would still form a quorum without `servers`. Undefined if unknown. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;
 }
 

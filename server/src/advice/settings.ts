@@ -54,7 +54,10 @@ export function changeSetting(
 /** Suggests a jute.maxbuffer for a packet size: 25% more, rounded up to a whole MiB. */
 export const suggestedMaxBuffer = (bytes: number): number => Math.ceil((1.25 * bytes) / 2 ** 20) * 2 ** 20;
 
-/** Sets up the TLS port for clients. With the default connection factory, a server that has such a port does not start. */
+/**
+ * Advises the settings for TLS with clients. With the default connection factory, a server that has a
+ * `secureClientPort` does not start.
+ */
 export const clientTlsSettings = (deployment: Deployment, targets: Targets, note?: string): Steps =>
   changeSetting(
     deployment,

@@ -3,7 +3,9 @@ import { type Evidence, asEvidence } from '../facts/evidence.ts';
 import type { TroubleMessage } from '../facts/messages/troubleMessage.ts';
 import { troubleText } from '../facts/messages/troubleTexts.ts';
 
-/** Makes evidence of a logged error, with its usual title: `server 5 (leader) timed out waiting for server 4`. */
+/**
+ * Turns a logged error into evidence with a title such as `server 5 (leader) timed out waiting for server 4`.
+ */
 export function troubleEvidence(trouble: TroubleMessage | undefined, cluster: Cluster): Evidence | undefined {
   const server = [...cluster.servers, ...cluster.excerptServers].find(({ logs }) =>
     logs.some(({ log }) => log.uri === trouble?.uri),

@@ -3,11 +3,11 @@ import type { Server } from './cluster.ts';
 
 type NamedServer = Pick<Server, 'myid' | 'node' | 'isUnnamed'>;
 
-/** Returns `server 8`, or else the name from its folders. */
+/** Returns `server 8`. Without a myid, returns the name from its folders, or `the server` if it has none. */
 export const serverName = ({ myid, node, isUnnamed }: NamedServer): string =>
   myid === undefined ? (isUnnamed ? t('the server') : node) : t('server {0}', myid);
 
-/** `servers 2, 3 and 9`; `server 2 and 10.0.0.3` if some have no myid. */
+/** Formats a list of servers: `servers 2, 3 and 9`, or `server 2 and 10.0.0.3` if some have no myid. */
 export function formatServerList(servers: readonly NamedServer[]): string {
   const [only] = servers;
   if (servers.length === 1 && only) return serverName(only);
@@ -22,7 +22,7 @@ export function formatServerList(servers: readonly NamedServer[]): string {
   return joinNames(servers, (myid) => t('server {0}', myid));
 }
 
-/** `2, 3 and 9`. */
+/** Sorts servers by myid and joins their names: `2, 3 and 9`. */
 function joinNames(servers: readonly NamedServer[], idText: (myid: number) => string): string {
   const names = [...servers]
     .sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity))

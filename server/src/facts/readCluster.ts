@@ -21,20 +21,23 @@ import { timingsOf } from './setup/timings.ts';
 /** The values that are assumed if no configuration is known. */
 const DEFAULTS = { tickTime: 2_000, syncLimit: 5 };
 const CONCURRENCY = 2;
-/** `zk-1`, `node3`, `10.0.0.3`, `zk.example.com`. */
+/** Matches names that look like a host: `zk-1`, `node3`, `10.0.0.3`, `zk.example.com`. */
 const HOST_LIKE = /^(?:zk|zoo)|^[a-z]+-?\d{1,3}$|\./i;
 
 const QUORUM_ROLES: ReadonlySet<string> = new Set(['looking', 'following', 'leading', 'observing']);
 
 /** Two views of the same cluster. */
 export interface Clusters {
-  /** With every server that has a log or an excerpt. */
+  /** The view in which `servers` has every server with a log or an excerpt. */
   readonly all: Cluster;
-  /** For reasoning about roles: a server that has only excerpts counts as one without logs. */
+  /** The view for reasoning about roles: `servers` has only those with complete logs, not just excerpts. */
   readonly complete: Cluster;
 }
 
-/** Builds the cluster, and reads the trouble that each server logged. Rejects with the signal's reason. */
+/**
+ * Builds the cluster, and reads each server's lost connections, pauses and failures. Rejects with the
+ * signal's reason.
+ */
 export async function readCluster(
   ensemble: Ensemble,
   datedLogs: readonly DatedLog[],
@@ -64,7 +67,7 @@ export async function readCluster(
         const isMixed =
           excerpts.has(datedLog.log.uri) &&
           writersOf(ensemble.roster.factsByLog.get(datedLog.log.uri)?.facts ?? []).length > 1;
-        // An excerpt may also contain the leader's lines about this server.
+        // An excerpt may also contain the leader's lines about this server, so skip those.
         for (const trouble of isMixed ? [] : troubles)
           if (trouble.learnerId === undefined || trouble.learnerId !== node.myid) allTroubles.push(trouble);
       } catch (error) {

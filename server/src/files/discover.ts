@@ -216,7 +216,10 @@ async function tryStat(folder: string): Promise<Stats | undefined> {
   }
 }
 
-/** A folder whose own size is larger holds hundreds of files, which is too slow to list synchronously. */
+/**
+ * The largest folder that may be listed synchronously, by the size that `stat` reports for it. A larger one
+ * holds hundreds of files, which takes too long.
+ */
 const SMALL_FOLDER_BYTES = 4 << 10;
 
 const calls = new QuickFileCalls();

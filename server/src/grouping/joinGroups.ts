@@ -31,8 +31,8 @@ export function joinGroups(groups: readonly Group[], configured: ReadonlyMap<num
 }
 
 /**
- * A group that others are merged into. It caches the values they are compared by, which cost more to compute
- * with every log.
+ * A group that others are merged into. It caches its addresses and hosts, because computing them gets slower
+ * with every log that is added.
  */
 interface ServerGroup {
   readonly group: Group;

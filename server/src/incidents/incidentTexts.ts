@@ -280,7 +280,10 @@ const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): Diagno
         (cause.verbPhraseForAll && cause.verbPhraseForAll === primary.cause.verbPhraseForAll)),
   );
 
-/** Describes the servers that the first sentence does not name. */
+/**
+ * Describes the servers that the first sentence does not name. `causes` are sentences about their own faults,
+ * and `effects` about how the incident affected them.
+ */
 function otherServerSentences(
   incident: DiagnosedIncident,
   similar: readonly DiagnosedOutage[],

@@ -33,8 +33,8 @@ export interface LogRecord {
   /** Its label in the outline, if it is an important event: `Election started`, `Full GC 1.2 s`. */
   readonly landmark?: string;
   /**
-   * For a landmark that starts a section of the file: 1 for a run of the process, 2 for a role within one.
-   * The next landmark of the same or a wider level ends it.
+   * For a landmark that starts a section of the outline: 1 for a run of the process, 2 for a role within one.
+   * The section ends at the next landmark with the same or a lower number.
    */
   readonly period?: 1 | 2;
   /** One plain-text sentence that explains the record, if its meaning is known. */
@@ -49,7 +49,7 @@ export interface LogRecord {
   readonly fields: Fields;
 }
 
-/** Ranks a record against others at the same instant. The heaviest are shown first, and details weigh 0. */
+/** Ranks a record against others at the same instant. Higher weights are shown first, and details weigh 0. */
 export function weight(record: Pick<LogRecord, 'level' | 'detail'>): number {
   if (record.detail) return 0;
   return weightOf(record.level);

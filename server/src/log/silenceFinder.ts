@@ -11,24 +11,32 @@ export interface Silence<Segment extends TimedSegment = TimedSegment> {
   /** The silent end and the other one: `10.30.0.11:43002`. */
   readonly silent: string;
   readonly other: string;
-  /** Its last data, and its next data if the capture has any. */
+  /** The silent end's last data segment, and its next one if the capture has any. */
   readonly last: Segment;
   readonly next: Segment | undefined;
   /** The time of `next`, or else of the other side's last segment. */
   readonly to: number;
-  /** When either side closed the connection, if that was earlier. */
+  /** When either side closed the connection, if that happened before the silence ended. */
   readonly closedAt: number | undefined;
-  /** False if the other side sent nothing either, and only the leader's pings are missing. */
+  /** Whether the other side was waiting for a reply. If not, only the leader's regular pings are missing. */
   readonly isAwaited: boolean;
-  /** Its ACKs: the kernel sends them as long as the host and the link are up. Empty if they stopped too. */
+  /**
+   * The silent end's ACKs, which its kernel sends while the host and link are up. Empty if they stopped too.
+   */
   readonly acks: readonly Segment[];
   /** The retransmissions of both sides. */
   readonly retransmissions: readonly Segment[];
-  /** The ends that retransmitted twice in a row. A single retransmission may be a tail loss probe on a healthy link. */
+  /**
+   * The ends that retransmitted twice in a row. A single retransmission may be a tail loss probe on a healthy
+   * link.
+   */
   readonly stuck: readonly string[];
 }
 
-/** A leader pings each learner twice a tick and gets a reply at once, so shorter gaps are normal. In ms. */
+/**
+ * The shortest gap that counts as a silence. Shorter ones are normal: a leader pings each learner twice a
+ * tick, and gets a reply at once.
+ */
 const MIN_SILENCE_MS = 2_500;
 /** Shorter gaps are within one exchange, and do not show the ping interval. */
 const MIN_INTERVAL_MS = 250;
@@ -36,7 +44,7 @@ const MIN_INTERVAL_MS = 250;
 const IN_FLIGHT_MS = 500;
 /** How many intervals show that a leader has begun to ping. It does not ping while a learner synchronises. */
 const MIN_INTERVALS = 3;
-/** How many times its usual interval a side must be silent. */
+/** A silence must last at least this many times the side's median interval. */
 const MIN_INTERVAL_FACTOR = 2.5;
 /** The shortest retransmission timeout of Linux. */
 const MIN_RTO_MS = 200;

@@ -61,8 +61,8 @@ export class FollowUp {
 
   /**
    * Follows up on a correlation: reads the logs that it waits for and identifies the servers. When idle, it
-   * also reads for unknown roles and measures the clocks. With `indexesIds`, the same pass builds the id index for
-   * references.
+   * also reads logs in full to find unknown roles, and measures the clocks. With `indexesIds`, the same pass
+   * builds the id index that Find References uses.
    */
   after(answer: Correlation, snapshot: Snapshot, indexesIds: boolean): Promise<void> {
     const { pivot, logs, membersPending } = answer;

@@ -10,7 +10,10 @@ import type {
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
 
-/** Answers `logLens.incidents`. With large logs and a `partialResultToken`, it sends the newest incidents first. */
+/**
+ * Answers `logLens.incidents`. With large logs and a `partialResultToken`, it sends the newest incidents
+ * first.
+ */
 export async function listIncidents(
   { editor, followUp, connection }: Context,
   { partialResultToken, ...params }: IncidentsParams & PartialResultOptions,

@@ -9,8 +9,8 @@ const VOTE_BYTES = 28;
 const MAX_VOTE_BYTES = 1 << 20;
 
 /**
- * Reads one direction of an election connection. The connecting server first identifies itself. Each vote
- * then follows its length, which is usually sent in a separate segment.
+ * Reads one direction of an election connection. The connecting server first identifies itself. After that,
+ * each vote is preceded by its length, which is usually sent in a separate segment.
  */
 export class ElectionReader implements PacketMessageReader {
   #isFirst: boolean;

@@ -30,7 +30,7 @@ export async function layoutOf(source: ByteSource, index: PacketIndex): Promise<
   return { lineBytes: await lineBytesOf(source, index), trackingWindowBytes: blocks * BLOCK_BYTES };
 }
 
-/** Returns the length of every line. It is longer if an IPv6 address appears among the first packets. */
+/** Returns the fixed line length, which is longer if an IPv6 address appears among the first packets. */
 async function lineBytesOf(source: ByteSource, { starts, ends, sections }: PacketIndex): Promise<number> {
   const [start = 0, end = 0, section] = [starts[0], ends[0], sections[0]];
   if (!section) return LINE_BYTES;

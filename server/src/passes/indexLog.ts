@@ -19,8 +19,8 @@ export interface LogIndex {
   /** The time index of the whole file, or from the block at which the pass resumed. */
   readonly timeIndex: TimeIndex;
   /**
-   * The id filters, likewise from that block's cell on. Absent if they were not requested, or the log has no
-   * ids.
+   * Bloom filters of the ids, one per cell of {@link CELL_BYTES}. A resumed pass starts at the cell that
+   * contains its first block. Absent if they were not requested, or the log has no ids.
    */
   readonly ids?: IdFilters;
   /** A digest of the bytes before {@link resumeAt}, to verify that they are unchanged. See seal.ts. */
@@ -95,7 +95,7 @@ async function readIndex(
     const timeIndex = await scanner.buildTimeIndex(start);
     return ids ? { timeIndex, ids: await idsFrom(scanner, start.byte) } : { timeIndex };
   }
-  // Id cells and blocks start at different offsets, except at the start of the file.
+  // One scan can build both indexes only from byte 0, because id cells and blocks start at different offsets.
   const isOneScan = ids && start.byte === 0;
   const units = await scanner.scan({ from: start.byte, line: start.line }, { lines: true, ids: isOneScan });
   const timeIndex = joinUnits(units);

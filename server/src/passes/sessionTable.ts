@@ -11,11 +11,13 @@ export interface DatedLine {
   readonly stamp: Stamp;
 }
 
+/** A line that reports a step in a session's life, such as its creation or expiry. */
 export interface DatedStep extends DatedLine {
   readonly kind: SessionStepKind;
   readonly timeoutMs: number | undefined;
 }
 
+/** A line logged just before or after a server took a role and read the clock for its session ids. */
 export interface DatedMark extends DatedLine {
   readonly mark: TenureMark;
 }
@@ -34,7 +36,7 @@ export interface SessionInLog {
 export interface SessionTable {
   readonly ids: SessionIds;
   readonly marks: readonly DatedMark[];
-  /** Whether some were dropped because there are too many. */
+  /** Whether some sessions were dropped because there are too many. */
   readonly isTruncated: boolean;
   /** The times of the earliest and latest line that names a session. Undefined if none has a time. */
   readonly span: { readonly from: Stamp; readonly to: Stamp } | undefined;
@@ -78,10 +80,10 @@ export interface LineColumns {
 }
 
 export interface StepColumns extends LineColumns {
-  /** Where the steps of each session begin, and where those of the last one end. */
+  /** The index of each session's first step, plus one final entry for the end. */
   readonly starts: Uint32Array;
   readonly kind: Uint8Array;
-  /** 0 where it is unknown. */
+  /** The session timeout in ms, or 0 if it is unknown. */
   readonly timeout: Uint32Array;
 }
 

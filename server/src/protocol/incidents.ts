@@ -55,7 +55,7 @@ export interface IncidentsAnswer {
   zoneOffsetMinutes?: number;
 }
 
-/** The notes of an answer without its omissions, for outputs that show those at the top. */
+/** Returns an answer's notes without its omissions, for outputs that show the omissions separately. */
 export const otherNotes = ({
   notes,
   omissions = [],
@@ -113,7 +113,7 @@ export interface Change extends LineLocation {
   instant: number;
   /** The change as text: `systemctl restart zookeeper on node-41`. */
   words: string;
-  /** The parts of `words`, if it names a host. */
+  /** `words` split into the command and the host, if it names a host. */
   command?: { text: string; host: string };
   /** The heading above it in the notes. */
   heading?: string;
@@ -240,6 +240,7 @@ export interface Pattern {
   atLeast?: true;
 }
 
+/** How strongly the logs support a cause. */
 export type Certainty = 'proven' | 'likely' | 'possible';
 
 export type CauseCategory =
@@ -281,7 +282,10 @@ export type CauseCategory =
   | 'internal-error'
   | 'unknown';
 
-/** The cause of an incident or problem. In the texts of all three, anything between “ and ” is log text. */
+/**
+ * The cause of an incident or problem. In any text of an incident, problem or cause, quoted log text is
+ * enclosed in “ and ”.
+ */
 export interface IncidentCause {
   /** `category/detail`, stable: `dns/peer-unresolved`. docs/causes.md lists them. */
   id: string;
@@ -310,7 +314,7 @@ export interface KnownBug {
   fixedIn: string[];
   /** Describes the bug, and how certain the match is. */
   words: string;
-  /** The line with its signature. */
+  /** The log line that identifies the bug. */
   at: LineLocation;
 }
 
@@ -326,7 +330,7 @@ export interface Step {
    */
   command?: string;
   risk?: Risk;
-  /** Present for the script that records the next occurrence. An answer shows it once, at its end. */
+  /** Set on the step whose script collects evidence of the next occurrence. It is shown once, at the end. */
   forNextTime?: true;
   /** The servers to do it on, in this order. */
   servers?: ServerName[];

@@ -74,6 +74,6 @@ export interface TimelineLine {
   instant: number;
   level?: string;
   text: string;
-  /** The number of other records in that time. */
+  /** The number of the server's other records within `withinMs`. */
   more: number;
 }

@@ -29,14 +29,12 @@ export const noServerMessage = (): string => t('the logs do not identify any ser
 export interface OpenedPaths {
   /** The snapshot of these logs and of the `neighbours`. */
   readonly snapshot: Snapshot;
-  /**
-   * The uris of the files next to a log that was named on its own. They show its time zone and its server.
-   */
+  /** The URIs of the files next to a log that was named alone. They identify its time zone and server. */
   readonly neighbours: ReadonlySet<string>;
   /** The log files under the paths. One file may hold several of the `logs`. */
   readonly files: readonly LogFile[];
   readonly logs: readonly LogFile[];
-  /** Logs of other programs under the paths. */
+  /** Logs of other programs under the paths, such as client applications. */
   readonly others: readonly LogFile[];
   /** Files that were named but are not logs, and unreadable files under a named folder. */
   readonly unusable: readonly Unusable[];
@@ -142,7 +140,7 @@ export async function openForDiagnosis(paths: readonly string[], settings: Setti
     warn(
       t('Other logs beside the named files were not analysed: {0}. Name the folder to include them.', count),
     );
-  // The ends of the other logs are enough to identify a server.
+  // The first and last parts of the other logs are enough to identify a server.
   const sampled = new Snapshot(
     { logs: withNeighbours.logs, unusable: nonLogFiles },
     { ...context, limits: {} },

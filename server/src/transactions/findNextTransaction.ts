@@ -4,10 +4,7 @@ import type { Yielder } from '../reading/yielder.ts';
 import { ENTRY_HEADER_BYTES, entryAt } from './entry.ts';
 import { bufferOf, int32At } from './layout.ts';
 
-/**
- * The total size of candidate transactions that are checked. Beyond that, the file is too damaged to
- * continue.
- */
+/** The limit on the total size of false candidates. A file that reaches it is too damaged to continue. */
 const MAX_CHECKED_BYTES = 1 << 27;
 
 /**

@@ -131,7 +131,7 @@ class TransactionBlockCollector {
     this.close();
     const text = damage ?? (this.#transactions === 0 ? t('This file contains no transactions.') : '');
     const lastLine = text === '' ? '' : `${text}\n`;
-    // The last line needs a block, like any continuation line.
+    // `lastLine` belongs to the last block, so a file without transactions needs an empty block for it.
     if (this.#transactions === 0) this.#rows.push(0, 0, Infinity, -Infinity, 0, 0);
     const size = this.#text.bytes + Buffer.byteLength(lastLine);
     return {

@@ -56,7 +56,7 @@ export async function* unpackBzip2(source: ByteSource, control: TaskControl): As
   if (isInStream) throw new Damaged(t('the {0} data is truncated', 'bzip2'));
 }
 
-/** `BZh` and the size of blocks, 1 to 9. */
+/** Whether the bytes are `BZh` followed by the block size, a digit from 1 to 9. */
 const isStreamHeader = ([first, second, third, size = 0]: Uint8Array): boolean =>
   first === 0x42 && second === 0x5a && third === 0x68 && size >= 0x31 && size <= 0x39;
 

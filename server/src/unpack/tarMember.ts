@@ -16,7 +16,9 @@ export interface TarMember {
   readonly sparse?: SparseMap;
 }
 
-/** Kinds by the type in a header; `7` is a file, and so is `S`, a sparse one in GNU tar's own format. */
+/**
+ * Maps a header's type flag to a kind. `7` is a contiguous file, and `S` a sparse file in GNU tar's format.
+ */
 const KINDS: Readonly<Record<string, TarMember['kind']>> = {
   '0': 'file',
   '7': 'file',
@@ -58,7 +60,7 @@ export async function readMember(reader: BufferedReader): Promise<TarMember | 'z
       name: pax['GNU.sparse.name'] ?? pax.path ?? longName ?? header.name,
       kind: KINDS[type] ?? 'device',
       offset,
-      // The map in PAX format counts as data.
+      // In PAX format, the stored size includes the sparse map, which has already been read.
       size: isOld ? stored : stored - (offset - start),
       ...(sparse && { sparse }),
     };

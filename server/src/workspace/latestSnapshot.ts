@@ -16,7 +16,8 @@ export class LatestSnapshot {
   #nextRefreshAt = 0;
 
   /**
-   * Returns the latest snapshot, if it was made with these settings and has the current state of this log.
+   * Returns the latest snapshot, if it was made with these settings and has the current state of `target`.
+   * Pass '' if no particular log is needed. Any other string gives undefined.
    */
   containing(target: string | LogFile, settings: Settings): Snapshot | undefined {
     const ready = this.#ready;

@@ -9,8 +9,8 @@ import type { Snapshot } from './snapshot.ts';
 const CONCURRENCY = 3;
 
 /**
- * Runs all passes over the server logs, longest first, so that no thread is idle at the end. `onProgress`
- * receives the progress, from 0 to 1. Never rejects.
+ * Runs all passes over the server logs. The slowest passes come first, so that no thread is idle at the end.
+ * `onProgress` receives the progress, from 0 to 1. Never rejects.
  */
 export async function readServerLogs(
   { logs, context }: Snapshot,
@@ -48,7 +48,7 @@ interface ReadTask {
   readonly read: (control: TaskControl) => Promise<unknown>;
 }
 
-/** The reads of one log, the longest first, with the bytes that each counts for. */
+/** Lists the passes over one log, slowest first. `size` is each one's weight in the progress, in bytes. */
 const readsOf = (log: LogFile): ReadTask[] => [
   { size: log.size, read: (control) => readOnce(log, 'scanLog', control) },
   { size: 0, read: () => readOnce(log, 'serverFacts') },

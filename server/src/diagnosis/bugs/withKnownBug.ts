@@ -85,7 +85,8 @@ function evidenceOf({ bug, signature }: BugMatch): Evidence {
 function upgradeAdvice({ bug: { id, fixedIn }, signature, version }: BugMatch): string | undefined {
   const fixed = fixedIn.map(parseVersion).filter((release) => release !== undefined);
   const target = version ? fixed.find((release) => compareVersions(release, version) > 0) : fixed[0];
-  // If the signature is a version line, an earlier version damaged the data, so no upgrade is advised.
+  // If the bug was identified by a logged version, an earlier version already damaged the data, so no upgrade
+  // is advised.
   if (!target || ('kind' in signature && isVersion(signature))) return undefined;
   const branch = target.slice(0, 2).join('.');
   return sentences(

@@ -16,7 +16,7 @@ export interface ThreadDump {
 }
 
 export interface DumpedThread {
-  /** Without its number or port: `SyncThread`. */
+  /** The thread's name without its number or port: `SyncThread`. */
   readonly name: string;
   /** Innermost first. */
   readonly frames: readonly RawLine[];

@@ -4,7 +4,7 @@ import { consoleOutputs } from './consoleOutput.ts';
 import type { EndReport } from './endReport.ts';
 import { parseLineTime } from './parseLineTime.ts';
 
-/** Finds the process ends in the JVM's console output and crash reports. */
+/** Finds reports of a process ending in the JVM's console output and crash reports. */
 export async function endsInJvmOutput(cluster: Cluster): Promise<EndReport[]> {
   const crashes = (await attachmentsOf(cluster, 'jvm-crash')).flatMap((file) => {
     const command = file.lines.find(({ text }) => /^(?:Command Line|java_command): /.test(text));

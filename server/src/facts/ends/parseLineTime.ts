@@ -39,7 +39,7 @@ export function parseLineTime(
   const asInLog = (wall: number): Instant => localClock(clock.zone, offsetMs).toInstant(stamp(wall));
   const local = asInLog(parsed.wall);
   if (inUtc.length === 0 || byOwnZone.includes(local)) return local;
-  // If the zone of the log is only assumed, the JVM may as well log in the host's zone or in UTC.
+  // If the log's time zone is only assumed, the JVM could equally be logging in the host's zone or in UTC.
   const interpretations = clock.zone.assumed ? [local, ...byOwnZone, ...inUtc.map(asInLog)] : byOwnZone;
   const candidates = server ? [server] : servers;
   return (

@@ -43,7 +43,10 @@ export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> 
 
 /** The tolerance for times in other files, in ms. They have only whole seconds, and those of dmesg drift. */
 const SLACK_MS = 5_000;
-/** If an end is dated only by a gap in the log longer than this, a report may be about another JVM. In ms. */
+/**
+ * The longest gap in a log that still links a report to its server. After a longer one, the report may be
+ * about another JVM.
+ */
 const SHORT_GAP_MS = 120_000;
 
 /** Finds the reports about the process end that began an outage. */
@@ -87,7 +90,10 @@ export const reportedEndOf = cached(
   },
 );
 
-/** A report that has no date and may be about another program ranks below all others. */
+/**
+ * Ranks a report by {@link ORDER}, lowest first. One that has no date and may be about another program ranks
+ * after all causes, but before the signals.
+ */
 const rank = ({ how, at, isAboutZooKeeper }: EndReport): number =>
   ORDER.indexOf(how) +
   (at === undefined && !isAboutZooKeeper ? ORDER.indexOf('sigkill') - 0.5 - ORDER.indexOf(how) : 0);
@@ -96,8 +102,8 @@ const rank = ({ how, at, isAboutZooKeeper }: EndReport): number =>
 const MAX_ENDS = 20;
 
 /**
- * Dates a report without a time by the last process that can have ended that way. Many runs may append to one
- * file, and a process that shut down cleanly did not crash.
+ * Infers the time of an undated report from the last process that could have ended that way. This is not
+ * always the last process: many runs may append to one file, and one that shut down cleanly did not crash.
  */
 const inferEndTime = cached(async (report: EndReport, cluster: Cluster): Promise<Instant | undefined> => {
   const { server, how } = report;
@@ -151,8 +157,8 @@ async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
 }
 
 /**
- * Dates a report by the end of the process that it fits, else by its own time, else after the last line of
- * its server.
+ * Returns the time of a report. It prefers the matching process end in the server's log, then the report's
+ * own time, then the end of that log.
  */
 export async function timeOfReport(report: EndReport, cluster: Cluster): Promise<Instant> {
   const { server, at = await inferEndTime(report, cluster), modified } = report;

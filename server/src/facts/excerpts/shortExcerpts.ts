@@ -9,8 +9,8 @@ import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../message
 export const MAX_EXCERPT_BYTES = 64 << 10;
 
 /**
- * Whether the logs of a server show it start and become available, so that its roles show the outcome of each
- * error.
+ * Whether a server's logs show it starting and becoming available. Its roles then show what each error led
+ * to.
  */
 const showsWholeStart = ({ periods }: Server): boolean =>
   periods.some(
@@ -22,8 +22,8 @@ const isShort = (server: Server): boolean =>
   !showsWholeStart(server);
 
 /**
- * Returns the servers if there is only a short excerpt of each. A single line may then represent many that
- * were not copied.
+ * Returns the servers with logs if all those logs are short excerpts, and otherwise none. In an excerpt, a
+ * single line may represent many that were not copied.
  */
 export function shortExcerpts({ servers }: Cluster): readonly Server[] {
   const withLogs = servers.filter(({ logs }) => logs.length > 0);
@@ -33,7 +33,7 @@ export function shortExcerpts({ servers }: Cluster): readonly Server[] {
 /** Whether a line or a log is part of a text that was piped in or selected. */
 export const isPasted = ({ uri }: { readonly uri: string }): boolean => nameOfText(uri) !== undefined;
 
-/** Whether the only input is a short text that was piped in or selected, so that its lines were chosen on purpose. */
+/** Whether the only input is a short piped or selected text, whose lines the user chose on purpose. */
 export const isPastedText = ({ logs }: Cluster): boolean =>
   logs.length > 0 && logs.every(({ log }) => isPasted(log) && log.size <= MAX_EXCERPT_BYTES);
 
@@ -64,10 +64,10 @@ export async function messagesSinceLastJoin(
   return (await messagesOf(server, kinds, ALL_TIME)).filter(({ at }) => at > joinedAt);
 }
 
-/** A shorter pause delays requests, but ends no session and no role, in ms. */
+/** The minimum length of a pause that counts. A shorter one delays requests, but ends no session or role. */
 const LONG_PAUSE_MS = 2_000;
 
-/** The longest pause that the pause monitor reports, and whether a GC took most of it. */
+/** Finds the longest pause that the pause monitor reports. `isGc` is set if a GC took at least half of it. */
 export async function longestReportedPause(
   server: Server,
 ): Promise<(Message & { readonly ms: number; readonly isGc: boolean }) | undefined> {

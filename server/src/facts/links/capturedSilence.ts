@@ -21,7 +21,7 @@ export const capturedSilences = cached(
     const captures = capturesOf(cluster);
     if (captures.length === 0 || outage.dropout || outage.stall) return [];
     const { leader, leaderTimeout, leaderKeptLeading } = leaderLinkOf(outage, cluster);
-    // The leader's own outage explains this one.
+    // If the leader neither timed out on this server nor kept leading, its own outage explains this one.
     if (leader && !leaderTimeout && !leaderKeptLeading) return [];
     if (budgetOf(cluster).outages-- <= 0) {
       cluster.omissions.add(t('Packet captures were read for only {0} outages.', MAX_OUTAGES), outage);
@@ -35,8 +35,8 @@ export const capturedSilences = cached(
 );
 
 /**
- * Converts a verdict to a freeze. Undefined for any other kind of silence, or if the address belongs to no
- * known server.
+ * Converts a captured silence to a freeze, if the process stopped while its host kept acknowledging.
+ * Undefined for any other kind of silence, or if the address belongs to no known server.
  */
 export function capturedFreeze(verdict: PacketVerdict, cluster: Cluster): ServerPause | undefined {
   const server = serverAtSocket(verdict.silent, cluster);
@@ -91,7 +91,7 @@ export const withServerNames = (
       : text;
   }, original);
 
-/** The server that has an address. */
+/** Finds the server that a socket address belongs to. */
 export function serverAtSocket(address: string, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.addresses.serverAt(address);
   return owner && allServers(cluster).find(({ myid }) => myid === owner.myid);

@@ -9,15 +9,15 @@ export const votesFrom = async (sender: Server, receiver: Server, span: Interval
     ({ fields }) => fields['peerMyid'] === sender.myid,
   );
 
-/** The first votes that passed each way after a server lost its leader. A leader answers each vote at once. */
+/** The first vote in each direction after a server lost its leader. A leader answers each vote at once. */
 export interface VoteExchange {
-  /** In the leader's log. */
+  /** The server's vote, as received in the leader's log. */
   readonly request: Message | undefined;
-  /** In the server's own log. */
+  /** The leader's answer, as received in the server's log. */
   readonly reply: Message | undefined;
 }
 
-/** The clocks of two servers may differ by this, in ms. */
+/** The tolerance for differences between the clocks of two servers. */
 const SLACK_MS = 1_000;
 
 /** Finds the votes between a server and its leader within one timeout after it lost that leader. */

@@ -4,7 +4,7 @@ import { sectionOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { Message } from './messages.ts';
 
-/** Reads the lines below a message, which hold its stack trace. Empty if there are none, or if the log cannot be read. */
+/** Reads the stack trace below a message. Empty if there is none, or if the log cannot be read. */
 export const stackTraceOf = cached((message: Message): Promise<string> =>
   readLinesBelow(message).catch(() => ''),
 );

@@ -55,7 +55,7 @@ const FAILURES: ReadonlySet<TroubleCategory> = new Set([
 /** A process exits within this time after a failure, in ms. */
 const EXITING_MS = 5_000;
 
-/** Whether the failure that leads to an exit was logged already. */
+/** Whether a failure was logged just before this exit, so that the exit need not be reported as another. */
 function hasJustFailed({ at }: LogMessage, earlierTroubles: readonly TroubleMessage[]): boolean {
   const last = earlierTroubles.findLast(
     (trouble) => FAILURES.has(trouble.category) || at - trouble.at > EXITING_MS,
@@ -125,7 +125,7 @@ export function findTroubles(messages: readonly LogMessage[]): TroubleMessage[] 
     if (kind === 'learner-socket-closing' || kind === 'learner-goodbye') identifyLearner(troubles, message);
     const category = kind && CATEGORIZERS[kind]?.(message, troubles);
     if (!category) continue;
-    // A log is searched in parts, which may split the expiries of one second.
+    // Merge the expiries of one second, which may be split because a log is searched in parts.
     const expiry = category === 'sessions-expired' ? troubles[lastExpiry] : undefined;
     if (expiry && at >= expiry.at && at - expiry.at < 1_000) {
       troubles[lastExpiry] = { ...expiry, count: expiry.count + count };
@@ -173,8 +173,8 @@ function troubleOf(
 const MAX_AT_ONCE = 8;
 
 /**
- * Adds a learner's id or address to the message about its loss. The leader logs it a few lines later. Several
- * may be dropped at once.
+ * Adds a learner's id or address to the earlier message about its loss. The leader logs these a few lines
+ * after the loss, and may drop several learners at once.
  */
 function identifyLearner(
   troubles: TroubleMessage[],

@@ -6,8 +6,8 @@ import { periodsBegunIn } from '../roles/periods.ts';
 import { isInOwnLog, type ServerOutage } from './outages.ts';
 
 /**
- * The longest time for which a server looked for a leader during an outage. Time in read-only mode counts,
- * because the election continues.
+ * Finds a server's longest election during an outage. Time in read-only mode counts, because the election
+ * continues.
  */
 export function longestElection({ server, from, to }: ServerOutage): Interval | undefined {
   let longest: Interval | undefined;
@@ -42,7 +42,7 @@ export async function withUnloggedElection(outage: ServerOutage): Promise<Server
   };
 }
 
-/** The first warning of an election: it usually names the address that was not reached. */
+/** Finds the first warning of an election, which usually names the address that could not be reached. */
 export async function firstWarning(server: Server, { from }: Interval): Promise<LineLocation | undefined> {
   const [warning] = await messagesOf(server, 'warnings', { from, to: shift(from, server.timeoutMs) });
   return warning && { uri: warning.uri, line: warning.line };

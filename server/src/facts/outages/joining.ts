@@ -26,7 +26,7 @@ export async function waitsToJoin(server: Server, cluster: Cluster): Promise<Joi
 
 const ACTIVE_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'leading', 'observing']);
 
-/** The time from the first role in a server's logs until it was first available. */
+/** Finds the wait from the first role in a server's logs until the server was first available. */
 function waitByRoles(server: Server): JoinWait | undefined {
   const { timeoutMs } = server;
   const [first, second] = server.periods;
@@ -66,7 +66,7 @@ function waitByRoles(server: Server): JoinWait | undefined {
     : { ...wait, shownBy: 'nothing', isEndUnknown: true };
 }
 
-/** Only a server that is available logs these. */
+/** The messages that only an available server logs. */
 const AVAILABLE: readonly MessageKind[] = [
   'serving-began',
   'session-established',
@@ -76,15 +76,15 @@ const AVAILABLE: readonly MessageKind[] = [
 ];
 
 /**
- * Whether a message shows an available server. The class `Learner` also logs an unexpected zxid while it
- * syncs.
+ * Whether a message shows an available server. An unexpected zxid does not count if the class `Learner` logs
+ * it, because that also happens during a sync.
  */
 const showsAvailable = ({ kind, fields }: Message): boolean =>
   kind !== undefined &&
   AVAILABLE.includes(kind) &&
   (kind !== 'zxid-expected-after-joining' || fields['class'] !== 'Learner');
 
-/** Only a server that is not available logs these. */
+/** The messages that only an unavailable server logs. */
 const UNAVAILABLE: readonly MessageKind[] = [
   'database-unreadable',
   'election-started',
@@ -105,8 +105,8 @@ const showsUnavailable = (message: Message): boolean =>
   (message.kind !== undefined && UNAVAILABLE.includes(message.kind)) || refusesClient(message);
 
 /**
- * Adds the lines of followers that show that a server had become their leader. Removes the clients that it refused as the leader,
- * which it does with leaderServes=no.
+ * Adjusts a server's messages for the times when its followers' logs show that it was the leader. It adds
+ * those followers' lines, and removes refusals of clients, which are normal with leaderServes=no.
  */
 async function withLeaderships(
   messages: readonly Message[],
@@ -137,13 +137,14 @@ const MAX_WAITS = 100;
 /** A server logs these as it loses its leader or a learner, so it had a role until then. */
 const LOSSES = ['learner-lost-leader', 'leader-gave-up', 'leader-lost-learner'];
 
-/** Splits messages into runs that no sign of service and no long silence interrupts. */
+/** Splits messages into runs. A run ends at a sign that the server was available, or at a long silence. */
 function runsOf(messages: readonly Message[], { timeoutMs }: Server): Message[][] {
   const runs: Message[][] = [[]];
   for (const message of messages) {
     const { at, kind = '' } = message;
     const run = runs.at(-1) ?? [];
-    // Attempts to join fail in quick succession.
+    // Failed attempts to join follow each other quickly. A loss long after the last one means that the server
+    // had joined in between.
     const wasInRole = LOSSES.includes(kind) && at - (run.findLast(showsUnavailable)?.at ?? 0) > timeoutMs;
     if (showsAvailable(message)) runs.push([]);
     else if (wasInRole || at - (run.at(-1)?.at ?? at) > RETRY_MS) runs.push([message]);
@@ -152,15 +153,19 @@ function runsOf(messages: readonly Message[], { timeoutMs }: Server): Message[][
   return runs;
 }
 
-/** The messages of a run that show that the server was unavailable, and for how long at least. */
+/**
+ * Finds the messages of a run that show the server as unavailable. `shownMs` is the duration that they prove.
+ */
 function signsIn(run: readonly Message[]): { signs: Message[]; shownMs: number } {
-  // A server that has a leader connects only to the one peer that asks for its vote.
+  // Failed connections count only if they go to several peers. A server that has a leader connects only to
+  // the one peer that asks for its vote.
   const failedConnects = run.filter(({ kind }) => kind === 'peer-unreachable');
   const triesSeveralPeers = new Set(failedConnects.map(({ fields }) => fields['peerMyid'])).size > 1;
   const signs = run.filter(
     (message) => showsUnavailable(message) || (triesSeveralPeers && message.kind === 'peer-unreachable'),
   );
-  // Two signs may be two short outages: a log of warnings does not show the time in between.
+  // Signs must come from three different seconds. Two may be separate short outages, because a log of
+  // warnings does not show the time in between.
   const seconds = new Set(signs.map(({ at }) => Math.floor(at / 1_000)));
   const spanMs = seconds.size > 2 ? (signs.at(-1)?.at ?? 0) - (signs[0]?.at ?? 0) : 0;
   return { signs, shownMs: Math.max(spanMs, ...signs.slice(-10).map(waitedMs)) };
@@ -219,7 +224,9 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
   return [...newest, ...waits.filter(({ shownBy }) => shownBy === 'nothing')];
 }
 
-/** A thread that was writing to the leader dies when the connection ends. The server then rejoins as usual. */
+/**
+ * Whether a thread died only because its connection to the leader ended. The server then rejoins as usual.
+ */
 const isCausedByLostLeader = ({ kind, text }: TroubleMessage): boolean =>
   kind === 'critical-thread-died' && text.includes('java.net.Socket');
 

@@ -48,7 +48,7 @@ export const gcNodes = cachedByArguments(
   },
 );
 
-/** Finds the server of each name, if all logs of that name with a known server have the same one. */
+/** Maps each node name to its server, unless logs with that name belong to different servers. */
 function serversByName(datedLogs: readonly DatedLog[], servers: ServerOfLog): ReadonlyMap<string, string> {
   const byName = new Map<string, Set<string>>();
   for (const { node, log } of datedLogs) {
@@ -59,7 +59,10 @@ function serversByName(datedLogs: readonly DatedLog[], servers: ServerOfLog): Re
   return new Map([...byName].flatMap(([name, [server, more]]) => (server && !more ? [[name, server]] : [])));
 }
 
-/** Compares names by their numbers: `zk-9` before `zk-10`. Intl could do it, but creating its first collator takes as long as a whole request. */
+/**
+ * Compares names in natural order: `zk-9` before `zk-10`. `Intl.Collator` is avoided, because creating the
+ * first one takes as long as a whole request.
+ */
 export function compareNames(a: string, b: string): number {
   const [partsOfA, partsOfB] = [partsOf(a), partsOf(b)];
   for (let index = 0; index < Math.min(partsOfA.length, partsOfB.length); index++) {

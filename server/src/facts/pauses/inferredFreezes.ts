@@ -24,7 +24,7 @@ import { timingsOf } from '../setup/timings.ts';
 import { slowFsyncBefore } from '../storage/slowFsync.ts';
 import type { LogSilence } from './logSilences.ts';
 
-/** The times of two servers, and of a pause and its effects, may differ by this, in ms. */
+/** The tolerance when comparing times from two servers, or of a pause and its effects. */
 const SLACK_MS = 250;
 /** A process that resumes logs what it missed within this time, in ms. */
 const RESUME_MS = 500;
@@ -54,7 +54,10 @@ export function inferFreezes(
   });
 }
 
-/** The silences from the last record of a process to where others saw it end: one that hangs is often killed. */
+/**
+ * Finds the silences between a process's last record and the time when its peers saw it end. A process that
+ * hangs is often killed, so it never logs again.
+ */
 const silencesBeforeEnds = ({ periods }: Server, span: Interval): LogSilence[] =>
   periods
     .slice(
@@ -66,8 +69,8 @@ const silencesBeforeEnds = ({ periods }: Server, span: Interval): LogSilence[] =
     );
 
 /**
- * Finds a silence before the start of a log. The line with which a server loses its role may itself have
- * triggered the rotation, and then only its peers show when it fell silent.
+ * Finds a silence that ended with the first line of a log. That line, on which the server lost its role, may
+ * have triggered the log rotation. Only the peers then show when the server fell silent.
  */
 function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): LogSilence[] {
   const [first, next] = server.periods;
@@ -100,8 +103,8 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
 }
 
 /**
- * Whether a server logged while the other one was already waiting for it, and so was running. This also
- * clears the learners of a leader that resumes from a freeze.
+ * Whether a server logged while its peer was already waiting for it, which shows that it was running. This
+ * also avoids blaming the learners when a frozen leader resumes and times out on them.
  */
 function loggedWhileAwaited(
   { from }: LogSilence,
@@ -109,7 +112,7 @@ function loggedWhileAwaited(
   { ensemble }: Cluster,
 ): boolean {
   const { tickTime, syncLimit } = timingsOf(ensemble.memberOf(trouble.uri), ensemble);
-  // The Docker image sets syncLimit to 2.
+  // If the timeout is unknown, assume at most two ticks, because the Docker image sets syncLimit to 2.
   const waitedMs = tickTime && syncLimit ? peer.timeoutMs : Math.min(peer.timeoutMs, 4 * peer.pingMs);
   return from > trouble.at - waitedMs + Math.min(2 * peer.pingMs + SLACK_MS, waitedMs / 2);
 }
@@ -164,7 +167,8 @@ function inferFromLateLoss(server: Server, silence: LogSilence, cluster: Cluster
   const loss = lossSeenByNextLeader(rolePeriod, cluster);
   if (!loss || loss.at < silence.from) return undefined;
   const lateMs = silence.to - loss.at - 4 * pingMs;
-  // A leader that is silent for others may have kept pinging this one, unless that timed out as well.
+  // If the next leader only timed out, the old one may have kept pinging this follower. The follower then
+  // counts as late only if it reports a timeout too.
   const isLate =
     loss.category === 'leader-silence' ? lateMs > 0 && timedOutAt(server, silence.to) : lateMs > timeoutMs;
   const how = t('its log is silent, although it should have timed out waiting for the leader');
@@ -186,7 +190,7 @@ function inferFromVotes(
   );
   if (isQuorumWithout(lookingPeers, to, cluster)) return undefined;
   const how = t('its log is silent, and the other servers started a leader election');
-  // They left after their timeout; a quiet log may have been silent before.
+  // A quiet log may have been silent before the freeze, so only the peers' timeout counts as frozen.
   return isUnusual ? { from, how } : { from: shift(to, -server.timeoutMs), how, isLowerBound: true };
 }
 
@@ -197,7 +201,7 @@ function inferFromVotes(
 const waitsForDisk = (server: Server, { to }: LogSilence): boolean =>
   (slowFsyncBefore(to, server)?.at ?? -Infinity) > to + SLACK_MS;
 
-/** A server that logs within this time that its leader closed the connection was running, in ms. */
+/** A server was running if it logs within this time that its leader closed the connection. */
 const IMMEDIATE_MS = 100;
 
 /** Whether a server noticed at once that it was dropped for a write that it did not acknowledge. */
@@ -207,7 +211,10 @@ export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage):
     ({ category }) => category === 'leader-hung-up',
   );
 
-/** Whether a learner found its connection closed just as the leader timed out. A freeze would have had to end at that very moment. */
+/**
+ * Whether a learner saw its connection close just as the leader timed out on it. That makes a freeze
+ * unlikely, because it would have had to end at that very moment.
+ */
 const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
   category === 'learner-silence' &&
   lacksAck !== true &&

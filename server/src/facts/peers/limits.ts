@@ -13,7 +13,10 @@ export interface LimitInForce {
   readonly line: Message | undefined;
 }
 
-/** Finds the initLimit or syncLimit of the process that ran at an instant. It may have been changed since. */
+/**
+ * Finds the initLimit or syncLimit that a server ran with at an instant. Values logged at startup take
+ * precedence, because the configuration may have been changed since.
+ */
 export async function limitAt(
   limit: Limit,
   { server, at }: { readonly server: Server; readonly at: Instant },

@@ -16,7 +16,10 @@ export interface StalledSync {
 /** A leader begins to send within this time after a learner has connected, in ms. */
 const SENDING_MS = 2_000;
 
-/** Finds the stalled syncs of an outage. A slow sync is different: its data keeps arriving, so only the leader times out. */
+/**
+ * Finds the stalled syncs of an outage. A slow sync does not count: its data keeps arriving, so only the
+ * leader times out.
+ */
 export const stalledSyncs = cached(async (outage: ServerOutage, cluster: Cluster): Promise<StalledSync[]> => {
   const { own, others } = await joinLogOf(outage, cluster);
   const connects = filterByKind(others, 'learner-connected').filter(

@@ -15,7 +15,7 @@ export interface ExpiryBurst extends Interval {
   readonly first: TroubleMessage;
 }
 
-/** Fewer expired sessions are routine. */
+/** The minimum size of a burst. Fewer expired sessions are routine. */
 const MIN_SESSIONS = 10;
 /** Longest time between two expiries of a burst, in ms. */
 const GAP_MS = 2_000;
@@ -46,13 +46,15 @@ export function countExpired({ servers }: Cluster, { from, to }: Interval): numb
   return count;
 }
 
-/** Whether a limit may have left out some of the sessions that expired in a span. */
+/**
+ * Whether {@link countExpired} may be too low, because only a sample of the expiries in the span was read.
+ */
 export const isExpiryCountPartial = ({ servers }: Cluster, { from, to }: Interval): boolean =>
   servers.some(({ logs }) =>
     sampledSpans(logs, 'session-expired').some((span) => span.from <= to + GAP_MS && span.to >= from),
   );
 
-/** Finds the pause of the leader that ended as the burst began: it heard from no client meanwhile. */
+/** Finds a pause of the leader that ended as the burst began. A paused leader hears from no client. */
 export const pauseBeforeBurst = cached(
   async ({ from, server }: ExpiryBurst, cluster: Cluster): Promise<ServerPause | undefined> => {
     const before = { from: shift(from, -NEAR_MS), to: from };

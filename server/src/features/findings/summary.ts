@@ -29,7 +29,7 @@ interface SummaryCandidate {
   readonly entry: SummaryEntry;
   /** Lower ranks come first. */
   readonly rank: number;
-  /** Orders entries of the same harm: the first number that differs decides, and the greater wins. */
+  /** Tie-breakers for entries of the same rank, compared in order. The greater number comes first. */
   readonly weights: readonly number[];
 }
 
@@ -57,8 +57,8 @@ const byHarm = (a: SummaryCandidate, b: SummaryCandidate): number =>
   a.rank - b.rank || (a.weights.map((weight, index) => (b.weights[index] ?? 0) - weight).find(Boolean) ?? 0);
 
 /**
- * Returns the rank of a harm. A server that was only left down affects no client, so it ranks after a long
- * write outage and before a short one.
+ * Returns the rank of a harm. A server that is down only because nobody restarted it affects no client. It
+ * therefore ranks after a long write outage, and before a short one.
  */
 function rankOf(harm: Harm, worst: Incident): number {
   const writes = HARMS.indexOf('writes');

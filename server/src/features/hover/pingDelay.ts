@@ -14,7 +14,10 @@ export interface PingGc {
   readonly isApproximate: boolean;
 }
 
-/** Looks for pauses of the server that logged a ping's duration at `end` in the log `uri`. */
+/**
+ * Finds the GC pauses of a server during a ping. `end` is the timestamp of the line in the log `uri` that
+ * reports the ping's duration.
+ */
 export async function gcDuringPing(
   snapshot: Snapshot,
   { uri, clock }: { readonly uri: string; readonly clock: Clock },

@@ -16,7 +16,7 @@ import { gcDuringPing } from './pingDelay.ts';
 
 /** How long a hover waits for the other logs. Reading continues afterwards, for the next hover. */
 const HOVER_WAIT_MS = 150;
-/** A hover on a ping's duration waits longer, because its whole answer comes from the GC logs. */
+/** The wait for a hover on a ping's duration. It is longer, because the whole answer comes from GC logs. */
 const PING_WAIT_MS = 1_000;
 
 type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;

@@ -90,7 +90,7 @@ function allClearText({ servers, size }: Cluster, from: string, to: string, coun
     : t('No incident found between {0} and {1}.', from, to);
 }
 
-/** A sync may take this long. Some versions never log its end. */
+/** A server that kept a role for longer than this may have finished syncing. Some versions never log that. */
 const SYNC_MS = 20_000;
 
 const mayHaveServed = (period: RolePeriod): boolean =>

@@ -20,13 +20,16 @@ export const markedQuoteParts = (text: string, maxLength?: number): string =>
     .map((part) => markedQuote(part, maxLength))
     .join(' ');
 
-/** Marks the log text in the reason why a file was not read, which begins at the first `"`. */
+/**
+ * Encloses the log text in the reason why a file was not read in “ and ”. That text begins at the first
+ * quotation mark.
+ */
 export const markedReason = (reason: string): string =>
   reason.replace(/["“].*/s, (text) => `“${text.replaceAll(/["“”]/g, '')}”`);
 
 /**
- * Moves the log text between “ and ” to the end of its line, after the mark. `[1]`, `[2]` and so on take its
- * place.
+ * Moves log text between “ and ” to the end of its line, after {@link LOG_TEXT_MARK}. Placeholders `[1]`,
+ * `[2]` and so on take its place.
  */
 export const markLogText = (text: string): string => text.split('\n').map(markLine).join('\n');
 

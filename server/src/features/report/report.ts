@@ -47,7 +47,7 @@ export async function buildReport(
   control: TaskControl = {},
 ): Promise<Report> {
   const latest = await incidentsIn(snapshot, {}, control);
-  // An earlier time range may have incidents that are not among the latest.
+  // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
   const requestedSpan = {
     from: about.from ?? about.began ?? -Infinity,
     to: about.to ?? about.began ?? Infinity,
@@ -116,7 +116,7 @@ async function ensembleReport(
   );
   const evidence = incidents.flatMap(({ lines }) => lines);
   const problems = all.problems.filter((problem) => problem.undated ?? isWithin(problem));
-  // Recurrences and the verdicts on changes depend on the time range.
+  // Recompute recurrences and the verdicts on changes for a partial span, because they depend on it.
   const isWhole = incidents.length === all.incidents.length && span.to >= (cluster.span?.to ?? Infinity);
   const inSpan =
     isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, control);

@@ -147,7 +147,10 @@ export class Bundles {
   }
 }
 
-/** The cache size, which exceeds the archives in a typical folder. A listing takes a few hundred bytes per file. */
+/**
+ * How many listings are cached: more than the archives in a typical folder. A listing takes a few hundred
+ * bytes per file.
+ */
 const MAX_LISTINGS = 2_000;
 
 /** The message for an archive that is nested too deeply. */

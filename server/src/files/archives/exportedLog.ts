@@ -23,8 +23,8 @@ const CHUNK_SIZE = 1 << 16;
 const LF = 0x0a;
 
 /**
- * Converts the messages of a JSON export to a log. Throws Damaged after the intact part, and rejects with the
- * signal's reason.
+ * Converts the messages of a JSON export to a log. If some are unreadable, it yields the others and then
+ * throws {@link Damaged}. Rejects with the signal's reason.
  */
 export async function* jsonLog(bytes: Buffer, control: TaskControl = {}): AsyncGenerator<Uint8Array> {
   yield* logOf(await readJson(bytes, control));

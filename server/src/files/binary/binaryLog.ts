@@ -5,8 +5,8 @@ import type { WithSource } from './binaryKind.ts';
 import { kindsOf } from './binaryKinds.ts';
 
 /**
- * Opens a binary file as a log of its decoded text. Undefined for any other file. Pass `withSource` for a file that
- * is not on disk.
+ * Opens a binary file, such as a packet capture, as a log of its decoded text. Undefined for any other file.
+ * Pass `withSource` for a file that is not on disk.
  */
 export async function binaryLog(
   uri: string,

@@ -11,7 +11,10 @@ import { excerptName } from './excerptName.ts';
 export const MAX_NOTES_BYTES = 4 << 20;
 const LINE_END = /\r\n|\r|\n/;
 
-/** The text of Markdown that quotes at most one log, without the lines around that log. Otherwise undefined. */
+/**
+ * Blanks the lines of a Markdown text around the one log that it quotes. Undefined if the text is too large,
+ * or if several of its excerpts quote logs.
+ */
 export const onlyLogInNotes = (text: string): string | undefined =>
   text.length > MAX_NOTES_BYTES ? undefined : onlyQuotedLog(text.split(LINE_END));
 

@@ -104,8 +104,8 @@ const RULES: readonly ColourRule[] = [
 ];
 
 /**
- * A notable pause takes a tenth of a 2000 ms tick, and a severe one can expire a session. records.ts uses the
- * same thresholds for record levels.
+ * The thresholds for highlighting a pause. A notable one exceeds a tenth of a 2000 ms tick, and a severe one
+ * can expire a session. records.ts uses the same thresholds for record levels.
  */
 const NOTABLE_MS = 200;
 const SEVERE_MS = 2000;

@@ -14,7 +14,7 @@ import { excerptDialect, notesRecognition } from './notesFormat.ts';
 
 /** The lines that notes quote from one log. */
 export interface QuotedLog {
-  /** Undefined where neither a prompt nor the lines name a host or server. */
+  /** The host that the lines come from. Undefined if neither a shell prompt nor the lines name one. */
   readonly host: string | undefined;
   readonly recognition: Recognised;
   /** 0-based lines of the document, ascending. */
@@ -62,8 +62,8 @@ export function quotationsIn(lines: readonly string[]): Quotations | undefined {
 }
 
 /**
- * Returns a document with all lines blank but those of the one excerpt that quotes a log. If none does, all
- * fenced lines are kept. Undefined if there are several such excerpts.
+ * Blanks all lines of a document except those of the one excerpt that quotes a log. If no excerpt does, all
+ * fenced lines are kept. Undefined if several do.
  */
 export function onlyQuotedLog(lines: readonly string[]): string | undefined {
   const excerpts = excerptsIn(lines);
@@ -116,7 +116,7 @@ function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProg
   });
 }
 
-/** Recognises an excerpt that no layout fits, such as one without dates. */
+/** Recognises an excerpt by its messages if no log layout fits, for example because it has no dates. */
 function recogniseByMessages(lines: readonly string[], firstLine: number): Recognised | undefined {
   const detected = detectAny({ name: '', lines, isWhole: true });
   if (!detected?.standIn) return detected?.format === zookeeper ? detected : undefined;

@@ -62,7 +62,7 @@ export function tokensOf(sample: Sample, line: string, parse: Parser): Token[] {
     }),
     { kind: 'timestamp', start: stampStart, end: stampEnd, stamp } as const,
   ];
-  // Dialects A and B begin with the field.
+  // The oldest export formats (dialectA.ts, dialectB.ts) write the field before the tags.
   return tokens.sort((a, b) => a.start - b.start);
 }
 
@@ -131,7 +131,10 @@ function explainPort(name: string, value: string): Explanation {
   };
 }
 
-/** Explains a timer line of the builds of 2023-10-09 to 10-11, whose last value and stamp were misprinted. */
+/**
+ * Explains a malformed timer line. The tcpmon builds of 2023-10-09 to 2023-10-11 misprint its last value and
+ * its timestamp.
+ */
 export function explainBrokenTimer(text: string, retrans: string): Explanation {
   const expires = /ExpireTimeUs=(\d+)/.exec(text)?.[1] ?? '';
   const timer = /Timer=([^,]*)/.exec(text)?.[1] ?? '';

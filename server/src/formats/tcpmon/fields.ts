@@ -90,9 +90,7 @@ const FIELDS: Readonly<Record<Measurement, ReadonlyMap<string, Field>>> = {
   net: netFields(fieldTable),
 };
 
-/**
- * The fields of a measurement by name: 53 and 3 timer fields of a socket, 9 of an interface, 216 of a host.
- */
+/** Returns the fields of a measurement by name: 56 for a socket, 9 for an interface and 216 for a host. */
 export const fieldsOf = (measurement: Measurement): ReadonlyMap<string, Field> => FIELDS[measurement];
 
 export const STATE_MEANINGS: ReadonlyMap<string, string> = new Map([

@@ -38,7 +38,10 @@ export const periodOf = ({ kind }: CatalogueRow): 1 | 2 | undefined => PERIODS.g
 const isLongEnough = ({ landmarkMinMs = 0 }: CatalogueRow, fields: Fields): boolean =>
   landmarkMinMs === 0 || Number(fields['durationMs']) >= landmarkMinMs;
 
-/** Fills in `{field}`. `[: {field}]` is dropped if the field is unknown. */
+/**
+ * Replaces each `{field}` in a title. A bracketed part such as `[: {field}]` is dropped if its field is
+ * unknown.
+ */
 export function fillTitle(title: string, fields: Fields): string {
   return title.replace(
     /\[([^[\]{}]*)\{(\w+)\}([^[\]{}]*)\]|\{(\w+)\}/g,

@@ -3,7 +3,7 @@ import { sharedEventKey, type SharedEventReader } from '../../log/sharedEvent.ts
 const EVENT =
   /(?:(Creating new log file: log\.)|(Committing global session 0x)|(global closeSession request for session 0x)|Expiring session 0x)([0-9a-f]{1,16})(?![0-9a-f])/;
 
-/** Finds the messages that a server logs at the moment of a transaction. */
+/** Finds the lines of a server log whose event is also in its transaction log, such as a session expiry. */
 export const sharedEventReader: SharedEventReader = {
   texts: [
     'Creating new log file: log.',

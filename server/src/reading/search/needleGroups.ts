@@ -1,8 +1,9 @@
 import { MAX_NEEDLES, MAX_PAIRS } from '../kernel/kernel.ts';
 
 /**
- * Needles that are searched together. The search looks for two bytes of each: one at its entry in `offsets`,
- * and one `distance` after it.
+ * Byte strings (needles) that are searched for in one pass. The search first looks for a pair of bytes from
+ * each, and compares the whole needle only there. For needle `i`, the pair is at `offsets[i]` and `offsets[i]
+ * + distance`.
  */
 export interface NeedleGroup {
   readonly needles: readonly Uint8Array[];
@@ -42,10 +43,7 @@ let lastChoice:
 const isSame = (needle: Uint8Array, other: Uint8Array | undefined): boolean =>
   needle.length === other?.length && needle.every((byte, at) => byte === other[at]);
 
-/**
- * Chooses the pairs of bytes that are rarest in the text; undefined where the needles need too many different
- * pairs.
- */
+/** Chooses the byte pairs that are rarest in the sample. Undefined if the needles need too many pairs. */
 function groupOf(needles: readonly Uint8Array[], sample: Uint8Array): NeedleGroup | undefined {
   const frequency = new Uint32Array(256).fill(1);
   for (const byte of sample) frequency[byte] = (frequency[byte] ?? 0) + 1;
@@ -124,7 +122,7 @@ function candidatesIn(
 
 /** How many bytes are sampled to learn which are rare. */
 const SAMPLE_BYTES = 8_192;
-/** The maximum distance within a pair. A long needle has enough pairs within it. */
+/** The limit on the distance between the two bytes of a pair. It leaves a long needle enough pairs. */
 const MAX_DISTANCE = 32;
 /** How many of the most promising choices are tried on the sample. */
 const MAX_TRIED = 3;

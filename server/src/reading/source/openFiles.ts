@@ -1,9 +1,9 @@
 import { type ByteSource, sourceOfFile } from './byteSource.ts';
 import { OpenedFile } from './openedFile.ts';
 
-/** How long an unused file stays open: a user who goes from hit to hit asks again within seconds. */
+/** How long an unused file stays open. A user who steps through results reads it again within seconds. */
 const IDLE_MS = 2_000;
-/** Unused files that are open at once. */
+/** Unused files are closed, oldest first, while more than this many files are open. */
 const MAX_IDLE = 64;
 
 interface OpenFile {

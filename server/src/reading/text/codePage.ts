@@ -49,8 +49,9 @@ export function decodeLines(text: Uint8Array): string {
 }
 
 /**
- * Decodes a name that is not marked as UTF-8. Undefined if it is neither valid UTF-8 nor in an identifiable
- * code page.
+ * Decodes a file name from an archive whose encoding is unknown. `others` is the text from which the code
+ * page is detected, such as all names in the archive. Undefined if the name is neither valid UTF-8 nor in an
+ * identifiable code page.
  */
 export function decodeName(bytes: Uint8Array, others: Uint8Array = bytes): string | undefined {
   if (isUtf8(bytes)) return utf8.decode(bytes);
@@ -97,9 +98,9 @@ function nonUtf8Text(text: Uint8Array): Uint8Array {
 const isNonAscii = (byte: number): boolean => byte >= 0x80;
 
 /**
- * Whether all non-ASCII characters are punctuation or frequent characters of GB 2312 (rows 1 to 3 and 16 to
- * 55), with at least one beyond the rows of Korean syllables. That distinguishes even two characters from
- * other code pages.
+ * Whether a text looks like Simplified Chinese, even if it has only two such characters. All non-ASCII
+ * characters must be punctuation or frequent characters of GB 2312 (rows 1 to 3 and 16 to 55). At least one
+ * must be outside the rows that EUC-KR uses for Korean syllables.
  */
 function isSimplifiedChinese(text: Uint8Array): boolean {
   let count = 0;

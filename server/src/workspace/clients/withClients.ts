@@ -22,8 +22,8 @@ interface Files {
 }
 
 /**
- * Adds the client applications to an ensemble, aligned with the servers' clocks, and merges their clock
- * errors.
+ * Adds the client applications to an ensemble, aligned with the servers' clocks. Also returns the clock
+ * errors of the servers and the clients together.
  */
 export async function withClients(
   [ensemble, serverErrors]: readonly [Ensemble, ClockErrors],

@@ -11,7 +11,7 @@ import { Yielder } from '../../reading/yielder.ts';
 import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingFor } from '../settings.ts';
 
-/** Maps each log's URI to a key of its server, from the roster. Logs with equal keys belong to one server. */
+/** Maps each log's URI to a key for its server. Logs with equal keys belong to one server. */
 export type ServerOfLog = ReadonlyMap<string, string>;
 
 /**
@@ -38,7 +38,7 @@ async function findClocks(
   const yielder = new Yielder();
   const names = nodeNames(logs);
   await yielder.yieldIfDue();
-  // Another program may use a different time zone.
+  // Logs of other programs are no evidence, because they may use a different time zone.
   const evidence = new ZoneEvidence(
     logs.filter(({ recognition }) => !recognition.format.isGeneric),
     nodes,
@@ -177,7 +177,8 @@ class ZoneEvidence {
   }
 
   /**
-   * Searches from the log's folder up to its server's folder, while the folders hold only this server's logs.
+   * Returns the time zone of a nearby log with a UTC offset. It searches from the log's folder up to its
+   * server's folder, as long as the folders hold only this server's logs.
    */
   nearby(log: LogFile): FoundZone | undefined {
     if (log.path === undefined) return undefined;
@@ -263,7 +264,10 @@ interface Offset {
   readonly source: LogFile | undefined;
 }
 
-/** Finds the offset that logs agree on. Logs of the server's own process come first. Cached, since many logs depend on the same ones. */
+/**
+ * Finds the UTC offset that logs agree on, preferring those of the server's own process. Cached, because many
+ * logs depend on the same ones.
+ */
 const offsetIn = cached((offsetLogs: readonly LogFile[]): Offset => {
   const best = preferServerProcess(offsetLogs);
   return { name: commonOffset(best), source: best[0] };

@@ -12,8 +12,8 @@ export interface ServerRun {
 }
 
 /**
- * The index of the server start that a run belongs to, or else the number of starts that fit. A count of 1
- * means that the only fitting start is unconfirmed.
+ * The result for one run. `server` is the index of its start in `servers`. If the run is unmatched, `fits`
+ * counts the starts that it could belong to; 1 means that the only candidate is unconfirmed.
  */
 export type Match = { readonly server: number; readonly bounds: StartBounds } | { readonly fits: number };
 
@@ -26,12 +26,12 @@ const MIN_STARTUP_MS = 100;
 /** Threads may keep logging for this long after the JVM has printed its final heap summary. */
 const LATE_MS = 1_000;
 /**
- * A run's only fitting start must be confirmed, because the run may belong to none in these logs. Any one of
- * these confirms it:
- * - Enough `hits` (see startFits.ts). Of 210 real runs tested against wrong starts, the best that still
- *   fitted had 10.1.
+ * Thresholds that confirm a run's only fitting start. Confirmation is needed because the run's real start may
+ * not be in these logs. Any one of these is enough:
+ * - The fit is unlikely to be chance, whose probability is e^-hits (see startFits.ts). Of 210 real runs
+ *   tested against wrong starts, the best that still fitted had 10.1 hits.
  * - The run ends when the server's log does, to within 1% of its length.
- * - Every run has a start, every start has a run, and all lengths agree roughly.
+ * - Every run has a start, every start has a run, and all lengths agree to within 20%.
  */
 const ENOUGH_HITS = 12;
 const CLOSE_MISMATCH = 0.01;
@@ -44,7 +44,7 @@ const YIELD_AFTER_MS = 5;
 const MAX_STEPS = 20_000;
 
 /**
- * Finds the server start that each JVM run belongs to.
+ * Finds the server start that each JVM run in a GC log belongs to.
  *
  * A run fits a start only if it ends before the next start, its logged end matches, and the server wrote no
  * line during any of its pauses. Runs with overlapping uptimes belong to different starts, and `isBefore`

@@ -21,16 +21,17 @@ export interface RunInLog {
 }
 
 /**
- * If the lines of one run imply start times further apart, they contradict each other. Clock adjustments are
- * smaller.
+ * The largest allowed spread among the start times that the lines of one run imply. A larger one is a
+ * contradiction, not a clock adjustment.
  */
 const MAX_SPREAD_MS = 2_000;
-/** Rotation closes one file and opens the next within this. */
+/** The longest time between closing one file and opening the next during a rotation. */
 const ROTATION_MS = 2_000;
 
 /**
- * Derives a run's start from its anchors: the dates that appear among its uptimes. `others` are the runs in
- * the other files of its rotation set. Undefined if they do not show it.
+ * Derives a JVM's start time from its anchors: the dates that appear in a log that otherwise has only
+ * uptimes. `others` are the runs in the other files of its rotation set. Undefined if the dates are too few
+ * or contradict each other.
  */
 export function startFromOwnFiles(logRun: RunInLog, others: readonly RunInLog[]): OwnStartBounds | undefined {
   const { run } = logRun;

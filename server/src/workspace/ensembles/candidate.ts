@@ -26,7 +26,9 @@ export interface ServerLog {
   readonly serverList: readonly LocatedFact[];
 }
 
-/** Server logs that belong to one ensemble, with the addresses that they and their configurations give. */
+/**
+ * A possible ensemble: server logs that belong together, with the addresses in them and their configurations.
+ */
 export class Candidate {
   readonly logs: ServerLog[] = [];
   readonly byMyid = new Map<number, ServerLog[]>();

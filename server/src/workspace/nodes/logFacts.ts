@@ -24,8 +24,8 @@ export interface LogFacts extends Pick<
 }
 
 /**
- * Reads the first and last MiB of a log, unless all of it has been read already. Rejects with the signal's reason or an I/O
- * error.
+ * Reads the facts in the first and last MiB of a log, or in all of it if it has been scanned already. Rejects
+ * with the signal's reason or an I/O error.
  */
 export const factsAtEnds = (log: LogFile, control?: TaskControl): Promise<LogFacts> =>
   isReadWhole(log) ? factsInWholeLog(log, control) : readEnds(log, control);
@@ -36,7 +36,7 @@ export function activityIn(log: LogFile, factsByLog: ReadonlyMap<string, LogFact
   return facts && log.dialect.catalogue && !log.quoted ? activityOf(facts) : undefined;
 }
 
-/** A log of only warnings that covers less time is an excerpt, in ms. */
+/** A log with only warnings counts as an excerpt if it covers no more than this time. */
 const LONGEST_EXCERPT_MS = 60_000;
 
 /** Whether a log was written at level WARN, or filtered to that. */
@@ -82,7 +82,7 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
 
 async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> {
   const { facts, changes, commits: _commits, ...rest } = await readOnce(log, 'serverFacts', control);
-  // The myid of one server changes only with a restart.
+  // Several myids without a restart mean that the log mixes the lines of several servers.
   const isMixed =
     writersOf(facts).length > 1 &&
     !rest.unread &&
@@ -104,7 +104,9 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
 export const writersOf = <Fact extends ServerFact>(facts: readonly Fact[]): Fact[] =>
   facts.filter(({ trait, serverId }) => trait === 'myid' && serverId === undefined);
 
-/** In an excerpt of several servers' lines, a client address belongs to the myid on the same line, not to the log. */
+/**
+ * Assigns each client address to the myid on its own line, in an excerpt that mixes several servers' lines.
+ */
 function withAddressOwners(facts: readonly FoundFact[]): readonly FoundFact[] {
   const writers = writersOf(facts);
   if (writers.length < 2) return facts;

@@ -10,7 +10,7 @@ import { servingSince } from './voterHistory.ts';
 export interface QuorumMember {
   readonly myid: number | undefined;
   readonly periods: readonly RolePeriod[];
-  /** Used only if its log shows no role. */
+  /** Whether it is an observer. Used only if its log shows no role. */
   readonly isObserver?: boolean;
 }
 
@@ -22,10 +22,10 @@ export const isMemberRole = ({ role }: RolePeriod): boolean => MEMBER_ROLES.has(
 /** A leader notices a silent follower at most this many ticks after syncLimit. */
 const SLACK_TICKS = 3;
 
-/** Decides whether a set of servers is a quorum at an instant. All views use this class. */
+/** Decides whether a set of servers is a quorum at an instant. Shared by all views, so that they agree. */
 export class Quorums<Server extends QuorumMember> {
   readonly #membership: Membership;
-  /** Each server with its roles in the ensemble. */
+  /** Each server's periods as leader, follower or observer. */
   readonly #roles: ReadonlyMap<Server, readonly RolePeriod[]>;
   /** A leader without a quorum steps down within this time, in ms. */
   readonly #stepDownMs: number;
@@ -40,7 +40,7 @@ export class Quorums<Server extends QuorumMember> {
     this.#stepDownMs = largest('tickTime', 2_000) * (largest('syncLimit', 5) + SLACK_TICKS);
   }
 
-  /** The servers that have a vote. Without a dynamic configuration, their roles show it. */
+  /** Returns the voting servers at an instant, from the dynamic configuration or else from their roles. */
   votersAt(at: number): Server[] {
     const config = this.#configAt(at);
     return [...this.#roles.keys()].filter((server) => {
@@ -51,8 +51,9 @@ export class Quorums<Server extends QuorumMember> {
   }
 
   /**
-   * Whether all servers are known. Without a configuration, this is false if the leader that they follow is
-   * not among them. It is also false for an even number of voters if some have no log of their own.
+   * Whether the number of servers is known. It always is if a configuration lists them. Otherwise:
+   * - If some voters have no log, the number of voters must be odd.
+   * - If all have logs and any had a role, one of them must have been the leader.
    */
   get isSizeKnown(): boolean {
     if (this.#membership.isListed) return true;
@@ -77,8 +78,9 @@ export class Quorums<Server extends QuorumMember> {
   }
 
   /**
-   * Finds the parts of a span in which a leader had a quorum, whatever the configuration suggests, because it
-   * kept leading for longer than syncLimit. `isUp` rules out leaders that are known to have failed.
+   * Finds the parts of a span in which a leader must have had a quorum, whatever the configuration suggests.
+   * The proof is that it kept leading for longer than syncLimit. `isUp` rules out leaders that are known to
+   * have failed.
    */
   spansWithQuorum({ from, to }: Interval, isUp: (server: Server) => boolean = () => true): Interval[] {
     if (to - from <= this.#stepDownMs) return [];
@@ -110,16 +112,16 @@ export class Quorums<Server extends QuorumMember> {
   }
 
   /**
-   * Returns the part of a span in which a leader that lost its quorum at the start can no longer propose
-   * writes.
+   * Trims from the start of a span the time that a leader needs to step down after losing its quorum. No
+   * writes can be proposed in the rest.
    */
   afterStepDown({ from, to }: Interval): Interval {
     return { from: instant(from + this.#stepDownMs), to };
   }
 
   /**
-   * Returns when a leader really stopped leading. A frozen leader keeps its role in its own log while its
-   * followers leave.
+   * Returns when a leader really stopped leading, or -Infinity if another leader took over during its term.
+   * Its own log is not enough: a frozen leader keeps its role there while its followers leave.
    */
   #confirmedUntil(leader: Server, leadership: RolePeriod, next: RolePeriod | undefined): number {
     const others = [...this.#roles.keys()].filter((server) => server !== leader);

@@ -14,8 +14,8 @@ export interface Conflict {
 const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
 
 /**
- * Finds contradictions among the facts about one server. `sameId` are all groups with its id, and `peerFacts`
- * is what others state about it.
+ * Finds contradictions among the facts about one server. `sameId` are all groups of logs with its myid, and
+ * `peerFacts` is what other servers state about it.
  */
 export function conflictsOf(
   group: Group,
@@ -76,7 +76,10 @@ const idLocations = ({ ownFacts }: Group, myid: number): FileLocation[] =>
     .slice(0, 1)
     .map(({ at }) => at);
 
-/** Finds configurations that give one server different addresses. One line may give several. */
+/**
+ * Finds configurations that disagree on a server's quorum address. One `server.N` line may list several
+ * addresses, so each file's set is compared.
+ */
 function differingAddresses(peerFacts: readonly LocatedFact[], myid: number | undefined): Conflict[] {
   const bySource = new Map<string, LocatedFact[]>();
   for (const fact of peerFacts) if (fact.trait === 'quorum') addTo(bySource, fact.at.uri, fact);

@@ -5,7 +5,10 @@ const neverSynced = (period: RolePeriod | undefined): boolean =>
   period.servingFrom === undefined &&
   !period.beganBefore;
 
-/** Whether a period is one of repeated attempts to sync with a leader. A single one may only lack the line that ends it. */
+/**
+ * Whether a period is one of several consecutive attempts to sync with a leader that never completed. A
+ * single attempt does not count, because its log may only lack the line that reports success.
+ */
 export function isUnsynced(period: RolePeriod, periods: readonly RolePeriod[]): boolean {
   if (!neverSynced(period)) return false;
   // There is an election between two attempts.

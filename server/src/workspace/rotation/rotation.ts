@@ -2,7 +2,10 @@ import { basename, dirname } from 'node:path';
 import type { LogFile } from '../../files/logFile.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 
-/** Groups logs into rotation sets: the same name, kind and folder. Sets with only one log are dropped. */
+/**
+ * Groups logs into rotation sets, which share a folder, a base name and a time base. Sets with only one log
+ * are dropped.
+ */
 export function rotationSets<T>(items: readonly T[], logOf: (item: T) => LogFile): T[][] {
   const sets = new Map<string, T[]>();
   for (const item of items) {
@@ -43,7 +46,7 @@ interface Rank {
 const padNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
 
 function rankOf(name: string): Rank | undefined {
-  // tcpdump puts the time of a period first, then the number of a file in it.
+  // A rotated tcpdump file is named by the start time of its period (-G), then a file number within it (-C).
   const capture = /((?:[-_.]\d{4,14}){0,3})\.pcap(\d{0,5})$/.exec(name);
   if (capture) return { kind: 'date', value: padNumbers(`${capture[1]} ${capture[2] || '0'}`) };
   // A transaction log is named by the zxid of its first transaction.

@@ -5,7 +5,7 @@ import type { DatedMark, SessionTable } from '../../passes/sessionTable.ts';
 import type { Member } from '../nodes/ensemble.ts';
 import { type HostBoot, hostBoots, type RoleEntry, type Tenure } from './hostBoots.ts';
 
-/** The two records between which a server began a role: it did so after `after` and before `before`. */
+/** The two records between which a server began a role. `after` is the earlier record, `before` the later. */
 export interface RoleRecords {
   readonly uri: string;
   readonly after: DatedMark;
@@ -27,8 +27,8 @@ export interface DatedTable {
 }
 
 /**
- * Infers the boots of a server's host and its roles, from its own logs and the ids of its sessions in any
- * log.
+ * Infers when a server's host booted, and in which role each of its sessions was created. It uses the
+ * server's own logs, and its session ids in any log. `serverByte` is the highest byte of those ids.
  */
 export function creatorRoles(
   member: Member,
@@ -45,8 +45,8 @@ export function creatorRoles(
 const BIND = 'binding to port';
 
 /**
- * Finds the starts of roles. If a start lacks the closing record that other starts of its kind have, that
- * role failed and created no sessions.
+ * Finds where roles start in a log. Each start is a pair of an opening and a closing record. A start without
+ * a closing record is dropped if others of its kind have one: that role failed and created no sessions.
  */
 function entriesIn({ log, clock, table }: DatedTable): RoleEntry<RoleRecords>[] {
   const marks = table.marks.filter(({ stamp }) => Number.isFinite(stamp));
@@ -102,7 +102,7 @@ function tenuresOf(
   return [...tenures.values()];
 }
 
-/** Returns the index range of the ids whose highest byte is `byte`. */
+/** Returns the index range of the sorted ids whose highest byte is `serverByte`. */
 function rangeOf(ids: BigUint64Array, serverByte: number): [from: number, to: number] {
   const edge = (id: bigint): number => {
     const position = binarySearch(ids, id);

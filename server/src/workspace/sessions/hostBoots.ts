@@ -6,7 +6,10 @@ export interface Bounds {
   readonly to: Instant;
 }
 
-/** The start of a role in a server's log. The clock for its session ids was read between two records. */
+/**
+ * The start of a role in a server's log. Between the instants `after` and `before`, the server read the clock
+ * value that it puts into its session ids.
+ */
 export interface RoleEntry<Records> {
   readonly after: Instant;
   /** Undefined if no record gives an upper bound. */
@@ -37,22 +40,21 @@ export interface HostBoot<Records> {
 /** Logs and ids are each truncated to whole milliseconds on their own clock. */
 const ROUNDING_MS = 1;
 /**
- * How many of the preceding roles a tenure may belong to. Almost every role has a session that is logged
- * sooner.
+ * How many roles before a tenure's first logged session are candidates for it. Almost every tenure is logged
+ * within fewer roles.
  */
 const MAX_ENTRIES = 40;
 /**
- * The same limit if the log shows the creation of one of its sessions. A request that was resent is logged in
- * the next role.
+ * Replaces {@link MAX_ENTRIES} if the log shows the creation of one of the tenure's sessions. It is above 1
+ * because a resent request is logged in a later role.
  */
 const MAX_ENTRIES_IF_CREATED = 4;
 /** How many pairs of role and tenure are examined, so that a log with thousands of roles stays fast. */
 const MAX_FITS = 20_000;
-/**
- * The largest clock difference between two hosts that is allowed for. Larger ones must be configured first.
- */
+/** The largest clock difference between two hosts that is tolerated. The user must configure larger ones. */
 const MAX_CLOCK_DIFFERENCE_MS = 60_000;
 
+/** A possible pairing of a tenure with a role, and the range of boot times that it implies. */
 interface BootFit<Records> {
   readonly tenure: Tenure;
   readonly entry: RoleEntry<Records>;
@@ -97,8 +99,8 @@ export function hostBoots<Records>(
     const usedEntries = new Set(boot.roles.values());
     fits = fits.filter(({ tenure, entry }) => !matchedTenures.has(tenure) && !usedEntries.has(entry));
   }
-  // The remaining tenures fit nothing else. The latest bits belong to the role, and earlier ones to resent
-  // requests.
+  // Each remaining role with a confirmed fit gives a boot of its own. If several tenures fit it, the one with
+  // the latest timestamp bits is its own; the others come from resent requests.
   const singleFits = new Map<RoleEntry<Records>, BootFit<Records>>();
   for (const fit of fits) {
     if (!fit.isConfirmed) continue;
@@ -147,6 +149,10 @@ function fitsOf<Records>(
   });
 }
 
+/**
+ * A boot time at which the most fits overlap. `count` counts their tenures, and `confirmed` their confirmed
+ * fits.
+ */
 interface Peak<Records> {
   readonly count: number;
   readonly confirmed: number;

@@ -40,7 +40,7 @@ export const noSnapshot = errorRule({
 
 const noSnapshotFix: Advice = (deployment, servers) => {
   const repair = [
-    // A start of 3.5 that fails logs no version, so a logged 3.4 may be that of the run before the upgrade.
+    // ZooKeeper 3.5 logs no version if it fails to start. A logged 3.4 may thus be from before the upgrade.
     supports(deployment, 'snapshot.trust.empty', servers) !== true &&
       t(
         'Upgrade to 3.5.7 or later first, if the server is older. With the next setting, 3.5.6 starts without its data (ZOOKEEPER-3644).',

@@ -22,7 +22,10 @@ interface LostThread extends Pick<Rule, 'id' | 'doc'> {
   readonly verbPhrase: () => string;
 }
 
-/** Makes a rule for a thread that elections need. The server keeps its role without it, and fails only in the next election. */
+/**
+ * Creates a rule for the loss of a thread that elections need. The server keeps its role without the thread,
+ * and fails only in the next election.
+ */
 function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule {
   const titleOf = (server: Server): string =>
     t('{server} {did}', { server: serverName(server), did: verbPhrase() });
@@ -36,7 +39,7 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
       // Looks 1 ms before the end, because an election that a restart ends belongs to the previous run.
       const line = lastInRun(await find(server), shift(election.to, -1));
       if (!line) return undefined;
-      // Without a quorum it would have found no leader anyway.
+      // If too many voters were down for a quorum, the server would have found no leader anyway.
       const down = cluster.servers.filter(
         (other) => isVoter(other) && isRunning(other, shift(election.to, -1)) === false,
       );

@@ -79,8 +79,8 @@ const ELECTION_MESSAGE_KINDS = [
 ] as const;
 
 /**
- * Returns the last vote that a server received from itself, if it logged nothing about the peer or a
- * connection that may be the peer's.
+ * Returns the last vote that a server received from itself while it heard nothing from a peer. Undefined if
+ * it logged anything about that peer, or about a connection that may be the peer's.
  */
 async function lastUnansweredVote(
   server: Server,

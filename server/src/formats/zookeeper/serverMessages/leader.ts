@@ -11,7 +11,7 @@ import {
   firstTransactionKey,
 } from './traceKeys.ts';
 
-/** A learner's connection, by the thread that serves it. */
+/** The leader's thread that serves one learner's connection. */
 interface LearnerHandler {
   readonly learner: number;
   readonly connectRecord: LogRecord;
@@ -19,7 +19,10 @@ interface LearnerHandler {
   join?: string;
 }
 
-/** Traces how learners join and are lost, in the leader's log. {@link joinOf} identifies each join. */
+/**
+ * Records the messages that a leader sent and received as learners joined and left, for comparing clocks.
+ * {@link joinOf} identifies each join in both servers' logs.
+ */
 export class LeaderTraces {
   readonly #add: AddTrace;
   #handlers = new Map<string, LearnerHandler>();
@@ -78,7 +81,7 @@ export class LeaderTraces {
     if (!handler || handler.join !== undefined || typeof zxid !== 'string') return;
     handler.join = joinOf(handler.learner, zxid);
     this.#add(traceOf('effect', 'join', firstPacketKey(handler.join), handler.connectRecord));
-    // A snapshot is already being sent when its record is written.
+    // The record about a snapshot is written after sending has begun, so use the earlier record.
     const before = record.kind === 'sending-snapshot' ? handler.syncRecord : record;
     if (before) this.#add(traceOf('cause', 'join', syncDataKey(handler.join), before));
     if (this.#quorumRecord && before) this.#add(traceOf('cause', 'join', upToDateKey(handler.join), before));

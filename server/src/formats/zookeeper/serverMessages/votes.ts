@@ -2,8 +2,11 @@ import type { LogRecord } from '../../../log/record.ts';
 import { traceOf, type AddTrace } from './trace.ts';
 
 /**
- * Traces votes. A server sends its own vote only after "New election", and an adopted vote only after
- * receiving it. It also receives its own votes, which shows what it sent.
+ * Records when votes were sent and received, so that the servers' clocks can be compared.
+ *
+ * Sending is not logged, but a server also receives its own votes, which shows what it sent. It sends a vote
+ * for itself only after "New election", and a vote for another server only after receiving that vote. Those
+ * records give the earliest possible time of sending.
  */
 export class VoteTraces {
   readonly #add: AddTrace;
@@ -11,7 +14,7 @@ export class VoteTraces {
   #election: LogRecord | undefined;
   /** The keys of the votes that this server is known to have sent in this election. */
   #sent = new Set<string>();
-  /** All keys received in the log. Only the first receipt can be close to its cause. */
+  /** The keys of all votes received so far. Only the first receipt can be close to the time of sending. */
   readonly #received = new Set<string>();
   /** The first receipt of each vote since the previous election. */
   #firstSeen = new Map<string, LogRecord>();

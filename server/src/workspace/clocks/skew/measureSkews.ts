@@ -25,7 +25,9 @@ export interface ServerStepBack {
 
 /** The clock skews among the servers of an ensemble, and the evidence for them. */
 export interface NodeSkews {
-  /** The servers whose logs have messages. Every `node` in this structure is an index into this list. */
+  /**
+   * The servers whose logs can show messages between servers. Every `node` here is an index into this list.
+   */
   readonly members: readonly Member[];
   readonly skews: Skews;
   readonly steps: readonly ServerStepBack[];
@@ -44,8 +46,8 @@ export function nameOfReference({ reference, skews, members }: NodeSkews): strin
 const CONCURRENCY = 2;
 
 /**
- * If set, only messages near role changes are read, and steps are ignored. This is very fast once roles are
- * known.
+ * With `isSample`, only messages near role changes are read, and clock steps are ignored. This is very fast
+ * once the roles are known.
  */
 export interface SkewSample {
   readonly isSample?: boolean;
@@ -131,7 +133,10 @@ const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): Se
   to: clock.toInstant(step.to),
 });
 
-/** Whether a step remains after conversion to true time. A detected end of daylight saving time does not. */
+/**
+ * Whether time still goes back after conversion to true time. At a detected end of daylight saving time, it
+ * does not.
+ */
 const isStep = ({ from, to }: ServerStepBack): boolean => to < from;
 
 const borderAt = ({ node, uri, step, from, to }: ServerStepBack): EraBorder => ({
