@@ -49,7 +49,7 @@ export class BundleView implements vscode.Disposable {
   constructor(server: ServerProcess, state: vscode.Memento, dist: vscode.Uri) {
     this.#server = server;
     this.#state = state;
-    // An update of the extension removes its old samples.
+    // Forget the samples of an earlier version of the extension, because an update deletes them.
     const isOutdatedSample = (file: string): boolean =>
       [SAMPLE_INCIDENT, TCPMON_INCIDENT].includes(baseName(file)) &&
       file !== vscode.Uri.joinPath(dist, baseName(file)).toString();
@@ -85,8 +85,8 @@ export class BundleView implements vscode.Disposable {
   /**
    * Opens an archive only if it contains logs.
    *
-   * Otherwise it stops the language server again, if that was started only for this check. A `problem` is
-   * returned only if Log Lens was already in use.
+   * If it has none, and the language server was started only for this check, the server is stopped again. A
+   * `problem` is returned only if Log Lens was already in use.
    */
   async openIfHasLogs(
     file: vscode.Uri,
@@ -140,7 +140,8 @@ export class BundleView implements vscode.Disposable {
   async #reveal(opened: OpenedBundle): Promise<void> {
     const root = this.#roots.find(({ contents }) => contents === opened);
     if (root) await this.#view.reveal(root, { expand: true, select: true });
-    // Notes on skipped files are rows of the view, because a notification would cover the first answer.
+    // Notes about skipped files are shown as rows of the view, because a notification would cover the first
+    // results.
     if (opened.logs === 0) void vscode.window.showInformationMessage(escapeNotification(noLogsText(opened)));
   }
 
@@ -170,7 +171,7 @@ export class BundleView implements vscode.Disposable {
   }
 
   async #save(): Promise<void> {
-    // The view exists only once the context is set.
+    // VS Code shows the view only once the `logLens.hasBundles` context key is set.
     await this.#updateContext();
     this.#changed.fire(undefined);
     await this.#state.update(

@@ -11,7 +11,10 @@ export async function correlateAroundTime(services: Services): Promise<void> {
   await correlateAndPick(services, { time }, undefined);
 }
 
-/** Asks for a time. The prompt names the default time zone once the server has reported that of the logs. */
+/**
+ * Asks for a time. Once the language server has reported the logs' time zone, the prompt names it as the
+ * default.
+ */
 async function askForTime({ server, incidents }: Services): Promise<string | undefined> {
   const box = vscode.window.createInputBox();
   // Undefined until the server has answered, and null if the logs use several time zones.

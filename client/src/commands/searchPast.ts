@@ -101,7 +101,7 @@ async function listMatches(
   pick.busy = true;
   keepOrder(pick);
   let source: vscode.Uri | undefined;
-  // A search from a slice opens slices, and one from the log itself opens the log.
+  // Matches open in a slice if the search started in one, and otherwise in the log itself.
   const open = (line: number, options: OpenOptions): Promise<unknown> => {
     if (!source) return Promise.resolve();
     return parseSliceUri(start.uri)

@@ -6,8 +6,8 @@ import { type IncidentBranch, timeFormatOf } from '../views/incidents/branches.t
 import { findingsOf, indexOfTarget, SUMMARY } from '../views/page/subjects.ts';
 
 /**
- * Shows the summary page, or the page that a row or link names. A row keeps the focus, for keyboard
- * navigation.
+ * Shows the summary page, or the page that `target` names. With `isFromList`, the clicked row keeps the
+ * focus, for keyboard navigation.
  */
 export const showPage = (
   { page }: Services,

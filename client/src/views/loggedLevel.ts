@@ -1,4 +1,4 @@
-/** Log formats whose lines have no level. The engine assigns one. */
+/** Log formats whose lines have no level. The language server assigns one. */
 const FORMATS_WITHOUT_LEVELS: ReadonlySet<string | undefined> = new Set([
   'gc',
   'capture',

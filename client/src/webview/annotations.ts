@@ -38,7 +38,8 @@ export function paintBands(
 }
 
 /**
- * Paints a bar for each incident, with its number and title if there is room. Close neighbours share a badge.
+ * Paints a bar for each incident, with its number and title if there is room. Incidents that are close
+ * together share a badge, such as `3–5`.
  */
 export function paintIncidents(
   brush: Brush,
@@ -85,8 +86,8 @@ export function paintIncidents(
 }
 
 /**
- * Writes a title after its badge, or else before it, and only the cause if room is short. Returns the width
- * used after the badge.
+ * Writes an incident's title after its badge, or else before it. If room is short, it writes only the cause.
+ * Returns the width used after the badge.
  */
 function paintTitle(
   brush: Brush,

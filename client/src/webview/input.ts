@@ -4,7 +4,7 @@ import type { TimelinePage } from './page.ts';
 import { lengthOf } from './span.ts';
 
 const ZOOM_FACTOR = 0.6;
-/** Two presses of Enter within this time move the focus to the line. */
+/** Pressing Enter twice within this time also moves the focus to the opened log line. */
 const DOUBLE_PRESS_MS = 600;
 
 /**

@@ -26,7 +26,10 @@ export interface Server {
   /** True if all its logs are excerpts or at level WARN, so that a missing line proves nothing. */
   readonly hasOnlyExcerpts?: boolean;
   readonly isObserver?: boolean;
-  /** True if it is the only server, and the name of its folder is not that of a host. */
+  /**
+   * True if it is the only server, and its folder is not named like a host. Without a myid, it is then called
+   * "the server".
+   */
   readonly isUnnamed?: boolean;
   /** Its name, derived from the folders of its logs. */
   readonly node: string;
@@ -50,7 +53,8 @@ export interface Server {
   /** For a server without a log: how other servers noticed each period in which it was unavailable. */
   readonly peerReports?: ReadonlyMap<RolePeriod, PeerReport>;
   /**
-   * Collects the evidence that limits left out, for the whole cluster. Absent only if the server has no logs.
+   * Records what the analysis skipped because of size limits. Shared by the whole cluster, and absent only if
+   * the server has no logs.
    */
   readonly omissions?: Omissions;
 }
@@ -102,15 +106,15 @@ export interface Cluster {
   /** The leaders that servers followed, inferred from votes. Not needed if all servers have complete logs. */
   readonly followedLeaders: ReadonlyMap<RolePeriod, FollowedLeader>;
   /**
-   * How many servers vote at any time, including those without logs. To test for a quorum, use
-   * `facts/quorum.ts`.
+   * The number of servers that are not observers, including those without logs. To test for a quorum at a
+   * given time, use `facts/quorum.ts`.
    */
   readonly voters: number;
   /** The number of servers, including observers. */
   readonly size: number;
   /** The time that the server logs cover together. */
   readonly span: Interval | undefined;
-  /** Collects the evidence that limits left out of the analysis. */
+  /** Records what the analysis skipped because of size limits. */
   readonly omissions: Omissions;
   readonly ensemble: Ensemble;
   readonly excerptLogs: ExcerptLogs;
@@ -118,7 +122,7 @@ export interface Cluster {
   readonly logs: readonly DatedLog[];
 }
 
-/** The trouble that a server logged in a span, including both ends. */
+/** Returns the `troubles` that a server logged in a span, including both ends. */
 export function troublesBetween({ troubles }: Server, { from, to }: Interval): readonly TroubleMessage[] {
   const timeOf = (index: number): number => troubles[index]?.at ?? Infinity;
   const begin = bisect(troubles.length, (index) => timeOf(index) >= from);
@@ -148,7 +152,9 @@ export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;
 /** Roles that begin within this time come from one election, in ms. */
 const SAME_ELECTION_MS = 1_000;
 
-/** Whether two roles had the same leader: by epoch, or else because both predate the logs or began together. */
+/**
+ * Whether two roles had the same leader: by epoch, or else because both predate the logs or began together.
+ */
 export const isSameEpoch = (a: RolePeriod, b: RolePeriod): boolean =>
   a.epoch !== undefined && b.epoch !== undefined
     ? a.epoch === b.epoch

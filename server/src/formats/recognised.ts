@@ -1,6 +1,6 @@
 import type { Recognition } from '../log/format.ts';
 
-/** A recognition that found a dialect. */
+/** A result of format detection that found a dialect, which is the parser for the file. */
 export type Recognised = Recognition & { readonly dialect: NonNullable<Recognition['dialect']> };
 
 /** The minimum confidence at which a file is accepted as a format. */

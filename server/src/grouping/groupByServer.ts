@@ -21,8 +21,8 @@ export interface GroupingResult {
 export function groupByServer({ logs, files }: GroupingInput): GroupingResult {
   const hosts = configuredHosts([...files, ...logs].flatMap(({ facts }) => facts));
   const byFolder = groupLogs(logs);
-  // Files are assigned twice: a file may provide the id that joins groups, and a joined group may be its only
-  // match.
+  // Files are assigned before and after groups are joined: a file may provide the id by which two groups are
+  // joined, and another file may match only the joined group.
   const unassigned = assignFiles(byFolder, files);
   correctWrongIds(byFolder);
   const groups = joinGroups(byFolder, hosts);

@@ -74,8 +74,8 @@ export async function describeDisruption(
   const clientSideExpiry = events.find(({ kind }) => kind === 'expiry-injected');
   const expired = events.find(({ kind }) => kind === 'expired');
   const wasTimeoutCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
-  // The disruption spans from the client's last contact to its return, so a longer timeout than that would
-  // have kept the session.
+  // The disruption lasts from the client's last contact to its return. Any timeout longer than that would
+  // have kept the session alive.
   const wouldHaveSurvived =
     wasTimeoutCapped &&
     expired !== undefined &&

@@ -109,7 +109,7 @@ async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Pro
   const { primary, outages, busiestWriter } = incident;
   const { cause, outage: explained, otherFaults } = mainCauseOf(incident);
   const otherFaultLines = otherFaults.slice(0, MAX_FAULTS).map(({ joinFailure }) => joinFailure?.evidence[0]);
-  // How the outage began matters less than why it lasted.
+  // The main cause is a failure to rejoin: why the outage lasted matters more than how it began.
   if (cause !== primary.cause)
     return [
       ...cause.evidence,
@@ -136,7 +136,9 @@ async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Pro
 
 const KEY_THREADS = ['QuorumPeer', 'SyncThread', 'CommitProcessor'];
 
-/** For an unknown cause, shows what the key threads were doing, if a thread dump was taken during the outage. */
+/**
+ * For an unknown cause, shows what the key threads were doing, if a thread dump was taken during the outage.
+ */
 async function threadLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
   const { cause, outage } = mainCauseOf(incident);
   const [dump] =
@@ -154,7 +156,10 @@ async function threadLines(incident: DiagnosedIncident, cluster: Cluster): Promi
     );
 }
 
-/** One step of a rolling restart: the shutdown, any failed start, the new leader and the rejoin. */
+/**
+ * Returns the lines for one step of a rolling restart: the shutdown, any failed start, the new leader and the
+ * rejoin.
+ */
 async function restartLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
   const shutdown = incident.primary.cause.evidence.findLast(Boolean);
   return [shutdown, joinFailureLines(incident).find(Boolean), ...(await roleLines(incident, cluster))];

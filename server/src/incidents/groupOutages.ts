@@ -14,7 +14,10 @@ import { withoutPlanned } from './plannedChanges.ts';
 /** Outages that belong together, in the order in which they began. */
 export interface OutageGroup extends Interval {
   readonly outages: readonly DiagnosedOutage[];
-  /** The leader that excerpts suggest was lost. It is not among `outages`, because no line shows that. */
+  /**
+   * The outage of a leader that log excerpts only suggest. It is not among `outages`, because no line shows
+   * it.
+   */
   readonly suspectedLeader?: DiagnosedOutage;
 }
 
@@ -120,8 +123,8 @@ export function timeWithoutWrites(
 }
 
 /**
- * Finds the parts of a span in which too few servers were available for a quorum, unless a leader kept
- * leading.
+ * Finds the parts of a span in which too few servers were available for a quorum. Excludes the times at which
+ * a leader evidently still had one.
  */
 function spansWithoutQuorum(
   span: Interval,

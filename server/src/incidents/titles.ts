@@ -7,7 +7,10 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 
-/** The label of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the servers that failed in the same way. */
+/**
+ * Builds the title of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the outages of
+ * other servers that failed in the same way.
+ */
 export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): string {
   const { primary, kind, dropoutCount = 0 } = incident;
   const { cause, outage } = mainCauseOf(incident);

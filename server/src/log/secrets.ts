@@ -11,8 +11,8 @@ interface SecretForm {
   readonly condition?: (before: RegExpExecArray) => boolean;
 }
 
-// A value never crosses a line end, or the ” that ends a quotation in one of our sentences. Its closing quote is optional,
-// because long lines are cut before they are masked.
+// A value never crosses a line end, or the ” that ends a quotation in one of our sentences. Its closing quote
+// is optional, because long lines are cut before they are masked.
 const QUOTED = String.raw`\\+"(?:(?!\\+")[^\n”]){1,1000}(?:\\+")?|"(?:\\.|[^"\\\n”])+"?|'(?:\\.|''|[^'\\\n”])+'?`;
 const LIST = String.raw`\[[^\]\n”]{1,500}\](?![^\s,;)}”])|\[["'][^\]\n”]*`;
 /** Up to the next unescaped space, without the punctuation that closes the text around it. */
@@ -62,7 +62,7 @@ function isAssignment({ 0: before, 1: name = '', index, input }: RegExpExecArray
   const value = input.slice(index + before.length, index + before.length + 80);
   // An empty value before the next setting: `password= user=app`.
   if (/\S= $/.test(before) && /^[\w.-]+=[^\s=]/.test(value)) return false;
-  // The working directory.
+  // `PWD=/opt/zookeeper` is the working directory.
   if (name === 'PWD') return !value.startsWith('/');
   // A word of a sentence, as in `second pass: 12 ms`.
   if (name === 'pass' && isColon) return !/[a-z] $/.test(preceding);
@@ -75,16 +75,17 @@ const form = (before: string, value = VALUE, condition?: SecretForm['condition']
   ...(condition && { condition }),
 });
 
-/** A flag that means a password only to some programs. */
+/** Builds the pattern for a flag that takes a password only in some programs, such as `-p` of mysql. */
 const flagOf = (programs: string, flag: string): string =>
   String.raw`\b(?:${programs})(?: [^\n|;]{0,500}?)? ${flag}`;
 
 const FORMS: readonly SecretForm[] = [
-  // A private key comes first: as the value of a name, it would lose the header that identifies it.
+  // Must be first: in `secret=-----BEGIN …`, a later form would mask the header that identifies the key.
   form(String.raw`-BEGIN [A-Z ]{0,20}PRIVATE KEY-----`, /[^\n”-]+/y),
   // password=…, ZK_PASS:  …, "token" : …, 'secret' => …
   form(String.raw`${NAME}(?:${QUOTE}\]?)?[ \t]{0,80}(?:=>|:=|\\?[=:：]|%3D)[ \t]{0,80}`, VALUE, isAssignment),
-  // A property in one of Kafka's Scala maps, or in ZooKeeper's "… set to …". A symbolic link has the same arrow.
+  // A property in one of Kafka's Scala maps, or in ZooKeeper's "… set to …". A symbolic link has the same
+  // arrow.
   form(String.raw`${NAME} (?:->|set to) (?![./])`, VALUE, isNamedProperty),
   // The name and the value as two fields, as in a pod's environment or Hadoop's XML.
   form(
@@ -166,7 +167,8 @@ const FORMS: readonly SecretForm[] = [
     PASSWORD_LIKE_VALUE,
   ),
   form(String.raw`(?:密码|口令)(?:[是为：:=]|改为|改成){1,2} ?`, /[!-~]+/y),
-  // Recognisable without a name: private keys in the Base64 of Kubernetes, Jetty's passwords and JSON web tokens.
+  // Recognisable without a name: private keys in the Base64 of Kubernetes, Jetty's passwords and JSON web
+  // tokens.
   form(String.raw`\bLS0tLS1CRUdJTiB(?=QUklWQVRF|SU0EgUFJJVkFUR|FQyBQUklWQVRF|FTkNSWVBURUQg)`, /[\w+/=]+/y),
   form(String.raw`\bOBF:`, /[\da-z]{8,}/y),
   form(String.raw`\beyJ[\w-]{8,500}\.`, /[\w.-]+/y),
@@ -174,7 +176,7 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`Dumping request buffer[^:\n]{0,60}: `),
 ];
 
-/** Masks a text form by form, and counts its secrets. */
+/** Applies each of the {@link FORMS} in turn, and counts the secrets that were masked. */
 function maskAndCount(original: string): { readonly text: string; readonly count: number } {
   let [text, count] = [original, 0];
   for (const { before, value, condition } of FORMS) {
@@ -193,12 +195,15 @@ function maskAndCount(original: string): { readonly text: string; readonly count
   return { text, count };
 }
 
-/** Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Call it before names are changed or removed. */
+/**
+ * Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Most are found by
+ * the name before them, such as `password=`, so call it before such names are changed or removed.
+ */
 export const maskSecrets = (text: string): string => maskAndCount(text).text;
 
 /** A secret in a message template, in which `…` has replaced its name. */
 const MASKED_IN_TEMPLATE = /…[=:] ?\*{3}(?!\*)/;
 
-/** Also true if the secret is already masked. */
+/** Whether a text contains a secret, even one that is already masked. */
 export const hasSecret = (text: string): boolean =>
   maskAndCount(text).count > 0 || MASKED_IN_TEMPLATE.test(text);

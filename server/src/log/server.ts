@@ -47,7 +47,7 @@ export type RoleChange =
   | { readonly kind: 'reads-again' }
   /**
    * The process logs its exit. `isFromStartup` means that it failed to start, and `isPortTaken` that another
-   * process had its port.
+   * process had its port. `isAdminPortTaken` means that its AdminServer failed to start.
    */
   | {
       readonly kind: 'end';
@@ -59,14 +59,11 @@ export type RoleChange =
   | { readonly kind: 'has-admin-port' }
   | { readonly kind: 'role'; readonly role: Role }
   /**
-   * Another record at the start of a role, which counts if the first one is missing. `isTerse` means that
-   * this version does not log when it begins to serve.
+   * A second record from the start of a role, used if the `role` record is missing. `isTerse` marks ZooKeeper
+   * 3.4, which does not log when it begins to serve.
    */
   | { readonly kind: 'has-role'; readonly role: Role; readonly isTerse?: true }
-  /**
-   * A learner syncs with its leader. This is the last thing that a version with `isTerse` logs before it
-   * serves.
-   */
+  /** A learner syncs with its leader. In ZooKeeper 3.4, this is its last record before it serves. */
   | { readonly kind: 'syncs' }
   /** The role that was just lost had been serving, because its request processors are shut down. */
   | { readonly kind: 'has-served' }
@@ -112,8 +109,9 @@ export interface LinkEvent {
   /** Which end wrote the record. */
   readonly side: 'leader' | 'learner';
   /**
-   * `no-ack`: a write was not acknowledged in time. `closed`: the connection ended for another reason, or the record gives none.
-   * `not-a-learner`: some other program connected to the quorum port.
+   * - `no-ack`: a write was not acknowledged in time.
+   * - `closed`: the connection ended for another reason, or the record gives none.
+   * - `not-a-learner`: some other program connected to the quorum port.
    */
   readonly kind:
     | 'timeout'
@@ -134,7 +132,10 @@ export interface LinkEvent {
 /** Reads facts about servers, and changes of roles, from the records of a log. */
 export interface ServerReader {
   roleChange(record: LogRecord): RoleChange | undefined;
-  /** Whether a class that is not known as the server's logged the record. A plugin can have its own log level. */
+  /**
+   * Whether the record comes from a class that is not known to be ZooKeeper's, such as a plugin's. Such a
+   * class may have its own log level.
+   */
   isForeign?(record: LogRecord): boolean;
   peerSign(record: LogRecord): PeerSign | undefined;
   linkEvent(record: LogRecord): LinkEvent | undefined;

@@ -11,7 +11,7 @@ import type { Editor } from './editor.ts';
 import { LateAnswers } from './lateAnswers.ts';
 
 /**
- * How long the hover waits for the logs, in ms. The rest of the 200 ms budget is for the work that follows.
+ * How long the hover waits for the logs, in ms. The rest of a hover's 200 ms budget is left for rendering.
  */
 const MAX_WAIT_MS = 70;
 
@@ -25,8 +25,8 @@ const NO_INFO: SessionInfo = { answer: undefined, skippedLogs: 0 };
 const answersByEditor = cached(() => new LateAnswers<SessionInfo>());
 
 /**
- * Explains a session id: what it encodes, and as much of its history as can be found quickly. `requestedAt` is
- * from `performance.now`.
+ * Explains a session id: what it encodes, and as much of its history as can be found quickly. `requestedAt`
+ * is from `performance.now`.
  */
 export async function sessionHover(
   editor: Editor,
@@ -73,8 +73,8 @@ export async function sessionHover(
 }
 
 /**
- * Finds the clock of the document, then the session's history, then the causes of its disruptions. Each step
- * is offered as a partial answer.
+ * Finds the document's clock, then the session's history, then the causes of its disruptions. Passes each
+ * intermediate result to `offer`, so that the hover can show it if time runs out.
  */
 async function lookUp(
   id: bigint,

@@ -15,8 +15,8 @@ export class IndexStore {
   }
 
   /**
-   * Loads the index of a log with the same beginning: under the same path, or else under another, as after a
-   * rotation.
+   * Loads the index of a log that starts with the same bytes. It tries the same path first, and then any
+   * other, because rotation renames logs.
    */
   async load(log: IndexEntry): Promise<CachedIndex | undefined> {
     return (await this.#read(entryName(log))) ?? this.#readByBeginning(log.beginning);
@@ -39,7 +39,9 @@ export class IndexStore {
   }
 }
 
-/** The extension of index entries. Changing it would leave those of earlier releases unpruned. */
+/**
+ * The file extension of stored indexes. If it changed, the files of earlier releases would never be pruned.
+ */
 const EXTENSION = '.fences';
 
 type IndexEntry = Pick<CachedIndex, 'path' | 'beginning' | 'dialect'>;
@@ -56,7 +58,9 @@ interface EntryHeader extends Omit<CachedIndex, 'timeIndex' | 'ids'> {
   readonly size: number;
   readonly lineCount: number;
   readonly count: number;
-  /** The number of id cells, and the size of their filters. Absent if there are none. */
+  /**
+   * The number of Bloom filters for ids (see idFilters.ts), and their total size. Absent if there are none.
+   */
   readonly ids?: { readonly cells: number; readonly bytes: number };
 }
 

@@ -10,11 +10,16 @@ export interface FoundRoleChange {
   readonly line: number;
   /** The byte offset in the log at which the line begins. */
   readonly offset: number;
-  /** The timestamp of the previous record, if it matters and there is one nearby. */
+  /**
+   * The timestamp of the previous record. At a process start, it shows when the previous process last logged.
+   * It may be undefined for other changes, or if no record is nearby.
+   */
   readonly after: Stamp | undefined;
 }
 
-/** Lost connections to other servers, in columns, because a log may have very many. */
+/**
+ * Lost connections to other servers. They are stored in parallel arrays, because a log may have very many.
+ */
 export interface LostPeers {
   /** The ids of the other servers. */
   readonly serverIds: Float64Array;

@@ -19,7 +19,7 @@ export const requests = {
   detection: 'logLens/detection',
   /** The logs in the workspace, for the status item. */
   inventory: 'logLens/inventory',
-  /** Adds the servers of its logs to a correlation. */
+  /** Completes a correlation with the server of each log. */
   members: 'logLens/members',
   /** The server of each log, if known. */
   owners: 'logLens/owners',
@@ -70,8 +70,8 @@ export interface InitializationOptions {
   /** Absolute path of a folder for the server's cache of large logs. */
   storage?: string;
   /**
-   * False for a client that never asks for references. The id index is then skipped, which saves a third of a
-   * pass.
+   * False for a client that never uses Find References. Session ids and zxids are then not indexed, which
+   * saves a third of the time to index a log.
    */
   ids?: false;
 }

@@ -5,7 +5,7 @@ import type { UnreadFile } from './unread.ts';
 
 /** Asks which servers there are. */
 export interface NodesParams {
-  /** A log that may be outside the folders. The logs next to it are then included. */
+  /** A log that may be outside the workspace folders. The logs next to it are then included. */
   uri?: string;
 }
 
@@ -22,8 +22,8 @@ export interface NodesAnswer {
   /** Files that look like logs, archives or supported data but were not read. */
   unread: UnreadFile[];
   /**
-   * URIs of logs of which only the ends were read. `logLens/settled` signals when they have been read in
-   * full.
+   * URIs of logs of which only the start and end were read. `logLens/settled` signals when they have been
+   * read in full.
    */
   pending: string[];
 }
@@ -47,7 +47,7 @@ export interface Node {
   name: string;
   /** The name of its ensemble, if there are several. */
   ensemble?: string;
-  /** Other names from its folders. */
+  /** Other names for it, from the folders of its logs. */
   aliases: string[];
   myid?: number;
   /** Hosts and addresses, without ports, its own first. */
@@ -107,13 +107,13 @@ export interface NodeRole {
   /** When it began to serve clients in this role. */
   serves?: number;
   /**
-   * The record that began the role. For `down`, the one that ended it. For a role that began before the log,
-   * one that shows it.
+   * The record that began the role. For `down`, the process start that ended it. For a role that began before
+   * the log, a record that reveals it.
    */
   at?: RecordLocation;
   /** True if the role began before the log. `from` is then the start of the log. */
   beganBefore?: true;
-  /** For `down`: true if it begins at the process's last record, which is earlier than its death. */
+  /** For `down`: true if `from` is the process's last record. The process died some time later. */
   isSilence?: true;
   /** True if the logs show this role for only one instant, as excerpts do. `to` then equals `from`. */
   durationUnknown?: true;
@@ -132,8 +132,8 @@ export interface NodeConflict {
 /** One fact about a server, with its first occurrence and how often it appears in what was read. */
 export interface NodeEvidence {
   /**
-   * `myid`, `client`, `quorum`, `election`, `seen`, `host`, `ZooKeeper`, `JDK`, `mode`, `tickTime`,
-   * `initLimit`, `syncLimit`.
+   * The property: `myid`, `client`, `quorum`, `election`, `seen`, `host`, `ZooKeeper`, `JDK`, `mode`,
+   * `tickTime`, `initLimit` or `syncLimit`. `seen` is a host from which it connected to another server.
    */
   what: string;
   value: string;

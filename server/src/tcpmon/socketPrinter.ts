@@ -25,8 +25,8 @@ export const LABEL_BYTES = LABELS.reduce((sum, { length }) => sum + length, 0);
 const STATE_BYTES = STATES.map((name) => bytesOf(`"${name}"`));
 
 /**
- * Prints a socket: a line for each timer, then one for each of 53 values. A value that is missing in the
- * frame prints as 0.
+ * Prints a socket: a line for each timer, then one for each of its 53 values. A value that is missing from
+ * the protobuf message prints as 0.
  */
 export class SocketPrinter implements ItemPrinter {
   readonly #host: Uint8Array;

@@ -26,7 +26,7 @@ export function causeDiagnostics(view: IncidentsView): vscode.Disposable {
   return vscode.Disposable.from(
     collection,
     view.onDidAnswer(update),
-    // The level's position on the line is known only once the document is open.
+    // The range to underline depends on the text of the line, which is known only once the document is open.
     vscode.workspace.onDidOpenTextDocument(({ uri }) => collection.has(uri) && update()),
     vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration(SETTING) && update()),
   );

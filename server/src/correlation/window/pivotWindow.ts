@@ -33,8 +33,9 @@ export interface LookBack {
 export type GetEnsemble = () => Promise<Ensemble | 'pending' | undefined>;
 
 /**
- * Chooses the window around a pivot. Unless the user chose a width, it extends back over the pivot's timeout
- * and any trouble before that. Rejects with the signal's reason.
+ * Chooses the time window to correlate around a pivot, which is the line or time that the user selected.
+ * Unless the user chose a width, it extends back over any timeout that the line reports, and any trouble
+ * before that. Rejects with the signal's reason.
  */
 export async function pivotWindow(
   facts: PivotFacts,

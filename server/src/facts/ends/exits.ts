@@ -21,7 +21,7 @@ export async function exitAfter({ at }: { readonly at: Instant }, server: Server
   const warnings = await messagesOf(server, 'warnings', span);
   const exit = warnings.find((line) => line.kind === 'jvm-exiting' && line.at >= at);
   if (!exit) return undefined;
-  // The thread that exits logs the reason, while other threads keep logging.
+  // Look for the reason in the thread that exits, because other threads keep logging unrelated errors.
   const { thread } = exit.fields;
   const error = warnings
     .slice(0, warnings.indexOf(exit))

@@ -26,7 +26,10 @@ export interface ProcessEnd {
   readonly pause?: ServerPause;
   /** Where another server timed out waiting for it, before it ended. */
   readonly timeout?: TroubleMessage;
-  /** Set if it left its connections open: when the others last heard from it. */
+  /**
+   * When its peers last heard from it. Set only if it ended without closing its connections, so that they
+   * timed out.
+   */
   readonly silentSince?: Instant;
 }
 
@@ -53,7 +56,8 @@ export const processEndOf = cached(
 
 async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
   const { server, lostRole, nextRole, from } = outage;
-  // An exit before this run became available, or after the next start, belongs to another JVM.
+  // Limit the search, because an exit before the lost role began, or after the next start, belongs to another
+  // JVM.
   const span = {
     from: instant(Math.max(lostRole.from, from - 2_000)),
     to: nextRole.role === 'down' ? nextRole.to : from,

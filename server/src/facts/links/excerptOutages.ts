@@ -19,12 +19,16 @@ import { isWarnLog } from './warnLogs.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
 const MAX_DROPOUT_GAP_MS = 3_000;
-/** An outage that lasts longer does not account for the dropouts of unidentified learners, in ms. */
+/**
+ * The longest outage that explains dropouts of other or unidentified servers over its whole duration, in ms.
+ * A longer one explains only those near its start.
+ */
 const LONG_OUTAGE_MS = 300_000;
 
 /**
- * Finds the outages that show only as lost connections in log excerpts, in time order. Skips those that
- * `knownOutages` explain. `notes` report the health checks that were ignored.
+ * Finds the outages that log excerpts show only as dropouts: lost connections between leader and learner.
+ * Returns them in time order, without those that `knownOutages` explain. `notes` report the health checks and
+ * port scans that were ignored.
  */
 export async function findExcerptOutages(
   cluster: Cluster,
@@ -74,8 +78,8 @@ export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluste
 }
 
 /**
- * Identifies a leader that froze. It logs the lost connections only when it resumes. At level WARN, they are
- * the next lost connections in its log.
+ * Identifies a leader that froze, which logs its lost connections only when it resumes. It is the only server
+ * whose log is at level WARN and next reports a connection that a learner closed.
  */
 function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | undefined {
   if (!first) return undefined;
@@ -123,8 +127,8 @@ const SIMULTANEOUS_MS = 100;
 const RETRY_MS = 10;
 
 /**
- * The first dropout of each learner. A learner without a name or a host of its own counts only if it cannot
- * be one of the others.
+ * Returns the first dropout of each learner. A dropout without an id, a name or a host counts only if it
+ * cannot belong to one of the identified learners.
  */
 function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
   const keyOf = (dropout: Dropout): number | string | undefined => {

@@ -28,17 +28,23 @@ export interface Message extends LogMessage {
 }
 
 /**
- * Messages in time order. `isSample` is set if a limit left some out, which is also recorded as an omission.
+ * Messages in time order. `isSample` is set if a limit left some out. That is also noted in
+ * `Server.omissions`.
  */
 export type Messages = Message[] & { isSample?: true };
 
-/** An unlimited span. In a large log, it causes an omission unless the kinds are scanned. */
+/**
+ * An unlimited span. Unless the kinds are scanned (see {@link messagesOf}), a large log is then searched only
+ * in part.
+ */
 export const ALL_TIME: Interval = { from: instant(-Infinity), to: instant(Infinity) };
 
 /**
- * Finds a server's messages of the given kinds, or all its warnings and errors. Scanned kinds are collected
- * in advance into each log's message table, and need no span. Other kinds are parsed from the blocks of the
- * span, so a rule that runs for every outage should prefer scanned kinds.
+ * Finds a server's messages of the given kinds, or all its warnings and errors.
+ *
+ * Scanned kinds (catalogue rows with `scan`) are collected in advance into each log's message table, and need
+ * no span. Other kinds are parsed from the part of the log that covers the span, which is slower. A rule that
+ * runs for every outage should therefore prefer scanned kinds.
  */
 export function messagesOf(server: Server, kinds: readonly ScannedKind[], span?: Interval): Promise<Messages>;
 export function messagesOf(
@@ -52,7 +58,10 @@ export function messagesOf(server: Server, kinds: WantedKinds, span?: Interval):
   return findMessages(server, kinds, isWanted, span);
 }
 
-/** Finds the warnings and errors whose message or exception has a text: in a span, or anywhere in a server's logs. */
+/**
+ * Finds the warnings and errors whose message or exception contains `text`. Without a span, it searches all
+ * of the server's logs.
+ */
 export async function messagesWith(
   server: Server,
   text: ScannedException,
@@ -83,7 +92,7 @@ async function findMessages(
   const isScanned = wantedKinds !== 'warnings' && wantedKinds.every((name) => catalogue?.isScanned(name));
   const matches: Message[][] = [];
   let isSample = false;
-  /** The logs whose blocks must be read, with the scanned kinds that their tables lack. */
+  /** The logs that must be parsed, each with the scanned kinds of which its table kept only a sample. */
   const logsToRead = new Map<DatedLog, string[]>();
   if (!isScanned)
     for (const datedLog of span ? logsThatMayOverlap(server.logs, span) : []) logsToRead.set(datedLog, []);
@@ -110,7 +119,7 @@ async function findMessages(
       server.omissions?.add(longSpanNote(), inSpan.unread);
     }
   const all = matches.flat().sort((a, b) => a.at - b.at || a.line - b.line);
-  // A record may be both in a table and in a block.
+  // A record may have been found twice: in a message table, and by parsing the log.
   const distinct =
     logsToRead.size > 0 ? all.filter((message, index) => !isSame(message, all[index - 1])) : all;
   return Object.assign(

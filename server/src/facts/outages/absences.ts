@@ -31,8 +31,8 @@ async function clusterOf(
 }
 
 /**
- * Finds the servers that their peers lost permanently. Empty while logs are being read. Rejects with the
- * signal's reason.
+ * Finds the servers that died or fell silent and never returned, according to their peers' logs. Empty while
+ * logs are being read. Rejects with the signal's reason.
  */
 export async function findAbsences(
   snapshot: Snapshot,
@@ -56,7 +56,7 @@ export async function findAbsences(
   return absences;
 }
 
-/** The roles of a server, with the outages that only the logs of others show. Rejects with the signal's reason. */
+/** Adds to a server's roles the outages that only its peers' logs show. Rejects with the signal's reason. */
 export async function withInferredRoles(
   member: Member,
   snapshot: Snapshot,

@@ -9,12 +9,12 @@ const DEFECT =
 /** Whether a message has an exception that indicates a bug, and not a network, disk or peer problem. */
 export const isDefect = (message: Message): boolean => DEFECT.test(rootCauseOf(message)?.type ?? '');
 
-/** Failed attempts matter if they took this share of the time that a server was unavailable. */
+/** Failed attempts to follow are significant if they took this share of the outage, or half a timeout. */
 const MIN_SHARE = 0.25;
 
 /**
- * Finds the bugs that ended a server's attempts to follow a leader, except brief ones in an outage that has
- * another cause.
+ * Finds the bug-like exceptions that ended a server's attempts to follow a leader. Skips those that cost too
+ * little time to explain their outage.
  */
 export async function significantDefects(server: Server): Promise<Message[]> {
   const { periods, timeoutMs } = server;
@@ -26,7 +26,7 @@ export async function significantDefects(server: Server): Promise<Message[]> {
     const from = lastServing?.to ?? periods[0]?.from ?? 0;
     const to =
       periods.find((period) => isServing(period) && period.from >= from)?.from ?? periods.at(-1)?.to ?? 0;
-    // The error ends its period, so that period is the one just before it.
+    // Each error ends a role period, so look up the period 1 ms before it.
     const lostMs = errors.reduce(
       (sum, { at }) => sum + at - (periodAt(server, shift(at, -1))?.from ?? -Infinity),
       0,

@@ -11,7 +11,10 @@ import { explainsOutage, pausesOfGcOnlyServers } from './gcOnlyServers.ts';
 import { freezeByLateNotice } from './lateNotice.ts';
 import { gcPausesOf, pauseUntil, reportedPauses } from './serverPauses.ts';
 
-/** Finds the pause or freeze that made a server unavailable, from its GC log, the pause monitor, its silence or captured packets. */
+/**
+ * Finds the pause or freeze that made a server unavailable. The evidence is its GC log, the pause monitor, a
+ * silence in its log, or captured packets.
+ */
 export const findCausingPause = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<ServerPause | undefined> => {
     if (outage.stall) return outage.stall.pause && withMonitorCause(outage.stall.pause);

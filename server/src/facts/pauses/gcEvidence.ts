@@ -10,7 +10,7 @@ export async function withMonitorCause(pause: ServerPause): Promise<ServerPause>
   return Number(report?.fields['gcMs'] ?? 0) >= (to - from) / 2 ? { ...pause, cause: 'gc' } : pause;
 }
 
-/** Whether a GC pause at a moment would be in a GC log of a server. A restart often overwrites that log. */
+/** Whether a server has a GC log that would show a pause at `at`. A restart often overwrites the GC log. */
 export async function hasGcLogAt(at: Instant, { gcLogs, periods }: Server): Promise<boolean> {
   const started = periods.findLast(({ role, from }) => role === 'starting' && from <= at)?.from ?? -Infinity;
   for (const { log, clock } of gcLogs) {

@@ -6,12 +6,12 @@ import type { ServerOutage } from '../outages/outages.ts';
 import { splitGcLogsByProcess } from './otherProcesses.ts';
 import { gcPausesOf } from './serverPauses.ts';
 
-/** The long GC pauses of the servers that have no other log. */
+/** Finds the long GC pauses of the servers that have only a GC log. */
 export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<ServerPause[]> =>
   (await mapConcurrently(serversWithoutOtherLogs(cluster), 1, (server) => gcPausesOf(server))).flat(),
 );
 
-/** Whether such a pause explains why the others did not hear from a server. */
+/** Whether a pause from {@link pausesOfGcOnlyServers} explains why a server's peers did not hear from it. */
 export const explainsOutage = (pause: ServerPause, outage: ServerOutage): boolean =>
   mayBeSameServer(outage.server, pause.server) && coversMostOf(outage, pause);
 

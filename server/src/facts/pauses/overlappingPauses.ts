@@ -3,7 +3,10 @@ import type { Interval } from '../../log/instant.ts';
 import type { GcVerdict, LogHits, OverlappingPause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 
-/** The share of a duration that another server's pause must overlap. Less is an everyday GC that happened to run then. */
+/**
+ * The share of a reported duration that another server's pause must overlap to be listed. A smaller overlap
+ * is probably a routine GC that happened to run then.
+ */
 const MIN_OTHER_SERVER_SHARE = 0.1;
 /** The share of a duration that the server's own pause must overlap to be its cause. */
 const MIN_CAUSE_SHARE = 0.5;
@@ -14,7 +17,10 @@ export interface ReportedDuration extends Interval {
   readonly line: number | undefined;
 }
 
-/** Finds each server's pause that overlaps a reported duration most. The reporting server's comes first, then the longest overlap. */
+/**
+ * Finds each server's pause that overlaps a reported duration most. The reporting server's comes first, then
+ * the longest overlap.
+ */
 export function overlappingPauses(
   duration: ReportedDuration,
   verdicts: readonly GcVerdict[],

@@ -7,12 +7,15 @@ import { keepNewest } from '../omissions.ts';
 import { withMonitorCause } from './gcEvidence.ts';
 import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
 
-/** How many blocks with long durations are decoded in each GC log: 2 MiB or more. */
+/** How many blocks that contain long pauses are parsed in each GC log. That is at least 2 MiB of text. */
 const MAX_GC_BLOCKS = 64;
 /** How many of the pause monitor's latest reports are examined. */
 const MAX_REPORTS = 500;
 
-/** Finds the pauses of a server that caused no outage, in time order. `cause` is `gc` where its GC log or its pause monitor shows a GC. */
+/**
+ * Finds the pauses of a server that caused no outage, in time order. `cause` is `gc` where its GC log or its
+ * pause monitor shows a GC.
+ */
 export const pausesWithoutOutage = cached(async (server: Server): Promise<ServerPause[]> => {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last) return [];
@@ -37,7 +40,7 @@ const coversHalf = (cover: Interval, pause: Interval): boolean =>
 /** Whether the server stayed available through a pause. Otherwise the pause is an incident of its own. */
 function keptRole({ server, from, to }: ServerPause): boolean {
   const period = periodAt(server, from);
-  // A log that shows no role shows no election either.
+  // A log without any role would not show an election either, so judge by the length of the pause.
   if (period?.role === 'unknown' && server.periods.length === 1) return to - from < 4 * server.pingMs;
   if (!period || !isServing(period) || (period.servingFrom ?? period.from) > from) return false;
   if (period.role === 'standalone') return to - from < 4 * server.pingMs;
@@ -49,7 +52,10 @@ const MIN_SERIES = 5;
 /** The minimum share of the time that the pauses of a series take. */
 const MIN_SHARE = 0.1;
 
-/** Keeps the pauses that belong to a series: five in a row that together take a tenth of the time. They must be in time order. */
+/**
+ * Keeps the pauses that belong to a series: five in a row that together take a tenth of the time. They must
+ * be in time order.
+ */
 export function inSeries(pauses: readonly ServerPause[]): ServerPause[] {
   const inAnySeries = new Set<ServerPause>();
   for (let end = MIN_SERIES; end <= pauses.length; end++) {
@@ -63,7 +69,7 @@ export function inSeries(pauses: readonly ServerPause[]): ServerPause[] {
 export const totalMs = (pauses: readonly Interval[]): number =>
   pauses.reduce((sum, { from, to }) => sum + to - from, 0);
 
-/** From the first of some pauses to the last. There must be one. */
+/** Returns the span from the start of the first pause to the end of the last. The list must not be empty. */
 export const spanOfPauses = (pauses: readonly Interval[]): Interval => ({
   from: (pauses[0] as Interval).from,
   to: (pauses.at(-1) as Interval).to,

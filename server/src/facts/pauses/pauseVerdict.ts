@@ -19,8 +19,8 @@ export interface PauseEvidence {
 
 /**
  * Decides whether a server was paused. The strongest evidence wins: its GC log, then its pause monitor, then
- * its packets or its silence. A verdict keeps what the GC log alone showed, so it can be decided again when
- * the ensemble has been analysed.
+ * its packets or its silence. `gcWords` keeps the text based on the GC log alone, so that the verdict can be
+ * decided again once the ensemble has been analysed.
  */
 export function decidePause(
   previous: GcVerdict,

@@ -16,7 +16,10 @@ const MIN_SERVERS = 3;
 /** All servers close their election connections within this time of a reconfiguration, in ms. */
 const RECONNECTING_MS = 2_000;
 
-/** Infers from their peers the roles of servers that have no log, or whose log begins late or has ended. Rejects with the signal's reason. */
+/**
+ * Infers the roles of servers from their peers' logs, where their own log is missing, begins late or ends
+ * early. Rejects with the signal's reason.
+ */
 export async function inferFromPeers(
   members: readonly Member[],
   serversWithLogs: readonly Server[],
@@ -31,7 +34,7 @@ export async function inferFromPeers(
   );
   const hasRole = (wanted: string): boolean =>
     servers.some(({ periods }) => periods.some(({ role }) => role === wanted));
-  // With few logs, none may list the servers; their votes then identify them.
+  // With only a few logs, the list of servers may be incomplete. Votes then identify the missing servers.
   const haveAllLogs =
     unloggedServers.length === 0 &&
     servers.length >= MIN_SERVERS &&
@@ -61,7 +64,7 @@ export async function inferFromPeers(
   );
   if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followedLeaders: new Map() };
   const knownIds = new Set([...members.map(({ node }) => node.myid), undefined]);
-  // Other programs that connect to the port for elections seem to have ids as well, but never vote.
+  // Other programs that connect to the election port appear to send a server id too, but they never vote.
   const voterIds = new Set(
     peers.flatMap(({ signs }) =>
       signs.filter(({ kind }) => kind !== 'ended').map(({ serverId }) => serverId),
@@ -104,7 +107,7 @@ async function endRoleAtDrop(server: Server, all: readonly Server[], control: Ta
   return server;
 }
 
-/** When any server first and last lost its leader or a learner. */
+/** Returns the first and last time at which any server lost its leader or a learner. */
 function lossesOf(servers: readonly Server[]): { readonly first: number; readonly last: number } {
   const isLoss = ({ category }: TroubleMessage): boolean => /^(?:leader|learner)-/.test(category);
   return {
@@ -114,13 +117,16 @@ function lossesOf(servers: readonly Server[]): { readonly first: number; readonl
 }
 
 /**
- * Whether a log begins with a server start after a moment. Container logs and zookeeper.out keep nothing of
- * the previous process.
+ * Whether a server's log begins with a process start that is later than `at`. Container logs and
+ * zookeeper.out keep nothing of the previous process.
  */
 const beginsAfter = (at: number, { periods: [first] }: Server): boolean =>
   first?.role === 'starting' && first.from > at;
 
-/** Whether a log ends before a moment while its server is or may be available. A killed process logs nothing about it. */
+/**
+ * Whether a server's log ends by `at` while the server is, or may be, available. A killed process does not
+ * log its end.
+ */
 function endsBefore(at: number, { periods }: Server): boolean {
   const last = periods.at(-1);
   return (
@@ -130,13 +136,16 @@ function endsBefore(at: number, { periods }: Server): boolean {
   );
 }
 
-/** Whether a server was unavailable before its log showed any role, as in the rotated log of a quiet server. */
+/** Whether a server lost a role that its log never showed, as in the rotated log of a quiet server. */
 const lostUnknownRole = ({ periods: [first, next] }: Server): boolean =>
   first?.role === 'unknown' &&
   first.note === undefined &&
   (next?.role === 'down' || next?.role === 'looking');
 
-/** The periods of a server. If its log shows no first role, adds the role that it had when its peers lost it. */
+/**
+ * Returns a server's role periods. If the first role is unknown, it is replaced by the role that the server
+ * had when its peers lost it.
+ */
 function withFirstRole(server: Server, observations: readonly PeerObservation[]): readonly RolePeriod[] {
   const [first, second, ...rest] = server.periods;
   if (!first || !second || !lostUnknownRole(server)) return server.periods;
@@ -161,7 +170,7 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last || server.myid === undefined) return server;
   const others = peers.filter((peer) => peer.server !== server);
-  // Most votes fall within the time that its own log covers.
+  // Skip the votes from the time that the server's own log covers, which are most of them.
   const covered = {
     from: (server.periods[1] ?? first).to + MAX_UNLOGGED_MS,
     to: last.to - MAX_UNLOGGED_MS,
@@ -178,7 +187,8 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
   const untilStart = before.periods.at(-1);
   if (untilStart) untilStart.to = first.from;
   const later = observations
-    // A process keeps logging after its last ping.
+    // A process may log for a moment after its last ping, so move such a silence to just after its last
+    // record.
     .map((observation) =>
       observation.how === 'silence' &&
       last.to - observation.at <= 2 * server.pingMs &&

@@ -21,7 +21,7 @@ export interface KnownOutage extends Interval {
   readonly noWritesMs: number;
 }
 
-/** A period in which a session had no working connection, or its end. */
+/** A period in which a session had no working connection, or the end of the session. */
 export interface Disruption extends Interval {
   /** Undefined if the client never got a session, or logs no id. */
   readonly id: bigint | undefined;
@@ -34,7 +34,7 @@ export interface Disruption extends Interval {
   readonly events: readonly ClientEvent[];
   /** The events that the servers logged for the session over its whole lifetime. */
   readonly life: readonly LifeStep[];
-  /** The step with which the servers ended the session, if they did so in this disruption. */
+  /** The event with which the servers ended the session, if they did so in this disruption. */
   readonly end: LifeStep | undefined;
   /** The server that the client was connected to when it began. */
   readonly server: Server | undefined;
@@ -48,11 +48,11 @@ export const TICK_MS = 2_000;
 /** A client drops a connection that is silent for this fraction of the session timeout. */
 export const READ_TIMEOUT_SHARE = 2 / 3;
 
-/** The servers' step that expired the session. */
+/** Returns the event with which the servers expired the session. */
 export const expiryOf = ({ outcome, end }: Disruption): LifeStep | undefined =>
   outcome === 'expired' ? end : undefined;
 
-/** The first refusal of the client after the expiry. */
+/** Returns the first event after the session's end in which a server refused the client's reconnection. */
 export const refusalOf = ({ life, end }: Pick<Disruption, 'life' | 'end'>): LifeStep | undefined =>
   end && life.find(({ kind, at }) => kind === 'refused' && at >= end.at);
 

@@ -13,6 +13,7 @@ import { oversizedRequests } from './serverLines.ts';
 /** Everything that the logs record about one session. */
 export interface SessionRecords {
   readonly id: bigint | undefined;
+  /** The events that the servers logged for it. */
   readonly life: readonly LifeStep[];
   /** The server that created it. */
   readonly creator: Member | undefined;
@@ -57,7 +58,8 @@ export async function findDisruptions(
   });
 
   const expiry = life.find(({ kind, doubt }) => EXPIRIES.has(kind) && !doubt);
-  // A step that only carries out a possible expiry is not a close by the client.
+  // Servers also log a close when they expire a session, so it counts as the client's close only if no expiry
+  // can have caused it.
   const isOnlyClosed = !life.some(({ kind, doubt }) => /expir|by-server/.test(kind) && !doubt?.isCertain);
   const close = isOnlyClosed ? life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt) : undefined;
   const hasOnlyClientLogs = !hasServerLogs(cluster);
@@ -89,7 +91,10 @@ export async function findDisruptions(
   return disruptions;
 }
 
-/** How an episode ended according to the client alone. Undefined if it only logs a closed socket, as a clean close does too. */
+/**
+ * Returns how a period without a connection ended, judging by the client's log alone. Undefined if that shows
+ * only a closed socket, which a clean close logs too.
+ */
 function outcomeOf({ events }: Episode, timeoutMs: number | undefined): SessionOutcome | undefined {
   const has = (...kinds: ClientEvent['kind'][]): boolean => events.some(({ kind }) => kinds.includes(kind));
   const [loss] = events as [ClientEvent];

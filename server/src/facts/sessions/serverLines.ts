@@ -5,9 +5,12 @@ import type { Cluster } from '../cluster.ts';
 import { type Message, type MessageKind, messagesOf, messagesWith } from '../messages/messages.ts';
 import type { Disruption } from './disruption.ts';
 
-/** How much the time of a client's line and that of the server's line about the same connection differ, in ms. */
+/** How far apart a client and a server may log the same event on a connection, in ms. */
 const SAME_MOMENT_MS = 500;
-/** A client's last ping may be one tick and a third of a long timeout before the start of a disruption, in ms. */
+/**
+ * How far before a disruption to search, in ms. The client's last ping may be one tick plus a third of a long
+ * session timeout before its start.
+ */
 const MARGIN_MS = 3_000;
 
 /** Finds the messages of all servers during a disruption, in time order. */
@@ -22,11 +25,14 @@ export async function messagesDuring(
   return messages.sort((a, b) => a.at - b.at);
 }
 
-/** The message with those of its exceptions. */
+/** Joins a message's text with the messages of its exceptions. */
 export const fullText = ({ text, exceptions }: Message): string =>
   [text, ...exceptions.map(({ message }) => message)].join(' ');
 
-/** Finds the lines on which servers report a broken connection of the session. Some have the id only in their exception. */
+/**
+ * Finds the lines on which servers report a broken connection of the session. Some have the id only in their
+ * exception.
+ */
 export const connectionErrors = cached(
   async (disruption: Disruption, cluster: Cluster): Promise<Message[]> => {
     if (disruption.id === undefined) return [];
@@ -49,14 +55,17 @@ export async function oversizedRequests(id: bigint, { servers }: Cluster): Promi
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
-/** Messages that have no session id, and how they were tied to a client. */
+/** Server messages without a session id that were attributed to a client. */
 export interface ClientMatch {
   readonly messages: readonly Message[];
   /** True if they have the address and port of one of its connections. */
   readonly isExact: boolean;
 }
 
-/** Finds the messages of some kinds that are about the client: by its socket, else by its address, else by the times of its failures. */
+/**
+ * Finds the messages of some kinds that are about the client: by its socket, else by its address, else by the
+ * times of its failures.
+ */
 export async function messagesAboutClient(
   disruption: Disruption,
   cluster: Cluster,
@@ -80,13 +89,19 @@ export async function messagesAboutClient(
   return { messages: all.filter(isOwn), isExact: false };
 }
 
-/** `10.0.0.7:41234` or `10.0.0.7`; empty if the message has none. The name of a thread may have the server's own address. */
+/**
+ * Returns the client address in a message: `10.0.0.7:41234`, `10.0.0.7`, or '' if it has none. It must be in
+ * the message text, because the thread name may hold the server's own address.
+ */
 function addressOf({ fields, text }: Message): string {
   const address = String(fields['ip'] ?? fields['address'] ?? '').replace(/^\//, '');
   return text.includes(address) ? address : '';
 }
 
-/** Finds the refusals of a client that has seen a newer zxid, if it did not get in again. A lagging follower refuses once. */
+/**
+ * Finds the lines on which servers refused a client that had seen a newer zxid. Undefined if the client
+ * reconnected, or was refused only once, as by a follower that merely lags.
+ */
 export const zxidRefusals = cached(async (disruption: Disruption, cluster: Cluster) => {
   if (disruption.outcome === 'survived') return undefined;
   const match = await messagesAboutClient(disruption, cluster, ['client-ahead-of-server']);

@@ -5,8 +5,9 @@ import type { Cluster, Server } from '../cluster.ts';
 import { isVersion, lastFullBanner, runAt } from './banners.ts';
 
 /**
- * The ZooKeeper version that a server ran at an instant, by default when its logs end. Undefined if they do not show it. Before 3.6, a start that
- * fails logs no version, and that of the run before it counts.
+ * Returns the ZooKeeper version that a server ran at an instant, by default when its logs end. Undefined if
+ * the logs do not show it. Before 3.6, a failed start logs no version, so the version of an earlier run is
+ * used.
  */
 export async function versionOf(
   server: Server,
@@ -17,7 +18,7 @@ export async function versionOf(
   if (versionLine) return parseVersion(String(versionLine.fields['version']));
   const facts = cluster.ensemble.roster.nodes.find(({ name }) => name === server.node)?.facts ?? [];
   const versionFacts = facts.filter(({ trait, serverId }) => trait === 'ZooKeeper' && serverId === undefined);
-  // A banner after a restart does not show what ran before it.
+  // A version that was logged after a restart says nothing about earlier runs.
   const isLastRun = runAt(server, at) === runAt(server, undefined);
   return isLastRun
     ? parseVersion(only([...new Set(versionFacts.map(({ value }) => value))]) ?? '')

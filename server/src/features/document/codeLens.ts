@@ -19,6 +19,7 @@ export async function codeLens(
   const lenses: CodeLens[] = [];
   for await (const records of recordsInDocument(source, dialect, signal)) {
     for (const record of records) {
+      // 4 is the weight of WARN.
       if (weight(record) < 4) continue;
       const { line } = record;
       lenses.push({

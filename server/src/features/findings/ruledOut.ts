@@ -14,6 +14,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { paragraph } from './sentences.ts';
 
+/** How many occurrences are checked against the GC log. */
 const MAX_CHECKED = 20;
 /** GC pauses that take less than this share of the timeout cannot have caused it. */
 const MAX_GC_SHARE = 0.1;
@@ -101,13 +102,13 @@ async function gcRuledOutText(
   ]);
 }
 
-/** The size of a GC log's header, and of the lines for a few GCs. */
+/** The approximate size of a GC log's header, and of the lines for a few GCs. */
 const HEADER_BYTES = 4 << 10;
 const FEW_GCS_BYTES = 8 << 10;
 
 /**
- * Whether a time range extends past the end of the current GC log, and the JVM runs a GC so rarely that this
- * is normal.
+ * Whether a time range ends after the last line of the current GC log only because the JVM rarely runs a GC.
+ * At the log's average rate of growth, the missing time must amount to at most a few GCs.
  */
 async function isAfterLastGc({ from, to }: Interval, server: Server, control: TaskControl): Promise<boolean> {
   const ranges = await mapConcurrently(server.gcLogs, 1, async ({ log, clock }) => {

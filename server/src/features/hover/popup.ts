@@ -39,7 +39,8 @@ export function renderCard(fullCard: Card, popup: Popup | undefined): string {
   return footer === undefined ? body : `${body}\n\n${footer}`;
 }
 
-// Measured in VS Code with its default fonts. A column is a character of average width, with a margin for word wrap.
+// Measured in VS Code with its default fonts. A column is a character of average width, with a margin for
+// word wrap.
 const MAX_HEIGHT_PX = 250;
 const COLUMNS = 102;
 const LINE_PX = 19;
@@ -141,7 +142,7 @@ function withLongestCut(content: Card, minLines: number): Card | undefined {
   };
 }
 
-/** Replaces the last note, or else the last row, with an ellipsis. */
+/** Removes the last note, or else the last row. An ellipsis marks the cut, unless there is a footer. */
 function withoutLast(content: Card): Card | undefined {
   const { rows, notes = [] } = content;
   if (notes.length > 0) return { ...content, notes: notes.slice(0, -1), footer: content.footer ?? '…' };

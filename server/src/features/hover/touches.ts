@@ -66,7 +66,7 @@ function collisionNote(groups: readonly (readonly bigint[])[]): string {
       );
 }
 
-/** VS Code leaves almost no space between columns. */
+/** Pads table cells, because VS Code leaves almost no space between columns. */
 const withColumnGaps = (cells: readonly string[]): string[] =>
   cells.map((cell, column) => (column < cells.length - 1 ? `${cell}&nbsp;` : cell));
 

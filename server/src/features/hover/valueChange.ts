@@ -8,8 +8,8 @@ const MAX_LINES_ABOVE = 30_000;
 const BATCH_LINES = 2_000;
 
 /**
- * Describes how a value changed since the previous one. Returns undefined if none is within {@link
- * MAX_LINES_ABOVE} lines. If records are out of order, the latest earlier value is used.
+ * Describes how a value changed since the previous sample of its series. Undefined if there is none within
+ * {@link MAX_LINES_ABOVE} lines. If records are out of order, the latest earlier value is used.
  */
 export function describeValueChange(
   series: SeriesValue,

@@ -73,7 +73,7 @@ function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, C
     const value = (trait === 'election' ? lastValueOf(ownFacts, trait) : undefined) ?? firstValueOf(trait);
     return value === undefined ? [] : [[trait, value] as const];
   });
-  // The time between quoted lines says nothing about a server's role.
+  // Lines quoted in Markdown notes have gaps, so the time between them says nothing about a server's role.
   const hasNoKnownRole =
     node.logs.every(({ quoted }) => quoted) && periods.every(({ role }) => role === 'unknown');
   return {

@@ -32,8 +32,8 @@ const disruptionCache = new WeakMap<ClusterIncidents, readonly Disruption[]>();
 /**
  * Finds the disruptions of the clients that have logs, in time order for each client.
  *
- * Expiries that only the servers log are routine, and there may be millions. Large server logs are not
- * searched for these sessions.
+ * Expiries that only the servers log are left out: they are routine, and there may be millions. If the server
+ * logs are large, they are not searched for the clients' sessions.
  */
 async function disruptionsOfClients(
   snapshot: Snapshot,

@@ -20,7 +20,7 @@ export function sliceTitle(
       ? t('all {0} lines', formatCount(toLine))
       : t('lines {0}–{1}', formatCount(fromLine + 1), formatCount(toLine));
   if (!decoded) return `(${lines})`;
-  // A slash would start a new part of the uri's path.
+  // The title is part of the slice's URI, where a slash would start a new path segment.
   return server === undefined
     ? t('(decoded, {0})', lines)
     : t('({0}, decoded, {1})', visibleText(server).replaceAll('/', ' '), lines);

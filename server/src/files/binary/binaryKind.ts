@@ -64,8 +64,8 @@ export interface Decoded {
     control?: TaskControl,
   ): Promise<TextPart | undefined>;
   /**
-   * Converts a position from {@link TextPart.positionOf} to the record's byte offset in the whole text. Rejects
-   * if reading fails.
+   * Converts a position from {@link TextPart.positionOf} to the record's byte offset in the whole text.
+   * Rejects if reading fails.
    */
   byteAt?(position: number, control?: TaskControl): Promise<number>;
   /**
@@ -107,7 +107,10 @@ export interface DecodedFile extends Decoded {
   readonly timeIndex: (control?: TaskControl) => Promise<TimeIndex>;
   /** Returns the time index if it is already built. Present if {@link partAround} can answer before that. */
   readonly timeIndexIfBuilt?: () => TimeIndex | undefined;
-  /** Present if the whole file is decoded at once, so that requests about other times can skip it. */
+  /**
+   * Present if the whole file must be decoded at once. It lets requests about other times skip the file, as
+   * with a `CompressedLog`.
+   */
   readonly compressed?: {
     isUnpacked(): boolean;
     readonly firstStamp: Stamp | undefined;

@@ -4,7 +4,10 @@ import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { LogFile } from '../logFile.ts';
 
-/** Finds the log, and its 0-based line, that a line of an excerpt was copied from. Rejects with the signal's reason. */
+/**
+ * Finds the log, and its 0-based line, that a line of an excerpt was copied from. Rejects with the signal's
+ * reason.
+ */
 export async function findOriginal(
   excerpt: LogFile,
   line: number,
@@ -24,7 +27,7 @@ export async function findOriginal(
   for (const log of candidates.sort(
     (a, b) => Number(a.compressed !== undefined) - Number(b.compressed !== undefined),
   )) {
-    // The correlation itself reports unreadable logs.
+    // An unreadable log is skipped here, because the correlation that follows reports it.
     const found = await sameRecordIn(log, quoted, control).catch(() => undefined);
     control.signal?.throwIfAborted();
     if (found) return { log, line: found.line };
@@ -51,8 +54,8 @@ async function sameRecordIn(
 }
 
 /**
- * A terminal may have wrapped or truncated the copy. Servers that log the same message in one millisecond
- * differ in thread or myid.
+ * Whether `copy` quotes `original`. The start of the message is enough, because a terminal may have wrapped
+ * or truncated it. The thread and myid distinguish servers that log the same message in one millisecond.
  */
 const isCopy = (copy: LogRecord, original: LogRecord): boolean =>
   copy.fields['thread'] === original.fields['thread'] &&

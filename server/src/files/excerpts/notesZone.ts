@@ -4,8 +4,8 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { LogFile } from '../logFile.ts';
 
 /**
- * Returns the UTC offset of most quoted lines in some notes. It is only assumed for the other lines, which
- * may come from other hosts.
+ * Returns the most common UTC offset among the log lines quoted in Markdown notes. It is marked as assumed,
+ * because the lines without an offset may come from other hosts.
  */
 export function usualZoneOfNotes(excerpts: readonly LogFile[]): ZoneSource | undefined {
   const linesIn = (logs: readonly LogFile[]): number =>

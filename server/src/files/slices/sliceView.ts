@@ -3,8 +3,8 @@ import type { Slice } from '../../protocol/documentUris.ts';
 import type { LogFile } from '../logFile.ts';
 
 /**
- * Returns a log as its slice's document shows it. Lines count from the start of the slice, while bytes and
- * URI are the log's own.
+ * Returns a view of a log for a document that shows only a slice of it. Line numbers count from the start of
+ * the slice, while byte offsets and the URI remain those of the log.
  */
 export function viewThrough(log: LogFile, { fromLine }: Pick<Slice, 'fromLine'>): LogFile {
   return { ...log, dialect: withLineOffset(log.dialect, fromLine) };

@@ -4,13 +4,16 @@ import type { Token } from '../../log/token.ts';
 import { mayBeHexSessionId, maySessionIdFollow } from '../zookeeper/sessions.ts';
 
 /**
- * An id after the word `session`, after the hyphen of HBase's watcher name, or as go-zookeeper and Kafka
- * print it.
+ * Matches a session id after `session`, `owner` or go-zookeeper's `authenticated: id`, or after the hyphen in
+ * an HBase watcher name.
  */
 const SESSION_ID =
   /(?:session(?:[ _]?id)?|owner|authenticated: id)["']? ?[:=]? ?["']?(0x[0-9a-f]{1,16}|-?\d{14,19})\b|\w-(0x[0-9a-f]{15,16})\b/dgi;
 
-/** Other programs have sessions too: only a long hex id is accepted on a line without one of these words. */
+/**
+ * Words that tie a line to ZooKeeper. Other programs have sessions too, so without one of these words only a
+ * long hex id is accepted.
+ */
 const ZOOKEEPER_WORDS =
   /zookeeper|\bzk|\bzoo_|znode|ephemeral|ClientCnxn|SendThread|kazoo|authenticated: id=/i;
 const MIN_HEX_LENGTH = '0x'.length + 15;

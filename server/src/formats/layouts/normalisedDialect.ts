@@ -8,7 +8,10 @@ import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './n
 const MAX_HEADER_BYTES = 600;
 const LF = 0x0a;
 
-/** Adapts `dialect` to read lines in another layout. Columns refer to the original lines. */
+/**
+ * Adapts `dialect` to another log layout, by first rewriting each line to the layout that it expects.
+ * Reported columns refer to the original lines.
+ */
 export function normalisedDialect(dialect: Dialect, name: string, normaliser: LineNormaliser): Dialect {
   const normalise = (line: string): NormalisedLine => normaliser.normalise(line);
   const { writtenOffset } = normaliser;
@@ -64,7 +67,8 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
 }
 
 /**
- * Removes the separator that ZooKeeper's default layout has before a message from the start of a search text.
+ * Removes a leading `] - ` or `- ` from a search text. Only ZooKeeper's default layout is sure to have that
+ * separator before a message.
  */
 const withoutSeparator = (text: string): string => text.replace(/^(?:\] )?- /, '');
 
@@ -97,7 +101,7 @@ function readNormalised(
   const texts = textsOf(normalised);
   if (!texts.some((text) => text.includes('\n')))
     return dialect.read({ firstLine, lines: texts, offsets, stamps }, memory, purpose);
-  // A collector joined several lines into one.
+  // A log collector joined several lines into one, so split them again and map the line numbers back.
   const parts = texts.flatMap((text, line) =>
     text.split('\n').map((part, index) => ({ part, line, stamp: index === 0 ? (stamps[line] ?? NaN) : NaN })),
   );

@@ -68,9 +68,7 @@ function closingFence(lines: readonly string[], from: number, fence: string): nu
   return lines.length;
 }
 
-/**
- * Splits a block into excerpts. Each keeps the line of its prompt, so that ids in the command can be hovered.
- */
+/** Splits a block into excerpts. Each includes its prompt line, so that ids in the command get hovers too. */
 function splitBlock(
   block: readonly string[],
   hostBeforeBlock: string | undefined,

@@ -7,7 +7,8 @@ import { type Sample, tagValue } from './sample.ts';
 import { unquoted } from './values.ts';
 
 /**
- * Reads a host's connections, second by second. `isSelfContained` means that each line can be parsed alone.
+ * Creates a reader for tcpmon's samples of a host's TCP connections. `isSelfContained` means that each line
+ * can be parsed without the preceding ones.
  */
 export const connectionReader = (parser: () => Parser, isSelfContained: boolean): ConnectionReader => ({
   reader: () => {

@@ -9,8 +9,9 @@ import { syntaxL } from './dialectL.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
 
 /**
- * All dialects of tcpmon's text. If two fit a file equally well, the first wins: E's quotes could be part of
- * F's names, and host lines without integer suffixes belong to F rather than L.
+ * All known syntaxes of tcpmon's text export. If two fit a file equally well, the first wins. E precedes F,
+ * which would read E's quotes as part of a name. F precedes L, because host lines without integer suffixes
+ * fit both but belong to F.
  */
 export const syntaxes: readonly ExportSyntax[] = [
   syntaxD,

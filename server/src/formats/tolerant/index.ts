@@ -47,8 +47,8 @@ function isPartOfAttachment(name: string, lines: readonly string[], { records, w
 const hasDates = ({ records }: Paste): boolean => records.some(({ header }) => header.date && header.writer);
 
 /**
- * Reads a short text as a server log with dates. Returns `detected` instead, unless this finds more in the
- * text.
+ * Reads a short pasted text as a server log with dates. `detected` is the result of normal format detection,
+ * and is kept unless the tolerant reading finds more in the text.
  */
 export function asServerPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
   if (detected && (detected.format !== zookeeper || detected.parts || !detected.dialect.catalogue))
@@ -61,7 +61,7 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
   const serverLines = new Set(
     paste.records.flatMap(({ header: { writer }, first }) => (writer === 'server' ? first.line : [])),
   );
-  // A point for each server record that is read, for its kind, and for its exception.
+  // Each server record that is read scores one point, plus one for a known kind and one for an exception.
   const score = ({ dialect, repaired }: Recognised): number =>
     recordsIn(repaired?.split('\n') ?? head.lines, dialect)
       .filter(({ line }) => serverLines.has(line))
@@ -75,8 +75,8 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
 }
 
 /**
- * Reads a short text as a client's log, or as lines without dates. Returns `detected` instead, unless this
- * finds more in the text.
+ * Reads a short pasted text as a client's log, or as lines without dates. Keeps `detected` unless the
+ * tolerant reading finds more in the text.
  */
 export function asOtherPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
   const paste = pasteIn(head);

@@ -12,7 +12,7 @@ export const CHUNK_BYTES = 1 << 19;
 export const AHEAD_BYTES = 16_384 + 256;
 /** How many bytes before the chunk must hold the preceding bytes of the file. */
 export const LOOKBEHIND_BYTES = 64;
-/** How many needles are searched at once, and by how many byte pairs. */
+/** How many needles (search strings) are searched for at once, and by how many byte pairs. See `seek`. */
 export const MAX_NEEDLES = 8;
 export const MAX_PAIRS = 4;
 /** The maximum length of a needle. */
@@ -22,7 +22,7 @@ export const MAX_NEEDLE_BYTES = 448;
 const BRACKET = 0;
 const SEPARATOR = 64;
 const NEEDLE_TABLE = 128;
-/** Numbers in one row of needles. */
+/** The numbers in one row of the needle table: address, length, and the offset of its byte pair. */
 const NEEDLE_NUMBERS = 3;
 const PAIRS = NEEDLE_TABLE + MAX_NEEDLES * NEEDLE_NUMBERS * 4;
 const NEEDLES = 256;
@@ -34,7 +34,7 @@ const HEADER_PREFIX = NEEDLES;
 const FILTER = NEEDLES + MAX_NEEDLES * MAX_NEEDLE_BYTES;
 /** The results of one chunk: rows of the time index, id filters, or match positions. */
 const OUT = 8192;
-/** How many of these bytes hold rows, if filters are built too. */
+/** How many bytes at `OUT` hold rows of the time index. Id filters are written after them. */
 const ROWS_BYTES = 1 << 13;
 const OUT_BYTES = 1 << 16;
 /** How many matches one call can return, and therefore how many bytes it may search. */
@@ -52,7 +52,7 @@ const PAGE = 65_536;
 
 /**
  * The numbers in one row of the time index: first byte and line, earliest and latest timestamp, record count,
- * and setback.
+ * and setback (the furthest that a timestamp in the block falls behind an earlier one).
  */
 export const ROW_NUMBERS = 6;
 
@@ -103,8 +103,10 @@ export class Kernel {
 
   /**
    * Starts a pass at byte `offset` and 0-based line `line` of a file.
-   * - `lines`: find these headers. With `startsBlock`, a block starts here, and otherwise at the first header.
-   * - `ids`: build id filters. A cell must start here, and {@link lookBehind} must be filled.
+   * - `lines`: index the record headers that `headers` describes. With `startsBlock`, a block starts here,
+   *   and otherwise at the first header.
+   * - `ids`: build the Bloom filters of idFilters.ts. `offset` must be the start of a filter's cell, and
+   *   {@link lookBehind} must be filled.
    */
   begin(
     headers: HeaderShape | HeaderFinder | undefined,
@@ -155,7 +157,10 @@ export class Kernel {
     this.#exports.end(this.#lines, this.#ids);
   }
 
-  /** Rows of the time index made since the last call: {@link ROW_NUMBERS} numbers each, overwritten by the next scan. */
+  /**
+   * Rows of the time index made since the last call: {@link ROW_NUMBERS} numbers each, overwritten by the
+   * next scan.
+   */
   takeRows(): Float64Array {
     return this.#numbers.subarray(0, this.#exports.takeRows() * ROW_NUMBERS);
   }
@@ -326,7 +331,7 @@ const CR = 0x0d;
 const idleKernels: Kernel[] = [];
 const MAX_IDLE = 2;
 
-/** Takes a kernel for one search. A search that fails drops it. */
+/** Takes a kernel from the pool for one search. A search that fails does not return it. */
 export const takeKernel = (): Kernel => idleKernels.pop() ?? new Kernel();
 
 export function returnKernel(kernel: Kernel): void {

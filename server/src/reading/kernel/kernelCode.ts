@@ -1,6 +1,9 @@
 import { KERNEL_BYTES } from './kernelBytes.ts';
 
-/** The exports of server/kernel/. Positions are byte offsets in the kernel's memory. */
+/**
+ * The exports of the WebAssembly scan kernel. They are documented in its source, server/kernel/. Addresses
+ * are byte offsets in the kernel's memory.
+ */
 export interface KernelExports {
   setMarksBuffer(at: number): void;
   shape(

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 /** File systems that wait for another machine or program, possibly forever. */
 const REMOTE = /^(?:nfs4?|cifs|smb\w*|9p|ceph|afs|lustre|davfs|fuse(?:\..*)?)$/;
-/** Shares as Windows and macOS name them. */
+/** The path prefixes of network shares on Windows and macOS. */
 const SHARES = ['\\\\', '/Volumes/'];
 /** How long the list of mounts is kept, in ms. */
 const CACHE_MS = 10_000;

@@ -19,8 +19,7 @@ export interface ApplicationFiles {
 }
 
 /**
- * Limits unless `readAll` is set: the total bytes searched, and the size of a compressed log that is
- * searched.
+ * The maximum total size of the logs that are searched, and of a compressed one. `readAll` lifts both limits.
  */
 const MAX_TOTAL_BYTES = 2 ** 30;
 const MAX_COMPRESSED_BYTES = 4 << 20;

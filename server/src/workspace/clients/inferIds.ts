@@ -10,8 +10,8 @@ const TOLERANCES_MS = [20, 2_000];
 const MAX_SESSIONS = 1_000;
 
 /**
- * Infers the ids of sessions whose library logs none. A match is the only session that the same server
- * created at that time and that no other client names.
+ * Infers the ids of sessions whose client library logs none. An id is accepted if it is the only one that the
+ * client's server created at that time and that no other client has logged.
  */
 export function inferIds(
   sessions: readonly ClientSession[],

@@ -5,8 +5,9 @@ import type { DatedLog } from './datedLogs.ts';
 import { isZoneDifference, ZONE_TOLERANCE_MS } from './skew/findSteps.ts';
 
 /**
- * Corrects the clocks of other programs' logs. Uses the clock that a shared session proves, or else the clock
- * error of the server whose folder they are in.
+ * Corrects the clocks of other programs' logs. A ZooKeeper client's log gets the clock measured from its
+ * sessions. Any other log gets the clock error of the server in whose folder it is, unless that error looks
+ * like a time zone difference.
  */
 export function withHostErrors(
   otherLogs: readonly DatedLog[],

@@ -32,7 +32,10 @@ const MIN_PERIOD_MS = 1_000;
 /** When servers are stopped together, they lose their leader at most this long before the last one exits. */
 const STOPPING_MS = 5_000;
 
-/** Joins pieces into periods, and drops those that only result from logs beginning and ending. */
+/**
+ * Joins pieces into periods. Drops those at either end that arise only because logs begin and end at
+ * different times.
+ */
 export function joinPieces(pieces: readonly Piece[]): ClusterPeriod[] {
   const groups: PieceGroup[] = [];
   for (const piece of pieces) {
@@ -84,7 +87,10 @@ class PieceGroup {
     this.add(piece);
   }
 
-  /** A leader whose ensemble changes its size begins a new period. */
+  /**
+   * Whether a piece extends this period. A reconfiguration that changes the number of voters begins a new
+   * period, even under the same leader.
+   */
   continuesWith({ key, voters }: Piece): boolean {
     const last = this.#last;
     return key === last.key && !(last.isReconfigured && voters !== last.voters);
@@ -119,8 +125,8 @@ class PieceGroup {
   }
 
   /**
-   * Servers without any log are not counted. A server whose log begins later or ends earlier counts as
-   * serving.
+   * The fewest and the most voters that served at once, and the number in an unknown state (`untold`).
+   * Servers without any log do not count as serving, but one whose log begins later or ends earlier does.
    */
   get #served(): NonNullable<ClusterPeriod['served']> {
     const fewest = Math.min(this.#fewestPossible - this.#fewestUnknown, this.#maxServing);

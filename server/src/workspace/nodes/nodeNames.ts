@@ -8,8 +8,9 @@ export { isGeneric };
 type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'>;
 
 /**
- * Names the server of each log after its folders, by path: `node2` for `node2/log/zookeeper.log`. A folder
- * that holds several servers' logs gives no name. There, files that have a host in their name use that.
+ * Maps the path of each log to a server name from its folders: `node2` for `node2/log/zookeeper.log`. A
+ * folder with the logs of several servers gives no name. A file in it is named after the host or suffix in
+ * its file name, if it has one.
  */
 export const nodeNames: (logs: readonly LocatedLog[]) => ReadonlyMap<string, string> =
   cachedByArguments(findNames);

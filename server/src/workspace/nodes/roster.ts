@@ -29,7 +29,7 @@ export interface Roster {
   readonly factsByLog: ReadonlyMap<string, LogFacts>;
   /** Configurations and other files that are not logs. */
   readonly files: readonly ClusterFile[];
-  /** Files that are evidence although they are not logs. */
+  /** Files that are not logs but provide evidence, such as thread dumps. */
   readonly attachments: readonly Attachment[];
   /** Sentences that say what is unknown, and why. */
   readonly notes: readonly string[];
@@ -38,22 +38,23 @@ export interface Roster {
 /** The logs and files from which a roster is built. */
 export interface RosterSources {
   readonly logs: readonly LogFile[];
-  /** Their logs belong to no server. */
+  /** Client applications, whose logs belong to no server. */
   readonly applications?: readonly ApplicationFiles[] | undefined;
   /** Files that are not logs. They are searched for configurations. */
   readonly nonLogFiles: readonly Unusable[];
   readonly bundles: Bundles;
   /** Groups many logs in a thread. */
   readonly reader?: LogReader | undefined;
-  /** Returns a file's name for use in notes. */
+  /** Returns a file's display name, for the sentences in {@link Roster.notes}. */
   readonly nameOf: (uri: string) => string;
 }
 
-/** Only the ends of a larger log are read, unless `readAll` is set. In bytes. */
-export const MAX_FULL_READ_BYTES = 64 << 20;
 /**
- * If the logs are larger in total, only the ends of those above {@link REDUCED_FULL_READ_BYTES} are read. In bytes.
+ * The size up to which a log is read in full. Of a larger one, only the start and end are read, unless
+ * `readAll` is set.
  */
+export const MAX_FULL_READ_BYTES = 64 << 20;
+/** If all logs together exceed this size, {@link REDUCED_FULL_READ_BYTES} applies instead. */
 const MAX_TOTAL_BYTES = 2 ** 30;
 const REDUCED_FULL_READ_BYTES = 4 << 20;
 const CONCURRENCY = 2;
@@ -165,12 +166,15 @@ const EMPTY: Group = { names: [], logs: [], ownFacts: [] };
 const isUnidentified = ({ names, ownFacts }: Group): boolean =>
   names.length === 0 || valuesOf(ownFacts, 'host').length > 1;
 
-/** Whether these are one server's lines in a text that has no file to name the server, such as standard input. */
+/** Whether a group holds one server's log from a source without a file name, such as standard input. */
 const isServerText = (group: Group, index: FactIndex): boolean =>
   valuesOf(group.ownFacts, 'host').length <= 1 &&
   index.logsOf(group).every(({ path, dialect }) => path === undefined && dialect.catalogue);
 
-/** Whether these are excerpts in notes that identify no server: they name no host, or are only GC lines, which any JVM writes. */
+/**
+ * Whether these are excerpts in notes that identify no server: they name no host, or are only GC lines, which
+ * any JVM writes.
+ */
 function isAnonymousExcerpt(group: Group, index: FactIndex): boolean {
   const logs = index.logsOf(group);
   if (logs.length === 0 || !logs.every(({ quoted }) => quoted)) return false;

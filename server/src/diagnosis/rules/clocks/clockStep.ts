@@ -27,8 +27,8 @@ export const clockStep: Rule = {
       const last = steps.at(-1);
       if (!first || !last) continue;
       const name = serverName(server);
-      // A shift beyond the timeout cannot be network delay, because the leader would have dropped that
-      // follower.
+      // A step larger than the server's timeout cannot be network delay, because the leader would have
+      // dropped a follower that lagged so much.
       const isProven = first.source === 'commits' && Math.abs(first.byMs) > server.timeoutMs;
       problems.push({
         certainty: isProven ? 'proven' : first.source === 'timestamps' ? 'possible' : 'likely',

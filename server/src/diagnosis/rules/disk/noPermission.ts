@@ -18,7 +18,8 @@ export const noPermission = errorRule({
     /Permission denied|AccessDeniedException|Access is denied|Operation not permitted|(?:Cannot write to|Unable to create) (?:data|snap) directory|dub path \S{1,200} writable\] FAILED/,
   isAlsoInConsoleOutput: true,
   describe({ reason, name }) {
-    // A socket fails with the same message at a privileged port, or behind a local firewall.
+    // These errors are not about files. For example, a socket gets the same message at a privileged port, or
+    // behind a local firewall.
     if (/^(?:Socket|Bind|Connect)Exception|pthread_create/.test(reason)) return undefined;
     // "Cannot write to" and "Unable to create" do not say why the operating system refused.
     const isPermissionStated = /denied|not permitted/i.test(reason);

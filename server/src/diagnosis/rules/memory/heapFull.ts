@@ -43,7 +43,8 @@ export const heapFull: Rule = {
       const [heap] = (await fullHeapsOf(server)).sort((a, b) => b.to - a.to);
       if (!heap) continue;
       const { from, count } = heap;
-      // The problem is extended to the outage that follows from it, so that both are reported as one.
+      // If the next role period begins within one timeout, extend the problem to it, so that the problem and
+      // the resulting outage are reported as one.
       const next = server.periods.find((period) => period.from >= heap.to)?.from ?? heap.to;
       const to = next - heap.to <= server.timeoutMs ? next : heap.to;
       problems.push({

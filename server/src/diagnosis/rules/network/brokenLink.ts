@@ -16,7 +16,10 @@ export const keptRunning = async (outage: ServerOutage, cluster: Cluster): Promi
   !(await findCausingPause(outage, cluster)) &&
   !findCausingSlowFsync(outage, cluster);
 
-/** Finds the leader that timed out waiting for a running server, if no packet got through meanwhile. */
+/**
+ * Finds the leader that timed out waiting for a running server, and the line on which that server lost it.
+ * Undefined if the server noticed the disconnect at once, since packets then got through.
+ */
 export async function findTimedOutLink(
   outage: ServerOutage,
   cluster: Cluster,

@@ -20,8 +20,8 @@ export const leaderCutOff: Rule = {
       'All servers freezing together, as on a shared host. That remains possible if none logged anything during the timeout.',
     fix: "Check the network link and the firewall of the leader's host.",
   },
-  // This is only possible: logs at level WARN are often silent, so they cannot rule out that all servers
-  // froze.
+  // The certainty is only `possible`: logs at level WARN are often silent, so they cannot rule out that all
+  // servers froze.
   async whyDown(outage, cluster) {
     const { server, lostRole } = outage;
     if (

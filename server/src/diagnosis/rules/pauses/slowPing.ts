@@ -29,10 +29,10 @@ export const slowPing: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server, lostRole, from, dropout } = outage;
-    // One follower's pings do not make others lose the leader at the same time.
+    // One follower's slow pings cannot explain why several servers lost the leader at the same time.
     if (lostRole.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;
     const { lost, leaderTimeout, leader } = leaderLinkOf(outage, cluster);
-    // A leader that has a log would have logged its timeout.
+    // A leader with a complete log would have logged that it timed out on this server.
     if (leader && !leader.hasOnlyExcerpts && !leaderTimeout) return undefined;
     const { timeoutMs, pingMs } = server;
     // The span extends past the start of the outage, because a ping is logged when it ends, and the leader

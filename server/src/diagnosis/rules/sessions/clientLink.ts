@@ -22,7 +22,7 @@ export const clientLink: Rule = {
     const attempt = onOtherServer ?? timeouts[0];
     if (!attempt) return undefined;
     const hasServerLogs = cluster.servers.some(({ periods }) => (periods[0]?.from ?? Infinity) <= loss.at);
-    // Without the timeout, nothing shows that the client gave up on time and so kept running.
+    // Without the session timeout, nothing shows that the client gave up on time, and so was not paused.
     if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
     const fix = t(
       "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",

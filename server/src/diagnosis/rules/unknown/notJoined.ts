@@ -68,7 +68,7 @@ export const notJoined: ExcerptRule = {
       'client-channel-error',
       'server-not-ready',
     ]);
-    // With leaderServes=no, the leader refuses clients in the same words.
+    // Skip refusals from when the server was leading: with leaderServes=no, a leader logs the same message.
     const ledUntil = (await impliedLeaderships(server, cluster)).at(-1)?.to ?? -Infinity;
     const refusals = messageGroupOf(
       closed.filter(

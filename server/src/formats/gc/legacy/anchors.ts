@@ -19,7 +19,10 @@ const ROTATION_HEADING =
 const reader = new StampReader();
 const decoder = new TextDecoder('latin1');
 
-/** Reads the wall-clock time from a line with both date and uptime, or from a rotation heading. */
+/**
+ * Reads a wall-clock time by which the log's uptimes can be dated. It comes from a line with both date and
+ * uptime, a rotation heading, or Zing's start time.
+ */
 export function anchorAt(bytes: Uint8Array, start: number, end: number): Anchor | undefined {
   const separator = bytes[start + 10];
   if (separator === SPACE && end - start > DATE_LENGTH) return headingAnchor(bytes, start, end);

@@ -3,8 +3,11 @@ import type { LogRecord } from '../../../log/record.ts';
 import { traceOf, type AddTrace } from './trace.ts';
 
 /**
- * Traces sessions that move. A client can take a session to another server only after the first server has
- * logged it and answered. An expiry, or lines of other servers, prove nothing, because they may come earlier.
+ * Pairs the creation of a session with its later use on another server, to compare the two servers' clocks.
+ *
+ * A client can move a session only after the first server has logged it and answered, so the creation
+ * (`cause`) precedes the move (`effect`). An expiry, or other servers' lines about the session, prove no such
+ * order, because they may come earlier.
  */
 export class MovedSessionTraces {
   readonly #add: AddTrace;

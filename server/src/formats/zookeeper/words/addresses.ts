@@ -49,7 +49,7 @@ export function explainAddress(text: string, { className }: WordContext): Explan
   return { title: t('Address {0}', text.slice(slash + 1)), rows, ...(notes.length > 0 && { notes }) };
 }
 
-/** Java prints IPv6 without brackets too, all eight groups, then a colon and the port. */
+/** Splits `host:port`. Java may print an IPv6 address without brackets: all eight groups, then `:port`. */
 function splitHostAndPort(text: string): { host: string; port: number | undefined } {
   const match = /^(\[[^\]]*\]|<unresolved>|[^:]*|(?:[^:]*:){7}[^:]*)(?::(\d{1,5}))?$/.exec(text);
   const [, host = text, port] = match ?? [];

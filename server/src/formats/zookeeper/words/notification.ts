@@ -99,11 +99,11 @@ const NAMES = String.raw`n\.(?:leader|zxid|round|state|sid|peerE[Pp]och|config v
 /** The fields of a vote: `0x10 (n.round)` up to 3.5, and `n.round:0x10` from 3.6 on. */
 export const notificationRules: readonly WordRule[] = [
   {
+    // Up to 3.5.10 there is no space before the version: `(my state)0 (n.config version)`.
     pattern: new RegExp(String.raw`(?<![\w.])(\w{1,20}) \((${NAMES})\)`, 'dg'),
     explain: ([, value = '', name = '']) => explainField(name, value),
   },
   {
-    // Up to 3.5.10 there is no space before the version: `(my state)0 (n.config version)`.
     pattern: new RegExp(String.raw`(?<![\w.])(${NAMES}):\s?(\w{1,20})`, 'dg'),
     explain: ([, name = '', value = '']) => explainField(name, value),
   },

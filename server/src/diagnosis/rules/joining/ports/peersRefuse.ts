@@ -20,7 +20,10 @@ import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
 
-/** The operating system localises the message, and a timeout has the same exception type. */
+/**
+ * Matches "Connection refused" in several languages, because the operating system localises it. The exception
+ * type is not enough, because a timeout has the same one.
+ */
 const REFUSED =
   /ConnectException: .{0,40}(?:refus|拒绝|拒絕|拒否|거부|abgelehnt|verweigert|rehusada|recusada|rifiutata|отказано)/;
 
@@ -116,8 +119,8 @@ export const peersRefuse: ExcerptRule = {
 };
 
 /**
- * Drops the attempts after which either server joined a leader. At level WARN, only the warning about its
- * first proposal shows a join.
+ * Drops the failed connection attempts that precede the last time that either server joined a leader. At
+ * level WARN, a join shows only as the zxid warning about the first proposal.
  */
 async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
   const joinedAt = new Map<number | undefined, number>();
