@@ -8,7 +8,8 @@ const MAX_EXTENSION_BYTES = 50 * MIB;
 const REMOTE_CONFIRMATION_BYTES = 10 * MIB;
 
 /**
- * Whether a log of this size opens as a slice, because VS Code would ask first or hide it from extensions.
+ * Whether a log of this size opens as a slice, a read-only part of it. That is the case if VS Code would ask
+ * before opening the whole file, or hide it from extensions.
  */
 export function opensAsSlice(uri: vscode.Uri, bytes: number): boolean {
   const mode = vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice');

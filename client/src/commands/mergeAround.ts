@@ -3,7 +3,7 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { type LineArgument, requestLineTime } from './lineTime.ts';
 
-/** The time shown on each side of a line. */
+/** The time shown on each side of a line. An incident gets half as much. */
 const MARGIN_MS = 10_000;
 
 /**

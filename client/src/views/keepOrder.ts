@@ -1,6 +1,6 @@
 /**
- * Stops VS Code from sorting a list by name while the user filters it. The property is not public API, so a
- * VS Code that rejects it still sorts.
+ * Stops VS Code from sorting a QuickPick by label while the user filters it. The property is not public API.
+ * If VS Code rejects it, the list is sorted as usual.
  */
 export function keepOrder(pick: object): void {
   try {

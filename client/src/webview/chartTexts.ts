@@ -18,7 +18,7 @@ export const eventCountText = ({ is }: EventSeries, count: number): string =>
 
 const PREFIXES = ['', 'K', 'M', 'G', 'T'];
 
-/** The formats of units that are words, and so are translated. Symbols are not. */
+/** Formats a count for each unit that is a word and needs translating. Symbols such as `ms` do not. */
 const COUNT_FORMATS: Readonly<Record<string, (count: number) => string>> = {
   transactions: (count) => t('{0} transactions', count),
   sessions: (count) => t('{0} sessions', count),

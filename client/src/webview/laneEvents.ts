@@ -9,7 +9,7 @@ export interface LaneEvent {
   readonly text: string;
 }
 
-/** Returns the candidates for a lane's next or previous event. */
+/** Returns the candidates for the next (1) or previous (-1) event in a server's lane of the timeline. */
 export function adjacentEvents(lane: LaneModel, now: number, direction: 1 | -1): LaneEvent[] {
   const isInDirection = (at: number): boolean => (at - now) * direction > 0.5;
   const nearest = (times: Float64Array): number | undefined =>

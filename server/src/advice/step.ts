@@ -13,9 +13,9 @@ export interface AdviceStep {
   readonly powershell?: string | undefined;
   /** What the step puts at risk. Its text must say so too. */
   readonly risk?: Risk | undefined;
-  /** Set for the script that records the next occurrence. */
+  /** Set if the command does not fix anything, but collects evidence in case the fault happens again. */
   readonly forNextTime?: true;
-  /** The servers to do it on, in this order. */
+  /** The servers on which to perform the step, in this order. */
   readonly servers?: readonly Server[] | undefined;
 }
 

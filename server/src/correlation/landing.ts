@@ -24,7 +24,7 @@ export interface Surroundings {
   readonly after: number | undefined;
   /** The resolution of the log's timestamps, in ms. */
   readonly resolution: number;
-  /** How the log was dated, if it has no dates of its own. */
+  /** For a log without dates of its own: how its dates were inferred, and their margin of error. */
   readonly dating?: { readonly plusMinusMs: number; readonly reason: string } | undefined;
   /** How far the window extends before and after the pivot. */
   readonly reach: { readonly before: number; readonly after: number };

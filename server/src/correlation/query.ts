@@ -1,11 +1,12 @@
 import type { Instant, Interval } from '../log/instant.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 
-/** The answers for compressed logs that need not be decompressed, by URI. See skippableArchives.ts. */
+/** Ready answers, by URI, for compressed logs that need not be decompressed. See skippableArchives.ts. */
 export type SkippedArchives = ReadonlyMap<string, Pick<LogHits, 'landing' | 'explanation'>>;
 
-/** The query that is run on every log. */
+/** The query that a correlation runs on every log: find the records in `window`. */
 export interface CorrelationQuery {
+  /** The time that the user asked about. */
   readonly pivot: Instant;
   readonly window: Interval;
   /** The time zone in which explanations show times. */
@@ -13,6 +14,6 @@ export interface CorrelationQuery {
   readonly maxPerLog: number;
   /** Whether to determine the kind of each record, which is slow. */
   readonly kinds: boolean;
-  /** Whether a log that is not indexed yet may answer from a probe. */
+  /** Whether a large log without an index may answer at once, by reading only a part of the file. */
   readonly provisional: boolean;
 }

@@ -44,8 +44,9 @@ export interface LogFile {
   /** For a log that has only uptimes: how it was dated, or why it could not be. See dating.ts. */
   readonly dating?: { readonly zone: ZoneSource } | { readonly refusal: string };
   /**
-   * Present if the log spans an hour that repeats in its time zone (see unfold.ts). With `isResolved`, its
-   * stamps are true time, whatever its lines say. `note` is appended to the reason for its time zone.
+   * Present if the log spans the hour that repeats when daylight saving time ends (see unfold.ts). With
+   * `isResolved`, its stamps are already instants, whatever its lines say. `note` is appended to the reason
+   * for its time zone.
    */
   readonly folds?: { readonly note: string; readonly isResolved: boolean };
   /** Stays equal while the file is unchanged. */
@@ -57,13 +58,13 @@ export interface LogFile {
    * reason.
    */
   timeIndex(control?: TaskControl): Promise<TimeIndex>;
-  /** Returns the time index if it is already built. Absent if building it needs no pass over a text. */
+  /** Returns the time index if it is already built. Absent if building it needs no scan of the text. */
   readonly timeIndexIfBuilt?: () => TimeIndex | undefined;
   /** Present for a large log on disk: searches all of it in threads. */
   readonly search?: LargeSearch;
   /**
-   * Present if the log may be large: runs a pass in a thread. Returns undefined if no thread can read it
-   * after all. Rejects with an I/O error or the signal's reason.
+   * Present if the log may be large: runs a pass (a scan of the whole log) in a thread. Returns undefined if
+   * no thread can read it after all. Rejects with an I/O error or the signal's reason.
    */
   readonly inThread?: <Name extends PassName>(
     pass: Name,
@@ -83,8 +84,8 @@ export interface LogFile {
   /** For one of several logs in a file: whether a line may belong to this log. Only `false` is certain. */
   readonly isOwn?: (line: string) => boolean;
   /**
-   * Present for Markdown notes and each log that they quote: its own lines, by their 0-based numbers in the
-   * notes.
+   * Present for a Markdown file that quotes logs, and for each log in it. Holds the lines that belong to this
+   * log, by their 0-based line numbers in that file.
    */
   readonly quoted?: ReadonlyMap<number, string>;
   /** For a CSV export or a newest-first log: the URI of the converted log, which is analysed instead. */
@@ -105,8 +106,8 @@ export interface LargeSearch {
     signal?: AbortSignal,
   ): Promise<{ readonly timeIndex: TimeIndex; readonly ids: IdFilters } | undefined>;
   /**
-   * Builds the id filters once, in the same scan as the time index or in a later one. Rejects like
-   * {@link LogFile.timeIndex}.
+   * Builds the id filters, which show what parts of the log may contain a session id or zxid. They are built
+   * once, in the same scan as the time index or in a later one. Rejects like {@link LogFile.timeIndex}.
    */
   indexIds(control?: TaskControl): Promise<void>;
 }
@@ -127,13 +128,14 @@ export interface CompressedLog {
 /** A file that is not a supported log or cannot be read, with the reason. */
 export interface Unusable {
   readonly uri: string;
+  /** `foreign` means that the file is readable, but not a supported log. */
   readonly problem: 'foreign' | 'unreadable';
   readonly reason: string;
-  /** As for a log. Empty if the file could not be read. */
+  /** See {@link LogFile.fingerprint}. Empty if the file could not be read. */
   readonly fingerprint: string;
   /**
-   * True if the file is certainly what the reason says, so the formats' reasons for rejecting it are not
-   * shown.
+   * True if `reason` identifies the file for certain, so there is no need to show why each format rejected
+   * it.
    */
   readonly isKnown?: true;
   /** Whether its content looks like a log. If absent, only its name can decide. */

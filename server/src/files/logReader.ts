@@ -61,8 +61,8 @@ export class LogReader {
   #store: IndexStore | undefined;
   readonly #cache = new IndexCache();
   /**
-   * Keyed by the digest of a log's first bytes. A log that grows or rotates during indexing waits, then
-   * resumes from the result.
+   * Runs one indexing job at a time per log, keyed by the digest of its first bytes. If a log grows or
+   * rotates during indexing, the next job waits and then resumes from the result.
    */
   readonly #queue = new KeyedQueue();
   /** How many bytes the stored index of each log covers. */
@@ -94,8 +94,8 @@ export class LogReader {
   }
 
   /**
-   * Whether a log that was extracted from an archive is large enough for threads, and they can read it while
-   * it is open.
+   * Whether a log from an archive is read in threads. It must be large, and be a byte range of a file that
+   * they can read while the source is open.
    */
   isLargeExtracted({ range, size }: ByteSource): boolean {
     return this.#threads !== undefined && range !== undefined && size >= SMALL_BYTES;
@@ -137,7 +137,8 @@ export class LogReader {
    */
   async timeIndexOf(log: OpenedLog, control: TaskControl = {}): Promise<TimeIndex> {
     const { path, size } = log;
-    // A file smaller than the head used for recognition may still change its dialect, and is cheap to reread.
+    // Do not cache a file that is smaller than the part used to detect its format. Its dialect may still
+    // change, and it is cheap to reread.
     if (size < HEAD_BYTES)
       return log.read((source) => timed('pass', 'index', () => indexSource(source, log.dialect, control)));
     const index =
@@ -304,8 +305,8 @@ async function indexKeyOf(log: LogOnDisk): Promise<IndexKey> {
 }
 
 /**
- * Whether a file was changed or replaced without growing. The digest covers only samples, so it may miss
- * that.
+ * Whether a file was changed or replaced without growing. The index's digest (`seal`) covers only samples of
+ * the file, so it may miss that.
  */
 function wasEdited(index: CachedIndex, { path, fingerprint }: LogOnDisk): boolean {
   const [before, now] = [parseFingerprint(index.fingerprint), parseFingerprint(fingerprint)];

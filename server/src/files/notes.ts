@@ -6,7 +6,7 @@ import { mapConcurrently } from '../reading/promises.ts';
 import { readText } from '../reading/text/decodeText.ts';
 import type { Unusable } from './logFile.ts';
 
-/** A text file next to the logs that someone wrote or pasted together. */
+/** A text file next to the logs, with notes that someone wrote or lines that they pasted. */
 export interface Note {
   readonly uri: string;
   readonly lines: readonly string[];

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 
 /**
- * Translates a text that matches one of these templates, such as `first packet of {0}`. Undefined for any
- * other text.
+ * Translates a text that is already filled in, by finding its template, such as `first packet from {0}`.
+ * Undefined if no template matches.
  */
 export function translated(text: string, templates: readonly string[]): string | undefined {
   for (const template of templates) {

@@ -1,6 +1,6 @@
 /**
- * The period before a record that contains its cause. Its length may depend on settings that are not in the
- * record.
+ * A timeout or duration that a record reports. It determines how far before the record to look for the cause.
+ * Its length may depend on settings that are not in the record.
  */
 export type Timeout = QuorumTimeout | SessionTimeout | ReportedDuration;
 
@@ -16,7 +16,7 @@ export interface QuorumTimeout {
   readonly phase?: 'synchronised' | 'joining';
   /** The `host:port` of the silent side, if the record has it. */
   readonly address?: string;
-  /** True if it is noticed up to a tick later, because it is checked once per tick. */
+  /** True if the timeout may be logged up to a tick late, because it is checked once per tick. */
   readonly seenWithinTick?: true;
   /** True if the record only says that a connection ended, which is often due to such a timeout. */
   readonly isAssumed?: true;

@@ -105,7 +105,7 @@ export async function detect({ editor }: Context, { uri }: DetectionParams): Pro
     { uri, source, log, dialect: log.dialect },
     await editor.workspace.quickSnapshot(log),
   );
-  // The first lines of a slice are not those of its log.
+  // A slice (a part of a large log) does not begin with the first lines of that log, so pass none.
   const firstLines = slice ? { lineCount: 0, lines: () => [] } : source;
   return documentWithClock ? detection(log, firstLines, documentWithClock.clock) : null;
 }

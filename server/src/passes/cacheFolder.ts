@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { makeFolder } from './makeFolder.ts';
 
-/** The size in bytes of all entries together. The least recently used are deleted first. */
+/** The maximum total size of all entries. The least recently used are deleted first. */
 export const MAX_CACHE_BYTES = 256 << 20;
 /** A folder with up to this many entries is pruned after every write. */
 const FEW_ENTRIES = 32;
@@ -16,7 +16,8 @@ const MAX_AGE_MS = 30 * 86_400_000;
 const MAX_WRITE_MS = 3_600_000;
 
 /**
- * Matches the names of entries: `.fences` for an index, and `.result` for a pass. Other files are left alone.
+ * Matches the names of entries: `.fences` for a log's index, and `.result` for the result of a pass over a
+ * log. Other files are left alone.
  */
 const ENTRY = /\.(?:fences|result)$/;
 const TEMP_FILE = /\.(?:fences|result)\.[\d-]+$/;

@@ -11,7 +11,7 @@ export interface TableRow extends Pick<
   readonly count: number;
 }
 
-/** The position up to which a limit dropped records. After it, none is missing. */
+/** The position before which the row limit dropped records. After it, none is missing. */
 export interface Truncation {
   readonly byte: number;
   readonly stamp: Stamp;
@@ -26,8 +26,8 @@ export interface KindColumn {
 }
 
 /**
- * The matches of a search in a log, by kind or exception text. A name that was not found has no entry. Plain
- * data.
+ * The matches of a search in a log, by message kind or exception text. A name that was not found has no
+ * entry. It is plain data, so that it can be sent between threads.
  */
 export type MessageTable = ReadonlyMap<string, KindColumn>;
 
@@ -82,7 +82,10 @@ export function joinTables(tables: readonly MessageTable[]): MessageTable {
   return new Map(joined.map(([name, column]) => [name, withinLimit(column, limit)]));
 }
 
-/** Kinds that share a search text are truncated together, so a truncation alone does not show a flood. */
+/**
+ * Whether a kind has more records than the limit. A truncation alone does not show that, because kinds that
+ * share a search text are truncated together.
+ */
 const isFlood = ({ mode, rows, truncation }: KindColumn): boolean =>
   mode !== 'unlimited' && rows.length > (truncation ? MAX_SAMPLED_ROWS - 1 : MAX_ROWS);
 
@@ -112,19 +115,19 @@ export const tableBefore = (table: MessageTable, byte: number): MessageTable =>
     }),
   );
 
-/** Returns the rows of some kinds, or of all, in file order. */
+/** Returns the rows of the given kinds, or of all kinds, in file order. */
 export function rowsOf(table: MessageTable, kinds: Iterable<string> = table.keys()): TableRow[] {
   const columns = [...kinds].flatMap((kind) => {
     const rows = table.get(kind)?.rows ?? [];
-    // The records with an exception are of other kinds, or of none.
+    // Skip columns that are keyed by exception text. Their records have another kind, or none.
     return rows[0]?.kind === kind ? [rows] : [];
   });
   return ([] as TableRow[]).concat(...columns).sort((a, b) => a.byteOffset - b.byteOffset);
 }
 
 /**
- * Finds the position from which the table has all records of some kinds. Undefined if it has them from the
- * start.
+ * Finds the position from which the table has all records of the given kinds. Undefined if it has them from
+ * the start.
  */
 export const truncationOf = (table: MessageTable, kinds: Iterable<string>): Truncation | undefined =>
   [...kinds].map((kind) => table.get(kind)?.truncation).reduce(laterTruncation, undefined);

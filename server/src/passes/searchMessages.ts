@@ -29,9 +29,12 @@ export interface RecordRange {
   readonly endLine?: number | undefined;
 }
 
-/** The bytes after which the search drops the texts that have reached their limit. */
+/**
+ * The size of the parts that a range is split into. After each part, the search drops the texts that have
+ * reached their limit.
+ */
 const PART_BYTES = 4 << 20;
-/** Lines of a stack trace that are read, for its last `Caused by`. */
+/** How many lines of a stack trace are read to find its last `Caused by`. */
 const MAX_TRACE_LINES = 200;
 
 /**
@@ -90,7 +93,8 @@ export async function searchMessages(
 }
 
 /**
- * Splits a range at header lines. The lines of the parts are counted only if their timestamps depend on them.
+ * Splits a range into parts that begin at header lines. Their true line numbers are counted only if the
+ * dialect needs them to correct timestamps (`restamp`).
  */
 async function partsOf(
   source: ByteSource,
@@ -142,7 +146,10 @@ class TextSearch {
     this.#first = undefined;
   }
 
-  /** Whether the record on a line has to be parsed. Otherwise it is counted, or noted as left out. */
+  /**
+   * Whether the record on a line has to be parsed. If not, it is added to the count of the last row, or the
+   * table is marked as truncated.
+   */
   needs(header: FoundHeader, table: PartTable): boolean {
     const { mode, names } = this.text;
     if (mode === 'unlimited') return true;
@@ -159,7 +166,9 @@ class TextSearch {
     return true;
   }
 
-  /** Whether to search before the part that begins at `byte`. If not, the table notes that. */
+  /**
+   * Whether to continue before the part that begins at `byte`. If not, marks the table as truncated there.
+   */
   shouldContinue(byte: number, table: PartTable, limit: number): boolean {
     const isFull = this.count > limit && this.#outsideBursts >= MAX_SAMPLED_ROWS;
     if (!isFull || this.#first === undefined) return true;
@@ -179,7 +188,7 @@ class PartTable {
     { mode: ScanMode; rows: MutableRow[]; truncation: Truncation | undefined }
   >();
 
-  /** `firstLine` is the number from which the lines of the part are counted for now. */
+  /** `firstLine` is a provisional number for the first line of the part. {@link finish} corrects it. */
   constructor(modes: ReadonlyMap<string, ScanMode>, firstLine: number) {
     this.#modes = modes;
     this.#firstLine = firstLine;
@@ -199,7 +208,9 @@ class PartTable {
     }
   }
 
-  /** Counts a line with the last row, if that is less than a second older. */
+  /**
+   * Adds a line to the count of the last row, if that is less than a second older. Returns whether it did.
+   */
   addToLast([name = '']: readonly string[], stamp: Stamp): boolean {
     const last = this.#columns.get(name)?.rows.at(-1);
     if (!last || stamp < last.stamp || stamp - last.stamp >= 1_000) return false;

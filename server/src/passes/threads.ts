@@ -45,7 +45,7 @@ const nameOf = (job: Job): string =>
 export class Threads {
   readonly #script: string;
   readonly #queues = new Map<Urgency, (() => void)[]>(URGENCIES.map((urgency) => [urgency, []]));
-  /** Idle threads with the timers that will end them; the one used last is last. */
+  /** Idle threads with the timers that will end them, from least to most recently used. */
   readonly #idle = new Map<Worker, NodeJS.Timeout>();
   #busy = 0;
   #inBackground = 0;
@@ -62,8 +62,8 @@ export class Threads {
   }
 
   /**
-   * Identifies the code that the threads run. One file is enough, because it imports its chunks by their
-   * hashes.
+   * A hash of the code that the threads run. Hashing the main script is enough, because the names of the
+   * chunks that it imports contain their hashes.
    */
   get build(): string {
     return (this.#build ??= createHash('sha1').update(readFileSync(this.#script)).digest('hex'));

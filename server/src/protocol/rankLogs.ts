@@ -23,7 +23,7 @@ export function rankLogs({ pivot, logs, gc = [], overlappingPauses = [] }: Corre
     ),
   );
   const rankOf = ({ uri, format, nearest, hits, remark }: LogHits): number => {
-    // The original of a line that is quoted in notes.
+    // The pivot is a line quoted in notes, and this is the log that it came from.
     if (uri === pivot.uri) return -1;
     if (overlappingUris.has(uri) || (remark !== undefined && longPauseUris.has(uri))) return 0;
     if (hits.length === 0) return 5;

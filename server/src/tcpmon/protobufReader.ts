@@ -24,8 +24,8 @@ const WIRE_TYPES: readonly (WireType | undefined)[] = [
 /**
  * Reads protobuf messages field by field, and checks that nested parts stay within their message.
  *
- * For 99,900 sockets in 25.5 MB it takes 35 ms on Node 20. Generated descriptors take 380 ms, and code
- * without a library 27 ms.
+ * On Node 20, it reads 99,900 sockets (25.5 MB) in 35 ms. Decoding with generated descriptors takes 380 ms,
+ * and a decoder without any library 27 ms.
  */
 export class ProtobufReader extends BinaryReader {
   readonly body: Uint8Array;

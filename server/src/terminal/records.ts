@@ -16,7 +16,7 @@ import { RECORD_SCHEMA } from './recordSchema.ts';
 import { type LogInput, openStream, STDIN_PATH } from './stream.ts';
 
 /**
- * `log-lens records FILE…`: prints one JSON object per record and line. With `--schema`, prints their schema.
+ * `log-lens records FILE…`: prints each record as one line of JSON. `--schema` prints their schema instead.
  */
 export async function records(args: Arguments, print: Print): Promise<number> {
   if (args.schema) {

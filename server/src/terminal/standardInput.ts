@@ -8,7 +8,8 @@ const NAME = 'stdin';
 const MAX_MIB = 256;
 
 /**
- * The files for the path `-`. The result of {@link readStandardInput} must be given to the catalogue first.
+ * The files that the path `-` expands to. The file catalogue can open them only after it has been given the
+ * result of {@link readStandardInput}.
  */
 export const standardInput: FilesUnderPath = {
   uris: [uriOfText(NAME)],

@@ -42,7 +42,7 @@ export function relayProgress(thread: MessageConnection, editor: Connection): vo
   thread.onRequest(PARTIAL_RESULT, ({ token, value }) => send(token, value));
   thread.onUnhandledProgress(({ token, value }: { token: ProgressToken; value: unknown }) => {
     const bar = bars.get(token);
-    // Any other token came from the editor, with a request.
+    // A token without a progress bar is one that the editor sent with a request, so pass the value on.
     if (!bar) return void send(token, value);
     const step = value as ProgressStep;
     if (step.kind === 'begin') bar.begin(step.title, step.percentage, step.message, step.cancellable);

@@ -44,8 +44,8 @@ interface RunningThread {
 }
 
 /**
- * Runs a second server in a thread, to handle the requests that need all logs when there are thousands. It
- * keeps the snapshots and everything derived from them, so the main thread stays free.
+ * Runs a second language server in a thread, for workspaces with thousands of logs. It handles the requests
+ * that need all logs, and holds their analysis, so that the main thread stays free.
  */
 export class WorkspaceThread implements Delegate {
   readonly fileLimit: number;

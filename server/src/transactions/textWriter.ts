@@ -13,7 +13,9 @@ export interface TextOutput {
   hex(from: Buffer, at: number, count?: 4 | 8): void;
   /** Appends the time in the eight bytes at `at`: `2026-12-18T00:49:57.123Z`. */
   time(from: Buffer, at: number): void;
-  /** Appends the UTF-8 text in `from[start, end)`, with control characters made visible. */
+  /**
+   * Appends the UTF-8 text in `from[start, end)`, with control and invisible characters replaced by spaces.
+   */
   utf8(from: Buffer, start: number, end: number): void;
 }
 
@@ -80,7 +82,7 @@ export class TextWriter implements TextOutput {
     this.#add(isPlain(from, start, end) ? from.subarray(start, end) : visibleBytes(from, start, end));
   }
 
-  /** Writes any text. */
+  /** Appends text that need not be ASCII. */
   text(text: string): void {
     this.#add(encoder.encode(text));
   }

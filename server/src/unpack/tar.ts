@@ -22,7 +22,7 @@ export interface TarEntry {
   readonly sparse?: SparseMap;
 }
 
-/** The read size: a compromise between distant headers and many small files. */
+/** The read size. Large reads suit many small files, but waste I/O if the headers are far apart. */
 const CHUNK = 64 << 10;
 /** Reading stops at this many damaged headers. */
 const MAX_ATTEMPTS = 50;

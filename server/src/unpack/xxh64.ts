@@ -15,8 +15,9 @@ const STRIPE = 32;
  * per eight bytes would be slower than the decompression itself.
  */
 export class Checksum {
-  /** Four lanes of low and high half. */
+  /** The four 64-bit accumulators (lanes), each as its low and high half. */
   readonly #lanes = new Int32Array(8);
+  /** The input after the last whole stripe. Its first `#kept` bytes are in use. */
   readonly #rest = new Uint8Array(STRIPE);
   #kept = 0;
   #total = 0;

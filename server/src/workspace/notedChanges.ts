@@ -9,10 +9,12 @@ import { resolveOffsetMinutes } from '../log/zoneAbbreviations.ts';
 import { readText, readTextHead } from '../reading/text/decodeText.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** A change that an operator made, in true time. */
+/** A change that an operator made according to their notes, with its time converted to an instant. */
 export interface DatedChange {
   readonly at: Instant;
+  /** The host in the shell prompt. */
   readonly host?: string;
+  /** The command, or the description from the notes. */
   readonly words: string;
   readonly heading?: string;
   readonly uri: string;

@@ -33,7 +33,9 @@ export interface BugDefinition {
   readonly summary: () => string;
   /** The bug's row in docs/causes.md, in Markdown. */
   readonly doc: { readonly signature: string; readonly workaround: string };
-  /** Replaces the rule's `usual` advice; absent if that advice is the workaround. */
+  /**
+   * Builds the advice that replaces the rule's own (`usual`). Absent if the rule's advice already applies.
+   */
   readonly workaround?: (deployment: Deployment, servers: readonly Server[], usual: Steps) => Steps;
   /** Finds the line that shows the bug. */
   readonly signature: (scope: SearchScope) => Promise<Signature | undefined> | Signature | undefined;
@@ -58,7 +60,7 @@ export interface ClientSignature extends LineLocation {
   readonly text: string;
 }
 
-/** Finds the messages of some kinds in a scope whose text or exception matches a pattern. */
+/** Finds the messages of the given kinds in a scope whose text or exception matches a pattern. */
 export async function findMessages(
   { servers, span }: Pick<SearchScope, 'servers' | 'span'>,
   kinds: readonly MessageKind[],
@@ -72,7 +74,7 @@ export async function findMessages(
 /** How many of the latest errors have their stack traces read. */
 const MAX_TRACES = 10;
 
-/** Finds the last of some errors whose exception or stack trace matches a pattern. */
+/** Finds the last of `errors` whose exception or stack trace matches a pattern. */
 export async function lastThrownIn(errors: readonly Message[], frame: RegExp): Promise<Message | undefined> {
   for (const error of errors.slice(-MAX_TRACES).reverse())
     if (frame.test(await stackTraceOf(error))) return error;

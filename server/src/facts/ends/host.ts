@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster.ts';
 import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
 import { parseLineTime } from './parseLineTime.ts';
 
-/** Finds the process ends that the kernel and systemd report in dmesg, syslog and `systemctl status`. */
+/** Finds the killed processes that the kernel and systemd report in dmesg, syslog and `systemctl status`. */
 export async function endsOnHosts(cluster: Cluster): Promise<EndReport[]> {
   const statuses = await attachmentsOf(cluster, 'unit-status');
   const logs = await attachmentsOf(cluster, 'system-log');
@@ -48,7 +48,9 @@ function endInStatus(file: AttachedFile, cluster: Cluster): EndReport[] {
   ];
 }
 
-/** Units that run containers or the sessions of users, and so say nothing about the program. */
+/**
+ * systemd units that run containers or user sessions, so their names do not show which program was killed.
+ */
 const GENERIC_UNIT =
   /^(?:docker|containerd|cri|k3s|rke|kubelet|user@|ssh|supervisor|cron|rc-local|cloudera|ambari)/;
 

@@ -11,7 +11,10 @@ export interface ServerTrouble {
   readonly trouble: TroubleMessage;
 }
 
-/** Describes trouble of one kind on one or more servers: `servers 2 and 3 timed out waiting for the leader (server 7)`. */
+/**
+ * Describes trouble of one kind on one or more servers: `servers 2 and 3 timed out waiting for the leader
+ * (server 7)`.
+ */
 export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster): string {
   const [first] = reported as [ServerTrouble];
   const troubles = reported.map(({ trouble }) => trouble);
@@ -21,7 +24,7 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
     troubles.length > servers.length ? t('{0} ({1} times)', text, troubles.length) : text;
   const durations = troubles.flatMap(({ ms }) => ms ?? []);
   const durationText = durations.length === 0 ? '' : rangeOf(Math.min(...durations), Math.max(...durations));
-  // A killed leader counts as leading until the first server loses it.
+  // Look 1 ms earlier, because a killed leader counts as leading only until the first server loses it.
   const leader = cluster.servers.find(
     (server) =>
       !servers.includes(server) && periodAt(server, shift(first.trouble.at, -1))?.role === 'leading',

@@ -23,10 +23,13 @@ export function serverOnHost({ name, ip }: PeerAddress, cluster: Cluster): Serve
   return owner && serverWithId(owner.myid, cluster);
 }
 
-/** A server that looks for a leader logs at least once a minute, in ms. */
+/** The longest silence of a server that is looking for a leader, in ms. It logs at least once a minute. */
 const MAX_ELECTION_GAP_MS = 65_000;
 
-/** The role of a server by its own log. An available server may log nothing more. */
+/**
+ * Returns a server's role according to its own log. After the log ends, a serving or down server keeps its
+ * role, since it may have nothing to log. Any other role is kept for about a minute.
+ */
 export function ownRoleAt(server: Server, at: Instant): RolePeriod | undefined {
   const last = server.periods.at(-1);
   if (!last || server.logs.length === 0) return undefined;
@@ -58,7 +61,7 @@ export async function startupOf(server: Server, at: Instant): Promise<Message[]>
 /** A line in which a server names the address of its election port. */
 export type Listener = Message & { readonly address: PeerAddress };
 
-/** Where a server listened for votes at an instant. */
+/** Finds the line with the election address of the process that ran at an instant. */
 export async function listenerOf(server: Server | undefined, at: Instant): Promise<Listener | undefined> {
   const line = server && (await startupOf(server, at)).findLast(({ kind }) => kind === 'election-port-bound');
   const address = line && lastAddressIn(line.text);

@@ -1,4 +1,5 @@
-// A leader logs nothing about its role at level WARN. Its followers do: each warns of the first write that it receives.
+// Infers who led from logs at level WARN. A leader logs nothing about its role at that level, but each
+// follower logs a warning for the first write that it receives.
 import { parseZxid, readZxid } from '../../cluster/ids.ts';
 import { bisect } from '../../log/bisect.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -8,7 +9,7 @@ import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../message
 
 /** A period in which a server must have been the leader. */
 export interface ImpliedLeadership {
-  /** The first line of a follower in that epoch. The period begins with it. */
+  /** The first warning in which a follower logs a write of that epoch. The period begins with it. */
   readonly firstWrite: Message;
   /** Infinite if no line shows an end. */
   readonly to: number;
@@ -26,8 +27,8 @@ const STEPPED_DOWN: readonly MessageKind[] = [
 ];
 
 /**
- * Finds the epochs that a server at level WARN led, because every other voter followed or tried to follow. Empty unless all voters
- * have logs.
+ * Finds the epochs that a server with a WARN-level log must have led. In those, every other voter followed or
+ * tried to follow. Empty unless all voters have logs.
  */
 export async function impliedLeaderships(server: Server, cluster: Cluster): Promise<ImpliedLeadership[]> {
   const complete = cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
@@ -64,7 +65,7 @@ async function firstWritesByEpoch(servers: readonly Server[]): Promise<Message[]
   const lines = await Promise.all(
     servers.map((server) => messagesOf(server, ['zxid-expected-after-joining'])),
   );
-  // Learner logs the same for the older writes of a sync.
+  // The class Learner logs the same warning during a sync, for older writes.
   const writes = lines.flat().filter(({ fields }) => fields['class'] !== 'Learner');
   const byEpoch = listsBy(
     writes.sort((a, b) => a.at - b.at),

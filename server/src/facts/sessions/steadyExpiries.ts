@@ -5,20 +5,26 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 
 /** The sessions that a server expired. Each entry counts the expiries of up to one second. */
 export interface Expiries {
-  /** Those that are part of a steady background, with its rate. */
+  /** The expiries that occur at a steady background rate, each with that rate. */
   readonly steady: readonly { readonly expiry: TroubleMessage; readonly perMinute: number }[];
-  /** Those without a background, or far above it. */
+  /** The expiries at times without a background rate, or far above it. */
   readonly unusual: readonly TroubleMessage[];
 }
 
 const MINUTE_MS = 60_000;
-/** A background is steady if most of this many consecutive minutes have {@link MIN_PER_MINUTE} expiries. */
+/**
+ * A rate is steady if most of this many consecutive minutes have at least {@link MIN_PER_MINUTE} expiries.
+ */
 const MINUTES = 10;
 const MIN_PER_MINUTE = 5;
-/** Sessions expire once per tick, so this far to both sides usually holds three ticks. In ms. */
+/**
+ * Expiries are counted this far before and after each one, in ms. Sessions expire once per tick, so that
+ * window usually covers three ticks.
+ */
 const REACH_MS = 2_000;
-/** In three ticks, a burst exceeds three times the background by at least this many sessions. */
+/** A burst exceeds three times the background of those three ticks by at least this many sessions. */
 const MIN_EXCESS = 10;
+/** Three times three ticks, in minutes. */
 const BURST_MINUTES = (3 * 3 * REACH_MS) / MINUTE_MS;
 
 const minuteOf = ({ at }: TroubleMessage): number => Math.floor(at / MINUTE_MS);
@@ -40,8 +46,8 @@ export const expiriesOf = cached(({ troubles, logs }: Server): Expiries => {
   );
   const steady: Expiries['steady'][number][] = [];
   const unusual: TroubleMessage[] = [];
-  // Where the scan kept just a sample, only the minutes around outages are known: too few for a rate of their
-  // own.
+  // In a flood of expiries, the scan of a log keeps only a sample, which is too sparse for a rate. Use the
+  // rate that follows the sampled range.
   const sampledRanges = sampledSpans(logs, 'session-expired').map((span) => ({
     ...span,
     rateAfter: medianFrom(Math.ceil(span.to / MINUTE_MS)),

@@ -56,7 +56,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   const matchingFiles = results.filter(({ count }) => count > 0);
   const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);
-  // The query is sanitised and shortened like log text, but shown without the mark and its space.
+  // Sanitise and shorten the query like log text, but drop the quote marker and the space after it.
   const query = markedQuote(text).slice(2);
   if (total === 0)
     return [

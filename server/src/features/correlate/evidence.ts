@@ -16,7 +16,7 @@ import { escapeMarkdown } from '../text/markdown.ts';
 import { type EvidenceFormat, summaryBlocks, whatHappenedBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
 
-/** If there is a summary and the logs have more lines than this, their lines are left out. */
+/** With more matching lines than this, only the summary is shown, if there is one. */
 const MAX_LINES = 10;
 /** The maximum number of listed logs that have nothing near the pivot. The others are only counted. */
 const MAX_SILENT = 5;

@@ -79,8 +79,8 @@ export async function withWhatHappened(
 type IncidentOrBurst = DiagnosedIncident | ClusterIncidents['expiryIncidents'][number];
 
 /**
- * Finds the incident of a line logged between `at` and `to`: the last one to begin, or else one that had just
- * ended.
+ * Finds the incident of a line that was logged between `at` and `to`. It is the latest one in progress, or
+ * else one that had just ended.
  */
 function incidentAt(
   { serverIncidents, expiryIncidents }: ClusterIncidents,

@@ -62,7 +62,10 @@ export async function documentSymbols(
   return roots;
 }
 
-/** The fields of a record that an outline entry needs. */
+/**
+ * The fields of a record that an outline entry needs. `landmark` is the entry's label. `period` is 1 if the
+ * record starts a run of the process, and 2 if it starts a role.
+ */
 type Landmark = Pick<
   LogRecord,
   'stamp' | 'line' | 'endLine' | 'landmark' | 'explanation' | 'period' | 'level' | 'detail'

@@ -12,10 +12,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isSmallEnoughToAnalyse, sessionRecordsOf } from '../sessions/disruptions.ts';
 
-/**
- * The limits on the search of transaction logs: expired sessions per incident, and the number of latest
- * incidents.
- */
+/** Transaction logs are searched for this many expired sessions in each of this many latest incidents. */
 const MAX_SESSIONS = 20;
 const MAX_INCIDENTS = 20;
 /** A session may expire this long after the end of an incident. */
@@ -80,7 +77,7 @@ async function describeDoubleOwnership(
   return undefined;
 }
 
-/** Says how many sessions expired during some incidents. */
+/** Says how many sessions expired during the given incidents. */
 export function expiredSessionsText(incidents: readonly Incident[]): string {
   const count = incidents.reduce((sum, { sessionsExpired }) => sum + sessionsExpired, 0);
   if (incidents.some(({ sessionsExpiredAtLeast }) => sessionsExpiredAtLeast))

@@ -11,14 +11,14 @@ import { paragraph, splitSentences } from './sentences.ts';
 const STOPS_SERVER =
   /^(?:reboot|shutdown)\b|^(?=.*(?:zookeeper|\bzk))(?=.*\b(?:restart|stop|down|delete|rollout)\b)/i;
 /**
- * The tolerance for a command's time. A shell prompt shows a time before it was typed, and `date` a time
- * after it ran.
+ * How far a command's time may be from a restart. The time is inexact: a shell prompt shows a time before the
+ * command was typed, and `date` a time after it ran.
  */
 const MAX_DISTANCE_MS = 60_000;
 
 /**
- * Marks the restarts that notes record as planned. Each command explains the nearest restart, unless it ran
- * on another server's host.
+ * Marks restarts as planned if the operator's notes have the command. Each command explains the nearest
+ * restart, unless it ran on another server's host.
  */
 export function withPlannedRestarts(
   incidents: readonly Incident[],

@@ -43,8 +43,8 @@ export async function findCauseOf(
 }
 
 /**
- * Puts the cause and the advice before the general meaning of a message. With `hasPage`, it links to the
- * editor's page.
+ * Puts the cause and the advice before the general meaning of a message. With `hasPage`, it adds a link to
+ * the finding's details in the editor.
  */
 export function withCause(
   explanation: Explanation,

@@ -5,7 +5,9 @@ import type { AddressOwner } from '../../workspace/nodes/addressBook.ts';
 import type { EpochInfo } from './epoch.ts';
 import type { PingGc } from './pingDelay.ts';
 
-/** The measurements and packets of a connection. `skippedNote` names the logs that were skipped, or is ''. */
+/**
+ * The tcpmon samples and packets of a connection. `skippedNote` names the logs that were skipped, or is ''.
+ */
 export interface ConnectionDetails extends ConnectionsAround {
   readonly skippedNote: string;
   /** The same connection in a packet capture. */

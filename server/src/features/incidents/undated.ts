@@ -50,7 +50,8 @@ export async function withUndated(
     const firstOfEach = all
       .filter(isNewUndatedCause)
       .filter((problem, index, list) => list.findIndex(({ words }) => words === problem.words) === index);
-    // The dated lines may show only the end of a failure whose cause is on a line without a date.
+    // Drop incidents that the stand-in does not confirm. The dated lines may show only the end of a failure
+    // whose cause is on a line without a date.
     for (const incident of firstOfEach.length > 0 ? answer.incidents : []) {
       const isFoundToo = standInAnswer.incidents.some(({ cause }) => cause.id === incident.cause.id);
       if (!isFoundToo && incident.lines.every(({ uri }) => standInSnapshot.find(uri)))
@@ -62,15 +63,15 @@ export async function withUndated(
   // fix that.
   const hasDates = snapshot.nonLogFiles.some(({ hasUnreadDates }) => hasUnreadDates);
   const hasNoTimes = answer.span === undefined && answer.servers === 0 && servers > 0 && !hasDates;
-  // The stand-in contains the dated lines too. Its notes have more context, so they replace those on the same
-  // lines.
+  // If a note of the stand-in and one of the original quote the same line, keep the stand-in's. It has more
+  // context, because it contains both the dated and the undated lines.
   const quoteOf = (note: string): string => note.slice(0, note.indexOf('”') + 1);
   const isNew = (note: string): boolean =>
     quoteOf(note) === '' || !lineExplanations.map(quoteOf).includes(quoteOf(note));
   return withoutFileTimes({
     ...answer,
     incidents: answer.incidents.filter((incident) => !superseded.has(incident)),
-    // Patterns refer to incidents by their number.
+    // Patterns refer to incidents by their number, which changes when one is removed.
     ...(superseded.size > 0 && { patterns: [] }),
     problems: [
       ...undated,

@@ -16,9 +16,8 @@ const GC_PREFIX = /^(?:(?:\[[^[\]]*\])+ |(?:[\d:.T+-]+ )+)/;
 /**
  * Prepares an answer for display and sharing.
  *
- * Its `lines`, `keyLines` and `pivot` quote the log's own text or are marked as decoded. With
- * `masksSecrets`,
- * secrets are masked, and `notes` says so if there were any.
+ * In `lines`, `keyLines` and `pivot`, text that we generated is replaced with the log's own text, or else
+ * marked as decoded. With `masksSecrets`, secrets are masked, and `notes` says so if there were any.
  */
 export async function prepareForDisplay<Answer extends object>(
   answer: Answer,

@@ -106,6 +106,7 @@ async function estimateDecompressedSize(content: Content, format: CompressionFor
   });
 }
 
+/** Lists a file that is not an archive, such as a JSON or CSV export, as the single log that it contains. */
 async function listExport(
   text: Content,
   name: string,

@@ -71,6 +71,6 @@ function firstStampIn(head: Uint8Array): Stamp | undefined {
   return kind === 'complete' || kind === 'incomplete' ? stamp(timeAt(bytes, from + TIME_AT)) : undefined;
 }
 
-/** A sample line of each text, from which its dialect is detected. */
+/** Sample lines of a decoded transaction log and snapshot, from which their dialects are detected. */
 const TRANSACTION = '2023-10-24T02:32:31.666Z session 0x1 cxid 0x1 zxid 0x1 setData /, 40 bytes\n';
 const SNAPSHOT = 'snapshot of zxid 0x1, 1 sessions\n';

@@ -26,7 +26,7 @@ export function layoutsIn(configuration: string): Layout[] {
     });
 }
 
-/** A conversion such as `%-5p` or `%d{ISO8601}{UTC}`; `[myid:…]` counts as one. */
+/** Matches a conversion specifier, such as `%-5p` or `%d{ISO8601}{UTC}`. `[myid:…]` counts as one. */
 const CONVERSION = /(\[myid:%X\{myid\}\]|%[-.\d]{0,9}[a-zA-Z]{1,20}(?:\{[^{}]{0,80}\}){0,2})/;
 
 const CLASS = String.raw`[\w.$?]{1,200}`;

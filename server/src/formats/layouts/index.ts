@@ -18,7 +18,7 @@ import { offsetBetween, type LineNormaliser, createNormaliser, type UsualLevel }
 
 /** How many header lines are used to learn a layout. */
 const MAX_HEADERS = 40;
-/** How many header lines a source needs if most lines in its file are from other programs. */
+/** The minimum number of header lines from one source, if many lines in the file are from other programs. */
 const MIN_AMONG_OTHERS = 20;
 /** How many lines of a source are used to detect its format. */
 const MAX_TEXTS = 100;
@@ -39,7 +39,7 @@ export interface Interpretation {
   readonly sourceOf: Recognition['sourceOf'];
 }
 
-/** One assumption about how a file's lines are wrapped and laid out. */
+/** A guess at a file's log collector (such as Docker or syslog) and at the layout of its header lines. */
 interface Guess {
   readonly collector: LogCollector;
   readonly isHeader: (text: string) => boolean;
@@ -62,7 +62,8 @@ function* guessesFor({ lines, configurations = [] }: FileHead): Generator<Guess>
     configurations.length > 0 ? lines.filter((line) => loggerTextStart(line) !== undefined).length : 0;
   for (const layout of configurations.flatMap(layoutsIn)) {
     const isHeader = (text: string): boolean => layout.dateOn(text) !== undefined;
-    // A configuration also has patterns for other logs, and may be newer than this log.
+    // Use a pattern only if it fits every dated line. The logging configuration also has patterns for other
+    // logs, and may be newer than this log.
     const matchingCollector = collectors.find(
       (candidate) => lines.filter((line) => isHeader(candidate(line).text)).length >= Math.max(1, datedLines),
     );

@@ -11,7 +11,7 @@ import { RecentValues } from './recentValues.ts';
 import { type Measurement, type Sample, tagValue } from './sample.ts';
 import { presenceSeries, trackedValue, type Series } from './series.ts';
 
-/** A change between two readings, which is shown with one line. */
+/** A change of one value between two readings. It is shown on one line of the export. */
 export interface SeriesChange {
   readonly series: Series;
   readonly from: SeriesReading;
@@ -44,9 +44,9 @@ const MAX_HELD = 10_000;
  */
 const MAX_LATE_BLOCKS = 64;
 /**
- * The widest gap across which a step still counts as having a known time. It exceeds the 256 records (85 s)
- * that the concurrent writer loses at the end of each data file. It is less than a whole file (166 s), which
- * may appear elsewhere because files are exported in name order.
+ * The widest gap across which a change still counts as having a known time. It exceeds the 256 records (85 s)
+ * that tcpmon's concurrent writer loses at the end of each data file. It is less than a whole file (166 s),
+ * which may appear elsewhere because files are exported in name order.
  */
 const MAX_GAP_MS = 120_000;
 
@@ -77,20 +77,20 @@ interface HeldReading extends LineReading {
 }
 
 /**
- * Tracks values from second to second through a file, one section at a time.
+ * Tracks values from second to second through a file, one section (a batch of lines) at a time.
  *
- * Blocks of a concurrent export come in any order, and a section's answer cannot be revised later. These
- * rules ensure that no step is false or reported twice:
- * - A step between neighbouring seconds is reported once both are read ({@link SeriesRuns}), on the later
+ * tcpmon's concurrent export writes blocks in any order, and the changes returned for a section cannot be
+ * revised later. These rules ensure that no change is false or reported twice:
+ * - A change between neighbouring seconds is reported once both are read ({@link SeriesRuns}), on the later
  *   line.
- * - A step across a gap is reported immediately only if the file has been in order so far, because then
+ * - A change across a gap is reported immediately only if the file has been in order so far, because then
  *   nothing will fill the gap.
  * - Otherwise it is held until enough blocks have passed, and reported on the line current at that point.
  * - After it is reported, late readings inside the gap report nothing that it already covers.
  *
- * The first block that arrives early cannot be distinguished from the end of a gap. The step reported across
- * it is correct, but spans more seconds than necessary. Held retransmissions are mentioned without being
- * counted, because the file may end before they are released.
+ * The first block that arrives early cannot be distinguished from the end of a gap. The change reported
+ * across it is correct, but spans more seconds than necessary. Held retransmissions are mentioned without
+ * being counted, because the file may end before they are released.
  */
 export class ChangeTracker {
   readonly #isSingleSection: boolean;
@@ -168,6 +168,7 @@ export class ChangeTracker {
     const isOnThisLine = to.stamp === sample.stamp;
     const change = { series, from, to, index, sample, isOnThisLine, hasKnownTime: true };
     if (!gap) return isChange(pair) ? change : undefined;
+    // The series with field '' tracks which seconds were exported, so for it the gap itself is the change.
     if (gap.state !== 'open' || !(isChange(pair) || series.field === '')) return undefined;
     const isWorthMentioning = series.field === 'RetransTotal' && isOnThisLine && runs.isNewest(to.stamp);
     const atUnknownTime = isWorthMentioning ? { ...change, hasKnownTime: false } : undefined;

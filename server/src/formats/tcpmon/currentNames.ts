@@ -36,15 +36,15 @@ export const allNamesOf = (currentName: string): string[] => [
 ];
 
 /**
- * The states in tcpmon's own numbering, which dialects A to C write. ESTABLISHED is 0, whereas the kernel
- * uses 1.
+ * The TCP states in tcpmon's own numbering, which its export dialects A to C write. ESTABLISHED is 0, whereas
+ * the kernel uses 1.
  */
 const STATES =
   'TCP_ESTABLISHED TCP_SYN_SENT TCP_SYN_RECV TCP_FIN_WAIT1 TCP_FIN_WAIT2 TCP_TIME_WAIT TCP_CLOSE TCP_CLOSE_WAIT ' +
   'TCP_LAST_ACK TCP_LISTEN TCP_CLOSING TCP_NEW_SYN_RECV';
 const STATE_NAMES = STATES.split(' ');
 
-/** Interns a state name. A slice of a line would keep the whole line in memory. */
+/** Interns a state name, because a substring would keep its whole line in memory. */
 export const stateName = (text: string): string => STATE_NAMES.find((name) => name === text) ?? text;
 
 /** The tags that have other names in dialects A to C. */

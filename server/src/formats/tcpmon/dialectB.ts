@@ -14,9 +14,9 @@ const MEASUREMENTS: readonly Measurement[] = ['tcp', 'nic', 'net'];
 const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE}${measurement} hostname=`));
 
 /**
- * Dialect B, an OpenTSDB import file (9d2d4f8, 2023-09-13, until 0636262, 2023-09-15): field, timestamp,
- * value, space-separated tags. `RetransTotal 1698114690 488 type=tcp hostname=H
- * LocalAddr=__ffff_10.0.0.1_2888 PeerAddr=all_all`
+ * Dialect B, the OpenTSDB import file that tcpmon exported from 2023-09-13 (9d2d4f8) to 2023-09-15 (0636262).
+ * A line has the field, timestamp, value and space-separated tags:
+ * `RetransTotal 1698114690 488 type=tcp hostname=H LocalAddr=__ffff_10.0.0.1_2888 PeerAddr=all_all`
  */
 export const syntaxB: ExportSyntax = {
   id: 'B',

@@ -12,14 +12,14 @@ import {
 } from './lineProtocol.ts';
 import type { Measurement, NameValue, Sample } from './sample.ts';
 
-/** How lines start since the tags were capitalised (91c4bc1, 2023-10-09). */
+/** How lines start since tcpmon capitalised its tags (tcpmon commit 91c4bc1, 2023-10-09). */
 export const LINE_PREFIXES: LinePrefixes = [
   ['tcp', 'tcp,LocalAddr='],
   ['net', 'net,Hostname='],
   ['nic', 'nic,Name='],
 ];
 
-/** The tags of each measurement, in the order that tcpmon writes them. A Process may follow. */
+/** The tags of each measurement, in the order that tcpmon writes them. A `Process` tag may follow. */
 export const TAG_ORDER: Readonly<Record<Measurement, readonly string[]>> = {
   tcp: ['LocalAddr', 'PeerAddr', 'Hostname'],
   nic: ['Name', 'Hostname'],
@@ -67,7 +67,10 @@ export function lineProtocolParser(
   };
 }
 
-/** Reads the tags in {@link TAG_ORDER}, then the Process: the last part that begins with `opening`. */
+/**
+ * Reads the tags in {@link TAG_ORDER}, then the `Process` tag, which starts at the last `opening` on the
+ * line.
+ */
 export function tagsWithProcess(
   line: string,
   measurement: Measurement,

@@ -3,6 +3,8 @@ import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, type Precision, precisionOf, textEnd } from './epoch.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
+// Parses InfluxDB line protocol, in which tcpmon exports its samples: `measurement,tags fields timestamp`.
+
 const SPACE = 32;
 const EQUALS = 61;
 

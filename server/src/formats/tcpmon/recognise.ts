@@ -55,8 +55,8 @@ interface SyntaxFit {
 }
 
 function bestFit(lines: readonly string[]): SyntaxFit {
-  // The builds with malformed output write the same interface and host lines as dialect F. So one distinctive
-  // line is enough to identify them.
+  // Some tcpmon builds write malformed output, but the same interface and host lines as dialect F. Counting
+  // matches cannot tell them apart, so one distinctive line decides.
   const identified = syntaxes.find(
     (syntax) => syntax.isDistinctiveLine && lines.some((line) => syntax.isDistinctiveLine?.(line)),
   );
@@ -90,7 +90,7 @@ function fitOf(syntax: ExportSyntax, lines: readonly string[]): SyntaxFit {
   const precision = commonPrecision(samples);
   const consistentSamples = samples.filter((sample) => stampDigits(sample) === precision);
   const continuing = results.filter((entry) => entry === true).length;
-  // A section of a file may begin and end inside a line.
+  // The first and last line may be truncated, so they do not count as misses.
   let total = results.length;
   if (total > 1 && !results.at(-1)) total--;
   if (total > 1 && !results[0]) total--;

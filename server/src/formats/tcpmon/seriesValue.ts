@@ -6,7 +6,7 @@ import type { Field } from './field.ts';
 import { type Measurement, type NameValue, type Sample, tagValue } from './sample.ts';
 import { formatCount, unquoted } from './values.ts';
 
-/** The tags that identify the same socket, interface or host a second later. */
+/** The tags that identify one socket, interface or host across samples. */
 const IDENTIFYING_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
   tcp: ['LocalAddr', 'PeerAddr', 'Hostname'],
   nic: ['Name', 'Hostname'],

@@ -43,7 +43,7 @@ export function formatValue(text: string, unit: Unit): string {
   }
 }
 
-/** Formats a count: `3 segments`, `1 segment`. Time units have no singular. */
+/** Formats a count: `3 segments`, `1 segment`. `ms` keeps its `s`. */
 export function formatCount(count: string, unit: Unit): string {
   if (unit === 'ms') return `${count} ms`;
   return t(`{0} ${count === '1' ? unit.replace(/s$/, '') : unit}`, count);

@@ -4,7 +4,7 @@ import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
 import { type PastedHeader, type PastedLine, readLine, startsLine, traceStart } from './readLine.ts';
 import { nonBlankLines, type JoinedLine, unwrap } from './unwrap.ts';
 
-/** A classified line of a paste, with its line number and full text. */
+/** A classified line of pasted text, with its line number and full text. */
 export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
 
 export interface PastedRecord {
@@ -17,7 +17,7 @@ export interface PastedRecord {
   readonly rest: NumberedLine[];
 }
 
-/** A short text, read as records of a log. */
+/** A short pasted text, parsed into log records. */
 export interface Paste {
   readonly records: readonly PastedRecord[];
   /** Every line that is not blank. */
@@ -99,7 +99,7 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | unde
   );
   if (unrecognised.length > Math.max(MAX_SURROUNDING_LINES, lines.length * (1 - MIN_LOG_SHARE)))
     return undefined;
-  // A script or a sidecar in the same output writes no level.
+  // Do not count the output of a script or a sidecar, which has no level.
   const loggedCount = records.filter(({ header }) => header.hasLevel || header.writer).length;
   if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
     return { records, lines, joinCount, writer: 'server' };
@@ -165,9 +165,7 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
 const BEFORE_FRAME =
   / (?=at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} more)/;
 
-/**
- * The lines of a stack trace as Java prints them, from a line that may have lost its indent or hold several.
- */
+/** Restores the indent and the line breaks of a pasted stack trace line, as Java prints them. */
 export function traceLines({ kind, text }: Pick<PastedLine, 'kind' | 'text'>): string[] {
   if (kind !== 'exception' && kind !== 'frame') return [text];
   const fullText = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;

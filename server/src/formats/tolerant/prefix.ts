@@ -26,7 +26,7 @@ export function levelIn(text: string): (PartColumns & { readonly level: Level })
 
 const DATES = new RegExp(FIRST_DATE.source, 'gu');
 
-/** The last full date in a prefix: a collector puts its own before the logger's. */
+/** Finds the last full date in a prefix. A log collector, such as Docker, puts its own date first. */
 export function dateIn(prefix: string): (PartColumns & ParsedDate) | undefined {
   const match = [...prefix.matchAll(DATES)].at(-1);
   const date = match && styleOf(match[0])?.read(match[0]);
@@ -46,7 +46,9 @@ export function timeIn(prefix: string): (PartColumns & { readonly ms: number }) 
 
 export const myidIn = (prefix: string): string | undefined => /\[myid:(\d*)\]/.exec(prefix)?.[1];
 
-/** The thread in ZooKeeper's own layout, or else a name that only its threads have. */
+/**
+ * Finds the thread's name by its position in ZooKeeper's default layout, or else as a known ZooKeeper thread.
+ */
 export const threadIn = (prefix: string): string =>
   /[A-Za-z]{4} {0,2}\[(?!myid:)(.{1,200}):[\w.$]{1,120}@\d{1,5}\]/.exec(prefix)?.[1] ??
   /QuorumPeer\[myid=\d{1,19}\][^\s\]|]{0,120}|LearnerHandler-\/[\w.:]{1,60}|SyncThread:\d{1,19}/.exec(
@@ -69,7 +71,7 @@ export function classIn(text: string): string | undefined {
   return best?.[0].replace(/@\d$/, '');
 }
 
-/** The class that Kafka's and other layouts put after the message. Strimzi's adds the thread. */
+/** Matches the class that Kafka's and other layouts put after the message. Strimzi's adds the thread. */
 const SUFFIX =
   / (?:\((?:\w{1,40}\.){2,12}[A-Z][\w$]{1,120}\)(?: \[.{0,200})?|\(org\.apa[\w.$]{0,120}|\((?:o|org?|org\.a?p?)?|\| (?:\w{1,40}\.){2,12}[\w$.]{1,200}(?:\([\w.:]{1,120}\))?)$/;
 
@@ -82,8 +84,7 @@ const SOURCE_CODE = /^\s*(?:\/\/|\/?\*|#|[+"'`])|\w\("/;
 const QUOTE_OR_SEPARATOR = /^[\s>*-]*$|[|\]:>-]\s*$/;
 
 /**
- * Whether what precedes a message may come from a logger or a collector, and not from a sentence or a
- * program.
+ * Whether the text before a message looks like the output of a logger or collector, not like prose or code.
  */
 export const isPrefix = (prefix: string): boolean =>
   !PROSE.test(prefix) &&

@@ -20,7 +20,7 @@ export interface PastedHeader {
   /** False if the line has only a message. */
   readonly hasPrefix: boolean;
   readonly hasLevel: boolean;
-  /** Whether the catalogue has its message. */
+  /** Whether the message is in the catalogue of known ZooKeeper messages. */
   readonly isKnown: boolean;
   /** Who logged it, if that is certain. */
   readonly writer: 'server' | 'client' | undefined;
@@ -107,7 +107,7 @@ function knownBeforeTrace(text: string, suffix: string): ReturnType<typeof known
   return end < text.length ? knownMessageIn(text.slice(0, end).trimEnd(), suffix) : undefined;
 }
 
-/** Whether a sentence or a program only mentions a message. */
+/** Whether a line of prose or source code only quotes a message. */
 function isQuoted(line: string, message: string): boolean {
   const before = line.slice(0, Math.max(0, line.indexOf(message.slice(0, 12))));
   return (

@@ -7,7 +7,7 @@ import { idsInSnapshot } from './ids.ts';
 const SESSION = /^session (0x[0-9a-f]{1,16}) timeout (-?\d{1,10}) ms$/;
 const SNAPSHOT = /^snapshot(?: of zxid (0x[0-9a-f]{1,16}))?, (\d{1,10}) sessions$/;
 
-/** Whether a line is the first line of a printed snapshot. */
+/** Whether a line is the first of a ZooKeeper snapshot that was decoded to text. */
 export const beginsSnapshot = (line: string): boolean => SNAPSHOT.test(line);
 
 /**

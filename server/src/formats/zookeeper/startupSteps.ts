@@ -16,7 +16,7 @@ const STEPS: readonly (readonly [text: Uint8Array, step: number])[] = [
 ];
 const CONFIG_CLASS = bytesOf('QuorumPeerConfig');
 
-/** Returns the startup step that a line shows, or 0 if it shows none. */
+/** Returns the number of the startup step that a line shows (see {@link STEPS}), or 0 if it shows none. */
 export function stepAt(bytes: Uint8Array, start: number, end: number): number {
   const limit = Math.min(end, start + MAX_HEADER_LENGTH);
   for (let at = start; at < limit; at++) {

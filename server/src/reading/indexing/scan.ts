@@ -10,13 +10,13 @@ export interface ScanUnit {
   readonly from: number;
   /** A multiple of {@link UNIT_STEP}, or the end of the file. */
   readonly to: number;
-  /** 0-based line that the first byte is part of. */
+  /** The 0-based line that contains the first byte. */
   readonly line: number;
   /** Whether a block starts with the unit, rather than with its first header. */
   readonly startsBlock: boolean;
   /** Whether the time index is built. */
   readonly lines: boolean;
-  /** Whether id filters are built. If so, `from` is a multiple of {@link UNIT_STEP}. */
+  /** Whether id filters (see idFilters.ts) are built. If so, `from` is a multiple of {@link UNIT_STEP}. */
   readonly ids: boolean;
 }
 
@@ -45,14 +45,14 @@ export const headerMatcherOf = (dialect: Dialect): HeaderMatcher | undefined =>
   dialect.headerShape ?? (dialect.hasUniformHeaders ? dialect.headerFinder() : undefined);
 
 /**
- * Units start at multiples of this, where a block and an id cell also start, so that they can be scanned
- * separately.
+ * Units start at multiples of this many bytes. A block and the range of an id filter start there too, so each
+ * unit can be scanned separately.
  */
 export const UNIT_STEP = 262_144;
 
 /**
- * Scans a unit: the lines that start in it for headers, if `headers` is given, and its text for ids. Rejects
- * with the signal's reason or an I/O error.
+ * Scans a unit for header lines, if `headers` is given, and for ids. A line belongs to the unit in which it
+ * starts. Rejects with the signal's reason or an I/O error.
  */
 export async function scanUnit(
   source: ByteSource,
@@ -136,7 +136,7 @@ async function skipNuls(
 
 const roundDownTo64 = (bytes: number): number => Math.max(0, bytes - (bytes % 64));
 
-/** Collects numbers that come in parts. */
+/** A typed array that grows as parts are appended. */
 class GrowingColumn<Numbers extends Float64Array | Uint8Array> {
   #numbers: Numbers;
   #count = 0;
@@ -176,8 +176,8 @@ class ScanBuffers {
 }
 
 /**
- * A pool of scans, because creating a kernel takes longer than scanning a block. It keeps as many as the logs
- * that one answer probes at once. A scan that fails is not returned.
+ * A pool of scan buffers, because creating a WebAssembly kernel takes longer than scanning a block. It keeps
+ * one for each log that a request reads at once. The buffers of a failed scan are not reused.
  */
 const idleScans: ScanBuffers[] = [];
 const MAX_IDLE = 6;

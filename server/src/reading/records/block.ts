@@ -12,7 +12,7 @@ export interface Block extends BlockHeaders {
   readonly offset: number;
   readonly firstLine: number;
   readonly bytes: Uint8Array;
-  /** The file offset of each header line, in a block that keeps only some lines. */
+  /** The file offset of each header line. Present only in a block that {@link changeLinesOf} filtered. */
   readonly offsets?: Float64Array;
 }
 
@@ -173,7 +173,10 @@ export function recordsOf(
   );
 }
 
-/** Decodes a block of a GC log, possibly without its details. */
+/**
+ * Decodes the pauses, safepoints, stalls and heap changes in a block of a GC log. Other lines may be left
+ * out.
+ */
 export const gcRecordsOf = (block: Block, dialect: Dialect): LogRecord[] =>
   recordsOf(block, dialect, 0, block.starts.length, 'collections');
 

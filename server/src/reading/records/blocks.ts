@@ -49,11 +49,12 @@ export async function withBlocks<Result>(
   }
 }
 
-/** Reads the blocks that one answer needs, each once. */
+/** Reads and caches the blocks of one file for the duration of one request. */
 export class Blocks {
   readonly dialect: Dialect;
   readonly timeIndex: TimeIndex;
   readonly #source: ByteSource;
+  /** The same source, if its text is generated from a binary file. */
   readonly #printed: PrintedText | undefined;
   readonly #blocks = new Map<number, Block>();
   readonly #filtered = new Map<number, Block>();
@@ -89,8 +90,8 @@ export class Blocks {
   }
 
   /**
-   * Reads a block, but keeps only the headers that may show a change. See {@link Dialect.mayMatter}. Rejects
-   * as {@link at} does.
+   * Reads a block, but keeps only the header lines that may show a changed value, such as a tcpmon counter.
+   * See {@link Dialect.mayMatter}. Rejects as {@link at} does.
    */
   async readChangedLines(index: number): Promise<Block> {
     const before = this.#filtered.get(index);
@@ -103,7 +104,10 @@ export class Blocks {
     return block;
   }
 
-  /** Reads the timestamps of a block's headers, each at least once. Rejects as {@link at} does. */
+  /**
+   * Reads the timestamps of a block's headers. Equal ones may be listed only once. Rejects as {@link at}
+   * does.
+   */
   async stampsAt(index: number): Promise<Iterable<number>> {
     this.#signal?.throwIfAborted();
     return this.#printed?.stampsIn(index) ?? (await this.at(index)).stamps;

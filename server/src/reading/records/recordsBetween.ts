@@ -17,7 +17,7 @@ export interface LogToRead {
   readonly dialect: Dialect;
   readonly timeIndex: TimeIndex;
   read<Result>(use: (source: ByteSource) => Promise<Result>): Promise<Result>;
-  /** Joins lines of a block that are one record; absent where each record is complete. */
+  /** Merges the decoded lines of a block that form one record. Absent if no merging is needed. */
   readonly gather?: (records: LogRecord[]) => LogRecord[];
 }
 
@@ -55,7 +55,10 @@ export async function* recordsBetween(
   if (waiting.length > 0) yield waiting;
 }
 
-/** Decodes the records of a block in the window, and those between them. */
+/**
+ * Returns the records of a block from `from` to `to`. Out-of-order records among them are decoded too, and
+ * then dropped.
+ */
 function recordsIn(
   block: Block,
   { dialect, gather }: LogToRead,

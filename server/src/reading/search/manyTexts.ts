@@ -1,9 +1,9 @@
-/** Texts that are searched together, as server/kernel/many.ts reads them. */
+/** The tables with which server/kernel/many.ts searches for many texts in one scan. */
 export interface ManyTexts {
   readonly texts: readonly Uint8Array[];
   /**
-   * The distance between lookups. Each text has this many consecutive four-byte pieces, so one lookup always
-   * hits one of them.
+   * The number of input bytes between hash lookups. This many overlapping four-byte pieces of each text are
+   * in the table, so one lookup falls on a piece wherever the text occurs.
    */
   readonly step: number;
   readonly pieces: readonly TextPiece[];
@@ -25,7 +25,7 @@ export const HASHES = 1 << 14;
 export const MAX_PIECES = 1 << 11;
 /** The maximum total size of all texts. */
 export const MAX_TEXT_BYTES = 1 << 14;
-/** Shorter texts allow only short steps. */
+/** The minimum length of a text. A shorter one would make `step` too small to be fast. */
 const MIN_TEXT_BYTES = 6;
 const MAX_STEP = 8;
 /** How many bytes are sampled to learn which pieces are rare. */

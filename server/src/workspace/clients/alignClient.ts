@@ -15,15 +15,17 @@ export interface Alignment {
   readonly error?: ClockError;
 }
 
-/** A server logs a session within this time before its client does, in ms. */
+/** A server usually logs a new session at most this long before its client does, in ms. */
 const USUAL_DELAY_MS = 40;
 /** Smaller offsets are not corrected, in ms. */
 const MIN_OFFSET_MS = 100;
-/** Sessions that disagree by more than this show a clock that stepped, in ms. */
+/**
+ * The most that offsets measured from different sessions may differ, in ms. More means that a clock jumped.
+ */
 const MAX_DISAGREEMENT_MS = 1_000;
 /**
- * A larger offset needs more than one line as proof, because a restarted server logs old sessions again. In
- * ms.
+ * The largest offset that one server line can prove, in ms. A larger one needs more evidence, because a
+ * restarted server logs old sessions again.
  */
 const MAX_UNCONFIRMED_MS = 60_000;
 const QUARTER_HOUR_MS = 15 * 60_000;
@@ -48,6 +50,7 @@ export function alignClient(
       const created = creationOf(id, tables);
       if (!created || !creation) return [];
       const { attempt, established } = creation;
+      // According to this session, the client's clock is between `from` and `to` ms ahead.
       const to = established.at + established.resolutionMs - created.at;
       return [{ ...created, from: attempt.at - created.at, to, isCoarse: established.resolutionMs > 1 }];
     });
@@ -61,7 +64,7 @@ export function alignClient(
     : Math.max(to - USUAL_DELAY_MS, Math.min(to, (from + to) / 2));
   const minutes = offsetMinutes(clock.zone.name, best.at);
   const zoneMs = Math.round(measuredMs / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
-  // A client whose time zone is known is not moved into one that is only assumed.
+  // If the client's time zone is known and the servers' is only assumed, the assumption is at fault.
   const isServersZoneWrong =
     best.clock.zone.assumed &&
     !clock.zone.assumed &&

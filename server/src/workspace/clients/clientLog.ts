@@ -12,7 +12,7 @@ export interface ClientLog extends DatedLog {
   readonly library: ClientLibrary | undefined;
   /** The client's IP address, if a line has it. */
   readonly address: string | undefined;
-  /** True if a session that the servers also logged aligned its clock with theirs. */
+  /** True if its clock was aligned with the servers' clocks, using a session that both sides logged. */
   readonly isAligned: boolean;
   /** The time from its first to its last record. */
   readonly span: Interval;

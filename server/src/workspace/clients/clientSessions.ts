@@ -3,11 +3,11 @@ import type { Instant } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 
 /**
- * A client's log line in true time. `session`, `server` and `client` are filled in from earlier lines of the
- * same connection.
+ * A line of a client's log, with its timestamp converted to an instant. `session`, `server` and `client` are
+ * filled in from earlier lines of the same connection.
  */
 export interface ClientEvent extends ClientLine, LineLocation {
-  /** It happened between `at` and `at + resolutionMs`. */
+  /** The event happened between `at` and `at + resolutionMs`. */
   readonly at: Instant;
   readonly resolutionMs: number;
   /** Whether the session was connected until this line. False for a failed connection attempt. */
@@ -24,7 +24,7 @@ export interface ClientSession {
   readonly isIdInferred?: true;
   readonly requestedMs?: number;
   readonly negotiatedMs?: number;
-  /** The lines between which it was created, if the log has them: the connection attempt and the reply. */
+  /** The connection attempt and the reply between which the session was created, if both are logged. */
   readonly creation?: { readonly attempt: ClientEvent; readonly established: ClientEvent };
   /** In the order of the log. */
   readonly events: readonly ClientEvent[];
@@ -55,7 +55,7 @@ const SIDE_EVENTS = new Set<ClientEventKind>([
 ]);
 /** Two lines about one event are at most this far apart, in ms. */
 const SAME_EVENT_MS = 1_000;
-/** A disconnected client logs a failure at least this often, in addition to its timeout. In ms. */
+/** A disconnected client logs its next failure within its timeout plus this time, in ms. */
 const MAX_RETRY_MS = 5_000;
 
 /** Assigns the lines of one application to its sessions. */
@@ -73,7 +73,7 @@ class SessionTracker {
   #current: TrackedSession | undefined;
   /** Connection attempts name no session, so they are held until their outcome identifies one. */
   #attempts: EventLine[] = [];
-  /** False in a log at level WARN, which shows failures only. */
+  /** Whether the log shows connection attempts and successes. A log at level WARN shows only failures. */
   readonly #logsSuccess: boolean;
 
   constructor(logsSuccess: boolean) {

@@ -68,7 +68,8 @@ export const clocksByUri = (logs: readonly DatedLog[]): ReadonlyMap<string, Cloc
   new Map(logs.map(({ log, clock }) => [log.uri, clock]));
 
 /**
- * Finds the clock of each log, by URI, and resolves the hours that repeat in its time zone. See unfold.ts.
+ * Finds the clock of each log, by URI, and resolves the hour that repeats when daylight saving time ends. See
+ * unfold.ts.
  */
 export async function resolveClocks(
   logs: readonly LogFile[],

@@ -6,7 +6,7 @@ import { lineText } from '../../reading/records/lineText.ts';
 import { findText, type OnLines } from '../../reading/search/findText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
-/** An event as one log recorded it. */
+/** An event that both a server log and a transaction log record, such as a new session, as seen in one. */
 export interface SharedEvent {
   /** In ms, by the clock of the log. */
   readonly stamp: number;
@@ -21,8 +21,8 @@ const MAX_EVENTS = 1_000;
 const cachedEvents = cachedAsync(readEvents);
 
 /**
- * Finds a log's events of the kinds that both server logs and transaction logs record. An unreadable log has
- * none. Rejects with the signal's reason.
+ * Finds the shared events in a log, by their `sharedEventKey`. An unreadable log has none. Rejects with the
+ * signal's reason.
  */
 export async function sharedEvents(
   log: LogFile,
@@ -45,7 +45,8 @@ async function readEvents(log: LogFile, control: TaskControl): Promise<ReadonlyM
     const event = sharedEventReader.keyOfLine(decoder.decode(bytes), isFirst);
     const stamp = headerFinder.stampAt(bytes, 0, bytes.length);
     if (event === undefined || !Number.isFinite(stamp)) return;
-    // A file name is reused after the data was wiped, and only the later file still exists.
+    // Keep the first occurrence, except for the start of a transaction log file. Its name is reused after the
+    // data was wiped, and only the later file still exists.
     if (!events.has(event) || event.startsWith(sharedEventKey.fileBegan('')))
       events.set(event, { stamp, line, byteOffset });
   };

@@ -4,14 +4,17 @@ export interface StartBounds {
   readonly earliest: number;
   readonly latest: number;
   /**
-   * The mean number of pauses that would contain a line, over all candidate start times. Logs of the same run
-   * always leave a candidate with no such pause. Logs of different runs do so only by chance, with a
-   * probability of e^-hits.
+   * The strength of the evidence: the mean number of pauses that would contain a log line, over all candidate
+   * start times. Logs of the same run always leave a candidate with no such pause. Logs of different runs do
+   * so only by chance, with a probability of e^-hits.
    */
   readonly hits: number;
 }
 
-/** Three timestamps are each rounded to a millisecond, and the ends of a pause are printed slightly late. */
+/**
+ * The margin that is cut from both ends of a pause. Three timestamps are each rounded to a millisecond, and
+ * the ends of a pause are printed slightly late.
+ */
 export const ROUNDING_MS = 4;
 /** The widest range that is searched. Candidate start times are one millisecond apart. */
 const MAX_RANGE_MS = 60_000;
@@ -32,6 +35,7 @@ export function startFits(
   const { earliest, latest } = within;
   const width = Math.min(MAX_RANGE_MS, Math.floor(latest - earliest));
   if (!(width > 0)) return { ...within, hits: 0 };
+  // A difference array: its running sum is the number of pauses that rule out each candidate.
   const edges = new Int32Array(width + 2);
   let sum = 0;
   for (const [start, end] of pauses) {

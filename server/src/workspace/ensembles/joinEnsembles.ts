@@ -13,7 +13,7 @@ export const withEnsembleName = (name: string | undefined, note: string): string
 export const ensembleOfLog = (ensemble: Ensemble, uri: string): Ensemble | undefined =>
   only(ensemble.parts?.filter((part) => part.memberOf(uri)) ?? [ensemble]);
 
-/** Gives logs the server names that are unique across several ensembles. */
+/** Replaces each log's server name with one that is unique across all ensembles. */
 export const withDistinctNodes = (
   logs: readonly DatedLog[],
   ensemble: Ensemble | undefined,

@@ -25,7 +25,7 @@ export interface ClusterPeriod {
   readonly to: Instant;
   /** Writes are possible only in `led`. */
   readonly state: ClusterState;
-  /** How many servers voted. */
+  /** The number of voting members. */
   readonly voters: number;
   /** For `led`: set if a reconfiguration ends it. */
   readonly isReconfigured?: true;
@@ -34,14 +34,14 @@ export interface ClusterPeriod {
   /** For `led`. */
   readonly epoch?: number;
   /**
-   * For `led`: the fewest voters that served together for at least a second, the most, and the number whose
-   * state is unknown (`untold`).
+   * For `led`: how many voters were serving clients. `fewest` ignores dips shorter than a second, and
+   * `untold` counts the voters whose state is unknown.
    */
   readonly served?: { readonly fewest: number; readonly most: number; readonly untold: number };
   /** For `led`: absent if it continues when the logs end. */
   readonly ended?: LeadershipEnd;
   /** For `no-leader` and `no-quorum`: the voters that at some point could not take part in an election. */
   readonly absentVoters: readonly Member[];
-  /** The record that shows best how it began. */
+  /** The record that best shows how the period began. */
   readonly location?: FileLocation;
 }

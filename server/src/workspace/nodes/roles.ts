@@ -21,9 +21,11 @@ export interface RolePeriod {
   readonly beganBefore?: true;
   /** An explanation for the user. */
   readonly note?: string;
-  /** For `down`: set if it begins at the process's last record, which is earlier than its death. */
+  /** For `down`: set if `from` is the time of the process's last record. It died at some time after that. */
   readonly startsAtLastRecord?: true;
-  /** For a `down` that begins when others lost their connections: the time of the process's last record. */
+  /**
+   * For a `down` whose start was inferred from its peers' lost connections: the time of its own last record.
+   */
   readonly silentSince?: Instant;
   /** For `down`: set if a process could not start because another one held its port. */
   readonly isPortTaken?: true;
@@ -37,7 +39,7 @@ export interface RolePeriod {
   readonly isSplitBrain?: true;
 }
 
-/** A role change in true time. */
+/** A role change, with its timestamp converted to an instant. */
 export interface DatedRoleChange {
   readonly change: RoleChange;
   readonly at: Instant;
@@ -51,7 +53,7 @@ export interface LogRoleHistory {
   readonly from: Instant;
   readonly to: Instant;
   readonly roleChanges: readonly DatedRoleChange[];
-  /** True if the log does not show what follows the loss of a role. */
+  /** True if the log is at level WARN, so that it does not show what follows the loss of a role. */
   readonly isAtLevelWarn?: boolean;
   /** A period that was not read. */
   readonly unread?: { readonly from: Instant; readonly to: Instant; readonly note: string };
@@ -59,7 +61,7 @@ export interface LogRoleHistory {
 
 /** Two logs with a longer gap between them are not treated as continuous, in ms. */
 const MAX_LOG_GAP_MS = 3_600_000;
-/** No leader waits longer for a learner to catch up, in ms. */
+/** The longest that a leader is assumed to wait for a learner to sync, in ms. */
 const MAX_SYNC_MS = 300_000;
 
 /** A process that has just started rereads its configuration within this time, in ms. */
@@ -106,9 +108,9 @@ class RoleTracker {
   #previousEnd: Instant | undefined;
   /** The current role of a learner whose version does not log when it begins to serve. */
   #roleWithoutServingLine: MutablePeriod | undefined;
-  /** When that learner began to catch up. Set once it has lost the role. */
+  /** When that learner began to sync. Set once it has lost the role. */
   #syncStartedAt: Instant | undefined;
-  /** The last role in which the server logged that it is serving. */
+  /** The last period in which the server logged that it was serving. */
   #loggedServing: MutablePeriod | undefined;
   /** The death of a critical thread, until the server gives up its role. */
   #failure: Pick<DatedRoleChange, 'at' | 'location'> | undefined;
@@ -169,7 +171,7 @@ class RoleTracker {
         this.#rereadAt = at;
         break;
       case 'mode':
-        // A log that was cut may begin in the middle of a start.
+        // A truncated log may begin in the middle of a startup.
         if (current?.role === 'unknown' && at - current.from <= MAX_REREAD_MS)
           this.#begin('starting', at, location);
         else if (current?.role !== 'starting') this.#start(at, after, location);
@@ -198,7 +200,8 @@ class RoleTracker {
         if (change.isTerse) this.#roleWithoutServingLine = this.#current;
         break;
       case 'syncs':
-        // Observers log nothing here that shows their version.
+        // Serving starts with the sync if the version does not log it. An observer's lines do not show its
+        // version, so assume the same.
         if (current && (current === this.#roleWithoutServingLine || current.role === 'observing'))
           current.servingFrom ??= at;
         break;
@@ -211,7 +214,8 @@ class RoleTracker {
           this.#roleWithoutServingLine.servingFrom ??= this.#syncStartedAt;
         break;
       case 'lost':
-        // It may never have caught up, unless a proposal arrived or the next lines show it.
+        // The learner may never have finished its sync. Count it as serving only if a proposal arrived, the
+        // role outlasted any sync, or a `has-served` record follows.
         if (current && current === this.#roleWithoutServingLine && current !== this.#loggedServing) {
           this.#syncStartedAt = current.servingFrom;
           if (current.epoch === undefined && at - current.from < MAX_SYNC_MS) delete current.servingFrom;
@@ -305,11 +309,11 @@ export interface FinalRole {
   readonly period: RolePeriod;
   /** Set if its process ended and did not restart. */
   readonly downSince?: Instant;
-  /** Whether it lost the role because it was stopped. */
+  /** Whether the server left the role of `period` because it was stopped. */
   readonly isStopped: boolean;
 }
 
-/** Servers that are stopped together look for a new leader for at most this long before they exit. */
+/** Servers that are stopped together look for a new leader for at most this long before they exit, in ms. */
 const STOPPING_MS = 5_000;
 
 /**

@@ -29,7 +29,7 @@ export interface SessionMentions {
   readonly last: SessionMention | undefined;
 }
 
-/** When a server took the role in which it created a session. */
+/** When a server took the role in which it created a session. The session id's timestamp dates from then. */
 export interface RoleStart {
   readonly at: Instant;
   readonly plusMinusMs: number;
@@ -92,7 +92,7 @@ export class SessionCatalogue {
     );
   }
 
-  /** Whether more sessions were named than are kept. */
+  /** Whether a log names more sessions than its table keeps, so that some are missing. */
   get isCut(): boolean {
     return this.#tables.some(({ table }) => table.isTruncated);
   }
@@ -144,7 +144,7 @@ export class SessionCatalogue {
     return this.#listsWith(id).flatMap((position) => this.#tables[position] ?? []);
   }
 
-  /** Returns the steps of a session's life, in time order. */
+  /** Returns the events in a session's life, such as its creation and expiry, in time order. */
   life(id: bigint): LifeStep[] {
     const loggedSteps = this.#tablesFor(id).flatMap(({ log, clock, table }): LoggedStep[] =>
       (table.get(id)?.steps ?? []).flatMap(({ stamp, ...step }) =>
@@ -191,8 +191,8 @@ export class SessionCatalogue {
   }
 
   /**
-   * Returns when the creating server took the role in which it created a session with a monotonic timestamp.
-   * If that is unknown, returns the reason as text.
+   * Finds when a session's creator took the role in which it created the session. This is for ids whose
+   * timestamp comes from `System.nanoTime`. If the time is unknown, returns the reason as text.
    */
   roleStartOf(id: bigint): RoleStart | string {
     const { stampMs, myid } = readSessionId(id);

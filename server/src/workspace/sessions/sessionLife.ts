@@ -28,12 +28,13 @@ export interface LifeStep extends LoggedStep {
 /** The close that an expiry causes follows within this time, in ms. */
 const CLOSE_AFTER_MS = 2_000;
 /**
- * If the timings are unknown, a leader that resumes notices the loss of its quorum within this time, in ms.
+ * How long a paused leader takes to notice the loss of its quorum, if tickTime or syncLimit is unknown. In
+ * ms.
  */
 const LOST_AFTER_MS = 5_000;
 /**
- * A new leader must have led this long before the old one logged an expiry, to allow for clock differences.
- * In ms.
+ * How long a new leader must have led before the old one's expiry counts as uncommitted, in ms. It allows for
+ * clock differences.
  */
 const LED_BEFORE_MS = 1_000;
 /** A client that reconnects with an ended session is refused within this time, in ms. */
@@ -88,8 +89,8 @@ const onlyCarriesOutEnd = (step: LifeStep, steps: readonly LifeStep[]): boolean 
   );
 
 /**
- * A leader that was paused expires every session that timed out meanwhile, before it notices that it has no
- * followers.
+ * Returns a doubt about an expiry that a leader logged just before it lost its role. A leader that was paused
+ * expires every session that timed out meanwhile, before it notices that it has no followers.
  */
 function doubtFromLostLeadership({ kind, member, at }: LifeStep, ensemble: Ensemble): LifeStep['doubt'] {
   if (kind !== 'expired' || !member) return undefined;
@@ -122,7 +123,7 @@ function doubtFromLostLeadership({ kind, member, at }: LifeStep, ensemble: Ensem
   };
 }
 
-/** A session did not expire if another server still has it, or ends it, after the logged expiry. */
+/** Returns a doubt about an expiry if another server still has the session, or ends it, afterwards. */
 function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeStep['doubt'] {
   if (step.kind !== 'expired' || step.doubt?.isCertain) return step.doubt;
   const later = steps.find(

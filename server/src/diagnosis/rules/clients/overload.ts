@@ -10,9 +10,12 @@ import type { ProblemFinding, Rule } from '../../rule.ts';
 
 /** The minimum queue length for an overload. A healthy server has fewer than ten outstanding requests. */
 const MIN_OUTSTANDING = 50;
-/** An average latency of this much shows that the queue is not just a brief peak. */
+/** The minimum average latency for an overload. It shows that the queue is not just a brief peak. */
 const MIN_LATENCY_MS = 100;
-/** Half of the default globalOutstandingLimit, at which the server throttles its clients. */
+/**
+ * A queue this long is an overload at any latency. It is half of the default globalOutstandingLimit, at which
+ * the server throttles its clients.
+ */
 const NEAR_LIMIT = 500;
 
 export const overload: Rule = {
@@ -32,6 +35,7 @@ export const overload: Rule = {
         const latencyMs = averageLatency?.value ?? 0;
         if (!outstanding || outstanding.value < (latencyMs >= MIN_LATENCY_MS ? MIN_OUTSTANDING : NEAR_LIMIT))
           return [];
+        // `value` is the client's share of the queued requests.
         const client = busiestClient && busiestClient.value > 0.5 ? busiestClient : undefined;
         const name = serverName(server);
         // Metrics have no timestamp. They are usually collected together with the logs.

@@ -6,7 +6,9 @@ import type { Rule } from '../../rule.ts';
 import { frameLength, MAX_PLAUSIBLE_BYTES } from '../clients/frameLength.ts';
 import { requestTooLargeFix } from '../clients/requestTooLarge.ts';
 
-/** This many connections in a row must be accepted and then closed. */
+/**
+ * Without server logs, this many connections must have been accepted and then closed to suggest this cause.
+ */
 const MIN_CLOSED_CONNECTIONS = 3;
 
 export const sessionRequestTooLarge: Rule = {

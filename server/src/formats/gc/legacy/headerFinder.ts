@@ -31,8 +31,8 @@ const ERGONOMICS = bytesOf('[G1Ergonomics');
 const YOUNG_OCCUPANCY = bytesOf('[YG occ');
 
 /**
- * Finds the lines on which legacy events start. A line inside an open bracket continues its event whatever it
- * starts with, because other threads print into the middle of events.
+ * Finds the lines on which events start in a GC log of JDK 8 or earlier. A line inside an open bracket
+ * continues its event whatever it starts with, because other threads print into the middle of events.
  */
 export class LegacyHeaderFinder implements HeaderFinder {
   /** The timestamp of the most recent header line, or UNDATED if it has none. */

@@ -26,8 +26,8 @@ export interface UnifiedTraits {
 }
 
 /**
- * How far a pause's announced start may differ from the start computed from its summary. A larger difference
- * means another JVM run, which reuses GC ids. Measured differences stay below 1 ms on an idle host.
+ * How far a pause's start line may be from the start that its summary line implies. A larger difference means
+ * another JVM run, which reuses GC ids. Measured differences stay below 1 ms on an idle host.
  */
 const START_TOLERANCE_MS = 50;
 
@@ -57,7 +57,7 @@ interface SectionLine {
   /** The index of its last continuation line. */
   endIndex: number;
   cpu?: CpuTimes;
-  /** The exact start of a pause, from the line that announced it. */
+  /** The exact start of a pause, from the line that the JVM logged when the pause began. */
   start?: Stamp;
   /** The VM operation of a safepoint, if another line names it. */
   operation?: string | undefined;
@@ -119,14 +119,17 @@ function linesIn(section: Section, layout: DecoratorLayout, skipsDetails: boolea
   return lines;
 }
 
-/** Adds to each summary the exact start and the CPU times from other lines with the same GC id. */
+/**
+ * Adds the exact start and the CPU times to the summary line of each pause, which is logged at its end. They
+ * come from other lines with the same GC id.
+ */
 function linkSummaries(lines: readonly SectionLine[]): void {
   const announcedStarts = new Map<string, Stamp>();
   const summariesById = new Map<number, SectionLine>();
   let operation: string | undefined;
   for (const line of lines) {
     const { gcEvent, key, isAnnouncement, cpu } = line.message;
-    // JDK 9 to 12 name the operation on a line before the stop.
+    // JDK 9 to 12 name the VM operation on a line before the one with the safepoint's duration.
     if (gcEvent.kind === 'other' && gcEvent.name.startsWith(ENTERING))
       operation = gcEvent.name.slice(ENTERING.length);
     if (gcEvent.kind === 'stop' && gcEvent.cause === undefined) {
@@ -167,7 +170,7 @@ export function uptimeOf({ decorators }: DecoratedLine): Stamp | undefined {
   return undefined;
 }
 
-/** The JVM's own warnings keep their level, and are not treated as details. */
+/** Returns the level of a line that is not a GC event. The JVM's warnings and errors are never details. */
 function levelOf({ decorated, message }: SectionLine): Partial<LogRecord> {
   const level = decorated.decorators.find(({ kind }) => kind === 'level')?.text.trim();
   if (level === 'error') return { level: 'ERROR', detail: false };

@@ -1,9 +1,9 @@
-/*
- * Names of the messages between a learner and its leader. They are the same for both logs, and are shown to
- * the user.
+/**
+ * Keys for the messages between a learner and its leader. Both logs give the same key for one message, so
+ * that they can be matched. The keys are also shown to the user.
  */
 
-/** Identifies a join by the zxid from which the learner syncs, which appears in both logs. */
+/** Identifies one attempt to join the leader, by the zxid from which the learner syncs. Both logs have it. */
 export const joinOf = (learner: number, zxid: string): string =>
   `server ${learner} (joining at zxid ${zxid})`;
 

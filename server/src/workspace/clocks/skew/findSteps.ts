@@ -1,14 +1,19 @@
 import type { MeasuredStep } from '../../../log/clock.ts';
 import { type Commit, findOnlySilence } from './commits.ts';
 
-/** A smaller change could be a slow link, in ms. */
+/** The smallest clock step that is reported, in ms. A smaller change could be due to a slow link. */
 const MIN_STEP_MS = 5_000;
 /** How much the delay between two servers' commits varies, in ms. */
 const JITTER_MS = 250;
-/** A server that catches up logs many commits at once, so a delay counts as steady only if it lasts. */
+/**
+ * The minimum size of a {@link CommitRun}. A server that catches up logs many commits at once, so a delay
+ * counts as steady only if it lasts.
+ */
 const MIN_RUN = { commits: 3, ms: 1_000 };
 const QUARTER_HOUR_MS = 15 * 60_000;
-/** How wrong a clock may be while a difference still points to a wrong time zone, in ms. */
+/**
+ * How far a clock difference may be from a multiple of 15 minutes and still suggest a wrong time zone, in ms.
+ */
 export const ZONE_TOLERANCE_MS = 5 * 60_000;
 
 /** Whether a difference is a multiple of 15 minutes, as between time zones or at a daylight saving change. */
@@ -17,6 +22,7 @@ export function isZoneDifference(ms: number, toleranceMs = 2_000): boolean {
   return quarters !== 0 && Math.abs(ms - quarters * QUARTER_HOUR_MS) <= toleranceMs;
 }
 
+/** The commit of one new session, in this server's log and in a peer's. */
 interface CommitPair {
   readonly own: Commit;
   readonly peer: Commit;
@@ -36,7 +42,10 @@ interface OffsetChange {
   readonly byMs: number;
 }
 
-/** Finds the steps of a server's clock by comparing when it and each of its peers committed the same sessions. */
+/**
+ * Finds the steps (sudden jumps) of a server's clock. It compares when the server and each of its peers
+ * logged the commit of the same sessions.
+ */
 export async function findSteps(
   ownCommits: readonly Commit[],
   peers: readonly ReadonlyMap<string, Commit>[],
@@ -95,8 +104,8 @@ const changesOf = (runs: readonly CommitRun[]): OffsetChange[] =>
   });
 
 /**
- * Decides which of only two servers stepped: the one whose timestamps go back, or jump while the other's
- * continue.
+ * Whether this server's clock stepped, and not that of the only peer that shows the change. The server that
+ * stepped is the one whose timestamps go back, or jump while the other's continue.
  */
 function isOwnStep({ from: { last }, to: { first }, byMs }: OffsetChange): boolean {
   const peerElapsed = first.peer.at - last.peer.at;

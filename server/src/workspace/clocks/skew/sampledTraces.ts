@@ -15,16 +15,17 @@ interface ByteRange {
 
 /** How many groups of role changes are sampled at each end of a log. */
 const MAX_GROUPS = 8;
-/** Bytes without a role change between two groups. */
+/** Role changes that are more than this many bytes apart belong to different groups. */
 const GAP_BYTES = 64 << 10;
-/** Bytes that are read before and after a group, and at each end of a long one. */
+/** The bytes that are read before and after a group. */
 const MARGIN_BYTES = GAP_BYTES / 2;
+/** Of a long group, only this many bytes at each end are read. */
 const END_BYTES = 256 << 10;
 
 /**
- * Finds the messages between servers in a log: all of them if its message table is complete, otherwise those
- * around its first and last role changes. The results have no line numbers. Rejects with the signal's reason
- * or an I/O error.
+ * Finds the lines about messages that servers sent each other, from which clock skew is measured. It returns
+ * all of them if the log's message table is complete, otherwise those around the first and last role changes.
+ * The results have no line numbers. Rejects with the signal's reason or an I/O error.
  */
 export async function sampledTraces(
   log: LogFile,
