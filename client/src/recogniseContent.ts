@@ -36,7 +36,7 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
       return;
     checkedUris.add(uri);
     recognise(server, document).then(
-      // The next paste may be a log.
+      // Check an untitled document again later, because the next paste may be a log.
       (isLog) => isLog || !document.isUntitled || checkedUris.delete(uri),
       () => checkedUris.delete(uri),
     );

@@ -70,7 +70,7 @@ export async function requestClocks(
   return answer as ClocksAnswer;
 }
 
-/** Requests the servers of the cluster. Rejects with the language server's message. */
+/** Requests the list of ZooKeeper servers. Rejects with the language server's message. */
 export async function requestNodes(server: ServerProcess, params: NodesParams): Promise<NodesAnswer> {
   const client = await server.client();
   const answer: unknown = await client.sendRequest(ExecuteCommandRequest.type, {

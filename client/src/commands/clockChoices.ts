@@ -4,7 +4,7 @@ import { type ClocksAnswer, formatDelta, formatSpan, type NodeClock, zoneLabel }
 import { escapeLabel } from '../labels.ts';
 import { type ClockSettings, serverSettingsKeys } from './clockSettings.ts';
 
-/** A row that changes the settings of a clock. */
+/** A quick pick item that changes the time zone or clock offset of a log. */
 export interface ClockChoice extends vscode.QuickPickItem {
   /**
    * Returns the settings to change and the message to show, or undefined if the user cancels. Absent on a
@@ -96,7 +96,10 @@ export function measuredChoices(
   return choices;
 }
 
-/** Returns a clock's proven offset in whole milliseconds, or undefined if the clock may be right. */
+/**
+ * Returns the middle of a clock's measured offset range, in whole ms. Undefined if the range is open or
+ * includes 0.
+ */
 function offsetToSet({ skew }: NodeClock): number | undefined {
   if (skew?.from === undefined || skew.to === undefined || (skew.from <= 0 && skew.to >= 0)) return undefined;
   return Math.round((skew.from + skew.to) / 2);

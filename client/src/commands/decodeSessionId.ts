@@ -25,7 +25,8 @@ export async function showSessionHistory(
 function idInEditor(editor: vscode.TextEditor | undefined): string | undefined {
   if (!editor) return undefined;
   const { document, selection } = editor;
-  // Search the line before the selection: a double click omits a minus sign, and stops at a separator.
+  // Prefer the id at the cursor to the selected text: a double click omits a minus sign, and stops at a
+  // separator.
   const { line, character } = selection.start;
   return (
     sessionIdAt(document.lineAt(line).text, character) ??

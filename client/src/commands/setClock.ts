@@ -90,7 +90,7 @@ function knownZones({ correlations }: Services): string[] {
 }
 
 /**
- * Repeats the current correlation after a settings change, which the server detects on its own. Never
+ * Repeats the current correlation with the new settings, which the language server picks up by itself. Never
  * rejects: the clock is set even if the log is gone.
  */
 async function refreshCorrelation(services: Services): Promise<void> {

@@ -105,7 +105,7 @@ function children(
       ...(unread.length > 0 ? [{ kind: 'unread' as const, text: unreadText(unread) }] : []),
     ];
   if (branch.kind === 'node') {
-    // Verdicts use the server names that are derived from folders.
+    // GC verdicts name servers by their folders, so match the names of this server's logs too.
     const names = new Set([branch.node, ...branch.logs.map(({ node }) => node)]);
     const gcRows = [...names].flatMap((name) => (name === undefined ? [] : gcBranches(gc, name)));
     return [...gcRows, ...logBranches(branch.logs)];

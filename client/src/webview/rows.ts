@@ -1,6 +1,10 @@
 import { AXIS_HEIGHT } from './layout.ts';
 import { isSessionLost, type TimelineModel } from './model.ts';
 
+/**
+ * The height of each kind of row, in pixels. `clients` is the heading above the `client` rows, and `counted`
+ * shows one type of event, such as expired sessions.
+ */
 const HEIGHTS = {
   incidents: 24,
   changes: 20,

@@ -35,7 +35,10 @@ export function withMargin(span: TimeSpan, fraction: number, bounds: TimeSpan): 
   return clampSpan({ from: span.from - margin, to: span.to + margin }, bounds);
 }
 
-/** Distributes spans over rows, as far apart as possible. One that overlaps in every row is left out. */
+/**
+ * Distributes spans over up to `count` rows, each into the row that has been free the longest. A span that
+ * fits in no row is left out.
+ */
 export function distributeOverRows<Item extends TimeSpan>(spans: readonly Item[], count: number): Item[][] {
   const rows = Array.from({ length: Math.min(count, spans.length) }, (): Item[] => []);
   const endOf = (row: readonly Item[]): number => row.at(-1)?.to ?? -Infinity;

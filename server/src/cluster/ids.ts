@@ -67,8 +67,8 @@ export function readSessionId(id: bigint): DecodedSessionId {
 export const javaHash = (id: bigint): number => Number(BigInt.asIntN(32, (id >> 32n) ^ id));
 
 /**
- * Converts a wall-clock timestamp to ms since the Unix epoch. Its 40 bits have wrapped around exactly once
- * for all real logs.
+ * Converts a session id's 40-bit wall-clock timestamp to ms since the Unix epoch. It has overflowed exactly
+ * once for dates from 2004 to 2039.
  */
 export const epochOfStamp = (stampMs: number): number => stampMs + 2 ** 40;
 

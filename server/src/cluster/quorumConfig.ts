@@ -2,7 +2,7 @@ import type { ZooCfg } from './zooCfg.ts';
 
 /** The members of an ensemble, and whose votes count. */
 export interface QuorumConfig {
-  /** By myid. */
+  /** The role of each server, by myid. */
   readonly roles: ReadonlyMap<number, 'voter' | 'observer'>;
   /** For each `group.N`, the weights by myid. Empty if a plain majority decides. */
   readonly groups: readonly ReadonlyMap<number, number>[];

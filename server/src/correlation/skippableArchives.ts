@@ -38,7 +38,7 @@ export async function findSkippableArchives(
       const next = logsWithStart?.[index + 1];
       if (next && shift(next.start, MAX_DISORDER_MS) < query.window.from)
         skipped.set(log.uri, endsBefore(next, query));
-      // The oldest file is never skipped as too late, so that there is a nearest record.
+      // Keep the oldest file even if it starts after the window, so that there is a nearest record.
       else if (index > 0 && shift(start, -MAX_DISORDER_MS) > query.window.to)
         skipped.set(log.uri, startsAfter(start, query));
     }

@@ -6,7 +6,10 @@ import { hedged } from './hedge.ts';
 import type { Diagnosed, ProblemFinding } from './rule.ts';
 import { rules } from './rules/index.ts';
 
-/** Diagnoses short excerpts from single lines, unless an existing finding already has a cause. */
+/**
+ * Diagnoses short log excerpts by their individual lines, unless an existing finding already has a known
+ * cause.
+ */
 export async function diagnoseExcerpts(
   cluster: Cluster,
   existingFindings: readonly { readonly id: string }[],

@@ -27,6 +27,6 @@ export const isAmong =
 export const isQuorum = (servers: readonly Server[], at: number, cluster: Cluster): boolean =>
   quorumsOf(cluster).isQuorum(isAmong(servers), at);
 
-/** Whether all other servers are a quorum at an instant. */
+/** Whether the ensemble has a quorum at an instant without the given servers. */
 export const isQuorumWithout = (servers: readonly Server[], at: number, cluster: Cluster): boolean =>
   quorumsOf(cluster).isQuorum((peer) => !isAmong(servers)(peer), at);

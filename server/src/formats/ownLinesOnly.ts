@@ -5,7 +5,9 @@ import type { LogRecord } from '../log/record.ts';
 /** Whether a line belongs to a particular log in a shared file. */
 type IsOwn = (line: string) => boolean;
 
-/** Restricts a dialect to some lines of a file, as if there were no others. */
+/**
+ * Wraps a dialect so that it parses only the lines that `isOwn` accepts, and ignores the rest of the file.
+ */
 export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   const { sessions } = dialect;
   const base = { ...dialect };

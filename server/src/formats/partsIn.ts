@@ -40,7 +40,7 @@ export function partsIn(head: FileHead, detected: Recognised, candidates = forma
   );
   return logs.map((recognition) => {
     const neighbours = logs.filter((other) => other !== recognition).map((other) => other.dialect);
-    // Each line is judged alone, regardless of which lines were tested before.
+    // Use a new header finder for each line, so that the result does not depend on the lines tested before.
     const isOwn = (line: string): boolean =>
       // A record with a level stays with its own log, even if a GC log without timestamps accepts every line.
       (recognition.dialect.levelAt !== undefined &&
@@ -53,7 +53,8 @@ export function partsIn(head: FileHead, detected: Recognised, candidates = forma
 }
 
 /**
- * Creates a log from some lines of a file. Its dialect gets a distinct name, which is the key of its index.
+ * Creates a log from some lines of a file. Its dialect gets a distinct name, which identifies it in the cache
+ * and in other threads.
  */
 function createPart(name: string, recognition: Recognised, isOwn: LogPart['isOwn']): LogPart {
   const dialect = {

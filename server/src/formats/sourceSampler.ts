@@ -3,9 +3,7 @@ import { formats } from './index.ts';
 import { firstMatching } from './layouts/learnCollector.ts';
 import { jsonStart, LEVEL, loggerTextStart } from './layouts/loggerTextStart.ts';
 
-/**
- * Returns the texts that identify supported logs further into a file, optionally without those of one format.
- */
+/** Returns the texts that reveal a supported log after unrelated lines, for all formats but `except`. */
 export const identifyingTexts = (except?: LogFormat): readonly string[] =>
   formats.flatMap((format) => (format === except ? [] : (format.marks ?? [])));
 
@@ -16,7 +14,7 @@ export const identifyingTexts = (except?: LogFormat): readonly string[] =>
 export const isMostlyScriptOutput = ({ lines }: FileHead): boolean =>
   lines.filter((line) => LEVEL.test(line)).length * 10 < lines.length;
 
-/** How many lines with a level are checked for a collector's prefix. */
+/** How many lines with a level are checked for a prefix that a log collector added. */
 const CHECKED_LINES = 10;
 
 /**
@@ -37,7 +35,10 @@ const MAX_SOURCES = 256;
 
 type SampleKind = keyof typeof MAX_LINES;
 
-/** Collects the first lines of every source in a file, so that each can be recognised. */
+/**
+ * Collects the first lines of each source in a log collector's output, so that its format can be recognised.
+ * A source is, for example, a host or a container.
+ */
 export class SourceSampler {
   readonly #sourceOf: (line: string) => string;
   readonly #marks: readonly string[];

@@ -42,7 +42,7 @@ export interface DiagnosedIncident extends Interval {
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): DiagnosedIncident[] {
   const reportable = groups.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);
-  // Keeps only the outages that may last until another group begins. Of thousands, few do.
+  // For speed, keep only the outages that may still be open when another group begins. Of thousands, few are.
   const outages = reportable
     .flatMap((group) => group.outages)
     .filter(
@@ -151,7 +151,7 @@ function causedQuorumLoss(faults: readonly DiagnosedOutage[], cluster: Cluster):
   return !leaderSpans.some((span) => span.to >= to);
 }
 
-/** Returns the span from the start of the last outage until the next end of any outage. */
+/** Returns the span from the latest outage start to the first outage end after it. */
 function commonSpan(outages: readonly Interval[]): Interval {
   const from = instant(Math.max(...outages.map((outage) => outage.from)));
   return { from, to: instant(Math.min(...outages.map(({ to }) => to).filter((to) => to >= from))) };

@@ -20,7 +20,10 @@ export interface Impact {
 /** A shorter interruption goes unnoticed, in ms. */
 const MIN_NOTICEABLE_MS = 50;
 
-/** Says whether the ensemble could still write; undefined for a single server that could. */
+/**
+ * Describes whether the ensemble could still write. Undefined for a one-server ensemble whose writes did not
+ * stop.
+ */
 export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Impact | undefined {
   const { voters, excerptServers } = cluster;
   const { kind, noWritesMs, restarts = [] } = incident;

@@ -39,7 +39,9 @@ export interface ClusterIncidents {
   readonly expiryIncidents: readonly ExpiredSessions[];
   /** Sentences for the user about what is unknown, and what was corrected. */
   readonly notes: readonly string[];
-  /** What limits left out of this list. Omissions in the underlying facts are in `cluster.omissions`. */
+  /**
+   * The outages that were left out because of a limit. Evidence that was left out is in `cluster.omissions`.
+   */
   readonly omissions: readonly Omission[];
   /** How many outages there are, if only the latest were analysed. */
   readonly totalOutages?: number;
@@ -117,7 +119,7 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
 /** Outages this close to a span may belong to an incident inside it. */
 const MARGIN_MS = 300_000;
 
-/** Finds the incidents of the latest outages in a span. `all` are in the order of their ends. */
+/** Finds the incidents of the latest outages in a span. `allOutages` must be sorted by end time. */
 async function incidentsWithin(
   requestedSpan: Span,
   allOutages: readonly ServerOutage[],

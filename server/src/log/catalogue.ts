@@ -12,18 +12,21 @@ export interface SearchText {
   readonly mode: ScanMode;
   /** Set if the text is too short to be rare, and is therefore searched at the start of a message only. */
   readonly beginsMessage?: true;
-  /** Set if it finds records of any kind: by an exception on any of their lines, by what the JVM printed below them, or by their level. */
+  /**
+   * Set if the text is not part of one kind of message. It is in an exception on any of a record's lines
+   * (`exception`), in JVM output below the record (`output`), or it is the level (`warning`).
+   */
   readonly finds?: 'exception' | 'output' | 'warning';
 }
 
-/** How the JVM begins a thread dump. A table has the record before each dump under this name. */
+/** The text that begins a JVM thread dump. The scan stores the record before each dump under this name. */
 export const THREAD_DUMP = 'Full thread dump';
 
 /** The search texts for the messages of a server log. */
 export interface Catalogue {
   /** The text right before the message on every header line. Empty if the layout guarantees none. */
   readonly beforeMessage: string;
-  /** The texts of the scan. Always returns the same array. */
+  /** Returns the texts that the scan of a whole log searches for. Always returns the same array. */
   scanTexts(): readonly SearchText[];
   /** Whether the scan finds every wording of a kind, or this exception. */
   isScanned(name: string): boolean;

@@ -1,7 +1,7 @@
 import { type Stamp, stamp } from './instant.ts';
 import { offsetMinutes } from './zone.ts';
 
-/** A range of local times that occurs twice in a time zone, because its clocks were set back. */
+/** A range of local times that occurs twice in a time zone, such as the last hour of daylight saving time. */
 export interface Fold {
   /** The start of the range, and its exclusive end. */
   readonly from: Stamp;

@@ -4,20 +4,23 @@ import type { Role, RoleChange } from './server.ts';
 const SERVING: ReadonlySet<Role> = new Set<Role>(['following', 'leading', 'observing']);
 
 /**
- * Drops redundant role changes from those of one log, given in file order. A server that keeps losing its
- * leader, or shows on every line that it leads, has the same role as after the first such line. Changes about
- * peers are all kept.
+ * Drops the role changes of one log that add no information. Changes must be passed in file order. For
+ * example, of many consecutive "lost the leader" lines only the first counts. Changes about peers are all
+ * kept.
  */
 export class RoleChangeFilter {
-  /** Undefined until a change has shown it. */
+  /** The current role. Undefined until a change states it. */
   #role: Role | undefined;
   #hasInferredRole = false;
   #isServing = false;
   #hasEpoch = false;
   #hasSynced = false;
+  /** True if this ZooKeeper version does not log when it begins to serve. */
   #isTerse = false;
 
-  /** Whether a role change with a timestamp adds information. */
+  /**
+   * Whether a role change adds information. If so, the state is updated. Pass only changes with a timestamp.
+   */
   isNew(change: RoleChange): boolean {
     switch (change.kind) {
       case 'start':
@@ -61,7 +64,7 @@ export class RoleChangeFilter {
     }
   }
 
-  /** Whether the next `syncs` would be new. */
+  /** Whether the server is a learner that has not yet logged a sync with its leader, and is not serving. */
   get awaitsSync(): boolean {
     return !this.#isServing && !this.#hasSynced && this.#isLearner;
   }

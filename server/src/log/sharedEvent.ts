@@ -12,7 +12,7 @@ export interface SharedEventReader {
   keyOfLine(line: string, isFirst: boolean): string | undefined;
 }
 
-/** Builds the keys of these events. */
+/** Builds the key that identifies an event in both logs. */
 export const sharedEventKey = {
   /** The first transaction of a file, whose zxid is in the file's name. */
   fileBegan: (zxid: string): string => `file ${zxid}`,

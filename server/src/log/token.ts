@@ -27,10 +27,11 @@ export interface Explanation {
   readonly notes?: readonly string[];
   /** Our own Markdown links, shown after the title. */
   readonly links?: readonly string[];
-  /** The start and end of the event, if it has a duration. Both are shown in true time. */
+  /** The start and end of the event, if it has a duration. The hover converts both with the log's clock. */
   readonly eventPeriod?: { readonly start: Stamp; readonly end: Stamp };
   /**
-   * A time that the token writes in a different form than the log's stamps. It is also shown in true time.
+   * A time that the token states in another form than the log's timestamps, such as a JVM uptime. It is also
+   * shown as a date and time.
    */
   readonly at?: Stamp;
   /** For a value that is measured repeatedly: how to find what changed since the previous sample. */
@@ -63,6 +64,7 @@ export type Token = { readonly start: number; readonly end: number } & (
   | { readonly kind: 'session'; readonly id: bigint }
   /** Unsigned 64-bit transaction id. */
   | { readonly kind: 'zxid'; readonly zxid: bigint }
+  /** The sessions that a learner lists in its reply to a ping. */
   | { readonly kind: 'touches'; readonly touches: readonly SessionTouch[] }
   /** One end of a TCP connection, with the other end if the line has it. */
   | {
@@ -71,5 +73,6 @@ export type Token = { readonly start: number; readonly end: number } & (
       readonly peer?: Endpoint;
       readonly explanation: Explanation;
     }
+  /** Any other text that the format can explain. */
   | { readonly kind: 'fact'; readonly explanation: Explanation }
 );

@@ -6,7 +6,7 @@ const MAX_AGE_MS = 30_000;
 interface PendingAnswer<Answer> {
   readonly key: readonly unknown[];
   readonly result: Promise<Answer>;
-  /** The last partial answer that the work offered. */
+  /** The last partial answer that the work passed to `offer`. */
   partial?: Answer;
   endedAt?: number;
   /** The earlier work for the same key, if its result was never delivered. */

@@ -34,7 +34,7 @@ export async function referencesAt(
   const target = located && searchTargetOf(located.token);
   if (!target) return [];
   const snapshot = await editor.workspace.snapshot(document.log, signal);
-  // Session ids are the only values that other programs write the same way as the servers.
+  // Search other programs' logs only for session ids, the only values that they print as the servers do.
   const logs = logsToSearch([
     ...snapshot.logs,
     ...(located.token.kind === 'session' ? snapshot.otherLogs : []),

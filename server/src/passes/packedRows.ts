@@ -3,8 +3,8 @@ import type { FieldValue, Fields, Level } from '../log/record.ts';
 import type { KindColumn, MessageTable, TableRow } from './messageTable.ts';
 
 /**
- * A table in the form that is sent between threads and cached: much smaller than its objects, and each kind
- * is expanded only when it is used.
+ * A compact form of a {@link MessageTable}, for the cache and for transfer between threads. The rows of each
+ * kind are unpacked on first use.
  */
 export type PackedTable = ReadonlyMap<string, Omit<KindColumn, 'rows'> & { readonly rows: PackedRows }>;
 
@@ -56,7 +56,7 @@ function packRows(rows: readonly TableRow[]): PackedRows {
     if (index === indexes.size) indexes.set(value, index);
     return index;
   };
-  /** Records that repeat each other share their fields. */
+  /** Repeated records share one `fields` object, so its identity finds duplicates. */
   const byFields = new Map<Fields, { readonly message: string; readonly index: number }>();
   const contents: number[][] = [];
   const numbers = new Float64Array(rows.length * NUMBERS_PER_ROW);

@@ -12,15 +12,18 @@ import { searchMessages } from './searchMessages.ts';
 import { factsIn, type FoundFact, isReadInFull, readFactsInRanges } from './serverFacts.ts';
 
 /**
- * The result of scanning a whole server log. A small log gets only the table, since `serverFacts` sees
- * everything else.
+ * The result of scanning a whole server log. For a small log only `table` is filled, because the
+ * `serverFacts` pass reads all of it and finds the rest.
  */
 export interface ScannedLog extends StartDetails {
   readonly table: MessageTable;
   readonly roles: RolesInTable;
   /** The facts in the table, such as the addresses of learners. */
   readonly facts: readonly FoundFact[];
-  /** Where the last record begins, which may not be complete yet. Undefined if it is very long. */
+  /**
+   * Where to resume if the log grows: the start of the last record, which may be incomplete. Undefined if
+   * that record is very long.
+   */
   readonly readTo: ResumePoint | undefined;
 }
 
@@ -28,14 +31,14 @@ export interface ScannedLog extends StartDetails {
 interface StartDetails {
   /** The last timestamp before each start, by the byte offset of the start. */
   readonly stampsBefore: ReadonlyMap<number, Stamp | undefined>;
-  /** Facts from the banners that the newest processes printed. */
+  /** Facts from the startup lines (the banner) of the latest runs. */
   readonly bannerFacts: readonly FoundFact[];
 }
 
 type PackedScan = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
 
 /**
- * Searches a log of any size for the scanned messages of the catalogue. When the log has grown, it searches
+ * Searches a whole log for the catalogue messages that have `scan` set. When the log has grown, it searches
  * only the new part.
  */
 export const scanLog: Pass<ScannedLog> = {

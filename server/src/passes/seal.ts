@@ -6,11 +6,11 @@ export interface ResumePoint {
   readonly byte: number;
   /** 0-based. */
   readonly line: number;
-  /** Verifies that the bytes before it are unchanged. See {@link matchesSeal}. */
+  /** A digest that verifies that the bytes before this point are unchanged. See {@link matchesSeal}. */
   readonly seal: string;
 }
 
-/** How many bytes at each end go into a seal, and into the digest of a beginning. */
+/** How many bytes {@link sealOf} hashes at each end, and {@link beginningOf} at the start. */
 const END_BYTES = 4096;
 /** The number and size of the samples between the ends. */
 const SAMPLES = 8;
@@ -29,7 +29,7 @@ export async function sealOf(source: ByteSource, upTo: number): Promise<string> 
   return digest(source, [{ from: 0, length: end }, ...samples, { from: upTo - end, length: end }]);
 }
 
-/** Checks whether the first `upTo` bytes of a source are still those of a seal. Rejects with an I/O error. */
+/** Checks whether the first `upTo` bytes of a source still match a seal. Rejects with an I/O error. */
 export async function matchesSeal(source: ByteSource, seal: string, upTo: number): Promise<boolean> {
   return source.size >= upTo && (await sealOf(source, upTo)) === seal;
 }

@@ -14,7 +14,9 @@ export interface ServerMessages {
   readonly isTruncated: boolean;
 }
 
-/** How many lines with a frequent text are read per log. Each takes a few microseconds. */
+/**
+ * How many lines about sessions are parsed per log. There may be millions, and each takes a few microseconds.
+ */
 const MAX_FREQUENT = 50_000;
 
 /** The pass that finds messages between servers, by searching for a few fixed texts. */

@@ -3,7 +3,7 @@ import type { Incident, IncidentsAnswer, Problem } from './incidents.ts';
 /** Asks for the diagnosis of some log lines, without other logs. */
 export interface ExplainParams {
   text: string;
-  /** Where the text comes from. Evidence is numbered by the lines of the text. */
+  /** Where the text comes from. Line numbers in the evidence are relative to the text. */
   source: 'selection' | 'clipboard';
 }
 
@@ -39,7 +39,9 @@ export type PageSubject =
 
 export interface PageParams {
   about: PageSubject;
-  /** The time zone to show, in minutes east of UTC. A session has that of its logs. */
+  /**
+   * The time zone to show, in minutes east of UTC. A session's page uses the time zone of its logs instead.
+   */
   zoneOffsetMinutes?: number;
 }
 

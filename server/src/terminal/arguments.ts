@@ -22,11 +22,11 @@ export interface Arguments {
   readonly schema: boolean;
   /** Whether a correlation prints the lines of every log, and incidents print all details. */
   readonly all: boolean;
-  /** Half the width of the window in ms, if given. */
+  /** The `--window` option: how far a correlation looks to each side, in ms. */
   readonly windowMs?: number;
   readonly format: 'text' | 'markdown' | 'json';
   readonly usesCache: boolean;
-  /** Whether the time and the bytes read of each step are printed. */
+  /** Whether to print the duration and the bytes read for each step. */
   readonly timings: boolean;
   readonly settings: Settings;
 }

@@ -92,7 +92,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
   return count > 0 ? 0 : 1;
 }
 
-/** Joins the lines about one socket or interface into one record. Only decoded tcpmon data has one. */
+/** Joins the lines about one socket or interface into one record. Only decoded tcpmon data needs a joiner. */
 type Joiner = { add(records: LogRecord[]): LogRecord[]; end(): LogRecord[] } | undefined;
 
 const joinRecords = (joiner: Joiner, records: LogRecord[]): LogRecord[] =>

@@ -17,8 +17,8 @@ export class TransactionBlocks {
   }
 
   /**
-   * Prints a block; `raw` is the log. Rejects with an I/O error, and when the file has changed since it
-   * was indexed.
+   * Decodes a block to text. `raw` is the binary transaction log. Rejects with an I/O error, or if the file
+   * has changed since it was indexed.
    */
   async print(raw: ByteSource, block: number): Promise<Uint8Array> {
     const cached = this.#printed.get(block);

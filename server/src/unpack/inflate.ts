@@ -10,7 +10,7 @@ import { withinLimits } from './withinLimits.ts';
 const CHUNK_BYTES = 256 << 10;
 /** Bytes that zlib returns at once: each chunk costs two switches between threads. */
 const OUTPUT_CHUNK = 512 << 10;
-/** The input piece size near damage. */
+/** Near corrupt data, input is passed to zlib in pieces of this size, so that little output is lost. */
 const SMALL_PIECE_BYTES = 64;
 
 /** Decompresses raw deflate data, as in a zip. Rejects like {@link inflate}, and throws LimitReached. */

@@ -8,12 +8,13 @@ export interface Limits {
   readonly ratio: number;
   readonly ratioFrom: number;
   /**
-   * The number of zero bytes. They take time but no space, and preallocated transaction logs consist of them.
+   * The maximum number of bytes in all-zero chunks. They cost time but no space, and fill most of a
+   * preallocated transaction log.
    */
   readonly zeros: number;
   /** The number of files in one archive, or of frames in one zstd file. */
   readonly entries: number;
-  /** Bytes of history that a zstd frame may need; tcpmon's frames need 8 MiB, `zstd --long` 128. */
+  /** The maximum zstd window, in bytes. tcpmon needs 8 MiB, and `zstd --long` 128 MiB. */
   readonly window: number;
 }
 

@@ -38,7 +38,10 @@ function pairsIn(bytes: Uint8Array): SparseMap['ranges'][number][] {
   return pairs;
 }
 
-/** Reads the map of PAX format 0.1, in a header, or 1.0, before the data; undefined for a file that is not sparse. */
+/**
+ * Reads a sparse map in PAX format 0.1 (in the header) or 1.0 (before the data). Undefined if the file is not
+ * sparse.
+ */
 export async function paxSparseMap(
   pax: Readonly<Record<string, string>>,
   reader: BufferedReader,

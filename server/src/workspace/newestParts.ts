@@ -17,12 +17,18 @@ export interface NewestPart {
   readonly isCut: boolean;
 }
 
-/** Takes the newest `bytes` of each rotation set, without extracting anything. Rejects with an I/O error. */
+/**
+ * Returns the newest `bytes` of each log with its rotated files. Stops at a file that is still compressed.
+ * Rejects with an I/O error.
+ */
 export function newestParts(logs: readonly LogFile[], bytes: number): Promise<NewestPart[]> {
   return mapConcurrently([...listsBy(logs, rotationSet).values()], 1, (set) => newestPart(set, bytes));
 }
 
-/** A file that several servers share belongs to one set for each of them. */
+/**
+ * Returns the key shared by a log and its rotated files. If several servers share a file, the URI fragment
+ * gives each its own key.
+ */
 const rotationSet = ({ uri, path = uri }: LogFile): string =>
   `${join(dirname(path), rotationStem(basename(path)))}#${uri.split('#')[1] ?? ''}`;
 

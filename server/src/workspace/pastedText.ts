@@ -8,7 +8,7 @@ const PREFIX = 'log-lens-text:/';
 /** Returns the URI for a text that is in no file or editor. Answers refer to it by `name`. */
 export const uriOfText = (name: string): string => PREFIX + name;
 
-/** The name of such a text, or of a log in it; undefined for any other uri. */
+/** Returns the name in a URI from {@link uriOfText}, ignoring any fragment. Undefined for other URIs. */
 export const nameOfText = (uri: string): string | undefined =>
   uri.startsWith(PREFIX) ? uri.slice(PREFIX.length).split('#')[0] : undefined;
 
@@ -32,13 +32,16 @@ export function withText(name: string, pastedText: string): OpenTexts {
 const MAX_CLEANED_LENGTH = 16 << 10;
 /** Quotation marks or Markdown around a text as a whole. */
 const EMPHASIS = /^(\*\*|`(?!``)|")([^]+)\1\s{0,20}$/;
-/** A fence that lacks its line break, so that the first line would count as the name of a language. */
+/** A Markdown code fence directly followed by a log line, which would be read as the name of a language. */
 const JOINED_FENCE = /^```(?=.{0,40}\d\d:\d\d:\d\d)/;
 const BEFORE_RECORD = / (?=\[?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}\]? (?:\[myid:|- |INFO|WARN|ERROR))/g;
 /** The shell prompt that followed the last record: `zk@host:~/logs$`, `[zk@host logs]#`. */
 const BEFORE_LAST_PROMPT = / (?=(?:\[[\w.-]{1,64}@[^\]]{1,200}\]|[\w.-]{1,64}@\S{1,200}?) ?[$#%>]\s{0,20}$)/;
 
-/** Splits a line that holds several records. A single timestamp inside a line may follow a collector's prefix. */
+/**
+ * Splits a line that holds several records. A line with only one inner timestamp is kept, because the text
+ * before it may be a log collector's prefix.
+ */
 const withLineBreaks = (line: string): string =>
   [...line.matchAll(BEFORE_RECORD)].length > 1
     ? line.replace(BEFORE_LAST_PROMPT, '\n').replace(BEFORE_RECORD, '\n')

@@ -25,11 +25,11 @@ const NOTHING_FOUND: Omit<Discovery, 'isTruncated'> = {
   links: [],
 };
 
-/** How long an urgent answer waits for the first scan of all files. */
+/** How long {@link Workspace.quickSnapshot} waits for a scan of all files. */
 const MAX_WAIT_MS = 500;
 /**
- * How many snapshots are cached. A request about a log outside the folders sees more files than other
- * requests.
+ * How many snapshots are cached. One is not enough, because a request about a log outside the workspace
+ * folders includes additional files.
  */
 const MAX_CACHED_SNAPSHOTS = 3;
 
@@ -73,7 +73,8 @@ export class Workspace {
   /** Facts about the servers, shared by all snapshots that have these settings. */
   #servers: KnownServers & { readonly settings?: Settings } = { serverOfLog: undefined };
   /**
-   * Running scans for urgent answers, by the URI of the requested log. Requests about one log share a scan.
+   * The running scans of {@link quickSnapshot}, by the URI of the requested log. Requests about one log share
+   * a scan.
    */
   readonly #scans = new Map<string, PendingScan>();
   #walk: Promise<unknown> | undefined;
@@ -92,7 +93,7 @@ export class Workspace {
   async snapshot(target: string | LogFile = '', signal?: AbortSignal): Promise<Snapshot> {
     await this.configured;
     this.#checkFileLimit();
-    // For one of several logs in a file, use the whole file.
+    // If the target is one of several logs in a file, use the URI of the whole file.
     const uri = typeof target === 'string' ? target : fileOf(target.uri);
     const targetLog =
       typeof target !== 'string' && target.uri === uri && !isFromOtherProgram(target) ? target : undefined;
@@ -119,7 +120,8 @@ export class Workspace {
       (await findLogsInArchives(bundles, { named: openedArchives, others: foundArchives }, { signal }));
     const uris = distinct(walkedUris, siblings.uris, inside?.uris ?? [], this.openUris, [uri]);
     this.#checkFileLimit(uris.length);
-    // Load these first: they provide the requested log's time zone to answers that cannot wait for all files.
+    // Load the logs in the same folder first, so that `quickSnapshot` can infer the target's time zone from
+    // them.
     if (targetLog && this.#hasManyFiles)
       await this.catalogue.findAll(siblingsOf(targetLog, uris), { bundles });
     const { logs, unusable } = await this.catalogue.findAll(uris, { known: targetLog, bundles });
@@ -245,7 +247,8 @@ export class Workspace {
   }
 
   #context(complete?: Promise<Snapshot>): SnapshotContext {
-    // Clock errors are measured on top of the configured time zones and offsets.
+    // Discard the measured clock errors when the settings change: they are relative to the configured time
+    // zones and offsets.
     if (this.#servers.settings !== this.settings)
       this.#servers = { serverOfLog: this.#servers.serverOfLog, settings: this.settings };
     return {
@@ -258,7 +261,10 @@ export class Workspace {
     };
   }
 
-  /** Also true for documents that are not on disk, because they have no neighbouring files. */
+  /**
+   * Whether a URI is inside a workspace folder. Also true for documents that are not on disk, because they
+   * have no neighbouring files to search.
+   */
   #isInFolders(uri: string): boolean {
     return (
       !uri.startsWith('file:') ||

@@ -35,7 +35,7 @@ export class IncidentPage implements vscode.Disposable {
   constructor(server: ServerProcess, incidents: IncidentsView) {
     this.#server = server;
     this.#incidents = incidents;
-    // The next answer triggers another update, so a failed one needs no message.
+    // Errors are ignored, because the next list of incidents triggers another update.
     this.#subscription = incidents.onDidAnswer(() => this.#panel && this.#update().catch(() => undefined));
   }
 

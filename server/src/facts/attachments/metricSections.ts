@@ -14,7 +14,7 @@ const OUTPUT =
   /^(?:zk_|Zookeeper version|Clients:|Latency |Received:|Sent:|Connections:|Outstanding:|Zxid:|Mode:|Node count:|Proposal sizes|\s*(?:\/|0x|$)|[\w.]+=)/;
 /** A prompt names the host on which a command was typed, not the host that it queries. */
 const PROMPT = /^\S{1,80}@[^$#]{1,120}[$#]/;
-/** A word such as `zk-7` or `10.0.0.7`. */
+/** Matches a likely host name or address, such as `zk-7` or `10.0.0.7`. */
 const HOST = /[a-z]-?\d{1,3}\b(?!:\d\d:)|\d\.\d{1,3}\.\d{1,3}\.\d/i;
 
 /**

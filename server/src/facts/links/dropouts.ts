@@ -11,7 +11,7 @@ export interface Dropout {
   myid: number | undefined;
   readonly leaderLines: LinkLine[];
   readonly learnerLines: LinkLine[];
-  /** The learner's next line that shows it serving, if it follows soon enough. */
+  /** The next line that shows the learner serving again, if it is within {@link REJOIN_MS}. */
   rejoin?: LinkLine;
 }
 
@@ -29,12 +29,12 @@ const GOODBYE_MS = 1_000;
 const RETRY_MS = 60_000;
 /** A paused learner notices up to this much later than its leader, in ms. */
 const LEARNER_LATE_MS = 60_000;
-/** Two ends that cannot be matched by name or address must notice within this time, in ms. */
+/** Without a matching myid or address, leader and learner must log the loss within this time, in ms. */
 const COINCIDENCE_MS = 2_000;
-/** A sign of service later than this says little about the length of a dropout, in ms. */
+/** A later line that shows the learner serving is not taken as the end of its dropout. In ms. */
 const REJOIN_MS = 300_000;
 
-/** Groups lines into dropouts. Both are in time order. `timeoutMs` is tickTime × syncLimit. */
+/** Groups lines into dropouts. Input and result are in time order. `timeoutMs` is tickTime × syncLimit. */
 export function findDropouts(lines: readonly LinkLine[], timeoutMs: number): Dropout[] {
   const onLeader = leaderDropouts(lines.filter(({ side }) => side === 'leader'));
   const onLearners = learnerDropouts(lines.filter(({ side }) => side === 'learner'));
@@ -116,7 +116,10 @@ function learnerDropouts(lines: readonly LinkLine[]): Dropout[] {
 export const addressLineOf = ({ leaderLines }: Dropout): LinkLine | undefined =>
   leaderLines.find(({ host }) => host !== undefined);
 
-/** Links an address to a myid where both ends, and nobody else, logged a lost connection at the same moment. */
+/**
+ * Infers the myid at an address if the leader and exactly one learner logged a lost connection at the same
+ * moment.
+ */
 function identifyByCoincidence(onLeader: readonly Dropout[], onLearners: readonly Dropout[]): void {
   const idsByHost = new Map<string, Set<number | undefined>>();
   for (const leader of onLeader) {

@@ -4,11 +4,11 @@ import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { yieldToOthers } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
-/** A segment of a capture, with its time and its 0-based line. */
+/** A TCP segment in a packet capture, with its time and its 0-based line in the decoded text. */
 export interface DatedSegment extends TcpSegment {
   readonly at: Instant;
   readonly line: number;
-  /** The line itself. */
+  /** The text of that line. */
   readonly text: string;
 }
 
@@ -77,5 +77,5 @@ export async function readSegments(
   return segments;
 }
 
-/** Captures are printed in ASCII, so that columns are bytes. */
+/** Decoded captures are ASCII, so string offsets equal byte offsets. */
 const decoder = new TextDecoder('latin1');

@@ -15,7 +15,10 @@ export const isWarnLog = (uri: string, { ensemble, logs }: Cluster): boolean =>
 /** The lines of one event are this close together, in ms. */
 const SAME_EVENT_MS = 1_500;
 
-/** Whether a learner that lost its leader at a moment was still joining. Either end may then be too busy to use the connection. */
+/**
+ * Whether a learner was still registering or syncing when it lost its leader at `at`. A timeout may then only
+ * mean that one end was busy.
+ */
 export async function wasJoiningAt(at: Instant, { servers, excerptServers }: Cluster): Promise<boolean> {
   const span = { from: shift(at, -SAME_EVENT_MS), to: shift(at, SAME_EVENT_MS) };
   const losses: Message[] = [];
@@ -25,7 +28,9 @@ export async function wasJoiningAt(at: Instant, { servers, excerptServers }: Clu
   return traces.some((trace) => /(?:sync|register)WithLeader/.test(trace));
 }
 
-/** Whether both ends of every connection that was lost with an outage timed out, at about the same time. */
+/**
+ * Whether leader and learner both timed out at about the same time, on every connection lost in an outage.
+ */
 export async function timedOutAtBothEnds(
   { server, dropout }: ServerOutage,
   cluster: Cluster,

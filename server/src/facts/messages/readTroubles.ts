@@ -13,7 +13,10 @@ import { messageOf } from './logMessage.ts';
 import { samplingNote, spanBefore } from './scannedRows.ts';
 import { findTroubles, TROUBLE_KINDS, type TroubleMessage } from './troubleMessage.ts';
 
-/** How many of the latest outages are searched again if the log's message table kept only a sample. */
+/**
+ * If the scan kept only a sample of the messages, the log is searched again around this many of the latest
+ * outages.
+ */
 const MAX_OUTAGES = 100;
 /** How far that search reaches on each side of an outage's start, in ms. */
 const REACH_MS = 60_000;
@@ -51,7 +54,7 @@ export async function readTroubles(
 const outageStarts = ({ members }: Ensemble): Instant[] =>
   members.flatMap(({ periods }) => periods.filter(isServing).map(({ to }) => to)).sort((a, b) => a - b);
 
-/** Searches around some moments for the rows that a limit kept out of a table. */
+/** Searches the log around `moments` for the messages that the scan dropped because of its limit. */
 async function rowsAround(
   moments: readonly Instant[],
   { log, clock }: DatedLog,

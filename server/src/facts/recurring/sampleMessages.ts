@@ -14,12 +14,12 @@ export type KnownEvent = 'snapshot' | 'purge' | 'slow-ping' | 'retransmission';
 export interface SampledMessage extends MessageTimes {
   readonly template: string;
   readonly event: KnownEvent | undefined;
-  /** The first log that has it. */
+  /** The first log that contains the message. */
   readonly log: DatedLog;
   readonly times: number[];
   readonly covered: Span[];
   readMs: number;
-  /** Its line at each of `times`. */
+  /** The location of the message at each of `times`. */
   readonly locations: Map<number, LineLocation>;
 }
 
@@ -32,9 +32,9 @@ const MAX_TEMPLATES = 20_000;
 const MIN_SLOW_PING_MS = 200;
 
 /**
- * Collects the messages that some logs have at the compared times. Earlier logs in the list take priority. In
- * a dense log, only the end of each minute is read. `skipped` are the logs that the limits left out. Rejects
- * with the signal's reason.
+ * Collects the messages logged just before each occurrence of an incident, and in ordinary minutes for
+ * comparison. Earlier logs in the list take priority. In a dense log, only the end of each minute is read.
+ * `skipped` are the logs that the limits left out. Rejects with the signal's reason.
  */
 export async function sampleMessages(
   logs: readonly DatedLog[],

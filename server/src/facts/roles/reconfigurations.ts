@@ -18,7 +18,7 @@ export const lineOfReconfiguration = (
   cluster: Cluster,
 ): Promise<LineLocation | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, location }, cluster);
 
-/** `Reconfiguration: servers 4 and 5 removed`. */
+/** Describes a reconfiguration: `Reconfiguration: servers 4 and 5 removed`. */
 export function reconfigurationText({ before, after }: Reconfiguration): string {
   if (!after) return t('Reconfiguration (add zoo.cfg.dynamic.* to see what changed)');
   const namesOf = (ids: readonly number[]): string =>
@@ -67,7 +67,10 @@ export async function reconfigurationChanges(
 
 const MAX_CHANGES = 100;
 
-/** Clocks may differ by this, and a server that is stopped right after its removal may be dated this much too early. In ms. */
+/**
+ * The tolerance for clock skew, in ms. It also covers a server that is stopped right after its removal, whose
+ * outage may seem to start slightly too early.
+ */
 const SLACK_MS = 2_000;
 
 /** Finds the reconfiguration that removed a server before or during its outage. */
@@ -96,8 +99,8 @@ export const possibleRemoval = (
   );
 
 /**
- * The evidence that a reconfiguration ended a role: the server's own message (`stated`), or only a
- * reconfiguration at that time.
+ * The evidence that a reconfiguration ended a server's role. `stated` is the server's own message that says
+ * so, and `reconfiguration` is one at about that time. At least one is set.
  */
 export interface Handover {
   readonly stated: TroubleMessage | undefined;

@@ -5,7 +5,7 @@ import { READ_TIMEOUT_SHARE } from './disruption.ts';
 
 /** A period in which a client had no working connection, as its own log shows it. */
 export interface Episode extends Interval {
-  /** From the first failure on. */
+  /** The client's events, starting with the first failure. */
   readonly events: readonly ClientEvent[];
   /** True if the client got its session back. */
   readonly isOver: boolean;
@@ -22,7 +22,7 @@ export const FAILURES: ReadonlySet<ClientEventKind> = new Set([
   'expiry-injected',
 ]);
 
-/** A connection that is closed again within this time did not end the trouble, in ms. */
+/** If a new connection fails within this time, the previous episode continues. In ms. */
 const RELAPSE_MS = 3_000;
 
 /**
@@ -59,5 +59,6 @@ export function episodesOf({ events, negotiatedMs = 0 }: ClientSession, includeS
 export function silenceBefore({ kind, library, ms }: ClientEvent, timeoutMs: number): number {
   if (kind !== 'read-timeout') return 0;
   const usual = Math.round(timeoutMs * READ_TIMEOUT_SHARE);
+  // The C client logs by how much the timeout was exceeded. The others log the whole silence.
   return library === 'C' ? usual + (ms ?? 0) : (ms ?? usual);
 }

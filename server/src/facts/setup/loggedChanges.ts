@@ -11,7 +11,7 @@ import { bannerOf } from './banners.ts';
 export interface LoggedChange extends LineLocation {
   readonly server: Server;
   readonly at: Instant;
-  /** `syncLimit 5 → 10, maximum heap 92MB → 185MB`. */
+  /** The differences as text: `syncLimit 5 → 10, maximum heap 92MB → 185MB`. */
   readonly words: string;
 }
 
@@ -61,7 +61,10 @@ export async function loggedChanges({ servers, omissions }: Cluster): Promise<Lo
   return changes.sort((a, b) => a.at - b.at);
 }
 
-/** The first period of each run that served clients. A crash loop has many others. */
+/**
+ * Returns the `starting` period of each run that served clients. This skips the failed starts of a crash
+ * loop.
+ */
 function runsThatServed({ periods }: Server): RolePeriod[] {
   const runs = new Set<RolePeriod>();
   let run: RolePeriod | undefined;
@@ -72,7 +75,10 @@ function runsThatServed({ periods }: Server): RolePeriod[] {
   return [...runs];
 }
 
-/** The names and values that a line of a banner states. Values are log text, so only plain ones are taken. */
+/**
+ * Extracts the version, heap size or settings from a startup line. Log text is untrusted, so only number-like
+ * values are accepted.
+ */
 function valuesIn({ fields }: Message): (readonly [name: string, value: string])[] {
   const { version, property, value } = fields;
   const values = [

@@ -36,7 +36,7 @@ export async function writersIn(span: Interval, logs: readonly DatedLog[]): Prom
       }
     }
   } catch {
-    // The log reports its own read error.
+    // An unreadable log is reported elsewhere.
     return [];
   }
   const busiest = [...tallies.values()].sort((a, b) => b.bytes - a.bytes).slice(0, MAX_WRITERS);
@@ -120,7 +120,9 @@ export async function writerBefore(at: Instant, { logs }: Cluster): Promise<Writ
   return (await writersIn(second, logs)).find((writer) => isHeavyWriter(writer, second));
 }
 
-/** Whether a session wrote more in the second before a moment than all did in ten seconds, half a minute earlier. */
+/**
+ * Whether a session wrote more in the second before `at` than all sessions did 40 to 30 seconds before it.
+ */
 export async function isBurst({ bytes }: Writer, at: Instant, { logs }: Cluster): Promise<boolean> {
   const [earlier] = await writersIn({ from: shift(at, -40_000), to: shift(at, -30_000) }, logs);
   return earlier !== undefined && bytes > earlier.allBytes;
@@ -147,7 +149,7 @@ export async function withClientAddresses<Item extends Pick<Writer, 'session' | 
       for (const { bytes, offset, line } of lines) {
         const record = bytes && parseHeaderLine(bytes, log.dialect, offset, line);
         const { sessionId, address } = record?.fields ?? {};
-        // The name of a thread has the address of a server.
+        // Accept only an address in the message itself. An address in the thread name belongs to a server.
         if (
           typeof address === 'string' &&
           record?.message.includes(address) &&
@@ -162,11 +164,11 @@ export async function withClientAddresses<Item extends Pick<Writer, 'session' | 
   });
 }
 
-/** `0x2001776d0d90000 (10.9.0.7)`. */
+/** Formats a session with its client address: `0x2001776d0d90000 (10.9.0.7)`. */
 export const clientText = ({ session, client }: Pick<Writer, 'session' | 'client'>): string =>
   client === undefined ? session : `${session} (${client})`;
 
-/** `session 0x… wrote 811 of 846 transactions (863 KB)`. */
+/** Describes a session's share of the writes: `session 0x… wrote 811 of 846 transactions (863 KB)`. */
 export function wroteText(writer: Writer): string {
   const { transactions, ofAll, bytes } = writer;
   const values = [clientText(writer), transactions, ofAll, Math.ceil(bytes / 1000)];

@@ -97,7 +97,10 @@ function otherLogRows({ logs }: Correlation): string[] {
   ];
 }
 
-/** Lists the clocks that still distort time differences. Terminal text also says how to correct them. */
+/**
+ * Lists the servers whose clocks are wrong. Plain text also gives the `--offset` option for an uncorrected
+ * one.
+ */
 export function clockRows({ logs, pivot }: Correlation, format: EvidenceFormat): string[] {
   const rows = [pivot, ...logs].flatMap((log) => {
     const { node = '', clockAheadMs = 0, offsetMs = 0 } = log;

@@ -25,8 +25,7 @@ export interface RecordWithNeighbours {
 /** The number of lines first read on each side of a line. More are read if its record is longer. */
 const CONTEXT_LINES = 200;
 /**
- * Fewer lines suffice if a record's first line is recognised without context, so that reading can start
- * anywhere.
+ * Replaces {@link CONTEXT_LINES} if headers have a fixed shape, because parsing can then start at any line.
  */
 const MIN_CONTEXT_LINES = 12;
 

@@ -11,7 +11,7 @@ import type { Harm, Incident, Problem, ServerName } from '../../protocol/inciden
 /** The kinds of harm, the most serious first. */
 export const HARMS: readonly Harm[] = ['data', 'down', 'writes', 'clients', 'recurring', 'other', 'restart'];
 
-/** A shorter time without writes is covered by a client's ordinary retry. */
+/** A shorter write outage is harmless, because a client's ordinary retry covers it. */
 const MIN_NO_WRITES_MS = 500;
 /** Stopping the leader interrupts writes for up to this long. */
 const MAX_ELECTION_MS = 10_000;

@@ -12,7 +12,7 @@ export interface HoverContext {
   readonly clock: Clock;
   /** True in Markdown notes, where the neighbouring entries are only those that somebody quoted. */
   readonly isExcerpt?: boolean;
-  /** The time zones of the other logs, in which a time is shown as well. */
+  /** The time zones of the other logs. A timestamp is also shown in these. */
   readonly zones: readonly string[];
   /** Builds the link that correlates around a 0-based line. Present if the editor has the command. */
   readonly correlateLink?: (line: number) => string;

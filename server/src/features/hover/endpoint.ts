@@ -16,7 +16,7 @@ import { type Card, renderCard, type PopupRow } from './popup.ts';
 type EndpointToken = Extract<Token, { kind: 'endpoint' }>;
 
 /**
- * Explains an endpoint: the format's description, the state of its connection at that time, and a packet
+ * Explains an endpoint: the format's description, the state of its connection at that time, and a Wireshark
  * filter.
  */
 export function explainEndpoint(

@@ -10,7 +10,7 @@ import type { PingGc } from './pingDelay.ts';
 import type { Card, PopupRow } from './popup.ts';
 import { pingSummary } from './touches.ts';
 
-/** A pause covers a ping if it takes up this share of the ping's duration. */
+/** Pauses explain a slow ping if they take up at least this share of its duration. */
 const COVERING_SHARE = 0.8;
 /** The number of lines searched for a ping's payload, above the line with its duration. */
 const MAX_LINES_ABOVE = 200;

@@ -58,7 +58,7 @@ function formatUtc(moment: Instant, zone: string): string {
   return utc.slice(0, 10) === formatMoment(moment, zone).slice(0, 10) ? formatTime(moment, 'UTC') : utc;
 }
 
-/** Formats a distance to the millisecond below a minute: `+11.305 s`. */
+/** Formats a time difference, with millisecond precision below a minute: `+11.305 s`. */
 const formatDistance = (ms: number): string =>
   Math.abs(ms) < 10_000 || Math.abs(ms) >= 60_000
     ? formatDelta(ms)

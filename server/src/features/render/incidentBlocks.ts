@@ -157,8 +157,8 @@ export const textField = (label: string, text: string | undefined): LabelledFiel
   text ? [{ label, text }] : [];
 
 /**
- * Returns the advice without the script that records the next occurrence. {@link recordingScriptBlocks} shows
- * that.
+ * Returns the advice, except for the script that collects evidence at the next occurrence. See {@link
+ * recordingScriptBlocks}.
  */
 export function adviceField({ fix, steps }: IncidentCause): LabelledField[] {
   if (fix === undefined) return [];

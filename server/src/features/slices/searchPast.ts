@@ -13,7 +13,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unusableReason } from './sliceOrigin.ts';
 
 const HOUR = 3_600_000;
-/** How long to search for one page. */
+/** The time budget for one page of results. */
 const PAGE_MS = 150;
 const MAX_MATCHES = 200;
 /** The number of bytes searched in one chunk. */

@@ -7,8 +7,8 @@ export const LINES_AROUND = 128;
 const MIN_EXCESS_MS = 50;
 
 /**
- * Demotes stops to details if they repeat the preceding GC or are too short to matter. A stop includes its
- * GC, so their durations are never added. `records` are in file order.
+ * Marks stops as DEBUG details if they only repeat the preceding GC pause, or are too short to matter. A stop
+ * includes its GC, so their durations are never added. `records` are in file order.
  */
 export function hideRepeatedStops(records: readonly LogRecord[]): LogRecord[] {
   let recent: LogRecord[] = [];

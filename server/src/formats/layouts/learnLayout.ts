@@ -129,7 +129,7 @@ function matchAt(pattern: RegExp, line: string, at: number): string | undefined 
   return pattern.exec(line)?.[0];
 }
 
-/** The share of header lines that must have a part for it to belong to the layout. */
+/** The share of records that must have a part for it to belong to the layout. */
 const MIN_SHARE = 0.8;
 
 /** Learns the layout of lines that start with a date or a level. Undefined if they have no common layout. */
@@ -178,8 +178,8 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
 }
 
 /**
- * Returns the same key for parts that may be the same. A thread in brackets, such as `CommitProcessor:2`, can
- * look like a class.
+ * Returns a key for grouping the parts of different lines. A class in brackets gets the key of any bracket,
+ * because a thread such as `CommitProcessor:2` can look like a class.
  */
 const keyOf = ({ kind, open }: Element): string =>
   open !== '' && kind === 'class' ? `bracket ${open}` : `${kind} ${open}`;

@@ -13,7 +13,7 @@ export const UNKNOWN_SERVER = '(server unknown) ';
 const MIN_LINES = 60;
 /** The share of records that must have a myid, startup lines aside. Logback omits it on many threads. */
 const MIN_SHARE = 0.98;
-/** How often the log of a single server may return to an earlier myid. */
+/** How often the myid may switch back to an earlier value before the log counts as several servers' logs. */
 const MAX_RETURNS = 3;
 /** A quick first check looks only at every eighth line. */
 const SAMPLE_INTERVAL = 8;
@@ -50,7 +50,10 @@ export function needsServerPrefixes(lines: readonly string[]): boolean {
 export class ServerAttribution {
   /** The server of each line, such as `server-2`. Undefined for a line whose server is unknown. */
   readonly names: (string | undefined)[] = [];
-  /** Lines without a myid that a starting process may have written, keyed by their logging call. */
+  /**
+   * The numbers of startup lines that have no server yet, by their logging call, such as
+   * `[main:QuorumPeerConfig@174]`.
+   */
   readonly #unclaimed = new Map<string, number[]>();
   /** For each server, the last line that shows it running. */
   readonly #lastRunning = new Map<string, number>();
@@ -73,8 +76,8 @@ export class ServerAttribution {
   }
 
   /**
-   * Assigns startup lines to a server. A process logs them before it has read its myid. Of each logging call,
-   * the server gets the first unclaimed line since it was last seen running.
+   * Assigns startup lines to a server, which logs them before it has read its myid. For each logging call,
+   * the server gets the first unassigned line since it was last seen running.
    */
   #claimStartupLines(name: string): void {
     const since = this.#lastRunning.get(name) ?? -1;

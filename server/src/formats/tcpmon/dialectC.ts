@@ -13,9 +13,9 @@ const LINE_PREFIXES: LinePrefixes = [
 const OPTIONAL_TAGS = ['ProcessName', 'TimerName'];
 
 /**
- * Dialect C, the first line protocol (0636262, 2023-09-15, until 91c4bc1, 2023-10-09). It has lower-case
- * tags, a numeric State, Pid and Fd on lines with a ProcessName, timers on lines with a TimerName, and 22
- * host fields.
+ * Dialect C, tcpmon's first InfluxDB line protocol export (from its commit 0636262, 2023-09-15, until
+ * 91c4bc1, 2023-10-09). It has lower-case tags, a numeric State, Pid and Fd on lines with a ProcessName,
+ * timers on lines with a TimerName, and 22 host fields.
  */
 export const syntaxC: ExportSyntax = {
   id: 'C',

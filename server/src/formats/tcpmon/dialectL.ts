@@ -18,16 +18,16 @@ const REQUIRED_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
 };
 
 /**
- * Dialect L: data read back from InfluxDB after `export --token` (since 41b88f9, 2023-10-19). Tags are sorted
- * and escaped, integers end in `u` or `i`, and timestamps are nanoseconds. Ports were added in a415327, and
- * ProcessName in 7f441dd (2023-11-10).
+ * Dialect L: tcpmon data read back from InfluxDB after `export --token` (since tcpmon commit 41b88f9,
+ * 2023-10-19). Tags are sorted and escaped, integers end in `u` or `i`, and timestamps are nanoseconds.
+ * tcpmon added ports in a415327, and ProcessName in 7f441dd (2023-11-10).
  */
 export const syntaxL: ExportSyntax = {
   id: 'L',
   name: 'line protocol of InfluxDB from tcpmon since 2023-10-19',
   parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf, toDialectFValue),
   stampAt: lineProtocolStampFinder(LINE_PREFIXES),
-  // Hosts and interfaces have only integers. Without the suffix, the line is tcpmon's own export.
+  // Accepts integers with a suffix, plain numbers, booleans and quoted strings.
   isValue: (text) => /^(?:-?\d+[ui]|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|"[^"]*")$/.test(text),
 };
 
@@ -53,7 +53,9 @@ function indexOfUnescaped(line: string, wanted: string, from: number, end: numbe
   return end;
 }
 
-/** Converts a value to the form of F without losing digits: no integer suffix, and booleans as 0 or 1. */
+/**
+ * Converts a value to the form of dialect F without losing digits: no integer suffix, and booleans as 0 or 1.
+ */
 function toDialectFValue(pair: NameValue): NameValue {
   const { value } = pair;
   if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), original: value });

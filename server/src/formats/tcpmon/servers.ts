@@ -3,7 +3,7 @@ import { parseAddress } from './address.ts';
 
 const LOOPBACK = /^(?:127\.|::1$)/;
 
-/** Reads the name and the addresses of the host of an export from the tags of its lines. */
+/** Reads the monitored host's name and local addresses from the tags in a tcpmon export. */
 export const serverReader: ServerReader = {
   roleChange: () => undefined,
   peerSign: () => undefined,

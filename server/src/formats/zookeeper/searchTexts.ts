@@ -9,8 +9,8 @@ const MIN_UNANCHORED_LENGTH = 16;
 const MIN_LENGTH = 7;
 
 /**
- * A search text is cut at the first space after this length. With more spaces, it is likelier that some
- * version prints one of them twice.
+ * A search text is cut at the first space after this length. A longer one is more likely to miss a version
+ * that prints a double space.
  */
 const PREFERRED_LENGTH = 28;
 
@@ -38,8 +38,8 @@ const implies = (longer: SearchText, shorter: SearchText): boolean =>
     : longer.text.includes(shorter.text);
 
 /**
- * Derives the search texts of some rows. A text is left out if a shorter one of the same kind finds its
- * lines.
+ * Derives the search texts for catalogue rows. A text is left out if a shorter one for the same kind of
+ * message finds its lines.
  */
 function textsOfRows(rows: readonly CatalogueRow[]): SearchText[] {
   const needed = [...listsBy(rows, ({ kind }) => kind).values()].flatMap((group) => {

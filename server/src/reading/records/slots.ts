@@ -1,30 +1,35 @@
 import type { HeaderShape } from '../../log/format.ts';
 import { type KernelExports, kernelCode, kernelMemory } from '../kernel/kernelCode.ts';
 
-/** Enough for nearly every block with its last record, or for a few consecutive blocks. */
+/**
+ * The size of a slot: a buffer in WebAssembly memory into which part of a log is read. It fits nearly every
+ * index block with its last record, or a few consecutive blocks.
+ */
 export const SLOT_BYTES = 128 << 10;
 /**
  * How many slots can be in use at once, enough for the logs of one query. One more, the spare slot, takes
  * copies of bytes that are in ordinary memory.
  */
 const SLOTS = 24;
-/** How far the kernel may read past the bytes that it scans. */
+/** How far the WebAssembly scanner (the kernel) may read past the bytes that it scans. */
 export const AHEAD_BYTES = 512;
 /** The shortest possible header: a timestamp and a line end. */
 const MIN_HEADER_BYTES = 24;
+/** Each slot has four result arrays (see {@link BlockHeaders}), with one float64 per header. */
 const COLUMN_BYTES = 8 * Math.ceil(SLOT_BYTES / MIN_HEADER_BYTES);
 const COLUMNS = 4;
 
+// Addresses in the kernel's memory. The first two hold the `bracket` and `separator` of the HeaderShape.
 const BRACKET = 0;
 const SEPARATOR = 64;
-/** The positions of line ends in 8 KiB of text. */
+/** The address of the buffer for the positions of line ends in 8 KiB of text. */
 const MARKS = 128;
 const FIRST_SLOT = 20_480;
 const PAGE = 65_536;
 /** Slots are page-aligned, which makes the system's copy into them ten times as fast as into a Buffer. */
 const SLOT_STRIDE = Math.ceil((SLOT_BYTES + AHEAD_BYTES + COLUMNS * COLUMN_BYTES) / 4096) * 4096;
 
-/** The header lines of a block, in its order. */
+/** The first lines (headers) of the records in a block, in file order. */
 export interface BlockHeaders {
   /**
    * For each header line: its timestamp, its offset in the block, and its line relative to the block's first.
@@ -214,5 +219,5 @@ export function takeMemory(size: number): BlockMemory {
   return { bytes: slot ? slot.bytes.subarray(0, size) : new Uint8Array(size), slot };
 }
 
-/** Frees memory with the headers that were found in it. */
+/** Releases memory from {@link takeMemory}. The headers that were found in it become invalid. */
 export const returnMemory = ({ slot }: BlockMemory): void => slot?.free();

@@ -29,8 +29,8 @@ const promisify = <Result>(call: (done: Done<Result>) => void): Promise<Result> 
 const opening = new QuickFileCalls();
 
 /**
- * A file that is open for reading. Small calls run on this thread as long as they are quick. See
- * {@link QuickFileCalls}.
+ * A file that is open for reading. Small reads are synchronous as long as they are fast, and otherwise use
+ * the thread pool. See {@link QuickFileCalls}.
  */
 export class OpenedFile {
   readonly #calls: QuickFileCalls;

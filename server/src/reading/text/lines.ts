@@ -82,7 +82,7 @@ function visitCompleteLines(
   offset: number,
   visit: LineVisitor,
 ): number {
-  // A Buffer finds a byte four times as fast.
+  // `Buffer.indexOf` is four times as fast as `Uint8Array.indexOf`.
   const full = Buffer.from(bytes.buffer, bytes.byteOffset, filled);
   let start = 0;
   let end = full.indexOf(LF, searched);

@@ -5,7 +5,7 @@ import { type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
 
-/** The line of a file on which the second occurrence of a repeated hour begins. */
+/** The line at which a log enters the repeated hour for the second time, as daylight saving time ends. */
 export interface FoldTransition {
   readonly fold: Fold;
   /** 0-based. */
@@ -13,9 +13,9 @@ export interface FoldTransition {
 }
 
 /**
- * Wraps a dialect whose stamps are local times on `clock`, so that it returns true time. Only a record's line
- * number shows which occurrence of a repeated time is meant. The conversion therefore happens where stamps
- * are read, and not in a clock. See also datedDialect.ts.
+ * Wraps a dialect so that it returns UTC instead of local times on `clock`. When daylight saving time ends,
+ * an hour repeats, and only a record's line number shows which occurrence is meant. A `Clock` has no line
+ * numbers, so the conversion happens here. See also datedDialect.ts.
  */
 export function unfoldedDialect(
   dialect: Dialect,

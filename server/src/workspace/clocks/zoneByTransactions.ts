@@ -8,13 +8,13 @@ import { nodeNames } from '../nodes/nodeNames.ts';
 import { lastEvents, sharedEvents } from './sharedEvents.ts';
 
 const QUARTER_HOUR_MS = 15 * 60_000;
-/** How much later a server may log a transaction than its leader proposed it, if only one event matches. */
+/** The largest accepted difference between log time and transaction time, if only one event matches. */
 const MAX_DELAY_MS = 5_000;
-/** How far clocks may differ if several events match. */
+/** The largest accepted difference if several events match. */
 const MAX_APART_MS = 5 * 60_000;
 
 /**
- * Infers the time zones of logs from their servers' transactions, which are in true time. Only assumed time
+ * Infers the time zones of logs from their servers' transactions, whose timestamps are UTC. Only assumed time
  * zones are replaced. Rejects with the signal's reason.
  */
 export async function withZonesByTransactions(

@@ -10,9 +10,12 @@ export interface JoinedRun {
   readonly pieces: readonly Run[];
 }
 
-/** Threads print slightly out of order, also across the end of a file. */
+/** How much two consecutive files may overlap in time, because threads print slightly out of order. */
 const OVERLAP_MS = 1_000;
-/** Rotation loses no lines, so the gap between two pieces is no longer than the silences within them. */
+/**
+ * A gap of this length between two pieces is always accepted. A longer one must be comparable to the gaps
+ * within the pieces, because rotation loses no lines.
+ */
 const MIN_GAP_MS = 10_000;
 
 /**
@@ -26,7 +29,7 @@ export function joinRuns(logRuns: readonly RunInLog[]): JoinedRun[] {
     const [only, ...others] = logRuns
       .filter((other) => continues(piece, other))
       .sort((a, b) => b.run.last - a.run.last);
-    // Earlier pieces of the same run end before that one begins.
+    // Any other match must end before the latest one begins. Otherwise the predecessor is ambiguous.
     if (!only || others.some(({ run }) => run.last > only.run.first + OVERLAP_MS)) continue;
     predecessors.set(piece, only);
     successorCounts.set(only, (successorCounts.get(only) ?? 0) + 1);

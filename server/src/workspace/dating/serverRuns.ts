@@ -17,7 +17,8 @@ export async function serverRuns(
   for (const log of serverLogs) {
     const clock = clocks.get(log.uri);
     if (!clock) continue;
-    // Undo the configured offset: it applies to all logs of the host, including the one being dated.
+    // Undo the configured offset: it applies to all logs of the host, including the uptime-only log that
+    // these runs are matched with.
     const toHostTime = (stamp: number): number => clock.toInstant(stampOf(stamp)) + clock.offsetMs;
     for (const run of await runsOrNone(log)) {
       const firstLineTimes = run.stamps.map(toHostTime).sort((a, b) => a - b);

@@ -5,7 +5,7 @@ import type { Candidate } from './candidate.ts';
 import { compare, type CandidateComparison } from './compare.ts';
 import { wordsInPath } from './names.ts';
 
-/** Decides whether to join two candidates that are not proven distinct. */
+/** Decides whether to merge two candidates (groups of server logs) that are not proven to be distinct. */
 type JoinRule = (comparison: CandidateComparison) => boolean;
 
 /**
@@ -22,7 +22,10 @@ const ALWAYS: JoinRule = () => true;
 /** How many candidates each one is compared with. */
 const MAX_COMPARED = 64;
 
-/** Joins candidates into ensembles, folder by folder from the deepest up. Only evidence keeps two apart. */
+/**
+ * Merges candidates into ensembles, from the deepest folder up. Two stay separate only if there is evidence
+ * that they are distinct.
+ */
 export async function findEnsembles(
   candidates: readonly Candidate[],
   yielder: Yielder,
@@ -58,7 +61,7 @@ async function joinAll(candidates: Candidate[], rule: JoinRule, yielder: Yielder
   return kept.length < candidates.length ? joinAll(kept, rule, yielder) : kept;
 }
 
-/** How similar the paths of two candidates are. */
+/** Counts the words that the paths of two candidates have in common. */
 function sharedWords(a: Candidate, b: Candidate): number {
   const [firstWords = [], other = []] = [a, b].map(({ logs }) => wordsInPath(logs[0]?.location ?? ''));
   return firstWords.filter((word) => other.includes(word)).length;

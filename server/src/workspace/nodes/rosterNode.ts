@@ -9,12 +9,12 @@ import { type Conflict, conflictsOf } from './rosterConflicts.ts';
 
 /** One server of the cluster, as described by logs and files. */
 export interface RosterNode {
-  /** The name from its folders, or else its host, or else `server 8`. */
+  /** The name derived from the folders of its logs, or else its host, or else `server 8`. */
   readonly name: string;
   /** Other names from its folders. */
   readonly aliases: readonly string[];
   readonly myid: number | undefined;
-  /** Hosts and addresses, without ports, its own first. */
+  /** Host names and IP addresses, without ports. Those from its own logs come first. */
   readonly addresses: readonly string[];
   readonly logs: readonly LogFile[];
   /** All facts about it, each with its location. */

@@ -2,12 +2,13 @@ import { t } from '@vscode/l10n';
 import { type Instant, instant } from '../../log/instant.ts';
 import type { RolePeriod } from './roles.ts';
 
-/** The second process has exited this long after its error, in ms. */
+/** How long after its error the second process is assumed to have exited, in ms. */
 const EXITING_MS = 2_000;
 
 /**
- * Removes processes that were started while the server was running. Such a process writes to the same log,
- * finds its port in use and exits, and no other server loses its connection.
+ * Removes the role periods of a second process that was started while the server was running. Such a process
+ * writes to the same log, finds its port in use and exits. `lostByOthers` are the times at which peers lost
+ * their connection to this server, which show that the first process did end.
  */
 export function withoutSecondStarts(
   periods: readonly RolePeriod[],
@@ -41,6 +42,9 @@ export function withoutSecondStarts(
   return kept;
 }
 
-/** Earlier attempts may have failed for other reasons, before they got to the port. */
+/**
+ * Whether a period belongs to a failed start. Earlier attempts may have failed before they tried to bind the
+ * port.
+ */
 const isFailedStart = ({ role, startsAtLastRecord }: RolePeriod): boolean =>
   role === 'starting' || (role === 'down' && !startsAtLastRecord);

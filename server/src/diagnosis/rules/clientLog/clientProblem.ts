@@ -6,7 +6,8 @@ import type { ProblemFinding } from '../../rule.ts';
 type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
 
 /**
- * Reports similar lines of a client as one problem, if there are any. `title` is the title of the first line.
+ * Reports similar lines of a client's log as one problem, if there are any. The first line is quoted as
+ * evidence, under `title`.
  */
 export function clientProblem(
   client: ClientLog,

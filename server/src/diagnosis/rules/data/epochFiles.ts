@@ -32,8 +32,8 @@ const EPOCH_OLDER_THAN_ZXID = /current epoch, ([\da-f]{1,8}), is older than the 
 const epochOf = (zxid: string): number => Number(BigInt(zxid) >> 32n);
 
 /**
- * Repairs the epoch files. The servers may be at different epochs, so the step never uses a number from one
- * server's error.
+ * Returns the advice step that repairs the epoch files. The servers may be at different epochs, so it never
+ * uses a number from one server's error.
  */
 function correctEpochs(reason: string, deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const [currentEpochFile, acceptedEpochFile] = ['currentEpoch', 'acceptedEpoch'].map((name) =>

@@ -18,8 +18,8 @@ export const damagedTransactionLog = errorRule({
       'A record that only exceeds `jute.maxbuffer`, which has a plausible length. An empty key store fails with `EOFException` too, but inside a TLS error.',
     fix: 'If the newest `log.*` has 0 bytes, as after a full disk, move only that file aside and restart. Otherwise [resync](#resync) the server. Without a quorum, restore a backup. The last resort for a CRC error is `zkTxnLogToolkit.sh -r`: it keeps the damaged transaction as it is, and writes a `.fixed` file that must replace the log.',
   },
-  // A length that jute.maxbuffer could allow belongs to a real transaction, so only negative and huge ones
-  // match.
+  // `Unreasonable length` matches only if it is negative or huge. A smaller value is a real transaction that
+  // exceeds jute.maxbuffer.
   pattern:
     /CRC check failed|^EOFException|has invalid magic number|Unreasonable length = (?:-|\d{9})|No log files found to truncate|^Not able to truncate|Failed to process transaction|^(?:NoNode|NodeExists)Exception/,
   describe(fault) {

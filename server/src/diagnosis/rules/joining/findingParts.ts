@@ -17,8 +17,8 @@ import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
 
 /**
- * Makes evidence of the last of some similar lines, counting those from the same server. `title` receives
- * that server's name.
+ * Quotes the last of some similar lines as evidence, with their count on the same server. `title` receives
+ * the name of that server.
  */
 export function lastLineEvidence(
   lines: readonly Message[],
@@ -36,8 +36,8 @@ export const listenerEvidence = (listener: Listener | undefined): Evidence | und
   lastLineEvidence(listener ? [listener] : [], (name) => t('{0} listens on this address', name));
 
 /**
- * Makes evidence of a line in a server's zoo.cfg: the setting named `key`, or the `server.N` line if `key` is
- * a server.
+ * Quotes a line of a server's zoo.cfg as evidence: the setting named `key`, or the `server.N` line if `key`
+ * is a server.
  */
 export function configEvidence(
   server: Server,

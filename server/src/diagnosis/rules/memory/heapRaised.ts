@@ -13,7 +13,10 @@ const MIN_GROWTH = 1.2;
 /** Only this many of the latest starts are compared. */
 const MAX_STARTS = 10;
 
-/** Finds the repair of a full heap: from some later start on, every run of the server logs a larger heap. */
+/**
+ * Checks whether a full heap was fixed by raising the heap size. Every run from some later start on must log
+ * a larger heap.
+ */
 export async function repairByLargerHeap(
   at: Instant,
   server: Server,

@@ -54,8 +54,8 @@ export const networkTimeout: Rule = {
 };
 
 /**
- * Finds both timeouts in logs at level WARN. If several learners timed out, the leader may be at fault
- * instead.
+ * Finds a timeout on both leader and learner in logs that have only warnings and errors. Finds nothing if
+ * several learners timed out, because the leader may then be at fault.
  */
 async function findTimeoutInWarnLogs(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const { server, lostRole, dropout } = outage;

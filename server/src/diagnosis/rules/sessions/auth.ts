@@ -48,8 +48,8 @@ export const sessionAuth: Rule = {
 };
 
 /**
- * Finds a client that the session's server rejected one timeout before the expiry. The line has no session
- * id, so this is used only without the client's log.
+ * Finds an authentication failure on the session's server, one session timeout before the expiry. That line
+ * has no session id, so it is used only if the client's log is missing.
  */
 async function rejectionBeforeExpiry(disruption: Disruption, cluster: Cluster): Promise<Message | undefined> {
   const { client, server, from } = disruption;

@@ -42,7 +42,7 @@ export const subjects = [
 /** All known messages in one list. If two rows match a line, the earlier one wins. */
 export const catalogue: readonly CatalogueRow[] = subjects.flatMap(({ rows }: Subject) => rows);
 
-/** Texts of exceptions that are found anywhere in a log of any size. They may follow any message. */
+/** Exception texts that the scan searches for in the whole log. They may appear below any message. */
 export const SCANNED_EXCEPTIONS = [
   'Too many open files',
   ': Len error',

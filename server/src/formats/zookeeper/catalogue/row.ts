@@ -22,7 +22,7 @@ export interface CatalogueRow {
   readonly id: string;
   /** The record's kind: `session-expired`. */
   readonly kind: string;
-  /** The title of its hover, where `kind` does not read as plain English. A `landmark` is its own title. */
+  /** The hover title, if `kind` does not read as plain English. A row with `landmark` uses that instead. */
   readonly title?: string;
   /** The levels it has been printed at. */
   readonly levels: readonly Level[];
@@ -53,9 +53,9 @@ export interface CatalogueRow {
   /** True if the message is logged at the end of the period in `durationMs`. */
   readonly loggedAtEnd?: true;
   /**
-   * Set if the message must be found anywhere in a log of any size. `true` keeps thousands, which suits the
-   * evidence for a cause. Role changes use `unlimited`. Do not scan what a healthy server logs for every
-   * session.
+   * Set if the whole log is scanned for this message, however large it is. `true` keeps a few thousand
+   * occurrences, enough as evidence for a cause. Role changes use `unlimited`. Do not set it for a message
+   * that a healthy server logs for every session.
    */
   readonly scan?: ScanMode;
   /**

@@ -6,7 +6,7 @@ import type { WordRule } from './wordRule.ts';
 const MIN_MS = 1000;
 const MIN_BYTES = 1024;
 
-/** Durations and sizes in unknown messages, if another unit is easier to read. */
+/** Hover rules that convert durations and sizes in unknown messages to a more readable unit. */
 export const quantityRules: readonly WordRule[] = [
   {
     pattern: /(?<![\w.$/-])(\d{4,15} ?(?:ms|MS|milliseconds))(?!\w)/dg,

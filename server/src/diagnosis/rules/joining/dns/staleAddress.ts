@@ -25,7 +25,8 @@ export const staleAddress: Rule = {
   async whyNotJoined(outage, cluster) {
     const dials = await dialsToLivePeers(outage, cluster);
 
-    // Checks only the last attempt of each server on each name, so that a corrected address is not reported.
+    // Check only the last connection attempt per server and host name, so that an address that was corrected
+    // is not reported.
     for (const dial of new Map(
       dials.map((attempt) => [`${attempt.server.node} ${attempt.address.name}`, attempt]),
     ).values()) {
