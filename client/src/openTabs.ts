@@ -5,10 +5,10 @@ import { isHandledLog, type ServerProcess } from './languageClient.ts';
 const SCHEMES = new Set(['file', 'untitled', SLICE_SCHEME, BUNDLE_SCHEME]);
 
 /**
- * Lists the files in all tabs, including those above 50 MB. A slice counts as its log.
+ * Lists the files in all tabs, including those above 50 MB. For a slice, it lists the log that it is part of.
  *
- * Preview tabs count only if they are Markdown, so that a preview from one correlation does not narrow the scope of
- * the next.
+ * Preview tabs count only if they are Markdown, so that a preview from one correlation does not narrow the
+ * scope of the next.
  */
 export function filesInTabs(): string[] {
   const uris = vscode.window.tabGroups.all
@@ -55,7 +55,9 @@ export function syncOpenTabs(server: ServerProcess): vscode.Disposable {
   return vscode.Disposable.from(vscode.window.tabGroups.onDidChangeTabs(send), server.onDidRestart(send));
 }
 
-/** Sends the open tabs to the server now, so that a correlation does not miss one that has just been opened. */
+/**
+ * Sends the open tabs to the server now, so that a correlation does not miss one that has just been opened.
+ */
 export async function sendOpenTabs(server: ServerProcess): Promise<void> {
   const client = await server.client();
   const tabs: OpenTabs = { uris: filesInTabs() };

@@ -103,7 +103,7 @@ function originOf(argument: CorrelateArgument): EditorLocation | undefined {
   return locationAt(editor.document.uri, editor.selection.active.line);
 }
 
-/** Focuses a log next to the walkthrough whose button was clicked, and returns its cursor line. */
+/** Handles a click on the walkthrough's button: focuses a visible log, and returns its cursor line. */
 async function originFromWalkthrough(argument: CorrelateArgument): Promise<EditorLocation | undefined> {
   const { activeTextEditor, visibleTextEditors, tabGroups } = vscode.window;
   // An active log above 50 MB has a tab, but no editor that extensions can see.

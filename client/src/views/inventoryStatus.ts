@@ -62,7 +62,7 @@ export function inventoryStatus(
     incidents.onDidAnswer(draw),
     vscode.workspace.onDidOpenTextDocument(check),
     vscode.workspace.onDidChangeWorkspaceFolders(() => isActive && void refresh()),
-    // Once the servers are identified, they are counted instead of folders.
+    // Refresh once the servers are identified. Until then, folders are counted as servers.
     server.onDidLearnMore(({ members }) => members && isActive && void refresh()),
   );
 }

@@ -1,6 +1,9 @@
 import * as vscode from 'vscode';
 
-/** The arrangement of the editor groups, as `vscode.getEditorLayout` returns it. Nested groups alternate in direction. */
+/**
+ * The arrangement of the editor groups, as `vscode.getEditorLayout` returns it. Nested groups alternate in
+ * direction.
+ */
 export interface Grid {
   readonly orientation: number;
   readonly groups: readonly GridCell[];
@@ -20,7 +23,7 @@ export async function readGrid(): Promise<Grid | undefined> {
   return countGroups(grid) === vscode.window.tabGroups.all.length ? grid : undefined;
 }
 
-/** Arranges the groups in the order of their columns, and adds empty ones as needed. */
+/** Applies a grid. Existing groups fill its cells in column order, and empty groups are added as needed. */
 export async function writeGrid(grid: Grid): Promise<void> {
   await vscode.commands.executeCommand('vscode.setEditorLayout', grid);
 }
@@ -45,8 +48,9 @@ interface GroupState {
 }
 
 /**
- * Returns the column next to the active one. A text column is reused, because a third would make all narrow.
- * The walkthrough stays visible.
+ * Returns the column in which to open a file next to the active one. A neighbour that shows a text file is
+ * reused, because a third column would make all of them narrow. Other tabs, such as the walkthrough, are not
+ * covered.
  */
 export function columnBeside(): vscode.ViewColumn {
   const { all, activeTabGroup } = vscode.window.tabGroups;
@@ -74,7 +78,8 @@ export async function rememberLayout(): Promise<EditorLayout> {
 }
 
 /**
- * Restores a layout: shows what the previews covered, closes them and their groups, and restores the focus.
+ * Restores a layout after previews. Shows the editors that they covered, closes the previews and their new
+ * groups, and restores the focus.
  */
 export async function restoreLayout(layout: EditorLayout): Promise<void> {
   for (const group of layout.groups) await restoreGroup(group);

@@ -35,8 +35,8 @@ export const fileIn = (directory: string | undefined, name: string): string | un
   directory === undefined ? undefined : pathArg(`${directory.replace(/\/$/, '')}/${name}`);
 
 /**
- * Builds a command that runs on each version-2 folder. There is none unless all paths are known, because
- * partial data does not load.
+ * Builds a command that runs on each version-2 folder. The command is omitted unless all paths are known,
+ * because a server cannot load only a part of its data.
  */
 function dataFolderCommands(
   deployment: Deployment,
@@ -98,7 +98,9 @@ export const confirmQuorum = (): string =>
   );
 
 export interface ResyncOptions {
-  /** How to repair the files if no quorum can supply the data. It comes after a backup. Defaults to a restore. */
+  /**
+   * How to repair the files if no quorum can supply the data. It comes after a backup. Defaults to a restore.
+   */
   readonly repair?: Steps;
   /** True if the servers are running, but have bad data. */
   readonly isRunning?: boolean;
@@ -107,7 +109,8 @@ export interface ResyncOptions {
 }
 
 /**
- * Replaces bad data: from the leader if the other servers have a quorum, otherwise by repairing the files.
+ * Builds the steps that replace bad data: a resync from the leader if the other servers have a quorum,
+ * otherwise a repair of the files.
  */
 export function resync(
   deployment: Deployment,
@@ -120,7 +123,7 @@ export function resync(
   return resyncSteps(deployment, broken, options.whileStopped);
 }
 
-/** The steps of a resync, for a caller that has dealt with a missing quorum itself. */
+/** The steps of a resync from the leader. Unlike {@link resync}, it does not check that a quorum exists. */
 export const resyncSteps = (
   deployment: Deployment,
   servers: readonly Server[],

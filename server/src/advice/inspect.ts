@@ -22,7 +22,10 @@ function allows({ settings, version }: DeployedServer, word: FourLetterWord): bo
   return version !== undefined && !hasChange(version, WHITELIST_SINCE);
 }
 
-/** Asks running servers for their connections or metrics, in a way that their version and settings allow. `task` says what to look for. */
+/**
+ * Builds the step that queries running servers for their connections or metrics. It uses a four-letter word
+ * or the AdminServer, as their version and settings allow. `task` says what to look for.
+ */
 export function queryServer(
   deployment: Deployment,
   servers: readonly Server[],
@@ -62,8 +65,8 @@ export function queryServer(
 }
 
 /**
- * Lists client connections with a tool of the operating system, because a server at its limit would also
- * refuse the connection for `cons`.
+ * Builds the step that lists client connections. It uses a tool of the operating system, because a server at
+ * its limit would also refuse the connection for `cons`.
  */
 export function listConnections(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const port = commonValue(deployment, servers, ({ client }) => client?.port);
@@ -78,7 +81,7 @@ export function listConnections(deployment: Deployment, servers: readonly Server
   };
 }
 
-/** Shows which process listens on a port, and on which address. */
+/** Builds the step that shows which process listens on a port, and on which address. */
 export const findListener = (
   text: string,
   port: number | undefined,
@@ -90,7 +93,7 @@ export const findListener = (
   servers,
 });
 
-/** Checks that a server can connect to an address. */
+/** Builds the step that checks whether a server can connect to an address. */
 export function checkPort(from: Server, address: PeerAddress): AdviceStep {
   const host = hostArg(address.ip ?? address.name);
   return {
@@ -105,7 +108,7 @@ export function checkPort(from: Server, address: PeerAddress): AdviceStep {
   };
 }
 
-/** Looks up host names as the operating system does, /etc/hosts included. */
+/** Builds the step that looks up host names as the operating system does, /etc/hosts included. */
 export function lookUpHosts(text: string, hosts: readonly string[], servers: readonly Server[]): AdviceStep {
   const valid = hosts.flatMap((host) => hostArg(host) ?? []);
   return {
@@ -116,7 +119,9 @@ export function lookUpHosts(text: string, hosts: readonly string[], servers: rea
   };
 }
 
-/** Reads the kernel's messages, where hung disks, I/O errors and the OOM killer appear. */
+/**
+ * Builds the step that reads the kernel's messages, where hung disks, I/O errors and the OOM killer appear.
+ */
 export const checkKernelLog = (text: string, servers: readonly Server[]): AdviceStep => ({
   text,
   command: 'dmesg -T',
@@ -124,7 +129,7 @@ export const checkKernelLog = (text: string, servers: readonly Server[]): Advice
   servers,
 });
 
-/** Shows why a process ended, from systemd or Kubernetes. */
+/** Builds the step that shows why a process ended, from systemd or Kubernetes. */
 export const checkLauncherLog = (
   deployment: Deployment,
   servers: readonly Server[],
@@ -140,7 +145,7 @@ export const checkLauncherLog = (
   servers,
 });
 
-/** Lists the certificates in the store that a setting names. */
+/** Builds the step that lists the certificates in the store that a setting names. */
 export function listCertificates(
   deployment: Deployment,
   servers: readonly Server[],
@@ -159,7 +164,9 @@ export function listCertificates(
 /** The last step for a fault that caused no outage: check that its lines are gone. */
 export const verifyLogsAreClean = (): string => t('It worked if new logs no longer have these lines.');
 
-/** Tests whether the path between two servers carries packets of the full MTU, and says what to do if not. */
+/**
+ * Builds the steps that test whether packets of the full MTU pass between two servers, and what to do if not.
+ */
 export function pingLargePackets(from: Server, to: Server, { ensemble }: Cluster): Steps {
   const address = ensemble.members.find(({ node }) => node.name === to.node)?.node.addresses[0];
   const host = hostArg(address) ?? 'HOST';

@@ -18,7 +18,10 @@ export function isDynamic(deployment: Deployment, targets: Targets): boolean | u
   return configs.length === 0 ? undefined : configs.some(({ values }) => values.has('dynamicConfigFile'));
 }
 
-/** Changes `server.N` lines in the file that holds them. `change` is a sentence that says how. A restart must follow. */
+/**
+ * Builds the step that edits `server.N` lines in the file that holds them. `change` is a sentence that
+ * describes the edit. The caller must add a restart step.
+ */
 export function editServerLines(
   deployment: Deployment,
   servers: readonly Server[],
@@ -40,7 +43,10 @@ export function editServerLines(
   };
 }
 
-/** Adds a server to the ensemble. Running servers overwrite a dynamic configuration, so it can only be changed with reconfig. */
+/**
+ * Builds the steps that add a server to the ensemble. A dynamic configuration can only be changed with
+ * reconfig, because running servers overwrite that file.
+ */
 export function addMember(deployment: Deployment, servers: readonly Server[], id: string): Steps {
   const dynamic = isDynamic(deployment, servers);
   const withReconfig = t(
@@ -60,7 +66,10 @@ export function addMember(deployment: Deployment, servers: readonly Server[], id
   ];
 }
 
-/** Writes the myid file. The Docker image's ZOO_MY_ID only creates a file that is missing. */
+/**
+ * Builds the step that writes the myid file. Setting the Docker image's ZOO_MY_ID is not enough, because it
+ * only creates a missing file.
+ */
 export function writeMyid(deployment: Deployment, servers: readonly Server[], id?: number): AdviceStep {
   const file = commonValue(deployment, servers, ({ dataDir }) => fileIn(dataDir, 'myid'));
   const names = formatTargets(deployment, servers);

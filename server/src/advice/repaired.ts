@@ -5,8 +5,8 @@ import { checkServing } from './restart.ts';
 import type { Advice } from './step.ts';
 
 /**
- * Replaces the advice for a fault that the logs show repaired. `stillOut` are the servers that still have not
- * rejoined.
+ * Builds the advice for a fault that, according to the logs, has already been repaired. `stillOut` are the
+ * servers that still have not rejoined.
  */
 export const afterRepair =
   (prevention: Advice | undefined, stillOut: readonly Server[]): Advice =>
@@ -24,7 +24,8 @@ export const afterRepair =
   ];
 
 /**
- * Begins the advice with a check whether the fault is gone, because the server was restarted at `startTime`.
+ * Prepends a step to `fix` that checks whether the fault is gone. For a server that was restarted at
+ * `startTime`, if the logs end before they show the outcome.
  */
 export const afterNewStart =
   (server: Server, startTime: string, fix: Advice): Advice =>

@@ -16,8 +16,8 @@ import { firstEntryText, lastEntryText } from './landing.ts';
 import type { SkippedArchives } from './query.ts';
 
 /**
- * Adds to the answer of each rotated file its position in the rotation, and which other file covers the
- * pivot. Files that stay compressed keep their explanation.
+ * Adds to each rotated file's answer its position in the rotation, and which other file covers the pivot. The
+ * pivot is the time being correlated. The explanation of a file in `skippedArchives` is left unchanged.
  */
 export async function withRotationParts(
   answers: readonly LogHits[],
@@ -63,7 +63,7 @@ interface PartPosition {
   readonly covering: readonly number[];
 }
 
-/** Says which other part covers the pivot. Returns '' if only this one does. */
+/** Describes which other file of the rotation covers the pivot. Returns '' if only this one does. */
 function describeOtherPart({ log, index, covering }: PartPosition, pivot: Instant): string {
   const { parts } = log;
   const part = parts[index];

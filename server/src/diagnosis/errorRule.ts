@@ -46,7 +46,7 @@ interface ErrorRule extends Pick<Rule, 'id' | 'kind' | 'doc'> {
   readonly describe: (fault: MatchedError) => Promise<ErrorTexts | undefined> | ErrorTexts | undefined;
 }
 
-/** The error of a failing script is among this many last lines of its output. */
+/** How many lines at the end of a script's output are searched for its error. */
 const MAX_TRAILING_LINES = 4;
 
 /** Makes a rule that looks for an error at the start of an outage, during it, and in console output. */

@@ -15,7 +15,10 @@ export function longestPause(findings: readonly Pick<Finding, 'pause'>[], isComp
 /** Returns the name of a pause without its GC cause: `Full GC` for `Full GC (Ergonomics)`. */
 export const pauseName = ({ title }: ServerPause): string => title?.split(' (', 1)[0] ?? t('GC pause');
 
-/** Formats the longest pause of several servers, to follow "up to". Only a logged pause gives an exact bound. */
+/**
+ * Formats the longest pause of several servers, to follow "up to". A pause that was inferred, not logged,
+ * gets "about" or "or more".
+ */
 export function upperBoundOfPauses(findings: readonly Pick<Finding, 'pause'>[]): string {
   const longest = longestOf(findings);
   if (!longest) return '';

@@ -45,7 +45,9 @@ function digit(bytes: Uint8Array, at: number): number {
   return value >= 0 && value <= 9 ? value : NaN;
 }
 
-/** Days since 1970-01-01 in the proleptic Gregorian calendar (the era arithmetic of Howard Hinnant's paper). */
+/**
+ * Days since 1970-01-01 in the proleptic Gregorian calendar (the era arithmetic of Howard Hinnant's paper).
+ */
 function daysFromCivil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);

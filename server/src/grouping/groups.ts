@@ -18,11 +18,11 @@ export interface Group {
   readonly logs: LogLocation[];
   /** The facts that these logs and the files next to them state about their own server. */
   readonly ownFacts: LocatedFact[];
-  /** An id that was inferred from something other than its own logs and files. */
+  /** A myid that was inferred from something other than the group's own logs and files, with the reason. */
   inferred?: { readonly id: number; readonly why: string };
-  /** Set if the id that it states most often belongs to another server. */
+  /** The group's actual myid. Set only if the id that it states most often belongs to another server. */
   realId?: number;
-  /** Set if one folder holds the logs of several servers. */
+  /** The name of the group's folder, if that folder holds the logs of several servers. */
   sharedName?: string;
 }
 
@@ -35,7 +35,9 @@ export interface LogWithFacts {
 
 const newGroup = (names: string[] = []): Group => ({ names, logs: [], ownFacts: [] });
 
-/** Lists the values of a trait, the most frequent first. */
+/**
+ * Lists the values that a server states for one of its own traits, such as `myid`, the most frequent first.
+ */
 export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] {
   const counts = new Map<string, number>();
   for (const fact of facts)

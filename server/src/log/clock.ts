@@ -5,7 +5,7 @@ import { offsetMinutes } from './zone.ts';
 export interface ZoneSource {
   /** `+08:00`, `Asia/Shanghai` or `UTC`. */
   readonly name: string;
-  /** The reason, worded to follow the name of the time zone: `from the nearby GC log`. */
+  /** How the zone was determined, worded to follow the name of the time zone: `from the nearby GC log`. */
   readonly reason: string;
   /** True if there is no evidence for it from this file's own server. */
   readonly assumed: boolean;
@@ -33,14 +33,14 @@ export interface Clock {
 /** The error of a server's clock, as measured against the other servers. */
 export interface ClockError {
   /**
-   * How far it is ahead beyond the configured offset, in ms. If it stepped, this is the value before the
-   * step.
+   * How far the clock is ahead, in ms, in addition to the configured offset. If the clock jumped, this is the
+   * value before the jump.
    */
   readonly aheadMs: number;
   readonly steps: readonly MeasuredStep[];
   /** Whether `aheadMs` is subtracted from the instants. */
   readonly isCorrected: boolean;
-  /** The step that is subtracted from the instants after it. */
+  /** The step that is corrected, by subtracting its size from all later instants. */
   readonly correctedStep?: MeasuredStep;
   /** True for the clock of a client, which matters only where its logs are shown. */
   readonly isFromClient?: true;
@@ -48,11 +48,11 @@ export interface ClockError {
   readonly notes: readonly string[];
 }
 
-/** A step of a server's clock. Its times are on that clock, uncorrected. */
+/** A sudden jump of a server's clock. Its times are on that clock, uncorrected. */
 export interface MeasuredStep {
   /** Negative if the clock was set back. */
   readonly byMs: number;
-  /** The last record before the step, and the first one after it. */
+  /** The step happened after the record at `after`, and before the record at `before`. */
   readonly after: Instant;
   readonly before: Instant;
   /** False if there may be other records between these two. */
@@ -133,7 +133,9 @@ function cachedOffset(zone: string): (ms: number) => number {
   return offsetAt;
 }
 
-/** Offsets only change on quarter hours, so one lookup serves all stamps in a quarter. */
+/**
+ * Creates a cached offset lookup. Offsets change only on quarter hours, so one entry serves a whole quarter.
+ */
 function offsetTable(zone: string): (ms: number) => number {
   const quarters = new Float64Array(CACHE_SLOTS).fill(NaN);
   const offsets = new Float64Array(CACHE_SLOTS);

@@ -32,7 +32,7 @@ export interface SocketSample {
 
 /** One TCP segment in a capture. */
 export interface TcpSegment {
-  /** Both ends, as written. */
+  /** The sender and the receiver, as printed on the line. */
   readonly from: string;
   readonly to: string;
   /** The size of its payload. */
@@ -48,8 +48,8 @@ export interface TcpSegment {
 /** Reads TCP connections from the lines and records of a log. */
 export interface ConnectionReader {
   /**
-   * Creates a reader for lines in file order, which returns the sample that a line completes. Its first line
-   * must name a socket. Absent if the log has no socket measurements.
+   * Creates a stateful parser, to be called with each line in file order. It returns a sample when a line
+   * completes one. The first line passed must name a socket. Absent if the log has no socket measurements.
    */
   readonly reader?: () => (line: string) => SocketSample | undefined;
   /** Parses the segment on a line. Absent if the log has no packets. */

@@ -87,8 +87,8 @@ function compressIpv6(host: string): string {
 }
 
 /**
- * Lists the forms in which logs print an address, except that of OpenTSDB imports, which write `_` for the
- * colons of IPv6.
+ * Lists the forms in which logs print an address: for IPv6, in full and compressed. The form with `_` for
+ * each colon (OpenTSDB imports) is not included.
  */
 export const printedHost = (host: string): string[] =>
   host.includes(':') ? [...new Set([host, compressIpv6(host)])] : [host];

@@ -15,7 +15,7 @@ function namesIn(language: string): readonly string[] {
   return names;
 }
 
-/** Finds the month, from 1 to 12, of a number or an abbreviated name: `Mar`, `Mär`, `mars`, `3`. */
+/** Returns the month (1 to 12) for a number or an abbreviated name: `3`, `Mar`, `Mär`, `mars`. */
 export function monthNamed(name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name);
   const start = name.toLowerCase();

@@ -4,18 +4,26 @@ export type SessionStepKind =
   | 'created'
   /** A client established it on this server, for the first time or again. */
   | 'established'
+  /** A client asked for a new session. */
   | 'requested'
+  /** A client asked to resume it. */
   | 'renewing'
+  /** A local session became a global one. */
   | 'upgraded'
   /** A client reconnected with it to this server. */
   | 'moved'
+  /** The server refused to resume it: `Invalid session`. */
   | 'refused'
   | 'password-wrong'
   | 'expired'
+  /** The leader processed its end, after a close or an expiry. */
   | 'ended'
+  /** A closeSession request was submitted. */
   | 'closing'
+  /** The server closed it by itself, for example on a JMX request. */
   | 'closed-by-server'
   | 'expired-by-force'
+  /** The client disconnected while the leader was validating the session. */
   | 'client-left'
   | 'disconnected'
   // Steps from a transaction log. All servers keep the same transactions.
@@ -24,10 +32,11 @@ export type SessionStepKind =
   | 'expiry-committed';
 
 /**
- * A record written just before or after a server read the clock for new session ids. It does so once when it
- * takes a role: after the record marked `after`, and before the next one marked `before`.
+ * A record that bounds the time at which a server read its clock to seed new session ids. A server does that
+ * once per tenure (its time in one role), when it takes the role.
  */
 export interface TenureMark {
+  /** The clock was read after a record marked `after`, and before the next record marked `before`. */
   readonly side: 'after' | 'before';
   /** The record's text, short enough to quote. */
   readonly text: string;

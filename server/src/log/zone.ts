@@ -52,7 +52,7 @@ export function formatOffset(minutes: number): string {
 export const systemZone = (): string =>
   isAlwaysUtc() ? 'UTC' : new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** Checked first, because the first call to Intl takes as long as a whole request. */
+/** Detects UTC without Intl, whose first call takes as long as a whole request. */
 function isAlwaysUtc(): boolean {
   for (let year = 1970; year < 2038; year++)
     for (const month of [0, 6]) if (new Date(Date.UTC(year, month)).getTimezoneOffset() !== 0) return false;
@@ -103,8 +103,8 @@ export function parseIso(text: string): Instant | undefined {
 }
 
 /**
- * The form that programs write. `Date.parse` reads it like luxon, but forty times faster. Days after the 28th
- * are left to luxon to validate.
+ * The common machine-written form of ISO 8601. `Date.parse` reads it like luxon, but forty times faster. Days
+ * after the 28th are left to luxon to validate.
  */
 const PLAIN_ISO =
   /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{3})?(?:Z|[+-](?:0\d|1[0-4]):[0-5]\d)$/;
@@ -121,8 +121,8 @@ export function parseLocalIso(text: string): number | undefined {
 }
 
 /**
- * Digits and day names are the same for all users. Asking Intl for the machine's language also takes as long
- * as a whole request.
+ * A fixed locale, so that digits and day names are the same for all users. It also avoids asking Intl for the
+ * machine's language, which takes as long as a whole request.
  */
 const LOCALE = 'en';
 

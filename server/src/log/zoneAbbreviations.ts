@@ -34,8 +34,8 @@ export function possibleOffsetsOf(zone = ''): readonly number[] {
 }
 
 /**
- * Returns the UTC offset of a time zone abbreviation or offset, in minutes. The logs' offset decides if it is
- * ambiguous or unknown.
+ * Returns the UTC offset of a time zone abbreviation or offset, in minutes. Prefers `logsOffset` if the
+ * abbreviation is ambiguous, and falls back to it if the abbreviation is unknown.
  */
 export function resolveOffsetMinutes(zone: string | undefined, logsOffset: number): number {
   const meanings = possibleOffsetsOf(zone);

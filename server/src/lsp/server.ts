@@ -23,7 +23,7 @@ export interface RawRequest {
 }
 
 /**
- * Handles the requests that need all logs in place of this server, once there are `fileLimit` files or more.
+ * A second server that takes over the requests that need all logs, once there are `fileLimit` files or more.
  */
 export interface Delegate {
   readonly fileLimit: number;
@@ -109,7 +109,7 @@ async function answer(
   const subscription = token.onCancellationRequested(() => abort.abort());
   try {
     if (token.isCancellationRequested) return cancelled();
-    // A handler that is waiting for the disk cannot check its signal.
+    // Race against the abort, because a handler that is waiting for the disk cannot check its signal.
     const aborted = new Promise((resolve) => abort.signal.addEventListener('abort', resolve)).then(cancelled);
     return await Promise.race([(handler as Handler<unknown>)(context, params, abort.signal), aborted]);
   } catch (error) {

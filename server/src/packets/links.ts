@@ -2,8 +2,8 @@
 type LinkHeader = readonly [bytes: number, typeAt: number];
 
 /**
- * The headers by tcpdump.org's link type: null, Ethernet, raw IP, loop, and both versions of what `-i any`
- * writes.
+ * The headers by tcpdump.org's link type: null (0), Ethernet (1), raw IP (12, 14, 101, 228, 229), loop (108),
+ * and the Linux "cooked" headers that `tcpdump -i any` writes (113, 276).
  */
 const LINK_HEADERS: Readonly<Record<number, LinkHeader>> = {
   0: [4, -1],
@@ -18,7 +18,6 @@ const LINK_HEADERS: Readonly<Record<number, LinkHeader>> = {
   276: [20, 0],
 };
 
-/** Whether this link type is supported. */
 export const isSupportedLink = (link: number): boolean => LINK_HEADERS[link] !== undefined;
 
 const IPV4 = 0x0800;

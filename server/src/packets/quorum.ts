@@ -67,7 +67,9 @@ function dataLength(bytes: Uint8Array, at: number): number | undefined {
     : undefined;
 }
 
-/** Whether a segment is exactly one PING. No other protocol of ZooKeeper has a message that looks the same. */
+/**
+ * Whether a segment is exactly one PING. No other protocol of ZooKeeper has a message that looks the same.
+ */
 export function isPing(bytes: Uint8Array, start: number, end: number, length: number): boolean {
   const dataBytes = u32(bytes, start) === PING ? dataLengthWithin(bytes, start, end) : undefined;
   return dataBytes !== undefined && length === HEADER_BYTES + Math.max(0, dataBytes) + TRAILER_BYTES;
@@ -107,7 +109,7 @@ export class QuorumReader implements PacketMessageReader {
     const first = messageAt(bytes, at, end);
     for (;;) {
       const dataBytes = dataLengthWithin(bytes, at, end);
-      // The rest was not captured or is not a packet. Assume that the next segment starts with one.
+      // The rest was not captured or is not a packet. Assume that the next segment starts with a packet.
       if (dataBytes === undefined) return first;
       const type = u32(bytes, at);
       if (type === SNAP) {
@@ -115,7 +117,7 @@ export class QuorumReader implements PacketMessageReader {
         return first;
       }
       const dataEnd = at + HEADER_BYTES + Math.max(0, dataBytes);
-      // Only requests carry auth ids, so assume that a request ends with the write that contains it.
+      // A request ends with auth ids of unknown length. Assume that the next segment starts with a packet.
       if (type === REQUEST) return first;
       at = dataEnd + TRAILER_BYTES;
       if (at - start >= length) {

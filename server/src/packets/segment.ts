@@ -17,7 +17,9 @@ const isExtensionHeader = (protocol: number): boolean => protocol === 0 || proto
 
 /** Parses the headers of TCP segments one by one. Each read overwrites the previous result. */
 export class Segment {
-  /** The offsets of its two adjacent addresses, and of its two ports. */
+  /**
+   * The byte offsets of the source address and the source port. Each is followed by that of the destination.
+   */
   addresses = 0;
   ports = 0;
   isIpv6 = false;

@@ -12,8 +12,8 @@ import type { JobResults } from './worker.ts';
 const PART_BYTES = 64 << 20;
 
 /**
- * Scans a log in several threads, one part each. Its calls reject with `Rewritten` if the file has shrunk or
- * has another inode.
+ * Scans a log in several threads, one part each. The scanner's methods reject with `Rewritten` if the file
+ * has shrunk or has another inode.
  */
 export function threadScanner(
   threads: Threads,

@@ -8,19 +8,19 @@ export interface CachedIndex extends LogIndex {
   readonly fingerprint: string;
 }
 
-/** Returns the key of one log. Several logs in a file differ by their dialects. */
+/** Returns the cache key of a log. It includes the dialect, because one file may hold several logs. */
 export const keyOf = ({ path, dialect }: Pick<CachedIndex, 'path' | 'dialect'>): string =>
   `${path}\n${dialect}`;
 
-/** The total size of all indexes. The least recently used are dropped first. */
+/** The maximum total size of all indexes. The least recently used are dropped first. */
 const MAX_BYTES = 128 << 20;
 /** The estimated size of one block, and an index's fixed overhead. */
 const BYTES_PER_BLOCK = 40;
 const OVERHEAD_BYTES = 1000;
 
 /**
- * Caches indexes in memory, keyed by how a file begins. A log that was rotated, copied or moved thus finds
- * its index from under another name. A digest (see seal.ts) then verifies that index.
+ * Caches indexes in memory, keyed by a digest of the file's first bytes. The index is therefore still found
+ * after a log is rotated, copied or moved. The caller verifies it against a digest of samples (see seal.ts).
  */
 export class IndexCache {
   /** Keyed by the digest of the first bytes, then by {@link keyOf}. The least recently used come first. */

@@ -6,9 +6,9 @@ import type { TaskControl } from '../reading/yielder.ts';
 /**
  * The priority of a job, highest first.
  * - `search`: the user is waiting for it.
- * - `index`: answers are provisional without it.
- * - `soon`: answers show no roles without it.
- * - `later`: id filters.
+ * - `index`: builds the time index. Answers are provisional until it is done.
+ * - `soon`: reads what identifies servers and clients. Answers show no roles until it is done.
+ * - `later`: builds the index of ids.
  * - `background`: a long job, which the others do not wait for.
  */
 export type Urgency = 'search' | 'index' | 'soon' | 'later' | 'background';
@@ -16,7 +16,7 @@ export type Urgency = 'search' | 'index' | 'soon' | 'later' | 'background';
 /** Where a thread finds the bytes of a log. */
 export interface LogLocation {
   readonly path: string;
-  /** Set for an extracted log, whose path leads through an archive. */
+  /** Where the bytes are on disk, for a log extracted from an archive. `path` is then not a real file. */
   readonly range?: FileRange | undefined;
 }
 
@@ -24,17 +24,19 @@ export interface LogLocation {
 export interface FileToRead extends LogLocation {
   readonly dialect: Dialect;
   readonly size: number;
-  /** Equal as long as the file is the same. */
+  /** Changes whenever the file changes. */
   readonly fingerprint: string;
 }
 
 /**
  * Reads a whole log for one purpose. `Result` is plain data, because it may come from a worker thread by
- * structured clone. A new pass is one file with such an object, plus its name in registry.ts.
+ * structured clone. To add a pass, export such an object from a new file and list it in registry.ts.
  */
 export interface Pass<Result> {
   readonly urgency: Urgency;
-  /** Whether it reads so little of such logs that a thread would only add overhead. */
+  /**
+   * Whether the pass reads so little of a log in this dialect that a worker thread would only add overhead.
+   */
   isShort?(dialect: Dialect): boolean;
   /** True when its result for a large log is kept in the cache folder. */
   readonly isCached?: true;

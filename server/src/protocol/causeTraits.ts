@@ -1,4 +1,4 @@
-// Predicates on a cause that the client needs too. The others are in `diagnosis/traits.ts`.
+// Predicates on a cause that both client and server use. Server-only ones are in `diagnosis/traits.ts`.
 import type { IncidentCause } from './incidents.ts';
 
 export const isUnknownCause = ({ id }: Pick<IncidentCause, 'id'>): boolean => id.startsWith('unknown/');

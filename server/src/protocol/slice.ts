@@ -27,12 +27,13 @@ export interface SliceAnswer {
   text: string;
   /** 0-based line of the log that was asked for, or that is nearest to the time asked for. */
   line: number;
-  /** The distance from the requested time, if there is one: `0.6 s before`. */
+  /** How far `line` is from the requested time, as text for the user: `0.6 s before`. */
   words?: string;
   /** Set if that distance is outside the window of a correlation. */
   isFar?: true;
-  /** False for a log that is not a text file on disk, so that it cannot be opened in full. */
+  /** False for a log that is not a text file on disk. An editor cannot open such a log in full. */
   isText: boolean;
+  /** Whether the slice begins at the start of the log, and whether it reaches its end. */
   isStart: boolean;
   isEnd: boolean;
   /** Sentences about this text for the user. */
@@ -41,7 +42,7 @@ export interface SliceAnswer {
 
 export interface SliceStateParams {
   slice: string;
-  /** Whether it showed the end of the log. */
+  /** Whether the slice reached the end of the log when it was cut. */
   isEnd: boolean;
 }
 
@@ -67,7 +68,10 @@ export interface LogDisplayInfo {
   isText: boolean;
   /** The 0-based line at the requested byte. Absent if that is past the end. */
   line?: number;
-  /** The UTC offset in all its timestamps, such as `+08:00`. No setting changes its time zone. */
+  /**
+   * The UTC offset that the log's timestamps are written with, such as `+08:00`. If present, no setting
+   * changes the log's time zone.
+   */
   writtenOffset?: string;
   /** Why the file is not a readable log, shown after the file's name. Absent if it is one. */
   refusal?: string;
@@ -107,7 +111,7 @@ export interface SearchPastAnswer {
   to: number;
   zoneOffsetMinutes: number;
   matches: PastMatch[];
-  /** Bytes of text in all pages together. */
+  /** The size of the text that all pages together search, in bytes. */
   bytes: number;
   /** Absent on the last page. */
   next?: SearchPastNext;

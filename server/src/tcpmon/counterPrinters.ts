@@ -11,7 +11,9 @@ import { LENGTH_DELIMITED, type ProtobufReader, tagOf, VARINT } from './protobuf
 import { bytesOf, escapeControls, Tags } from './tags.ts';
 import { bigLength, integerLength, type TextBuffer } from './textBuffer.ts';
 
-/** Reads and prints a set of counters, a line for each. A counter that is missing in the frame prints as 0. */
+/**
+ * Reads and prints a set of counters, a line for each. A counter that is missing in the frame prints as 0.
+ */
 class CounterLines {
   readonly #indexByField: Counters['indexByField'];
   readonly #labels: readonly Uint8Array[];
@@ -139,8 +141,8 @@ export class InterfacePrinter implements ItemPrinter {
 }
 
 /**
- * Prints a host: 216 counters, or the 22 that tcpmon had before 91c4bc1 (2023-10-09), under their old names.
- * The two sets share no field number, so a frame with only old numbers prints the old set.
+ * Prints a host's 216 counters, or the 22 that tcpmon had before commit 91c4bc1 (2023-10-09). The two sets
+ * share no field number, so a frame with only old numbers prints the old set, under the old names.
  */
 export class HostPrinter implements ItemPrinter {
   readonly #tags: Uint8Array;

@@ -1,6 +1,6 @@
 /**
- * The counters of a host since tcpmon 91c4bc1 (2023-10-09), in the order of the export. Each group has its
- * first field number, the prefix of its names, and the names of consecutive fields.
+ * The counters of a host since tcpmon commit 91c4bc1 (2023-10-09), in the order of the export. Each group has
+ * its first field number, the prefix of its names, and the names of consecutive fields.
  */
 const HOST_COUNTER_GROUPS: readonly (readonly [first: number, prefix: string, names: string])[] = [
   [
@@ -80,10 +80,10 @@ function createCounters(groups: typeof HOST_COUNTER_GROUPS): Counters {
   return { names, indexByField };
 }
 
-/** The 216 counters of a host since 91c4bc1 (2023-10-09). */
+/** The 216 counters of a host since tcpmon commit 91c4bc1 (2023-10-09). */
 export const HOST_COUNTERS = createCounters(HOST_COUNTER_GROUPS);
 
-/** The 22 counters of a host before that: sums of `netstat -s`, numbers 3 to 24. */
+/** The 22 counters of a host in earlier builds: the totals from `netstat -s`, in protobuf fields 3 to 24. */
 export const OLD_HOST_COUNTERS = createCounters([
   [
     3,
@@ -102,5 +102,5 @@ export const INTERFACE_COUNTERS = createCounters([
   [2, '', 'RxErrors RxDropped RxOverruns RxFrame TxErrors TxDropped TxOverruns TxCarrier TxCollisions'],
 ]);
 
-/** The field number of the only signed counter, where -1 means no limit. */
+/** The field number of `TcpMaxConn`, the only signed counter. A value of -1 means no limit. */
 export const MAX_CONNECTIONS_FIELD = 303;

@@ -91,7 +91,10 @@ export class ExportText implements PrintedText {
     return text.bytes;
   }
 
-  /** Reads the items of a block, frame by frame. */
+  /**
+   * Reads the raw items (sockets, interfaces or host counters) that a block of text is printed from, frame by
+   * frame.
+   */
   async #eachPart(
     block: number,
     visit: (bytes: Uint8Array, kind: FrameKind, second: number) => Promise<void>,
@@ -107,8 +110,8 @@ export class ExportText implements PrintedText {
   }
 
   /**
-   * Lists the frames of a block, with the bytes of their items in it: the first and the last frame may be in
-   * other blocks, too.
+   * Lists the byte range of each frame that belongs to a block. The first and the last frame may be shared
+   * with the adjacent blocks.
    */
   *#partsOf(globalBlock: number): Generator<FramePart> {
     const { files, firstBlocks } = this.#index;

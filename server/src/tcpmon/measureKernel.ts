@@ -55,11 +55,11 @@ const COUNTER_KINDS = new Uint8Array(Math.max(...HOST_COUNTERS.indexByField.keys
 for (const field of HOST_COUNTERS.indexByField.keys())
   COUNTER_KINDS[field] = field === MAX_CONNECTIONS_FIELD ? 2 : 1;
 
-/** The number of values in one of {@link MeasureKernel.rows}. */
+/** The number of 32-bit values in each row of {@link MeasureKernel.rows}. */
 export const ROW_WORDS = 3;
-/** The rows per call for a frame of sockets: about a millisecond of work. */
+/** The maximum number of rows per `measureSockets` call: about a millisecond of work. */
 const MAX_SOCKET_ROWS = 256;
-/** The frames and rows per call for many frames: at most eight milliseconds of work. */
+/** The maximum numbers of frames and rows per `measureFrames` call: at most eight milliseconds of work. */
 const MAX_FRAMES = 256;
 const FRAME_WORDS = 8;
 const MAX_FRAME_ROWS = 4000;
@@ -87,25 +87,26 @@ const EMPTY_SOCKET_VALUE_BYTES = SOCKET_FIELDS.reduce(
 let compiled: WebAssembly.Module | undefined;
 
 /**
- * Measures ordinary frames in WebAssembly.
+ * Computes in WebAssembly how many lines and bytes of text a frame prints to, without printing it.
  *
- * Anything else is left to the caller: an unknown or repeated field, a number of more than 49 bits, a byte
- * that must be escaped, or an invalid length. WebAssembly is fast from the first call, whereas the same
- * JavaScript would be slow for a whole file until V8 optimises it.
+ * It handles only "ordinary" frames. The caller measures any frame with an unknown or repeated field, a
+ * number of more than 49 bits, a byte that must be escaped, or an invalid length. WebAssembly is fast from
+ * the first call, whereas the same JavaScript would be slow for a whole file until V8 optimises it.
  */
 export class MeasureKernel {
   readonly #memory = kernelMemory(INPUT_AT / PAGE_BYTES);
   readonly #exports: MeasureExports;
   /**
-   * {@link ROW_WORDS} values for each part of the last measurement: its offset from `from`, its lines and its
-   * bytes.
+   * The result of {@link measureSockets}, with one row for each block of text. A row has {@link ROW_WORDS}
+   * values: the offset from `from`, the number of lines, and the number of bytes.
    */
   rows: Uint32Array;
   /** Where in the body measuring stopped. */
   stoppedAt = 0;
 
   /**
-   * `hostTagBytes` is the length of the host tag on each line, and `suffixBytes` is the length of each line's ending.
+   * `hostTagBytes` is the length of the host tag on each line, and `suffixBytes` is the length of each line's
+   * ending.
    */
   constructor(hostTagBytes: number, suffixBytes: number) {
     compiled ??= new WebAssembly.Module(Buffer.from(KERNEL_BYTES, 'base64'));
@@ -136,7 +137,7 @@ export class MeasureKernel {
   }
 
   /**
-   * Sets what a host and a nameless interface print to when all counters are 0. Call it before
+   * Sets the printed sizes of a host and of a nameless interface whose counters are all 0. Call it before
    * {@link measureFrames}.
    */
   setEmptySizes(host: TextSize, nic: TextSize): void {
@@ -227,8 +228,8 @@ export class MeasureKernel {
   }
 
   /**
-   * Measures how much longer a host prints than one with all zeros. Its fields are `body[from, to)`. Returns
-   * -1 if it is not ordinary.
+   * Returns how many more bytes a host's counters print to than if they were all 0. Its fields are
+   * `body[from, to)`. Returns -1 if it is not ordinary.
    */
   measureHost(body: Uint8Array, from: number, to: number): number {
     const start = this.#addressOf(body);

@@ -9,11 +9,11 @@ import {
 
 /** How certain it is that a file is a tcpmon data file. */
 export type DataFileConfidence =
-  /** Two frames follow each other, or one fills the file. */
+  /** The file begins with two consecutive frames, or consists of exactly one. */
   | 'certain'
   /** The file begins with a frame, without another one after it. */
   | 'likely'
-  /** The file begins with something else, but two frames follow later. */
+  /** The file begins with something else, but has two consecutive frames further on. */
   | 'damaged'
   | 'none';
 
@@ -21,8 +21,8 @@ export type DataFileConfidence =
 const SEARCHED_BYTES = 1 << 20;
 
 /**
- * Searches for frames at the start of a file. `isWhole` is false when `source` has only the first bytes of
- * the file. Rejects with an I/O error.
+ * Recognises a tcpmon data file by searching for frames at the start of a file. `isWhole` is false when
+ * `source` has only the first bytes of the file. Rejects with an I/O error.
  */
 export async function recogniseDataFile(source: ByteSource, isWhole = true): Promise<DataFileConfidence> {
   const bytes = new Uint8Array(Math.min(SEARCHED_BYTES, source.size));

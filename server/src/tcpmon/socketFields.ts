@@ -53,12 +53,12 @@ const FIELD_GROUPS: readonly (readonly [first: number, type: ValueType, names: s
   [53, 'flag', 'Ecn Ecnseen'],
 ];
 
-/** The 53 values of a socket in the order of the export (tcpmon c5d6cc9 to 7f441dd). */
+/** The 53 values of a socket in the order of the export (tcpmon commits c5d6cc9 to 7f441dd). */
 export const SOCKET_FIELDS: readonly SocketField[] = FIELD_GROUPS.flatMap(([first, type, names]) =>
   names.split(' ').map((name, index) => ({ name, type, slot: first + index })),
 );
 
-/** Names of the states by number. 0 is an established connection, unlike the kernel's 1. */
+/** The names of the TCP states by tcpmon's numbers. ESTABLISHED is 0 here, whereas the kernel uses 1. */
 export const STATES: readonly string[] = (
   'TCP_ESTABLISHED TCP_SYN_SENT TCP_SYN_RECV TCP_FIN_WAIT1 TCP_FIN_WAIT2 TCP_TIME_WAIT TCP_CLOSE TCP_CLOSE_WAIT ' +
   'TCP_LAST_ACK TCP_LISTEN TCP_CLOSING TCP_NEW_SYN_RECV'

@@ -16,7 +16,10 @@ import { reportReadProgress } from './progress.ts';
 import { STDIN_PATH } from './stream.ts';
 import { parseTimeRange } from './timeOptions.ts';
 
-/** `log-lens incidents PATH…`: prints when service was lost, which server was at fault, and why. */
+/**
+ * `log-lens incidents PATH…`: prints when service was lost, which server was at fault, and why. Returns the
+ * exit code: 2 for unreadable input, 1 if no server or problem was found, and otherwise 0.
+ */
 export async function incidents(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('incidents: specify log files or a folder');
   const namedPaths = await openForDiagnosis(args.paths, args.settings);

@@ -26,7 +26,10 @@ interface OpenContainer {
 
 export const MAX_ENTRIES = 1_000_000;
 const MAX_DEPTH = 64;
-/** An object that contains this many entries is an envelope, even if it has a message itself. */
+/**
+ * An object that contains at least this many entries is only a wrapper around them, even if it has a message
+ * field itself.
+ */
 const MIN_IN_ENVELOPE = 3;
 const MAX_NAME_LENGTH = 16;
 /** How many bytes are scanned between yields. */
@@ -74,8 +77,8 @@ export async function jsonEntries(
 }
 
 /**
- * Closes the innermost object or list. A member object passes its message to its parent. Anything else with a
- * message is an entry.
+ * Closes the innermost object or list. If an object with a message is a member of another object, that parent
+ * counts as having the message. Any other container with a message becomes an entry.
  */
 function close(open: OpenContainer[], entries: JsonEntry[], end: number): void {
   const closed = open.pop();
@@ -94,7 +97,10 @@ function endOfString(bytes: Buffer, start: number): number {
   return at;
 }
 
-/** Bytes after a name that show the kind of its value, however far that is indented. */
+/**
+ * How many bytes after a member's name are examined for the type of its value. It allows for deep
+ * indentation.
+ */
 const LOOKAHEAD = 200;
 
 /** Marks an object if the string between `start` and `end` names a member that holds a message. */

@@ -18,13 +18,17 @@ export interface WindowOptions {
   readonly isPending: boolean;
 }
 
-/** Whether the window of a pivot depends on the servers. */
+/**
+ * Whether choosing the window needs the servers' settings, such as tickTime. It does not for a record that
+ * states its own duration (kind `itself`).
+ */
 export const needsServers = ({ timeout }: Pick<PivotFacts, 'timeout'>): boolean =>
   timeout !== undefined && timeout.kind !== 'itself';
 
 /**
- * Chooses the window around a pivot. It reaches back over the timeout that the pivot reports, if its length
- * is known, or to the start of an event with a duration. The result includes the reason and any assumptions.
+ * Chooses the time window around a pivot, the line or time being correlated. It reaches back over the timeout
+ * that the pivot reports, if its length is known, or to the start of an event with a duration. The result
+ * includes the reason and any assumptions.
  */
 export function causeWindow(facts: PivotFacts, options: WindowOptions): CorrelationWindow {
   const { timeout, eventPeriod, instant } = facts;

@@ -17,14 +17,16 @@ export interface Metric extends RawLine {
 export interface ServerMetrics {
   readonly server: Server;
   readonly outstanding: Metric | undefined;
-  /** In ms, since the start or the last reset. */
+  /** The average request latency in ms, since the server's start or the last reset of its statistics. */
   readonly averageLatency: Metric | undefined;
   readonly openFiles: Metric | undefined;
   readonly maxOpenFiles: Metric | undefined;
   readonly znodes: Metric | undefined;
   readonly watches: Metric | undefined;
   readonly dataBytes: Metric | undefined;
-  /** The client host with the most queued requests. `value` is its share of them. */
+  /**
+   * The client host with the most queued requests. `value` is its share of all queued requests, from 0 to 1.
+   */
   readonly busiestClient: (Metric & { readonly host: string }) | undefined;
 }
 

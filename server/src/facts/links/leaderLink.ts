@@ -14,14 +14,15 @@ export interface LeaderLink {
   readonly lost?: TroubleMessage | undefined;
   /** The message in which the leader timed out waiting for it. */
   readonly leaderTimeout?: TroubleMessage | undefined;
-  /** True if its votes show that the leader remained the leader. */
+  /** True if the votes in the server's log show that its leader kept leading. */
   readonly leaderKeptLeading?: boolean | undefined;
 }
 
 export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): LeaderLink => {
   const leaderKeptLeading = cluster.followedLeaders.get(outage.lostRole)?.keptLeading;
   if (!isInOwnLog(outage)) return { leaderKeptLeading };
-  // A diagnosed outage begins with its fault, before the lines that report it.
+  // Diagnosis may have moved the outage's start back to the fault. Search from the logged role change
+  // instead.
   const loggedOutage = { ...outage, from: instant(Math.max(outage.from, outage.nextRole.from)) };
   const leader = leaderOf(loggedOutage, cluster);
   const losses = troublesAtStart(
@@ -36,7 +37,10 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
   return { leader, lost: leaderTimeout ? disconnect : losses[0], leaderTimeout, leaderKeptLeading };
 });
 
-/** When a learner and its leader stopped hearing each other, if a timeout on either side ended their connection. */
+/**
+ * Returns when a learner and its leader stopped hearing each other. Undefined unless a timeout on either side
+ * ended their connection.
+ */
 export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | undefined {
   const { server, lostRole } = outage;
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
@@ -51,7 +55,10 @@ export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | u
   return starts.length === 0 ? undefined : instant(Math.max(Math.min(...starts), servedFrom));
 }
 
-/** Finds the first and the last TCP retransmission before a server lost its leader, in tcpmon data and captures. */
+/**
+ * Finds the first and the last TCP retransmission before a server lost its leader, in tcpmon data and
+ * captures.
+ */
 export const retransmissionsBefore = (
   { at, uri }: TroubleMessage,
   { timeoutMs }: Server,
@@ -64,7 +71,7 @@ export const retransmissionsBefore = (
     ensemble,
   );
 
-/** A leader may log that it leads a little after its followers do, in ms. */
+/** How much later than its followers a leader may log its new role, in ms. */
 const JOINING_MS = 2_000;
 
 function leaderOf({ lostRole, from, server }: ServerOutage, { servers }: Cluster): Server | undefined {
@@ -84,8 +91,8 @@ function leaderOf({ lostRole, from, server }: ServerOutage, { servers }: Cluster
 }
 
 /**
- * The leader's nearest timeout on a server. A timeout from before the server last joined concerns an earlier
- * connection.
+ * Finds the leader's timeout on a learner that is nearest to `at`. Timeouts from before the learner last
+ * joined are ignored, because they concern an earlier connection.
  */
 const findLeaderTimeout = (
   leader: Server,

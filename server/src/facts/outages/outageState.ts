@@ -2,8 +2,8 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Server } from '../cluster.ts';
 
 /**
- * The state of an unavailable server. `outside` means that its process is not in the quorum, but is not known
- * to have ended.
+ * The state of an unavailable server. `outside` means that it is not in the quorum, although its process may
+ * still be running.
  */
 export type OutageState = 'down' | 'outside' | 'read-only' | 'standalone';
 

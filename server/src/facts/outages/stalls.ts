@@ -40,8 +40,8 @@ export async function findStalls(
 }
 
 /**
- * Finds leaders that froze together with their followers. Such a leader keeps its role if they are back
- * before its next quorum check.
+ * Finds leaders that froze together with their followers. Such a leader keeps its role if the followers
+ * resume before its next quorum check.
  */
 async function leadersFrozenToo(
   cluster: Cluster,
@@ -89,7 +89,8 @@ async function stallsOfStandalone(server: Server): Promise<ServerOutage[]> {
   const add = ({ from, to }: Interval, stall: NonNullable<ServerOutage['stall']>): void => {
     const period = periodAt(server, from);
     if (period?.role !== 'standalone' || to - from < 4 * pingMs) return;
-    // Each monitor reports the same pause, and a pause prolongs the fsync that it interrupts.
+    // Skip overlapping stalls: the GC log and the pause monitor report the same pause, and a pause also
+    // prolongs the fsync that it interrupts.
     if (!stalls.some((other) => other.from < to && from < other.to))
       stalls.push({ server, from, to, lostRole: period, nextRole: period, stall });
   };

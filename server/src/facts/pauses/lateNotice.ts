@@ -9,12 +9,17 @@ import { silencesIn } from './logSilences.ts';
 
 /** The tolerance for clock differences and busy hosts, in ms. */
 const SLACK_MS = 1_500;
-/** After a longer silence, the lost connection may be another one, in ms. */
+/**
+ * The longest freeze that is inferred, in ms. After a longer silence, the lost connection may be a later one.
+ */
 const MAX_FREEZE_MS = 300_000;
 
 /**
- * Infers a freeze from a log at level WARN, whose silence alone means nothing. A running server notices a dead connection when its peer does:
- * it times out too, or reads the end of the stream. One that finds the connection closed seconds later, with its next line, was not running.
+ * Infers a freeze from a server that noticed a lost connection much later than its peer did.
+ *
+ * This is for logs at level WARN, where silence alone proves nothing. A running server notices a dead
+ * connection when its peer does: it times out too, or reads the end of the stream. If its next line reports
+ * the closed connection only seconds later, it was not running in between.
  */
 export async function freezeByLateNotice(
   outage: ServerOutage,
@@ -29,7 +34,7 @@ export async function freezeByLateNotice(
     cluster.ensemble,
   );
   const isTimeoutKnown = tickTime !== undefined && syncLimit !== undefined;
-  // The Docker image sets syncLimit to 2.
+  // If the timeout is unknown, assume a short one of two ticks (four pings), as in the Docker image.
   const silentFrom = shift(timedOutAt, -(isTimeoutKnown ? timeoutMs : 4 * pingMs));
   const silence = await warningGapAt(timedOutAt, server, cluster);
   if (!silence || silence.from > silentFrom + pingMs + SLACK_MS) return undefined;
@@ -72,7 +77,10 @@ function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
   return lines?.find(({ kind }) => kind === 'timeout' || kind === 'no-ack')?.at;
 }
 
-/** The time between two records around a moment, in a log that has all warnings of its server and nothing else. */
+/**
+ * Finds the gap between the two records around `at`, in a log of the server that has only warnings and
+ * errors.
+ */
 async function warningGapAt(at: Instant, { logs }: Server, cluster: Cluster): Promise<Interval | undefined> {
   for (const datedLog of logs) {
     if (!isWarnLog(datedLog.log.uri, cluster)) continue;

@@ -10,10 +10,13 @@ import { recordsInSpan } from '../messages/messagesInBlocks.ts';
 import { MIN_PAUSE_MS } from './findPauses.ts';
 import type { PauseQuestion } from './pauseTexts.ts';
 
-/** Larger server logs are not read for a provisional answer. */
+/** A provisional (quick first) answer skips server logs above this size, unless they were already scanned. */
 const MAX_PROVISIONAL_BYTES = 1 << 20;
 
-/** Finds the pauses in a window that the pause monitor reports in a server's own logs, in time order. Rejects with the signal's reason only. */
+/**
+ * Finds the pauses in a window that the JVM pause monitor reported in a server's logs, in time order. Rejects
+ * only with the signal's reason.
+ */
 export async function monitorPauses(
   serverLogs: readonly DatedLog[],
   question: PauseQuestion,
@@ -43,7 +46,7 @@ export async function monitorPauses(
   return pauses.sort((a, b) => a.from - b.from);
 }
 
-/** How long after a window the report of a pause in it is searched, in ms. */
+/** How far past the end of a window to search, in ms, since a pause is reported only when it ends. */
 const MAX_PAUSE_MS = 600_000;
 
 /** The reports of the pause monitor that may concern a window, in file order. */
@@ -62,9 +65,9 @@ async function monitorReports(
 const PAUSED: ScannedKind = 'jvm-paused';
 
 /**
- * The logs of one server that reach into the window, and the first one after it: it may begin with the report
- * of a pause that lasted until then. Those that cannot be read in time are left out. Rejects with the
- * signal's reason only.
+ * Selects the logs that overlap the window, and the first log after it. That one may begin with the report of
+ * a pause that lasted until then. Skips logs that are still compressed, or too large for a provisional
+ * answer. Rejects only with the signal's reason.
  */
 async function logsAround(
   logs: readonly DatedLog[],

@@ -14,12 +14,17 @@ import { logsThatMayOverlap, type LogSilence, silencesIn } from './logSilences.t
 
 export { noticedAtOnce } from './inferredFreezes.ts';
 
-/** How many blocks with long durations one query decodes in each GC log: 32 MiB or more. */
+/**
+ * The maximum number of blocks with long pauses that one query decodes per GC log. That is 32 MiB or more.
+ */
 const MAX_GC_BLOCKS = 1_024;
 /** The threads without which a server neither answers pings nor commits. */
 const KEY_THREAD = /QuorumPeer|LearnerHandler|Sender|SyncThread|ProcessThread|Processor/;
 
-/** Finds which servers paused or froze in a span or across it, longest first. Rejects with the signal's reason. */
+/**
+ * Finds the pauses and freezes of all servers that overlap a span, longest first. Rejects with the signal's
+ * reason.
+ */
 export async function serverPausesIn(
   cluster: Cluster,
   span: Interval,
@@ -56,7 +61,7 @@ export async function serverPausesIn(
   return pauses.sort((a, b) => b.to - b.from - (a.to - a.from));
 }
 
-/** Finds the pause or freeze of a server that lasted until a moment, or nearly. */
+/** Finds the pause or freeze of a server that lasted until `at`, or ended shortly before it. */
 export async function pauseUntil(
   at: Instant,
   server: Server,
@@ -68,7 +73,10 @@ export async function pauseUntil(
   );
 }
 
-/** Finds the GC pauses of a server that last at least `minMs`, and the allocation stalls of its key threads. Without a span it finds all. */
+/**
+ * Finds the GC pauses of a server that last at least `minMs`, and the allocation stalls of its key threads.
+ * Without a span it finds all.
+ */
 export async function gcPausesOf(
   server: Server,
   span?: Interval,
@@ -115,7 +123,7 @@ export async function gcPausesOf(
   return gcPauses;
 }
 
-/** Pauses that the server itself noticed. */
+/** Returns the long pauses in a span that the server reported in its own log. */
 export function reportedPauses(server: Server, span: Interval): ServerPause[] {
   return server.pauses.flatMap(({ ms = 0, at, uri, line }): ServerPause[] => {
     const from = shift(at, -ms);
@@ -126,7 +134,7 @@ export function reportedPauses(server: Server, span: Interval): ServerPause[] {
   });
 }
 
-/** The silences in the logs of a server while its process ran. */
+/** Finds the gaps between records in a server's logs, during which its process was running. */
 export async function silencesOf(
   server: Server,
   span: Interval,
@@ -157,7 +165,10 @@ export async function silencesOf(
   });
 }
 
-/** Whether something else explains why a log is silent: the server waits for its leader, or its freeze was found already. */
+/**
+ * Whether a gap in a server's log is already explained: the server was not serving, its pause is already
+ * known, or it was waiting for a silent leader.
+ */
 function isExplained(
   { servers, serversWithoutLogs }: Cluster,
   server: Server,
@@ -192,7 +203,10 @@ function isExplained(
 /** For how long two periods overlap, in ms; negative if they are apart. */
 export const overlap = (a: Interval, b: Interval): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
 
-/** Keeps one pause of a server for each time: from the GC log, else reported, else inferred. Longest first within each. */
+/**
+ * Removes duplicates among a server's overlapping pauses. It prefers a pause from the GC log, then one that
+ * the server reported, then an inferred one. Within each kind, it prefers the longest.
+ */
 export function distinctPauses(candidates: readonly ServerPause[]): ServerPause[] {
   const kept: ServerPause[] = [];
   const rank = ({ cause, location }: ServerPause): number => (cause === 'gc' ? 0 : location ? 1 : 2);

@@ -4,7 +4,10 @@ import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { runAt } from '../setup/banners.ts';
 
-/** Finds the lines that report the death of the vote receiver thread. Errors such as OutOfMemoryError have other rules. */
+/**
+ * Finds the lines that report the death of the vote receiver thread. Deaths from an `Error`, such as
+ * OutOfMemoryError, are left to other rules.
+ */
 export const voteReceiverDeaths = cached(async (server: Server): Promise<Message[]> =>
   (await messagesOf(server, ['thread-died'])).filter(
     ({ text, exceptions }) =>
@@ -12,7 +15,9 @@ export const voteReceiverDeaths = cached(async (server: Server): Promise<Message
   ),
 );
 
-/** Finds the lines on which the election listener stopped after a timeout, as opposed to a failure to bind. */
+/**
+ * Finds the lines on which the election listener stopped after a timeout, as opposed to a failure to bind.
+ */
 export const listenerStops = cached(async (server: Server): Promise<Message[]> => {
   const errors = await messagesOf(server, ['election-listener-failed']);
   return errors.filter(

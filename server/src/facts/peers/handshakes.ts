@@ -32,7 +32,10 @@ const KINDS: readonly MessageKind[] = [
 /** A handshake fails within this time after its connection was accepted, in ms. */
 const HANDSHAKE_MS = 5_000;
 
-/** Whether a server id is really the start of a TLS record, the bytes 0x16 0x03. */
+/**
+ * Whether the server id in a message is really the start of a TLS record (bytes 0x16 0x03), misread as a
+ * number.
+ */
 export const isTlsHello = (message: Message): boolean =>
   Math.floor((peerIdOf(message) ?? 0) / 2 ** 48) === 0x1603;
 
@@ -58,7 +61,9 @@ export const handshakeFailuresOf = cached(
       if (line.server === outage.server || peer?.node === outage.server.node)
         failures.push({ ...line, peer, isOutgoing });
     }
-    // The peer that fails to connect is the unavailable one, and has an incident of its own.
+    // If this outage is only suspected, the failures may be those of a peer that cannot join, which gets its
+    // own incident. They count only if this server's own connections were rejected, or no other server logged
+    // anything.
     const isRejected = failures.some(
       (line) =>
         line.server === outage.server && line.isOutgoing && /SSL|Sasl|Broken pipe/.test(fullText(line)),
@@ -72,7 +77,7 @@ const TLS_ERROR = /SSL\w*Exception|Cert\w*Exception|X509|SSL_NULL| - NONE - |Blo
 
 function isTlsFailure(line: HandshakeFailure): boolean {
   const text = fullText(line);
-  // Without TLS, nothing is written before a channel is open.
+  // `Broken pipe` while opening a channel implies TLS: without a handshake, nothing is written that early.
   if (line.kind === 'peer-unreachable' && text.includes('Broken pipe')) return true;
   if (isTlsHello(line) || line.kind === 'host-name-unverified') return true;
   // Probes and port scanners fail their handshakes too, but show no certificate.
@@ -93,6 +98,9 @@ export const tlsFailures = cached(
   },
 );
 
-/** The server whose certificate was refused: an alert comes from the end that checked it. */
+/**
+ * Returns the server whose certificate was rejected. A TLS alert is sent by the end that checked the
+ * certificate, so the server that logs the alert (or `Broken pipe`) is the owner.
+ */
 export const certificateOwner = (line: HandshakeFailure): Server | undefined =>
   /fatal alert|Broken pipe/.test(fullText(line)) ? line.server : line.peer;

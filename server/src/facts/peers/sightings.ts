@@ -13,7 +13,7 @@ export interface Sighting {
   readonly ip: string;
 }
 
-/** How far before a dial its target is searched in the logs, in ms. */
+/** How far back from a dial (a failed connection attempt) the logs are searched for its target, in ms. */
 const LOOK_BACK_MS = 600_000;
 /** The first vote follows its connection within this time, in ms. */
 const FIRST_VOTE_MS = 2_000;
@@ -32,13 +32,14 @@ export async function sightingOf(dial: Dial, cluster: Cluster): Promise<Sighting
     const { name, ip = WILDCARD } = lastAddressIn(line?.text ?? '') ?? {};
     if (line && name === address.name && ip !== WILDCARD && !isLoopback(ip)) return { line, ip };
   }
-  // A peer that listens under another name was not the target of this dial, or is not known by this name.
+  // If the peer listens under another name, nothing ties the dialed name to that peer's IP address.
   const ownName = lastAddressIn(lines[0]?.text ?? '')?.name;
   if (ownName !== undefined && ownName !== address.name) return undefined;
   const ownMessages = await messagesOf(server, ['peer-connecting', 'vote-received'], span);
   const calls = ownMessages.filter(({ kind }) => kind === 'peer-connecting');
   const isNear = (a: Message, b: Message): boolean => a !== b && Math.abs(b.at - a.at) < FIRST_VOTE_MS;
-  // A connection does not identify its peer, but the next vote does, unless another connection arrived at the same time.
+  // An incoming connection does not name its peer. The next vote does, unless another connection arrived at
+  // the same time.
   const line = calls.slice(-20).findLast((call) => {
     const vote = ownMessages.find((next) => next.at >= call.at && isNear(call, next));
     return vote && peerIdOf(vote) === peer?.myid && !calls.some((other) => isNear(call, other));
@@ -50,7 +51,7 @@ export async function sightingOf(dial: Dial, cluster: Cluster): Promise<Sighting
   return (await belongsToAnotherServer(ip, dial, cluster)) ? undefined : { line, ip };
 }
 
-/** Whether two IPv4 addresses are so close that there is hardly NAT between them. */
+/** Whether two IPv4 addresses are in the same /16, which makes NAT between them unlikely. */
 export const isSameNetwork = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && a.split('.', 2).join() === b?.split('.', 2).join();
 
@@ -66,7 +67,10 @@ async function belongsToAnotherServer(
   return dials.some((dial) => peerIdOf(dial) !== peer?.myid && lastAddressIn(dial.text)?.ip === ip);
 }
 
-/** The id with which a server last voted during an outage, and that line. Its log may have another id before. */
+/**
+ * Returns the myid with which a server last voted during an outage, and the line that shows it. Earlier parts
+ * of its log may have a different id.
+ */
 export async function claimedId(
   outage: ServerOutage,
   cluster: Cluster,
@@ -82,8 +86,8 @@ export async function claimedId(
 }
 
 /**
- * Finds the other servers that ran with the same myid during an outage. A server that only moved does not
- * count, because its logs do not overlap.
+ * Finds the other servers that ran with the same myid during an outage. A server that merely moved to another
+ * host does not count, because its old and new logs do not overlap in time.
  */
 export async function findServersWithSameId(outage: ServerOutage, cluster: Cluster): Promise<Server[]> {
   const { own } = await joinLogOf(outage, cluster);

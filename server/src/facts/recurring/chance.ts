@@ -5,7 +5,7 @@ function logChoose(n: number, k: number): number {
   return sum;
 }
 
-/** The chance of `hits` or fewer in `tries`, each of which is a hit with the probability `share`. */
+/** The binomial probability of at most `hits` hits in `tries` trials, each with the probability `share`. */
 export function chanceOfAtMost(hits: number, tries: number, share: number): number {
   if (hits >= tries || share <= 0) return 1;
   if (share >= 1) return 0;
@@ -23,7 +23,10 @@ export interface Tally {
   readonly total: number;
 }
 
-/** The chance that a group has so many of the hits, if it does not differ from the others (Fisher's exact test, one-sided). */
+/**
+ * The p-value of a one-sided Fisher's exact test: the chance that `group` has at least this many of all hits,
+ * if it does not differ from `others`.
+ */
 export function chanceOfExcess(group: Tally, others: Tally): number {
   const [hits, total] = [group.hits + others.hits, group.total + others.total];
   let sum = 0;

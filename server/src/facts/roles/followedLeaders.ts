@@ -11,10 +11,12 @@ export interface DatedPeerSign extends PeerSign, LineLocation {
   readonly at: Instant;
 }
 
-/** Votes may be printed a little after the role that they lead to, in ms. */
+/** How long after a role change the votes that caused it may still be logged, in ms. */
 const LATE_MS = 50;
 
-/** Identifies the leaders that a server followed from the votes in its own log, for leaders that have no log. */
+/**
+ * Identifies the leaders that a server followed from the votes in its own log, for leaders that have no log.
+ */
 export function followedLeaders(
   periods: readonly RolePeriod[],
   signs: readonly DatedPeerSign[],
@@ -47,8 +49,8 @@ export function followedLeaders(
 }
 
 /**
- * Adds the leaders that votes do not identify. That is a server whose log ends while it leads, or else the
- * only server of unknown role that sent no vote.
+ * Fills in the leaders that votes do not identify. Such a leader is a server whose log ends while it leads,
+ * or else the only server of unknown role that sent no vote.
  */
 export function withLostLeaders(
   followed: readonly FollowedLeader[],
@@ -59,7 +61,8 @@ export function withLostLeaders(
   const times = signs.map(({ at }) => at);
   return followed.map((entry) => {
     const { from, to, beganBefore } = entry.period;
-    // A server that resumes late hears from a leader that is still active, but that is a different leader.
+    // If a new leader was elected while this server was still following (frozen, for example), its next votes
+    // show that new leader. They say nothing about the leader that it lost.
     const since = beganBefore ? from - MAX_UNLOGGED_MS : from + ELECTION_MS;
     const isLate = leading.some(
       (leadership) =>
@@ -106,14 +109,18 @@ function lostLeader(
   return (only(unknownServers) ?? only(withoutVotes))?.myid;
 }
 
-/** A new leader within this time replaces the one that was lost, in ms. */
+/** A leader elected within this time after a follower lost its leader counts as the replacement, in ms. */
 const ELECTION_MS = 3_000;
 
-/** The last known state of a server before a moment. A log that begins later may show its earlier role. */
+/**
+ * Returns a server's last known role before `at`. If its log begins later, the first role counts if it began
+ * before the log.
+ */
 function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeriod['role'] {
   const [first] = periods;
   const period = periods.findLast(({ from }) => from < at - LATE_MS) ?? (first?.beganBefore && first);
-  // A process may have ended, or fallen silent, just before others lost it.
+  // If `down` begins at the process's last record, use the role before it: the process may have ended or
+  // fallen silent just before the others lost it.
   const previous =
     period?.role === 'down' && period.startsAtLastRecord ? periods[periods.indexOf(period) - 1] : period;
   return previous?.role ?? 'unknown';

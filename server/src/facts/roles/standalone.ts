@@ -13,7 +13,7 @@ export interface StandaloneRun {
   readonly availableOthers: readonly Server[];
 }
 
-/** Finds the standalone runs of a server, or those that begin in a span. */
+/** Finds the standalone runs of a server. With `span`, finds only those that begin in it. */
 export const standaloneRuns = (server: Server, { servers }: Cluster, span?: Interval): StandaloneRun[] =>
   periodsInRole(server, 'standalone')
     .filter(({ isSplitBrain, from }) => isSplitBrain && (!span || (span.from <= from && from <= span.to)))

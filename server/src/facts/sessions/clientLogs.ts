@@ -9,7 +9,7 @@ export type { ClientLog, ClientNotice };
 export const hasServerLogs = ({ servers, excerptLogs }: Cluster): boolean =>
   servers.length + excerptLogs.excerpts.length > 0;
 
-/** Returns the clients if theirs are the only logs. Empty if there is a server log too. */
+/** Returns the client logs if there is no server log, and otherwise an empty list. */
 export const clientsWithoutServerLogs = (cluster: Cluster): readonly ClientLog[] =>
   hasServerLogs(cluster) ? [] : (cluster.ensemble.clients ?? []);
 

@@ -7,21 +7,24 @@ import { type Disruption, expiryOf } from './disruption.ts';
 
 /** A GC pause of a client. */
 export interface ClientPause extends Interval, LineLocation {
-  /** The collector's name for it, or the application's line that reports it. */
+  /** The GC log's name for the pause, or the application's line that reports it. */
   readonly text: string;
   /** When it was logged. */
   readonly at: Instant;
 }
 
-/** Shorter pauses add nothing to a timeout, in ms. */
+/** Pauses shorter than this, in ms, are too short to contribute to a timeout. */
 const MIN_PAUSE_MS = 200;
 /** A client logs its lost connection within this time after a pause, in ms. */
 const WAKING_MS = 1_000;
 
-/** A pause with this share of a run is the cause by itself. */
+/** A pause that makes up this share of the total pause time of a series is reported as the only cause. */
 const DOMINANT_SHARE = 0.9;
 
-/** Finds the run of GC pauses at the end of which the client lost its connection, or during which its session expired. */
+/**
+ * Finds the series of GC pauses that ended as the client lost its connection, or during which its session
+ * expired.
+ */
 export const findCausingGcPauses = cached(async (disruption: Disruption): Promise<ClientPause[]> => {
   const { client, events, from, to, timeoutMs = 0 } = disruption;
   if (!client) return [];
@@ -33,12 +36,12 @@ export const findCausingGcPauses = cached(async (disruption: Disruption): Promis
     (pause) => pause.from < noticedAt - MIN_PAUSE_MS && pause.to >= noticedAt - WAKING_MS,
   );
   if (anchor < 0) return [];
-  // In a longer gap the client would have sent a ping.
+  // A longer gap between two pauses ends the series, because the client would have sent a ping in it.
   const maxGap = Math.max(timeoutMs / 3, WAKING_MS);
   const continuesRun = (index: number): boolean =>
     (pauses[index]?.from ?? Infinity) - (pauses[index - 1]?.to ?? -Infinity) < maxGap;
   let [first, last] = [anchor, anchor];
-  // The client heard from its server at the start of a silence that it reports.
+  // A reported silence begins when the client last heard from its server, so earlier pauses are excluded.
   const lastHeardAt = loss?.kind === 'read-timeout' || !loss ? from : -Infinity;
   while (continuesRun(first) && (pauses[first - 1]?.to ?? 0) > lastHeardAt + MIN_PAUSE_MS) first--;
   while (continuesRun(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_PAUSE_MS) last++;
@@ -75,7 +78,10 @@ async function gcPausesIn({ gcLogs, events }: ClientLog, span: Interval): Promis
 const isDated = ({ log }: ClientLog['gcLogs'][number]): boolean =>
   log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc';
 
-/** Whether a GC log of the client began before a moment. An idle JVM logs nothing, so its end shows nothing. */
+/**
+ * Whether a GC log of the client began at or before `at`. Where the log ends is ignored, because an idle JVM
+ * logs nothing.
+ */
 export async function hasGcLogAt(at: Instant, { gcLogs }: ClientLog): Promise<boolean> {
   for (const { log, clock } of gcLogs.filter(isDated)) {
     const { range } = (await log.timeIndex().catch(() => undefined)) ?? {};

@@ -10,7 +10,7 @@ import { shortened } from '../text/shortened.ts';
 
 const MAX_NOTES = 5;
 const MAX_QUOTE_LENGTH = 100;
-/** In a paste of so few records, each was chosen on purpose. */
+/** With at most this many records, all are explained, because the user must have picked each on purpose. */
 const FEW_RECORDS = 3;
 
 /** Kinds of messages that indicate trouble although ZooKeeper logs them at level INFO. */

@@ -15,7 +15,7 @@ export const areAllExplained = (incidents: readonly Pick<Incident, 'cause'>[]): 
   incidents.length > 0 && !incidents.some(({ cause }) => isUnknownCause(cause));
 
 /**
- * Whether an incident is a plain stop or restart. That explains the outage, but not the warnings that the
+ * Whether any incident is a plain stop or restart. That explains the outage, but not the warnings that the
  * server logs.
  */
 export const hasRestart = (incidents: readonly Pick<Incident, 'cause'>[]): boolean =>

@@ -32,7 +32,7 @@ export function overviewOf({ incidents, totalOutages }: Report, { time }: Output
   return [{ heading }, { columns, rows }];
 }
 
-/** Builds a collapsed table of the latest incidents of each recurrence. */
+/** Builds a collapsed table for each recurring cause, which lists its latest incidents. */
 export const occurrenceTables = ({ recurrences, incidents }: Report, style: OutputStyle): OutputBlock[] =>
   recurrences.map((recurrence) => {
     const latest = recurrence.incidents

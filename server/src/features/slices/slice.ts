@@ -20,8 +20,8 @@ import { formatCount, serverNameOf, sliceTitle } from './sliceTitle.ts';
 const MIN_BYTES = 64 * 1024;
 const DEFAULT_BYTES = 2 * 1024 * 1024;
 /**
- * Editors hide documents above 50 MB from extensions. A slice may reach twice this size before a record is
- * split.
+ * The largest slice size that can be requested. A slice may grow to twice this to keep a record whole, which
+ * is still below the 50 MB above which editors hide documents from extensions.
  */
 const MAX_BYTES = 16 * 1024 * 1024;
 
@@ -157,8 +157,8 @@ function instantOf(at: { time: string } | { instant: number }, clock: Clock): In
 }
 
 /**
- * Returns the server of a decoded file. All servers use the same file names, and VS Code shows no folder in a
- * slice's tab.
+ * Returns the name of the server that a decoded binary file belongs to, for the slice's title. All servers
+ * use the same file names, and VS Code shows no folder in a slice's tab.
  */
 async function serverOf(workspace: Workspace, log: LogFile): Promise<string | undefined> {
   const snapshot = await workspace.quickSnapshot(log).catch((error: unknown) => {

@@ -43,7 +43,7 @@ function rowsTable(rows: readonly LabelledValue[]): string {
 
 const MAX_NOWRAP_LENGTH = 24;
 
-/** Escapes a label. A short one is kept on one line and padded, because a hover has few lines. */
+/** Escapes a label. A short one is kept on one line and padded, because a hover has little vertical space. */
 const renderLabel = (label: string): string =>
   label.length > MAX_NOWRAP_LENGTH || !label.includes(' ')
     ? escapeMarkdown(label)

@@ -28,7 +28,9 @@ export interface Content {
    * nothing is intact.
    */
   withSource<Result>(use: (bytes: UnpackedBytes) => Promise<Result>, control?: TaskControl): Promise<Result>;
-  /** Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`. */
+  /**
+   * Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`.
+   */
   head(count: number): Promise<Uint8Array>;
 }
 
@@ -122,8 +124,8 @@ export async function textContent(
 }
 
 /**
- * Returns the log inside an export. Reading its first bytes costs as much as reading all, so the whole result
- * is stored.
+ * Returns the plain log that is converted from an export, such as JSON or CSV from a log service. Reading its
+ * first bytes costs as much as reading all of it, so the whole result is stored.
  */
 export function exportedContent(
   parent: Content,
@@ -161,6 +163,7 @@ export function zipContent(
   });
 }
 
+/** Creates content that is decompressed from `parent` on first use, and then kept in `store`. */
 function storedContent(
   key: string,
   parent: Content,

@@ -25,7 +25,7 @@ export const STORE_LIMITS: StoreLimits = { memory: 256 * 2 ** 20, disk: 8 * 2 **
 export interface UnpackedBytes {
   /** The intact bytes. */
   readonly source: ByteSource;
-  /** Why some are missing, for display after the file name. Undefined if they are complete. */
+  /** Why some bytes are missing, for display after the file name. Undefined if they are complete. */
   readonly problem: string | undefined;
 }
 
@@ -45,7 +45,7 @@ interface StoredFile extends UnpackedBytes {
 
 /**
  * Stores decompressed files: small ones in memory, and others in temporary files once it has a folder. Evicts
- * the least recently used first, and never the last one.
+ * the least recently used first, but always keeps at least one file.
  */
 export class UnpackedStore {
   readonly #limits: StoreLimits;

@@ -9,8 +9,8 @@ import type { LogFile } from '../logFile.ts';
 const CHUNK_BYTES = 1 << 20;
 
 /**
- * Replaces a carriage return that does not end a line. Editors would start a new line there, which would
- * shift the line numbers.
+ * The symbol shown for a carriage return that does not end a line. Editors would start a new line there,
+ * which would shift the line numbers.
  */
 const CR_SYMBOL = '␍';
 
@@ -84,8 +84,8 @@ export async function isSliceCurrent(log: LogFile, slice: Slice, signal?: AbortS
 }
 
 /**
- * Finds the 0-based line of a hit from its byte offset. Undefined past the end. Rejects like
- * {@link LogFile.timeIndex}.
+ * Finds the 0-based line of a search or correlation hit from its byte offset. Undefined past the end. Rejects
+ * like {@link LogFile.timeIndex}.
  */
 export async function lineOfHit(
   log: LogFile,

@@ -27,12 +27,12 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
   const isExplainedBelow = kind ? kind === 'routine' || kind === 'not-connected' : !EXCEPTION.test(line);
   const exception = isExplainedBelow && EXCEPTION.test(next) ? ` ${next}` : '';
   const isRepeatedBelow = EXCEPTION.test(next.replace('Caused by: ', '')) && next.includes(rest.slice(0, 20));
-  // ClickHouse lists the error of each attempt below its message.
-  // Only the first is about the first address. It may have two lines.
+  // ClickHouse lists the error of each connection attempt below its message. Only the first error, which may
+  // take two lines, is about the first address.
   const attempts =
     library === 'ClickHouse' && !kind ? ` ${next} ${/^(?:Code: |Poco::)/.test(second) ? '' : second}` : '';
   const before = line.slice(Math.max(0, start - 100), start);
-  // The C client and HBase put these before the words that identify the message.
+  // The C client prints the socket, and HBase the session id, before the text that identifies the message.
   const socket = /Socket (\S+)$/.exec(before)?.[1];
   const owner = /-(0x[0-9a-f]{1,16})$/.exec(before)?.[1];
   const endpoints = library === 'Go' ? /tcp (\S{1,60})->(\S{1,60}): /.exec(rest) : null;
@@ -88,7 +88,7 @@ function firstMessageIn(line: string, below: string): MessageMatch | undefined {
   return first;
 }
 
-/** Whether the frames at the start of a text include one of ZooKeeper's client. */
+/** Whether the stack trace at the start of `below` has a frame of ZooKeeper's client. */
 function isThrownInClient(below: string): boolean {
   const lines = below.split('\n').filter((line) => line.trim() !== '');
   const end = lines.findIndex((line) => !/\bat [\w.$/<>]+ ?\(/.test(line));
@@ -97,7 +97,10 @@ function isThrownInClient(below: string): boolean {
     .some((line) => /zookeeper\.(?:ClientCnxn|client\.StaticHostProvider)/.test(line));
 }
 
-/** Removes what a collector put before an exception. A line with a level is a record of its own. */
+/**
+ * Removes a log collector's prefix before an exception. A prefix with a log level is kept, because that line
+ * is a record of its own.
+ */
 function withoutPrefix(line: string): string {
   const start = line
     .slice(0, 200)
@@ -135,7 +138,7 @@ function classifyConnectionLoss(
   if (text.includes('ConnectException')) return { kind: 'connection-refused' };
   if (/i\/o timeout|timed out|Timeout: while|Timeout exceeded while/.test(text))
     return { kind: 'read-timeout' };
-  // The Java client logs this message for any exception.
+  // The Java client logs `Session 0x…` for any exception, so that text alone does not give the reason.
   const isUnstated = text.startsWith('Session 0x') && !CLOSED.test(text);
   return { kind: 'connection-closed', ...(isUnstated && { failure: 'unstated' }) };
 }

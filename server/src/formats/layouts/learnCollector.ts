@@ -12,8 +12,9 @@ const MAX_HEADERS = 40;
 const MAX_COLLECTORS = 4;
 
 /**
- * Learns the wrapping that log collectors added to the lines, layer by layer. Undefined for a text that only
- * quotes lines. `startOf` finds the column at which the logger's own part of a header line starts.
+ * Learns the wrapping that log collectors added to the lines, layer by layer. Undefined if the prefixed lines
+ * are only quotations within other text. `startOf` finds the column at which the logger's own part of a
+ * header line starts.
  */
 export function learnCollector(
   lines: readonly string[],

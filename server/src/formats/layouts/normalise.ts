@@ -90,12 +90,16 @@ const pieceOf = ({ columnOf }: UnwrappedLine, { start, end }: PartColumns, at: n
 
 const QUARTER_HOUR_MINUTES = 15;
 
-/** Returns the UTC offset of a wall clock in minutes, rounded to a quarter of an hour as time zones are. */
+/**
+ * Returns the UTC offset in minutes of local time `wall`, given the true time `collectedAt` of the same
+ * moment. It is rounded to a quarter of an hour, as time zones are.
+ */
 export const offsetBetween = (wall: number, collectedAt: number): number =>
   Math.round((wall - collectedAt) / 60_000 / QUARTER_HOUR_MINUTES) * QUARTER_HOUR_MINUTES;
 
 /**
- * If a line was collected within this delay, it alone proves a UTC offset, as after a daylight saving change.
+ * The maximum delay from writing a line to collecting it, if that line alone is to prove a new UTC offset, as
+ * after a daylight saving change.
  */
 const MAX_DELAY_MS = 5_000;
 const HOUR_MINUTES = 60;

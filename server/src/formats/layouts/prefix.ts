@@ -54,8 +54,8 @@ const GREP_MATCH = /^([^\s:]{1,300}):\d{1,12}:/;
 const GREP_CONTEXT = /^([^\s:]{1,300})-(\d{1,12})-$/;
 
 /**
- * Rewrites `FILE-LINE-` as `FILE:LINE:`. Only for files with a match, since a file name may itself end in
- * `-20231024`.
+ * Rewrites `FILE-LINE-` as `FILE:LINE:`. It applies only to files that also have a matching line, since a
+ * file name may itself end in `-20231024`.
  */
 function asGrepMatch(prefix: string, matchedFiles: ReadonlySet<string>): string {
   const [, file, line] = GREP_CONTEXT.exec(prefix) ?? [];
@@ -96,7 +96,10 @@ export function learnPrefix(
  */
 export class Prefix {
   readonly #pattern: RegExp;
-  /** The date style of each group of the pattern. Undefined for a word. */
+  /**
+   * The date style of each group of the pattern: `syslog` for a date without a year, and undefined for a
+   * word.
+   */
   readonly #groups: readonly (DateStyle | 'syslog' | undefined)[];
 
   /** Whether the prefix ends with the opening quotation mark of a CSV cell. */

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Clue } from '../../log/format.ts';
 import type { ExportSyntax, Parser } from './exportSyntax.ts';
 
-/** The range of tcpmon commits that wrote each dialect. */
+/** The range of tcpmon commits that wrote each export dialect. The letters are the ids of `ExportSyntax`. */
 export const BUILDS: Readonly<Record<string, string>> = {
   A: 'from 7e0d7ca (2023-09-11) to 9d2d4f8 (2023-09-13)',
   B: 'from 9d2d4f8 (2023-09-13) to 0636262 (2023-09-15)',

@@ -7,8 +7,9 @@ import { lineProtocolStampFinder, type TagReader } from './lineProtocol.ts';
 const PROCESS_START = ',Process="';
 
 /**
- * Dialect D2, which existed for one hour (3d01971, 2023-10-11 16:30, until b60616b, 17:24). It is D with the
- * Process on one line, `Process="cmd=java,pid=5283,fd=167"`, and timer lines are still broken.
+ * The export dialect of the tcpmon builds from commit 3d01971 to b60616b (2023-10-11, 16:30 to 17:24). It is
+ * like dialect D, including the broken timer lines, but has the Process tag on one line:
+ * `Process="cmd=java,pid=5283,fd=167"`.
  */
 export const syntaxD2: ExportSyntax = {
   id: 'D2',

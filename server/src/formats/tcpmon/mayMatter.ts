@@ -5,11 +5,11 @@ const SPACE = 32;
 const EQUALS = 61;
 
 /**
- * Whether a line may hold a value that is tracked from second to second. It has no false negatives and
- * allocates nothing.
+ * Whether a line may hold a value whose changes are tracked from second to second. It has no false negatives
+ * and allocates nothing.
  *
- * All other lines are only details, and a busy host exports 300,000 of them per second. The field is the
- * second to last item on the line, or the first in dialects A and B.
+ * This lets readers skip the other lines, of which a busy host exports 300,000 per second. The field is the
+ * second to last item on the line, or the first in the oldest export dialects, A and B.
  */
 export function mayMatter(bytes: Uint8Array, start: number, end: number): boolean {
   const stampSpace = bytes.lastIndexOf(SPACE, end - 1);

@@ -20,8 +20,8 @@ const KINDS: Readonly<Record<Measurement, string>> = { tcp: 'socket', nic: 'inte
  * Returns the records of a section, one for each line that `parse` understands. Other lines continue the
  * previous record.
  *
- * A change may become known only after the line of its second was read. It then gets a separate record on the
- * current line, with the timestamp of its own second.
+ * Some changes of a value are detected only on a later line than the sample that they belong to. Such a
+ * change gets a separate record on that later line, with the timestamp of the earlier sample.
  */
 export function recordsOf(section: Section, parse: Parser, tracker: ChangeTracker): LogRecord[] {
   const samples = section.lines.map(parse);

@@ -138,8 +138,8 @@ const GC_LINE =
 const RULES = [...HEADER_RULES, ...CONTINUATION_RULES, ...MESSAGE_RULES];
 
 /**
- * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and the ids that only the message can show,
- * such as a session in decimal.
+ * Colours lines as syntaxes/zookeeper-log.tmLanguage.json does, and also the ids that only parsing the
+ * message reveals, such as a session id in decimal.
  */
 export const coloursOf = (lines: readonly string[]): Colour[][] =>
   lines.map((fullLine) => {

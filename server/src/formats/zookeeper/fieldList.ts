@@ -1,7 +1,8 @@
 import type { FieldValue } from '../../log/record.ts';
 
 /**
- * The number of cached shapes. The catalogue needs far fewer, but audit events bring their own field names.
+ * The maximum number of cached shapes. The catalogue needs far fewer, but audit events bring their own field
+ * names.
  */
 const MAX_SHAPES = 5_000;
 let shapeCount = 0;

@@ -7,8 +7,8 @@ const NOT_A_LEARNER = 'is not FOLLOWERINFO or OBSERVERINFO';
 const CONNECT_FAILED = /ConnectException|NoRouteToHost|UnknownHost|Failed connect|onnect timed out/;
 
 /**
- * Reads what a record says about the connection between a leader and a learner. `ownAddress` is the one in
- * the writer's thread name.
+ * Reads what a record says about the connection between a leader and a learner. `ownAddress` is the address
+ * of the server that logged it, taken from its thread name.
  */
 export function linkEventOf(record: LogRecord, ownAddress: string | undefined): LinkEvent | undefined {
   const { kind, fields, message } = record;

@@ -5,9 +5,9 @@ import { probe, probeSpan } from './probe.ts';
 import type { ProbedHeaders } from './probedHeaders.ts';
 
 /**
- * Reads the records around a timestamp in a file that is not indexed. Their line numbers are NaN. It is as
- * exact as {@link probe}, and undefined if probing does not suit the file or the query. Rejects with the
- * signal's reason or an I/O error.
+ * Reads the records around a timestamp in a file that is not indexed, using {@link probe} to locate them. The
+ * result is only as exact as that, and its line numbers are NaN. Undefined if probing does not suit the file
+ * or the query. Rejects with the signal's reason or an I/O error.
  */
 export async function readAroundUnindexed(
   source: ByteSource,

@@ -1,8 +1,8 @@
 import type { HeaderFinder } from '../../log/format.ts';
 
 /**
- * The start of a header line, up to the end of its date. Another line with the same prefix has the same
- * timestamp, except for minutes and seconds.
+ * A template of a header line's start, up to the end of its date. For a line that matches it, only the
+ * minutes, seconds and fraction need parsing to get the timestamp.
  */
 export interface HeaderPrefix {
   /** Its length in bytes. */
@@ -12,7 +12,8 @@ export interface HeaderPrefix {
   /** A mask that is 255 for each byte that may be any digit, and otherwise 0. */
   readonly digitMask: Uint8Array;
   /**
-   * The length of a collector's own text before the date, up to the last time in it. 0 if there is none.
+   * The length of a log collector's prefix, up to the seconds of the last time before the record's own date.
+   * 0 if there is no such time.
    */
   readonly wrapperLength: number;
   /** The byte offsets of the minutes, the seconds and the fraction. */
@@ -35,8 +36,8 @@ const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
 const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?))?/;
 
 /**
- * Analyses the start of the header line `bytes[start, end)`. Undefined if its date is too far in, or its
- * timestamp does not follow from it.
+ * Analyses the start of the header line `bytes[start, end)`. Undefined if its date ends after
+ * {@link MAX_PREFIX_BYTES}, or if no minutes and seconds in that range determine `stamp`.
  */
 export function analyseHeaderPrefix(
   bytes: Uint8Array,

@@ -4,7 +4,7 @@ import type { LogRecord } from '../../log/record.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
 
-/** How many bytes of a header line are examined, and how far another one is searched for. */
+/** The maximum number of bytes that are read of a header line, or searched for a nearby one. */
 export const MAX_HEADER_BYTES = 16 << 10;
 
 /**

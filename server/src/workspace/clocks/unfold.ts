@@ -160,6 +160,7 @@ async function findTransition(
   return { line: steps.length === 1 ? only?.line : undefined, records };
 }
 
-/** The margin around the repeated hour, for a clock that was set back slightly late. */
+/** How far around the repeated hour the log is read, in case the clock was set back slightly late. */
 const MARGIN_MS = 60_000;
+/** How far outside the repeated hour a backward step may start or end. */
 const SLACK_MS = 2_000;

@@ -19,7 +19,8 @@ export interface EnsembleFiles {
 
 /**
  * Divides files among their ensembles, sorted by name. Returns an empty list if there is only one ensemble. A
- * file of no particular ensemble goes to all, unless it would be mistaken for a server's own.
+ * file that belongs to no particular ensemble is added to all of them. The exceptions are files that would be
+ * taken for a server's own, such as GC logs, transaction logs and configurations.
  */
 export async function splitFiles(
   logs: readonly LogFile[],
@@ -55,7 +56,10 @@ export async function splitFiles(
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Finds a file's ensemble by the nearest folder with server logs, else by a word in its path that only one ensemble has. */
+/**
+ * Returns a function that finds a file's ensemble. It uses the nearest folder with server logs, or else a
+ * word in the file's path that only one ensemble's paths have.
+ */
 function ownersAmong(
   ensembles: readonly Candidate[],
 ): (file: Pick<LogFile, 'uri' | 'path'>) => Candidate | undefined {
@@ -81,7 +85,9 @@ function ownersAmong(
   };
 }
 
-/** Returns the path of a file. Like a log's path, it leads through archives. */
+/**
+ * Returns the path of a file. For a file in an archive it includes the archive's path, as a log's path does.
+ */
 function pathOf(uri: string): string | undefined {
   const { file, inside } = parseBundleUri(uri) ?? { file: uri, inside: [] };
   return file.startsWith('file:///')

@@ -17,10 +17,11 @@ import { decodeText, readText } from '../../reading/text/decodeText.ts';
 /** A file that describes servers but is not a log. */
 export interface ClusterFile {
   readonly uri: string;
-  /** Absolute. It may lead through archives. */
+  /** The absolute path. For a file in an archive, it includes the path of the archive. */
   readonly path: string;
   readonly kind: 'zoo.cfg' | 'myid' | 'srvr' | 'mntr' | 'list';
   readonly facts: readonly LocatedFact[];
+  /** The servers in a file of kind `list`. Empty for other kinds. */
   readonly listed: readonly ListedServer[];
   /** Present for a configuration. */
   readonly config?: ZooCfg & { readonly text: string };
@@ -61,7 +62,10 @@ export async function clusterFilesAmong(
   return withoutBackups(files.filter((file) => file !== undefined));
 }
 
-/** Finds the server lists in the notes that quote these logs. Skips notes that are not on disk. */
+/**
+ * Finds the server lists in the Markdown notes that these logs were quoted from. Skips notes that are not on
+ * disk.
+ */
 export async function listsInNotes(logs: readonly LogFile[]): Promise<ClusterFile[]> {
   const uris = new Set(
     logs.flatMap(({ uri, quoted }) => (quoted && uri.startsWith('file:') ? fileOf(uri) : [])),
@@ -74,7 +78,7 @@ export async function listsInNotes(logs: readonly LogFile[]): Promise<ClusterFil
   return files.flat();
 }
 
-/** Configurations that ZooKeeper does not run with: backups, samples, and a reconfiguration that is only proposed. */
+/** Matches configurations that are not in use: backups, samples, and a proposed reconfiguration (`.next`). */
 const NOT_IN_USE = /(?:[._-](?:bak|backup|old|orig|next|tmp|rpmnew|rpmsave|dpkg-dist)|~|_sample\.cfg)$/i;
 
 function withoutBackups(files: readonly ClusterFile[]): ClusterFile[] {
@@ -132,8 +136,8 @@ export function clusterFile(uri: string, path: string, text: string): ClusterFil
 const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
 
 /**
- * Recognises a zoo.cfg by settings that only it has. A file with that name needs fewer, since it may be an
- * excerpt.
+ * Recognises a zoo.cfg by settings that only it has. A file named `zoo*.cfg` needs only one timing setting,
+ * since it may be an excerpt.
  */
 function isZooCfg(name: string, { servers, values }: ZooCfg): boolean {
   if (servers.length > 0 || (values.has('clientPort') && values.has('dataDir'))) return true;

@@ -67,7 +67,8 @@ function roleHistoryOf(
   name: string,
 ): { roleHistory: LogRoleHistory; log: LogFile; isFiltered: boolean } | undefined {
   const { first, last, unread } = facts;
-  // Roles cannot be followed through the gaps of an excerpt. A log at level WARN at least has every loss of the leader.
+  // An excerpt has gaps, so its role changes are dropped. Those of a log at level WARN are kept, because it
+  // still shows every loss of the leader.
   const isWarnLog = isAtLevelWarn(facts) && !log.quoted && writersOf(facts.facts).length < 2;
   const roleChanges = isFiltered(facts) && !isWarnLog ? [] : facts.roleChanges;
   if (first === undefined || last === undefined) return undefined;

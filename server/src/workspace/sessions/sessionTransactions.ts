@@ -21,9 +21,8 @@ export interface TransactionSpan {
 }
 
 /**
- * Returns the transactions that begin and end a session, merged across servers. A deposed leader briefly
- * continues and keeps transactions that no other server has. A transaction that others lack is therefore
- * marked as doubtful.
+ * Returns the transactions that begin and end a session, merged across servers. A deposed leader may log a
+ * few more transactions that no other server gets, so one that other servers lack is marked as doubtful.
  */
 export function committedSteps(
   logged: readonly LoggedStep[],

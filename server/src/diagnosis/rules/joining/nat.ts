@@ -3,7 +3,9 @@ import type { Server } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
 import { type PeerAddress, showAddress } from '../../../facts/peers/addresses.ts';
 
-/** Mentions NAT, which also explains why a peer is dialed at one address and listens on another. */
+/**
+ * Returns the caveat that NAT could also explain a peer that is dialed at one address but listens on another.
+ */
 export const natSentence = (): string => t('A blocked port behind NAT or a port mapping looks the same.');
 
 /** Asks the operator to rule out NAT before correcting an address. */

@@ -68,16 +68,18 @@ export interface PlaceholderType {
   readonly field?: string;
   /** An additional field that the first placeholder of this type in a message fills. */
   readonly firstField?: 'sessionId' | 'zxid' | 'address';
-  /** A further field that the same text fills. */
+  /** A second field that is computed from the same text, such as the epoch of a zxid. */
   readonly derived?: { readonly field: string; readonly read: (text: string) => FieldValue | undefined };
   /** Parses the value. Undefined if the text is not valid. */
   readonly read: (text: string) => FieldValue | undefined;
-  /** Parse the id in the text, for types that hold one. */
+  /** These parse the session id or the zxid in the text, for types that hold one. */
   readonly session?: (text: string) => bigint | undefined;
   readonly zxid?: (text: string) => bigint | undefined;
 }
 
-/** A 64-bit number in our canonical id form, which most logs already use. */
+/**
+ * A session id or zxid in canonical form: lower-case hex with `0x` and no leading zeros. Most logs use it.
+ */
 const CANONICAL = /^0x[1-9a-f][0-9a-f]{0,15}$/;
 
 const sessionType = (findEnd: FindEnd, prefix = ''): PlaceholderType => {

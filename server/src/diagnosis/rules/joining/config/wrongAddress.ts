@@ -105,8 +105,8 @@ const isListedElsewhere = ({ server, peer }: Dial, { ip, port }: PeerAddress, cl
   });
 
 /**
- * Detects swapped addresses. A vote is logged under the id that was dialed, but a leader votes for itself,
- * which shows who really answered.
+ * Detects swapped addresses. A vote is logged under the id whose address was dialed. A leader always votes
+ * for itself, so its vote shows which server really answered.
  */
 async function findSwappedAddresses(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
   const { server } = outage;

@@ -22,7 +22,8 @@ import type { Repair } from '../../../rule.ts';
 import { configEvidence, lastLineEvidence } from '../findingParts.ts';
 
 /**
- * A transfer must have lasted this share of initLimit. The limit also covers the steps before the transfer.
+ * The share of initLimit that a transfer must have lasted. It is below 1 because the limit also covers the
+ * steps before the transfer.
  */
 const MIN_SHARE_OF_LIMIT = 0.75;
 
