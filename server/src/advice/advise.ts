@@ -3,7 +3,10 @@ import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts'
 import { type Deployment, deploymentOf } from './deployment.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
-/** Builds the advice for some servers, in its JSON form. `stillOut` are servers known to be unavailable. */
+/**
+ * Builds the advice for some servers, as it appears in the JSON output. `stillOut` are the servers known to
+ * be unavailable.
+ */
 export async function advise(
   advice: Advice,
   servers: readonly Server[],

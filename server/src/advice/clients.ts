@@ -3,7 +3,7 @@ import { splitAddress } from '../facts/sessions/attempts.ts';
 import { hostArg, shell } from './shell.ts';
 import type { AdviceStep } from './step.ts';
 
-/** Asks a server for its role from the client's host. Every version allows `srvr` by default. */
+/** Returns the advice to send `srvr` from the client's host. Every version allows that command by default. */
 export function sendSrvrFromClient(address: string | undefined): AdviceStep {
   const { host, port } = splitAddress(address ?? '');
   return {

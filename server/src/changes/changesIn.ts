@@ -38,14 +38,14 @@ const ACTIVE_SINCE = /^\s*Active: active \(running\) since \w+ (.+?);/;
 export const isTranscript = (text: string): boolean =>
   text.split('\n').some((line) => PROMPT.test(line.trimEnd()));
 
-/** Finds the changes in a shell transcript whose time is known. */
+/** Finds the changes in a shell transcript. Those without a known time are left out. */
 export function changesInTranscript(text: string): NotedChange[] {
   const transcript = new TranscriptParser();
   const lines = text.split('\n');
   return [...lines.flatMap((line, index) => transcript.addLine(line.trimEnd(), index)), ...transcript.end()];
 }
 
-/** Finds the changes in Markdown notes and their shell blocks whose time is known. */
+/** Finds the changes in Markdown notes and their shell blocks. Those without a known time are left out. */
 export function changesIn(text: string): NotedChange[] {
   const found: NotedChange[] = [];
   let heading = '';
@@ -55,7 +55,8 @@ export function changesIn(text: string): NotedChange[] {
   const lines = text.split(/\r?\n/);
   /** How many changes were found above the heading. */
   let countAboveHeading = 0;
-  // Later commands of a long section are rarely what its heading is about.
+  // Only a section's first change gets its heading, because later commands are rarely what the heading is
+  // about.
   const add = (changes: readonly NotedChange[]): void => {
     for (const change of changes)
       found.push(
@@ -114,8 +115,8 @@ class TranscriptParser {
   #lastTime: NotedTime | undefined;
 
   /**
-   * Takes the next line, and returns the changes whose time is now known. `fallback` describes a time that
-   * has no command.
+   * Takes the next line, and returns the changes whose time is now known. `fallback` is the description to
+   * use if a time appears without any command.
    */
   addLine(line: string, index: number, fallback?: string): NotedChange[] {
     const [, host, hours, minutes, seconds, afterPrompt] = PROMPT.exec(line) ?? [];

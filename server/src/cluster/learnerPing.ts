@@ -3,9 +3,9 @@ import type { SessionTouch } from '../log/token.ts';
 const ENTRY_BYTES = 12;
 
 /**
- * Decodes the sessions that a learner reports in its reply to a ping: per session an 8-byte id and a 4-byte timeout in ms,
- * big-endian, without a count (Learner.ping, LearnerHandler PING, 3.4 to 3.9). `base64` is the payload as some
- * builds log it. Undefined when the text is not base64 of whole entries.
+ * Decodes the sessions that a learner reports in its reply to a ping. Each has an 8-byte id and a 4-byte
+ * timeout in ms, big-endian, and no count precedes them (Learner.ping, LearnerHandler PING, 3.4 to 3.9).
+ * `base64` is the payload as some builds log it. Undefined if it is not base64 of whole entries.
  */
 export function decodeLearnerPing(base64: string): SessionTouch[] | undefined {
   if (base64.length === 0 || base64.length % 4 !== 0 || !/^[A-Za-z0-9+/]+={0,2}$/.test(base64))

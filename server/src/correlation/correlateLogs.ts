@@ -115,7 +115,7 @@ export async function correlateLogs(
     snapshot.serverOfLog,
   );
   const gc = withoutIdleClients(verdicts, snapshot.ensembleIfBuilt, pivot.hit.uri);
-  // A log that was only probed is queried again once it has been indexed.
+  // Skip captures that are not indexed yet. The request is repeated once they are.
   const captures = datedLogs.filter(
     ({ log }) => !skippedArchives.has(log.uri) && !(query.provisional && isWorthProbing(log)),
   );
@@ -149,7 +149,9 @@ export async function correlateLogs(
   return withClockNotes(answer, datedLogs);
 }
 
-/** Finds the pauses that overlap the duration which the pivot reports. Empty if it reports none. */
+/**
+ * Finds the pauses that overlap a duration on the pivot's line, such as a slow fsync. Empty if it has none.
+ */
 function pausesOverlappingDuration(
   { hit, timeout, instant: to }: ResolvedPivot,
   gc: readonly GcVerdict[],

@@ -95,14 +95,14 @@ function elapsedMs(
   return elapsed >= 0 ? elapsed : distance;
 }
 
-/** Converts a record for the answer. */
+/** Converts a record to a {@link Hit}, with its time relative to the pivot. */
 export function hitOf(record: LogRecord, clock: Clock, pivot: Instant): Hit {
   const { line, endLine, byteOffset, level, kind, detail, message, fields } = record;
   const instant = clock.toInstant(record.stamp);
   const deltaMs = instant - pivot;
   const exception = fields['exception'];
   const text = truncate(typeof exception === 'string' ? `${message} · ${exception}` : message);
-  // A probe does not know the line.
+  // The line number is NaN if the record was found without an index.
   const hit: Hit = Number.isNaN(line)
     ? { byteOffset, instant, deltaMs, text }
     : { line, endLine, byteOffset, instant, deltaMs, text };

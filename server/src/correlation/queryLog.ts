@@ -86,8 +86,8 @@ const stampWindowOf = (
 const LARGE_BYTES = 8 << 20;
 
 /**
- * Whether a log is large and not indexed yet, and so worth probing. Probing a compressed log saves nothing,
- * since it must be decompressed anyway.
+ * Whether a log is worth probing: searching it by time without an index. That holds for a large log that is
+ * not indexed yet. A compressed log gains nothing, since it must be decompressed anyway.
  */
 export const isWorthProbing = (log: LogFile): boolean =>
   log.timeIndexIfBuilt !== undefined && !log.timeIndexIfBuilt() && !log.compressed && log.size >= LARGE_BYTES;

@@ -29,7 +29,10 @@ const RANKS: Readonly<Record<Certainty, number>> = { proven: 0, likely: 1, possi
 const rank = ({ isSymptom, certainty }: Finding | SessionFinding): number =>
   isSymptom ? 3 : RANKS[certainty];
 
-/** Asks every rule, and returns the findings best first: a cause before a symptom, then the most certain, then the earlier rule. */
+/**
+ * Runs every rule, and returns the findings best first. Causes come before symptoms, then certainty decides,
+ * then the order of the rules.
+ */
 async function askRules<Result extends Finding | SessionFinding>(
   question: (rule: Rule) => Promise<Result | undefined> | Result | undefined,
   bugScope?: SearchScope,
@@ -58,9 +61,9 @@ const hasSameRule = (all: readonly Diagnosed<Finding>[], { id }: Diagnosed<Findi
 const isProvenCause = ({ certainty, isSymptom }: Finding): boolean => certainty === 'proven' && !isSymptom;
 
 /**
- * Finds why a server stayed unavailable, best cause first. Each run of its process is diagnosed from the logs
- * up to the end of that run, so that a repair does not hide the fault. If the server is still unavailable,
- * the causes of its last run come first.
+ * Finds why a server stayed unavailable, best cause first. Each run of its process, from one start to the
+ * next, is diagnosed from the logs up to its end, so that a later repair does not hide the fault. If the
+ * server is still unavailable, the causes of its last run come first.
  */
 async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
   const causesIn = async (run: ServerOutage): Promise<Diagnosed<Finding>[]> =>
@@ -74,7 +77,8 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
   }
   const start = earlier.length > 0 && hasFailedToStart(outage) ? pendingStart(outage) : undefined;
   const lastRunCauses = start && (await causesIn({ ...outage, from: start.from }));
-  // The lines of an earlier run do not show that the last one has the fault too.
+  // Diagnosing the whole outage also finds the faults of earlier runs. They are outdated if the last run
+  // alone does not show them.
   const isOutdated = (finding: Diagnosed<Finding>): boolean =>
     lastRunCauses !== undefined && hasSameRule(earlier, finding) && !hasSameRule(lastRunCauses, finding);
   const latest = (await causesIn(outage)).filter((finding) => !isOutdated(finding));
@@ -181,7 +185,7 @@ export async function diagnoseDisruption(
   )[0] as Diagnosed<SessionFinding>;
 }
 
-/** Finds what is wrong without an outage, in time order. */
+/** Finds the problems that caused no outage, in time order. */
 export async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<ProblemFinding>[]> {
   const problems: Diagnosed<ProblemFinding>[] = [];
   for (const rule of rules)

@@ -13,8 +13,8 @@ import { formatMoment } from '../log/zone.ts';
 import type { Diagnosed, Finding, Repair } from './rule.ts';
 
 /**
- * Id prefixes of the faults that prevent joining altogether. A later join proves them fixed. A restart also
- * gets past a full heap or a slow sync, but those come back.
+ * Rule id prefixes of the faults that prevent joining altogether, so that a later join proves them fixed. A
+ * full heap or a slow sync is not listed, because it comes back after a restart.
  */
 const JOIN_BLOCKING_PREFIXES = [
   'auth/',
@@ -50,7 +50,9 @@ const READ_AT_START = /^(?:config-mismatch\/|duplicate-id\/|bind-address\/(?:loo
 export const formatServerTime = ({ logs }: Server, at: Instant): string =>
   formatMoment(at, logs[0]?.clock.zone.name ?? 'UTC');
 
-/** Marks a finding as repaired if the logs show that. `run` is the part of the outage in which it was found. */
+/**
+ * Marks a finding as repaired if the logs show that. `run` is the part of the outage in which it was found.
+ */
 export function withRepair(
   finding: Diagnosed<Finding>,
   run: ServerOutage,
@@ -58,7 +60,7 @@ export function withRepair(
   cluster: Cluster,
 ): Diagnosed<Finding> {
   if (finding.repair || finding.isSymptom) return finding;
-  // A later start that fails may not get as far as the earlier fault, so it proves no repair.
+  // A later start may fail before it reaches the earlier fault, so it does not prove a repair.
   if (run.isEarlierRun && failsToStartNow(outage))
     return {
       ...finding,
@@ -111,8 +113,8 @@ function repairByJoining(
 }
 
 /**
- * Finds the repair of an earlier run's fault on a server that is still unavailable: its last run got past
- * that fault.
+ * Finds the repair of an earlier run's fault on a server that is still unavailable. The evidence is that its
+ * last run got past that fault.
  */
 function repairBeforeLastRun(
   { id }: Diagnosed<Finding>,

@@ -15,7 +15,10 @@ import { folderOwnerOf, isGeneric } from './genericFolder.ts';
 export interface Attachment extends AttachmentType {
   readonly uri: string;
   readonly name: string;
-  /** The nearest folder that may be a server's (`zk-1` in `zk-1/var/log`). Its path ends with a separator. */
+  /**
+   * The nearest folder that may be named after a server (`zk-1` in `zk-1/var/log`). Its path ends with a
+   * separator.
+   */
   readonly folder: { readonly path: string; readonly name: string } | undefined;
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
 }
@@ -25,7 +28,10 @@ export interface RawLine extends LineLocation {
   readonly text: string;
 }
 
-/** Describes a file that no log format accepted. */
+/**
+ * Describes a file that no log format accepted: why not, and whether it is an {@link Attachment}. `isDated`
+ * means that it can be read as another program's log with timestamps.
+ */
 export function describeForeign(
   { path, ...file }: Pick<Attachment, 'uri' | 'read'> & { readonly path: string | undefined },
   head: FileHead,
@@ -50,7 +56,7 @@ export function describeForeign(
     };
   const { reason, isLog } = refusalOf(head, refusals);
   const isUnrecognised = !isPartialMatch && specificRefusalOf(head) === undefined;
-  // Another program's log is usable as long as it has dates.
+  // Another program's log is usable if it has dates, so it is not reported as an unread log.
   const looksLikeLog = isDated && isUnrecognised ? false : isLog;
   return {
     reason,

@@ -12,7 +12,10 @@ export interface AttachmentLines {
   readonly isTruncated: boolean;
 }
 
-/** For a larger file, only the end is read, or only the lines that contain a needle. */
+/**
+ * In a file larger than this, only the end is read, or only the lines with one of its format's search texts
+ * (needles).
+ */
 const MAX_BYTES = 4 << 20;
 /** How many matching lines are kept. */
 const MAX_MATCHES = 10_000;
@@ -21,7 +24,10 @@ const LF = 0x0a;
 
 type NumberedLine = Pick<RawLine, 'line' | 'text'>;
 
-/** Reads the lines that an attachment's format asks for, as the program printed them. Rejects with an I/O error. */
+/**
+ * Reads the lines of an attachment that its format needs, without colour codes or margins. Rejects with an
+ * I/O error.
+ */
 export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Promise<AttachmentLines> {
   const format = ATTACHMENT_FORMATS[kind];
   const toRawLine = ({ line, text }: NumberedLine): RawLine => ({

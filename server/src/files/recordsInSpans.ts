@@ -7,7 +7,7 @@ import { recordsBetween } from '../reading/records/recordsBetween.ts';
 import { blockAt } from './blockCache.ts';
 import type { LogFile } from './logFile.ts';
 
-/** In order, without overlaps. */
+/** Time ranges, sorted and without overlaps. */
 type TimeRanges = readonly { readonly from: Stamp; readonly to: Stamp }[];
 
 const overlaps = (spans: TimeRanges, min: number, max: number): boolean =>

@@ -6,8 +6,9 @@ import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 
 /**
- * Searches some blocks of a log, given in file order, in the same way as the scan. Returns one table for each
- * run of adjacent blocks. Rejects with the signal's reason or an I/O error.
+ * Searches some blocks of a log for catalogue messages, like the scan of a whole log does. `blocks` must be
+ * in file order. Returns one table for each run of adjacent blocks. Rejects with the signal's reason or an
+ * I/O error.
  */
 export async function searchBlocks(
   log: LogFile,

@@ -66,8 +66,8 @@ const wholeBlocks = (blocks: readonly number[], { offsets }: TimeIndex): BlockRa
   blocks.map((block) => ({ block, from: offsets[block] ?? 0, to: offsets[block + 1] ?? 0 }));
 
 /**
- * Returns the non-overlapping ranges to read for these cells. Each starts at a block, so that its line number
- * is known.
+ * Returns the non-overlapping byte ranges that cover some cells, the fixed-size parts of a file in the id
+ * index. Each range starts at a block, so that its line number is known.
  */
 function rangesOf(cells: readonly number[], { offsets, count }: TimeIndex, size: number): BlockRange[] {
   const ranges: { block: number; from: number; to: number }[] = [];

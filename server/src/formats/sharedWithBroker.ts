@@ -22,7 +22,9 @@ const MIN_LINES = 2;
 /** Whether a file starts with a line in the layout that Kafka's scripts configure. */
 export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEADER.test(lines[0] ?? '');
 
-/** Splits a broker's log that also has the lines of a ZooKeeper server. Undefined for any other file. */
+/**
+ * Splits a Kafka log that also has a ZooKeeper server's lines into two logs. Undefined for any other file.
+ */
 export function splitKafkaLog(head: FileHead): Recognised | undefined {
   const serverLines = head.lines.filter((line) => KAFKA_HEADER.test(line) && SERVER_LOGGER.test(line));
   if (serverLines.length < MIN_LINES) return undefined;

@@ -9,7 +9,8 @@ import { ownLinesOnly } from './ownLinesOnly.ts';
 export type SourceLog = Pick<LogPart, 'name' | 'recognition' | 'isOwn'>;
 
 /**
- * Recognises a file from the logs of its sources, each from a different server. Undefined if there are none.
+ * Combines the logs of a file's sources, each from a different server, into one recognition. Undefined if
+ * there are none.
  */
 export function recogniseSources(
   logs: readonly SourceLog[],

@@ -48,13 +48,19 @@ export function activityOf({ first, last, unread, facts, roleChanges }: LogSumma
   };
 }
 
-/** One process prints its wildcard address in several ways. */
+/**
+ * Matches a wildcard host such as `0.0.0.0` or `[::]`. It is removed because one process prints it in several
+ * ways.
+ */
 const ANY_HOST = /^[[\]0:.]+(?=:\d+$)/;
 
 export const overlap = (a: Activity, b: Activity): boolean =>
   Math.min(a.to, b.to) - Math.max(a.from, b.from) >= MIN_OVERLAP_MS;
 
-/** Whether two logs have a role change in common, even if one was exported in another time zone or without milliseconds. */
+/**
+ * Whether two logs are copies, because they have a role change in common. One may have been exported in
+ * another time zone or without milliseconds.
+ */
 export function isCopy(a: Activity, b: Activity): boolean {
   const unit = [a, b].some(({ changes }) => changes.every((at) => at % 1000 === 0)) ? 1000 : 1;
   const isIn = (at: number, { changes }: Activity): boolean =>
@@ -80,7 +86,8 @@ export function ranConcurrently(a: Activity, b: Activity): boolean {
   if (Math.max(a.lastStart, b.lastStart) <= to && areOnDifferentHosts(a, b)) return true;
   const hasChanges = ({ changes }: Activity): boolean => changes.some((at) => at >= from && at <= to);
   const isSameHost = a.hostValues[0]?.some((host) => b.hostValues[0]?.includes(host)) === true;
-  // A log that has a start has every role change after it.
+  // One process would write the same role changes to both logs. A log is known to be complete here if it has
+  // role changes in the overlap, or a start before it.
   const lacksChanges = (log: Activity, other: Activity): boolean =>
     hasChanges(other) &&
     (hasChanges(log) || (log.changes.length > 0 && Number.isFinite(log.lastStart) && log.lastStart <= from));

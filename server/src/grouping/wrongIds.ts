@@ -3,8 +3,8 @@ import { activitiesOf, type Group, idOf, valuesOf } from './groups.ts';
 import { ranConcurrently } from './activity.ts';
 
 /**
- * Finds the real id of each server that also ran with another server's id. In a crash loop, a wrong myid soon
- * becomes the most frequent one in its logs.
+ * Sets `realId` for each server that also ran with another server's id. The most frequent id cannot be
+ * trusted, because in a crash loop a wrong myid soon outnumbers the right one.
  */
 export function correctWrongIds(groups: readonly Group[]): void {
   const byId = listsBy(groups, idOf);

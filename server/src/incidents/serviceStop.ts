@@ -24,7 +24,8 @@ export function backdateToServiceStop(group: OutageGroup, cluster: Cluster): Out
       .filter(({ isOwnFault }) => isOwnFault)
       .map((outage) => [outage, backdate(outage, -Infinity)]),
   );
-  // Effects are not moved before the first fault. Their last ping may precede it by up to one interval.
+  // Outages caused by another server are not moved before the first fault, although their last ping may
+  // precede it by up to one interval.
   const faultAt = [...backdatedFaults.values()].reduce<number>(
     (first, { from }) => Math.min(first, from),
     Infinity,

@@ -93,7 +93,7 @@ export async function documentInLog(
   if (!source || (line === undefined && documents.all.get(uri)?.languageId === 'markdown')) return undefined;
   const slice = parseSliceUri(uri);
   const catalogued = await workspace.catalogue.find(slice?.source ?? uri);
-  // Nor are they answered for another program's log, which counts only in requests about a line.
+  // Nor are they answered for the log of a program other than ZooKeeper.
   const file = line === undefined ? catalogued : orGenericLog(catalogued);
   if (!isLog(file)) return undefined;
   if (file.quoted) return excerptAt(file, source, line ?? 0);
@@ -101,7 +101,7 @@ export async function documentInLog(
   return { uri, source, log, dialect: dialectFor(log, slice) };
 }
 
-/** Returns the log that is quoted on a line of Markdown notes. */
+/** Returns the log excerpt that contains a line of a Markdown document. All other lines read as empty. */
 async function excerptAt(notes: LogFile, { lineCount }: LineSource, line: number): Promise<DocumentInLog> {
   const log = await partAt(notes, line);
   const lines = (from: number, to: number): string[] =>
@@ -109,7 +109,7 @@ async function excerptAt(notes: LogFile, { lineCount }: LineSource, line: number
   return { uri: notes.uri, source: { lineCount, lines }, log, dialect: log.dialect };
 }
 
-/** How long a request waits for the logs' clocks if its own log needs them, such as one with only uptimes. */
+/** How long a request waits for the other logs' clocks if its own log has only JVM uptimes and no dates. */
 const CLOCK_WAIT_MS = 500;
 /** The wait for a log that has dates of its own. The other logs can only refine its time zone. */
 const SHORT_CLOCK_WAIT_MS = 20;

@@ -4,7 +4,7 @@ import { FrameReader } from './frames.ts';
 import type { PacketIndex } from './packetIndex.ts';
 import { Segment } from './segment.ts';
 
-/** A TCP segment of a capture. The next one overwrites it. */
+/** A TCP segment of a capture. The object is reused for the next segment, so it must not be kept. */
 export interface CapturedSegment {
   readonly block: number;
   readonly frame: FrameReader;

@@ -3,8 +3,8 @@ import { blockOfPacket } from './packetIndex.ts';
 import type { PacketPrinter } from './packetPrinter.ts';
 
 /**
- * A capture as text with one line per packet, printed block by block on demand. Reading rejects as
- * {@link PacketPrinter.print} does.
+ * A packet capture as text with one line per packet, generated block by block on demand. `read` rejects with
+ * the errors of {@link PacketPrinter.print}.
  */
 export class PacketText implements ByteSource {
   readonly size: number;

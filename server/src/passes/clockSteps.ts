@@ -11,14 +11,21 @@ export interface StepBack {
   readonly to: Stamp;
 }
 
-/** Threads log slightly out of order, and one that was held up by a pause logs late. Neither is a step. */
+/**
+ * The smallest backward jump that can be a clock step. Threads log slightly out of order, and one that was
+ * held up by a pause logs late.
+ */
 export const MIN_SETBACK_MS = 1_000;
 /** Timestamps have caught up with those before a drop when they are this close to them. */
 const CAUGHT_UP_MS = 100;
 /** How many records must follow a step before the timestamps catch up. Fewer may just be late records. */
 const MIN_RECORDS = 4;
-/** The time that those records must span. Records held up by a pause all have the same timestamp. */
+/** The minimum time that those records must span. Records held up by a pause all have the same timestamp. */
 const MIN_SPREAD_MS = 500;
+/**
+ * Once the records after a drop span this long, it is accepted as a step without waiting for them to catch
+ * up.
+ */
 const ENOUGH_SPREAD_MS = 5_000;
 /** How many of the newest steps are kept. */
 const MAX_STEPS = 1_000;
@@ -29,13 +36,14 @@ export class StepSearch {
   #max = -Infinity;
   /** The timestamp of a drop that is not yet confirmed as a step. NaN if there is none. */
   #dropTo = NaN;
+  /** The position of that drop, the number of records since, and the latest timestamp among them. */
   #line = 0;
   #byteOffset = 0;
   #count = 0;
   #highest = 0;
 
   add(at: number, line: number, byteOffset: number): void {
-    // Only NaN differs from itself.
+    // No drop is pending: only NaN differs from itself.
     if (this.#dropTo !== this.#dropTo) {
       if (at < this.#max - MIN_SETBACK_MS) this.#beginDrop(at, line, byteOffset);
       else if (at > this.#max) this.#max = at;

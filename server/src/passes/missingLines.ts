@@ -6,8 +6,8 @@ const MAX_SHUTDOWN_MS = 10_000;
 const HEAD_BYTES = 64 << 10;
 
 /**
- * Detects that a log was filtered, from grep's separators or role changes that ZooKeeper never logs in this
- * order. Takes records in file order.
+ * Detects that lines were filtered out of a log. The signs are grep's `--` separators, and role changes in an
+ * order that ZooKeeper never logs. It must receive the records in file order.
  */
 export class MissingLineDetector {
   #losses = 0;
@@ -16,12 +16,12 @@ export class MissingLineDetector {
   #hasOtherLines = false;
   #hasLeaderLines = false;
   #becameLeader = false;
-  /** The time of a loss of the leader that no role change has followed yet. */
+  /** When the server lost its leader, if no role change has followed yet. Otherwise NaN. */
   #lostAt = NaN;
   /** The first bytes of the file. */
   #head = '';
 
-  /** Passes through the first chunks of a file, and keeps their first bytes. */
+  /** Yields the chunks unchanged, and keeps the start of the file to look for grep's separators. */
   async *watchHead(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       if (this.#head.length < HEAD_BYTES) this.#head += Buffer.from(chunk).toString('latin1');
@@ -45,7 +45,7 @@ export class MissingLineDetector {
       this.#joins++;
   }
 
-  /** Starts a range that does not continue the previous one. */
+  /** Marks a gap in the input: the next record does not directly follow the previous one. */
   skip(): void {
     this.#lostAt = NaN;
   }
@@ -66,7 +66,10 @@ export class MissingLineDetector {
     return this.lacksJoins || (this.#joins === 0 && (this.#lacksLooking || isMixed));
   }
 
-  /** As in the output of `grep -E 'LOOKING|FOLLOWING|LEADING'`, which does not show when a server began to serve. */
+  /**
+   * Whether the log has only role changes, like the output of `grep -E 'LOOKING|FOLLOWING|LEADING'`. Such a
+   * log does not show when the server began to serve.
+   */
   get hasOnlyRoleLines(): boolean {
     return !this.#hasOtherLines;
   }

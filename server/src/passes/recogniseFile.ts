@@ -27,14 +27,17 @@ export interface RecognisedFile {
 }
 
 /**
- * Up to this size, all lines are searched for further logs. In a larger file, only some windows are searched.
+ * Up to this size, a whole file is searched for further logs. A larger one is only sampled in a few windows.
  */
 const SMALL_BYTES = 4 << 20;
-/** Up to this size, a compressed file from a log collector is decompressed to find all of its sources. */
+/**
+ * Up to this size, a compressed file from a log collector is decompressed to find all of its sources, such as
+ * containers.
+ */
 const MAX_DECOMPRESSED_BYTES = 256 << 20;
 const WINDOW_BYTES = 16 << 10;
 const WINDOWS = 8;
-/** The total number of windows that are read, if they show different sources. */
+/** The limit on all windows, including those added between windows that show different sources. */
 const MAX_WINDOWS = 256;
 /** How many lines of another format are enough to recognise it. */
 const MAX_MARKED_LINES = 30;
@@ -72,7 +75,10 @@ const recogniseHead = (head: FileHead): RecognisedFile => ({ head, verdict: verd
 const queueYielder = new Yielder();
 let queueTail: Promise<unknown> = Promise.resolve();
 
-/** Recognises one file after the other. Many are opened at once, and together they would delay a hover. */
+/**
+ * Recognises files one at a time. Many are opened at once, and together they would delay requests such as a
+ * hover.
+ */
 function recogniseQueued(head: FileHead): Promise<RecognisedFile> {
   const file = queueTail.then(() => queueYielder.yieldIfDue()).then(() => recogniseHead(head));
   queueTail = file.catch(() => undefined);
@@ -131,7 +137,7 @@ async function findLaterLog(head: FileHead, source: ByteSource): Promise<Recogni
     if (!marks.some((mark) => bytes.includes(mark))) continue;
     const file = recogniseHead({ ...head, lines: linesOf(bytes) });
     const recognition = recognitionOf(file);
-    // Without sources, a log that does not extend to the end is only quoted.
+    // If the lines name no source, the log must reach the end of the file. Otherwise the file only quotes it.
     const isLast = from + WINDOW_BYTES >= source.size;
     if (recognition?.sourceOf ?? (recognition && isLast && isMostlyScriptOutput(head))) return file;
     if (++tries === MAX_TRIES) break;
@@ -187,7 +193,7 @@ async function linesOfSources(source: ByteSource, sample: SourceSampler): Promis
   return sample.lines;
 }
 
-/** Some lines from a byte on, and the names of their sources. */
+/** A sampled window: its byte offset, and the sorted names of the sources in it. */
 interface LineSample {
   readonly from: number;
   readonly sources: string;

@@ -15,6 +15,9 @@ import {
  */
 const MAX_SESSIONS = 250_000;
 const MAX_STEPS = 1_000_000;
+/**
+ * The limit on `TenureMark`s: lines logged just before or after a server read the clock for new session ids.
+ */
 const MAX_MARKS = 20_000;
 /** How many sessions are sorted between yields. */
 const SESSIONS_PER_YIELD = 4_000;
@@ -111,7 +114,7 @@ export class SessionTableBuilder {
     columns.stamp.set(row, when);
   }
 
-  /** Sorts what was collected by id. Yields on the way. */
+  /** Returns the collected sessions as columns, sorted by id. Yields to the event loop regularly. */
   async finish(): Promise<SessionColumns> {
     const unsortedIds = new BigUint64Array(this.#rows.size);
     let count = 0;
@@ -135,7 +138,7 @@ export class SessionTableBuilder {
     });
     const ends = [select(this.#first), select(this.#last)] as const;
     await yieldToOthers();
-    // Steps by session, in file order within one.
+    // A counting sort groups the steps by session, and keeps each session's steps in file order.
     const starts = new Uint32Array(ids.length + 1);
     for (let step = 0; step < this.#stepCount; step++) {
       const position = positionOfRow[this.#steps.row.get(step)] ?? 0;

@@ -35,11 +35,11 @@ export interface ClusterHistoryEntry {
   ended?: 'down' | 'gave-up' | 'left';
   /** Without a leader: the voters that were unavailable at some point in this period. */
   out: ServerName[];
-  /** `Leader: server 7`, `No quorum`. */
+  /** The label to display, such as `Leader: server 7` or `No quorum`. */
   title: string;
-  /** `epoch 1 · 3 to 5 of 5 available · until it lost its followers`. */
+  /** The text after the label: `epoch 1 · 3 to 5 of 5 available · until it lost its followers`. */
   details: string;
-  /** The record that shows best how it began. */
+  /** The record that best shows how the period began. */
   at?: RecordLocation;
   /** The UTC offset of the time zone at `from`, in minutes. */
   zoneOffsetMinutes: number;

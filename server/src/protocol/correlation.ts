@@ -29,7 +29,7 @@ export interface CorrelateOptions {
   /** The maximum number of hits per log. Default: 20. */
   maxPerLog?: number;
   /**
-   * Whether an unindexed log may answer immediately from a probe while it is read. See
+   * Whether a log that is still being indexed may give a quick, preliminary result. See
    * {@link LogHits.provisional}.
    */
   provisional?: boolean;
@@ -78,8 +78,8 @@ export interface Correlation {
    */
   highlights?: Highlight[];
   /**
-   * Up to five of the most important lines, including the cause, in time order. Their times are on corrected
-   * clocks.
+   * Up to five of the most important lines, including the cause, in time order. Their times are corrected for
+   * clock errors.
    */
   keyLines?: KeyLine[];
   /**
@@ -191,7 +191,10 @@ export interface GcVerdict {
   verdict: 'paused' | 'none' | 'unknown';
   /** The text shown after the server's name: `no pause over 50 ms in the 10 s before`. */
   words: string;
-  /** The text based on the GC logs alone. Present if a freeze or a quiet server log changed `words`. */
+  /**
+   * The text based on the GC logs alone. Present if `words` differs, because the server froze or logged too
+   * little to rule that out.
+   */
   gcWords?: string;
   /** The pauses over 50 ms, in time order. Their number is limited. */
   pauses: Pause[];
@@ -221,7 +224,7 @@ export interface PivotHit extends Hit {
   zone: LogTimeZone;
   /** How far its server's clock is ahead, in ms. Already subtracted from its instant. */
   offsetMs?: number;
-  /** As {@link LogHits.clockAheadMs}. */
+  /** See {@link LogHits.clockAheadMs}. */
   clockAheadMs?: number;
   /** Present if its log has no milliseconds: the line was written up to this long after its instant. */
   resolutionMs?: number;
@@ -299,8 +302,8 @@ export interface LogHits {
   /** The number of records in the window that are not in {@link hits}. */
   more: number;
   /**
-   * Present if the log was only probed. Its hits then have no line numbers, and records may be missing where
-   * its clock was set back. `logLens/settled` signals when the log has been read.
+   * Present if the log was searched without an index. Its hits then have no line numbers, and records may be
+   * missing where its clock was set back. `logLens/settled` signals when the log has been read.
    */
   provisional?: true;
 }

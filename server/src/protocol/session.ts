@@ -2,7 +2,7 @@ import type { IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
 
 export interface SessionParams {
-  /** In any form ZooKeeper prints. */
+  /** The session id, in any form that ZooKeeper prints. */
   id: string;
 }
 
@@ -23,22 +23,22 @@ export interface SessionAnswer {
   hash: number;
   /** The history of the session. Absent if no log was read, or none mentions sessions. */
   logs?: SessionInLogs;
-  /** The application that owns it, as far as the logs show. `log` is a URI. */
+  /** The application that owns the session, as far as the logs show. `log` is a URI. */
   client?: { name?: string; address?: string; log?: string; library?: string };
   timeout?: { requestedMs?: number; negotiatedMs: number };
   /**
-   * In time order. Absent if the logs were not analysed, because there are none or too many for an editor's
-   * request.
+   * The session's disruptions, in time order. Absent if the logs were not analysed, because there are none or
+   * they are too large for an editor's request.
    */
   disruptions?: SessionDisruption[];
   /** Present if `disruptions` has only the latest: how many came before them, and when. */
   earlierDisruptions?: { count: number; from: number; to: number; atLeast?: true };
 }
 
-/** `refused`: the client did not get a connection again before its log ends. */
+/** How a disruption ended. `refused` means that the client had not reconnected when its log ends. */
 export type SessionOutcome = 'survived' | 'expired' | 'closed' | 'refused';
 
-/** A period in which a session had no working connection, or its end. */
+/** A period in which a session had no working connection, or the end of the session. */
 export interface SessionDisruption {
   from: number;
   to: number;
@@ -65,7 +65,7 @@ export interface SessionInLogs {
    * Sentences about data that was not searched, because of a limit or a damaged file. `notes` repeats them.
    */
   omissions?: string[];
-  /** The server that created it. Absent if no log or configuration has a server with that id. */
+  /** The server that created the session. Absent if no log or configuration has a server with that id. */
   mintedBy?: { name: string; myid?: number; addresses: string[]; logs: string[] };
   /** Why there is no `roleStart`, as a sentence without its full stop. */
   noRoleStart?: string;
@@ -100,15 +100,16 @@ export interface SessionStep extends SessionLocation {
   /**
    * `created`, `established`, `requested`, `renewing`, `upgraded`, `moved`, `refused`, `password-wrong`,
    * `expired`, `ended`, `closing`, `closed-by-server`, `expired-by-force`, `client-left` or `disconnected`.
+   * Transaction logs add `creation-committed`, `close-committed` and `expiry-committed`.
    */
   kind: string;
   /** The text to display: `moved to server 8`. */
   words: string;
-  /** Milliseconds. */
+  /** The session timeout in ms, if the line has it. */
   timeoutMs?: number;
   /** The number of lines that record it. */
   times: number;
-  /** For an expiry that did not or may not have taken effect: the reason. */
+  /** Set for an expiry that did not take effect (`certain`), or may not have. `words` gives the reason. */
   doubt?: { certain: boolean; words: string };
 }
 
@@ -123,7 +124,7 @@ export interface SessionsParams {
 export interface SessionsAnswer {
   /** In the order of their ids. */
   sessions: ListedSession[];
-  /** How many more there are. */
+  /** The number of matching sessions beyond the limit. */
   more: number;
   /** Groups of ids that have the same Java `Long.hashCode`. */
   collisions: { hash: number; ids: string[] }[];

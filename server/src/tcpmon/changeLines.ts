@@ -10,7 +10,10 @@ import { TextBuffer } from './textBuffer.ts';
  */
 const MAX_VALUE_BYTES = 512;
 
-/** Collects the lines of a block that may show a change, and counts the others. */
+/**
+ * Collects the lines of a block that may show a changed value. The other lines are only counted, so that line
+ * numbers and offsets stay correct.
+ */
 export class ChangeLines {
   readonly text = new TextBuffer(1 << 12);
   readonly #dialect: Dialect;
@@ -26,7 +29,7 @@ export class ChangeLines {
     this.#dialect = dialect;
   }
 
-  /** Whether a line may show a change, for each label of a value, such as ` State=`. */
+  /** Returns, for each field label such as ` State=`, whether a line with that field may show a change. */
   mayShowChange(labels: readonly Uint8Array[]): readonly boolean[] {
     const byLabels = answersByDialect(this.#dialect);
     let answers = byLabels.get(labels);
@@ -69,7 +72,7 @@ export class ChangeLines {
     return this.#dialect.mayMatter?.(bytes, start, end) ?? true;
   }
 
-  /** Bytes of all lines, skipped ones included. */
+  /** The size of all lines in bytes, including the skipped ones. */
   get size(): number {
     return this.#bytes;
   }

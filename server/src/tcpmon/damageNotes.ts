@@ -1,7 +1,10 @@
 /** How many damaged sections are described individually. */
 const MAX_DESCRIBED = 4;
 
-/** Describes the damage in a data file, in notes to be shown after the file's name. */
+/**
+ * Describes the damage in a tcpmon data file, in notes shown after the file's name. The notes call a frame (a
+ * header and a body) a "record".
+ */
 export class DamageNotes {
   readonly #notes: string[] = [];
   #omittedCount = 0;

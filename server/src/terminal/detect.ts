@@ -51,7 +51,7 @@ async function detectPath(path: string, settings: Settings): Promise<Detection[]
   return (mayBeExport ? await detectExported(path, settings) : undefined) ?? [detection];
 }
 
-/** Adds a note on how a log of another program is used. */
+/** Adds a note if the file is used only as evidence for incidents, as dmesg output is. */
 async function withPurposeNote(detection: Detection): Promise<Detection> {
   const { file, dialect, notes = [] } = detection;
   const log = dialect === null || isStream(file) ? undefined : await openLogFile(pathToFileURL(file).href);

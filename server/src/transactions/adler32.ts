@@ -10,7 +10,7 @@ export function adler32(bytes: Uint8Array, from: number, to: number): number {
   let sumOfSums = 0;
   for (let at = from; at < to;) {
     const stop = Math.min(at + MAX_RUN_BYTES, to);
-    // Four bytes at once take half the time, because single steps each wait for the previous one.
+    // Summing four bytes per step halves the time, because each step has to wait for the previous one.
     for (; at + 4 <= stop; at += 4) {
       const a = bytes[at] ?? 0;
       const b = bytes[at + 1] ?? 0;
@@ -31,7 +31,10 @@ export function adler32(bytes: Uint8Array, from: number, to: number): number {
 
 let kernel: Kernel | undefined;
 
-/** Returns a faster {@link adler32} for many short ranges of these bytes. It is valid until the next call. */
+/**
+ * Returns a WebAssembly version of {@link adler32} for many short ranges of `buffer`. It is valid until the
+ * next call.
+ */
 export function fastAdler32For(buffer: Uint8Array): typeof adler32 {
   if (buffer.length > CHUNK_BYTES) return adler32;
   (kernel ??= new Kernel()).chunk.set(buffer);

@@ -172,7 +172,7 @@ function usedBytes(bits: BitReader): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-/** Reads which table codes each group of symbols; undefined when it is damaged. */
+/** Reads which Huffman table each group of symbols uses. Undefined if the data is damaged. */
 function selectorsOf(bits: BitReader, tables: number): Uint8Array | undefined {
   const selectors = new Uint8Array(bits.read(15));
   const mtfList = Uint8Array.from({ length: tables }, (_, table) => table);
@@ -187,7 +187,7 @@ function selectorsOf(bits: BitReader, tables: number): Uint8Array | undefined {
   return selectors;
 }
 
-/** Reads how many bits the code of each symbol has; undefined when it is damaged. */
+/** Reads the code length of each symbol. Undefined if the data is damaged. */
 function lengthsOf(bits: BitReader, symbols: number): Uint8Array | undefined {
   const lengths = new Uint8Array(symbols);
   let length = bits.read(5);

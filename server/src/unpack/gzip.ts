@@ -6,15 +6,15 @@ import { BufferedReader } from './bufferedReader.ts';
 import { inflate } from './inflate.ts';
 import { Damaged, isZeros } from './limits.ts';
 
-/** The usual upper bound of a member's header size, and the maximum that is searched. */
+/** How many bytes are read for a member's header at first, and how many if it is longer than that. */
 const USUAL_HEADER_BYTES = 4 << 10;
 const MAX_HEADER_BYTES = 256 << 10;
 /** The size of a member's trailer: its checksum and its size. */
 const TRAILER_BYTES = 8;
 
 /**
- * Decompresses all members of gzip data (RFC 1952). Throws {@link Damaged} after all decodable data,
- * including members with a wrong checksum. Rejects with an I/O error.
+ * Decompresses all members of gzip data (RFC 1952). If the data is damaged, it first yields all that it can
+ * decode, even members with a wrong checksum, and then throws {@link Damaged}. Rejects with an I/O error.
  */
 export async function* unpackGzip(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source, undefined, USUAL_HEADER_BYTES);
@@ -53,12 +53,16 @@ async function checkTrailingBytes(source: ByteSource, from: number): Promise<voi
   throw new Damaged(t('{0} bytes of trailing garbage after the {1} data', source.size - from, 'gzip'));
 }
 
+// Bits of the header's flag byte.
 const CRC = 2;
 const EXTRA = 4;
 const NAME = 8;
 const COMMENT = 16;
 
-/** Counts the bytes of a member's header (RFC 1952, 2.3); undefined where none begins. */
+/**
+ * Returns the size of a member's header (RFC 1952, 2.3). Undefined if `bytes` do not start with a whole
+ * header.
+ */
 function headerSizeOf(bytes: Uint8Array): number | undefined {
   const [first, second, method, flags = 0] = bytes;
   if (first !== 0x1f || second !== 0x8b || method !== 8) return undefined;

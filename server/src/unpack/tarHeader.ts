@@ -1,7 +1,7 @@
 import { decodeName } from '../reading/text/codePage.ts';
 import { isZeros } from './limits.ts';
 
-/** Bytes of a header; data is padded to a multiple of it. */
+/** The size of a header in bytes. File data is padded to a multiple of it. */
 export const TAR_BLOCK = 512;
 
 /** A single tar header (POSIX.1-2017, pax, "ustar Interchange Format"). */
@@ -26,7 +26,7 @@ export function tarHeaderIn(block: Uint8Array): TarHeader | 'zeros' | undefined 
   const type = String.fromCharCode(block[156] || 0x30);
   return {
     name: folder === '' ? name : `${folder}/${name}`,
-    // Old programs mark a folder by its name alone.
+    // Old tar programs mark a folder only by a slash at the end of its name.
     type: type === '0' && name.endsWith('/') ? '5' : type,
     size: tarNumber(block.subarray(124, 136)),
   };
@@ -43,7 +43,7 @@ export function hasTarChecksum(block: Uint8Array): boolean {
   return tarNumber(block.subarray(148, 156)) === sum;
 }
 
-/** Reads an octal number, or a binary one where the highest bit is set. */
+/** Reads a numeric field: octal text, or big-endian binary if the highest bit is set. */
 export function tarNumber(bytes: Uint8Array): number {
   if (((bytes[0] ?? 0) & 0x80) !== 0)
     return bytes.reduce((sum, byte, index) => 256 * sum + (index === 0 ? byte & 0x7f : byte), 0);
@@ -57,7 +57,10 @@ export function textOf(bytes: Uint8Array): string {
   return decodeName(text) ?? Buffer.from(text).toString();
 }
 
-/** Reads the records of a PAX header: `27 path=logs/zookeeper.log` and a line feed, the length first. */
+/**
+ * Reads the records of a PAX header. Each is a line that starts with its length:
+ * `27 path=logs/zookeeper.log`.
+ */
 export function paxRecords(bytes: Uint8Array): Readonly<Record<string, string>> {
   const records: Record<string, string> = {};
   for (let at = 0; at < bytes.length;) {

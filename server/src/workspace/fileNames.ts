@@ -32,7 +32,10 @@ export class FileNames {
   }
 }
 
-/** Whether two paths, absolute or relative to `base`, name the same file. Windows ignores case, and VS Code writes drive letters in lower case. */
+/**
+ * Whether two paths, absolute or relative to `base`, name the same file. Windows ignores case, and VS Code
+ * writes drive letters in lower case.
+ */
 export const isSamePath = (base: string, a: string, b: string, path = nodePath): boolean =>
   path.relative(path.resolve(base, a), path.resolve(base, b)) === '';
 

@@ -23,7 +23,7 @@ const { Collapsed, Expanded, None } = vscode.TreeItemCollapsibleState;
 /** Groups with more rows than this start collapsed. */
 const MAX_EXPANDED_ROWS = 12;
 
-/** Builds the tree item for a row of the view of the servers. */
+/** Builds the tree item for a row of the Nodes view. */
 export function treeItem(branch: NodeBranch): vscode.TreeItem {
   switch (branch.kind) {
     case 'ensemble': {

@@ -10,7 +10,7 @@ import { treeItem } from './items.ts';
 
 export const NODES_VIEW = 'logLens.nodesView';
 
-/** The view of the servers of the cluster, as the logs describe them. */
+/** The Nodes view: a tree of the cluster's servers, as the logs describe them. */
 export type NodesView = AnswerTree<NodesAnswer, NodeBranch>;
 
 export const nodesView = (server: ServerProcess): NodesView =>

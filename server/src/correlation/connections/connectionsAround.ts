@@ -36,7 +36,7 @@ export interface MeasuredConnection {
   readonly sides: readonly [ConnectionSide, ConnectionSide];
 }
 
-/** The connections of one end around a moment, from all logs that measure connections. */
+/** The connections of one endpoint around a moment, from all logs that measure connections. */
 export interface ConnectionsAround {
   readonly at: Instant;
   readonly window: Interval;

@@ -187,7 +187,7 @@ class SocketReader {
     }
   }
 
-  /** For the seconds without this connection, checks whether any other socket was exported. */
+  /** Checks whether the log has samples of other sockets in the seconds that lack this connection. */
   async #findExportedSeconds(bytes: Uint8Array, block: number, control: TaskControl): Promise<void> {
     const uncheckedSeconds = new Set(
       [...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)),
@@ -242,7 +242,7 @@ export interface SocketQuery {
   /** The other end, to ask for one connection only. */
   readonly peer?: Endpoint;
   readonly window: Interval;
-  /** The moment that is read first. */
+  /** The moment of interest. The blocks nearest to it are read first. */
   readonly at: Instant;
 }
 
@@ -265,7 +265,7 @@ export interface MeasuredSockets {
   readonly series: readonly SocketSeries[];
   /** How many connections were skipped, because there are too many. */
   readonly skippedConnections: number;
-  /** Seconds of the window in which any sockets were exported. */
+  /** The seconds of the window for which the log has a sample of any socket. */
   readonly exported: readonly Instant[];
   /** Addresses of the log's host that were found. */
   readonly hosts: ReadonlySet<string>;

@@ -13,8 +13,9 @@ const findLastMessage = async (...search: Parameters<typeof findMessages>): Prom
   (await findMessages(...search)).at(-1);
 
 /**
- * Finds the error "current epoch is older than the last zxid", if only one server has it. These bugs need a
- * process to end within a window of milliseconds, so several such servers were restored or copied instead.
+ * Finds the error "current epoch is older than the last zxid", if only one server has it. ZOOKEEPER-4269 and
+ * ZOOKEEPER-1653 need a process to end within a window of milliseconds. If several servers have the error,
+ * their data was restored or copied instead.
  */
 async function findOlderEpochError({ cluster, servers, span }: SearchScope): Promise<Message | undefined> {
   const all = [

@@ -5,7 +5,10 @@ import { bannerOf, isVersion, runAt } from '../../facts/setup/banners.ts';
 import { versionOf } from '../../facts/setup/versions.ts';
 import type { BugDefinition, SearchScope, Signature } from './bug.ts';
 
-/** A bug whose signature is in the logs, and that the version does not rule out. */
+/**
+ * A known bug whose characteristic line (its signature) is in the logs, and that the version does not rule
+ * out.
+ */
 export interface BugMatch {
   readonly bug: BugDefinition;
   readonly signature: Signature;
@@ -42,7 +45,7 @@ interface Versions {
   readonly adjacent?: readonly Version[];
 }
 
-/** Logback and Log4j 2 name the jar after each frame. */
+/** Matches the version in the jar name that Logback and Log4j 2 print after each stack frame. */
 const JAR = /\[zookeeper-(\d[\d.]{1,8})[\w.-]{0,40}\.jar[:!]/;
 
 async function versionsOf(signature: Signature, cluster: Cluster): Promise<Versions> {

@@ -23,9 +23,9 @@ export interface EndReport {
 export interface Pod {
   readonly name: string;
   readonly restarts: number | undefined;
-  /** As Kubernetes writes it: `512Mi`. */
+  /** The memory limit as Kubernetes writes it: `512Mi`. */
   readonly memoryLimit: string | undefined;
-  /** `delay=10s timeout=5s period=10s` */
+  /** The probe's timing settings: `delay=10s timeout=5s period=10s`. */
   readonly probeTiming: string | undefined;
 }
 

@@ -105,13 +105,19 @@ async function silencesAround(
   });
 }
 
-/** The middle half of a silence: the process may have run for a moment at either end, and clocks differ. */
+/**
+ * Returns the middle half of a silence, starting at least 1.5 s into it. The ends are left out because the
+ * process may have run for a moment there, and clocks differ.
+ */
 export const middleOf = ({ from, to }: { readonly from: number; readonly to: number }): Interval => ({
   from: instant(from + Math.max(1_500, (to - from) / 4)),
   to: instant(to - (to - from) / 4),
 });
 
-/** A capture that shows ACKs proves more than one that lacks them: it may have dropped packets itself. */
+/**
+ * Scores a silence as evidence. ACKs count most, because a capture without them may just have dropped
+ * packets.
+ */
 const strengthOf = ({ acks, retransmissions }: Silence): number =>
   acks.length * 1000 + retransmissions.length;
 

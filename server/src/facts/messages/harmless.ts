@@ -2,7 +2,10 @@ import { t } from '@vscode/l10n';
 import type { LogRecord } from '../../log/record.ts';
 import type { MessageKind } from './messages.ts';
 
-/** A message that looks alarming, and why it is not. `pattern` must match the message with its exception. */
+/**
+ * A message that looks alarming, and why it is harmless. `pattern` is tested on the message followed by its
+ * exception. An undefined `kind` matches only messages that are not in the catalogue.
+ */
 type HarmlessMessage = readonly [kind: MessageKind | undefined, pattern: RegExp, reason: () => string];
 
 const ANY = /^/;

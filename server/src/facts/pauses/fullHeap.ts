@@ -11,7 +11,7 @@ import { ALL_TIME, messagesOf } from '../messages/messages.ts';
 import { NEAR_MS } from '../outages/failures.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 
-/** Full GCs in a row that left the heap full. The location is that of the last one. */
+/** A run of consecutive full GCs that left the heap full. The location is that of the last one. */
 export interface FullHeap extends Interval, LineLocation {
   readonly count: number;
   /** True if the run began before the part of the log that was read. */
@@ -20,9 +20,15 @@ export interface FullHeap extends Interval, LineLocation {
   readonly capacityMb: number;
 }
 
-/** A JVM that can grow its heap leaves more than this free after a full GC. */
+/**
+ * The heap is full if this share is still used after a full GC. A JVM that can grow its heap leaves more
+ * free.
+ */
 const FULL_SHARE = 0.9;
-/** The parallel collector never fills its survivor spaces, so a heap is also full at this share if a full GC frees nothing. */
+/**
+ * The share that counts as full if a full GC frees almost nothing. It is lower because the parallel collector
+ * never fills its survivor spaces.
+ */
 const STUCK_SHARE = 0.8;
 const MIN_COUNT = 3;
 const FULL_GC = ['Full GC', 'Pause Full'];
@@ -37,7 +43,7 @@ export const findFullHeap = cached(async (outage: ServerOutage): Promise<FullHea
   return heaps.find((heap) => heap.to >= from - server.timeoutMs - NEAR_MS);
 });
 
-/** Finds the GC logs of a server that end with a full heap, or show one at a moment. */
+/** Finds, in each GC log of a server, the full GCs that left the heap full at `until` or at the log's end. */
 export async function fullHeapsOf({ gcLogs }: Server, until?: Instant): Promise<FullHeap[]> {
   const datedGcLogs = gcLogs.filter(
     ({ log }) => log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc',
@@ -91,7 +97,10 @@ function leavesFull({ fields }: LogRecord): boolean {
 /** A process logs its environment within this time after its start, in ms. */
 const BANNER_MS = 60_000;
 
-/** Finds the maximum heap size that a server logged at its last start before a moment, in MB. Version 3.4 does not log it. */
+/**
+ * Finds the maximum heap size that a server logged at its last start before a moment, in MB. Version 3.4 does
+ * not log it.
+ */
 export async function maxHeapMb(server: Server, before: Instant | undefined): Promise<number | undefined> {
   const starts = server.periods.filter(({ role }) => role === 'starting');
   const start = starts.findLast(({ from }) => from <= (before ?? Infinity)) ?? starts[0];

@@ -9,7 +9,10 @@ export interface VoterList {
   readonly ids: string;
 }
 
-/** Finds the voters that each server is configured with. Dynamic configurations are left out: a removed server keeps an old one. */
+/**
+ * Finds the voters that each server is configured with. Dynamic configurations are left out: a removed server
+ * keeps an old one.
+ */
 export const voterLists = (cluster: Cluster): VoterList[] =>
   cluster.servers.flatMap((server) => {
     const settings = settingsOf(server, cluster);
@@ -19,11 +22,13 @@ export const voterLists = (cluster: Cluster): VoterList[] =>
     return settings?.isOwn && entries.length > 0 && !isDynamic ? { server, entries, ids } : [];
   });
 
-/** A line of one list whose server is not in another, or else its first line. */
+/** Returns the first entry of a list whose server is missing from `other`, or else the list's first entry. */
 export const firstExtra = ({ entries }: VoterList, other: VoterList): ServerEntry | undefined =>
   entries.find(({ id }) => !other.entries.some((entry) => entry.id === id)) ?? entries[0];
 
-/** Splits items that should be equal into one with the most common value, and those that differ from it. */
+/**
+ * Compares items that should be equal. Returns one with the most common value, and all that differ from it.
+ */
 export function findOutliers<Item>(
   items: readonly Item[],
   valueOf: (item: Item) => string,

@@ -2,13 +2,18 @@ import { bisect } from '../../log/bisect.ts';
 import type { Span } from '../../log/instant.ts';
 import { chanceOfExcess, type Tally } from './chance.ts';
 
-/** The lengths of the windows in which a message counts as coming before an occurrence, in ms. A frequent trigger stands out only in a short one. */
+/**
+ * The lengths of the windows that are searched before each occurrence, in ms. A message that is frequent
+ * anyway stands out as a trigger only in a short window.
+ */
 export const WINDOWS_MS = [5_000, 15_000, 60_000] as const;
 const MINUTE_MS = 60_000;
 
 const MAX_OCCURRENCES = 20;
 const MAX_ORDINARY_MINUTES = 60;
-/** Ordinary minutes are taken from the time of the occurrences, and at least this far around it, in ms. */
+/**
+ * Ordinary minutes are sampled from the first to the last occurrence, and at least this far beyond, in ms.
+ */
 const MIN_MARGIN_MS = 600_000;
 /** Servers keep logging their recovery for this long after an incident, in ms. */
 const AFTERMATH_MS = 3_000;
@@ -18,7 +23,7 @@ const GOLDEN_RATIO = 0.618_034;
 export interface ComparedTimes {
   /** The start times of the occurrences, in order. Only a sample if there are many. */
   readonly starts: readonly number[];
-  /** The minutes to compare them with. */
+  /** The baseline: a sample of minutes from the same period. */
   readonly ordinary: readonly Span[];
   /** Whether a span overlaps no incident. */
   readonly isCalm: (span: Span) => boolean;
@@ -26,7 +31,10 @@ export interface ComparedTimes {
   readonly allStarts: readonly number[];
 }
 
-/** Chooses the occurrences and the ordinary minutes to read. `incidents` are all that the logs show, in order of their start. */
+/**
+ * Chooses the occurrences and the ordinary minutes to read. `incidents` are all incidents in the logs, sorted
+ * by start time.
+ */
 export function planComparison(
   allStarts: readonly number[],
   incidents: readonly Span[],
@@ -38,7 +46,7 @@ export function planComparison(
   const minutes = Math.floor((to - from) / MINUTE_MS);
   const count = Math.min(minutes, MAX_ORDINARY_MINUTES);
   const stride = minutes / count;
-  // Uneven steps, so that the sample does not keep missing a job that runs every hour.
+  // The steps are uneven, so that the sample does not keep missing a job that runs every hour.
   const ordinary = Array.from({ length: count }, (_, index) => {
     const start = from + (index * stride + ((index * GOLDEN_RATIO) % 1) * (stride - 1)) * MINUTE_MS;
     return { from: start, to: start + MINUTE_MS };
@@ -51,7 +59,7 @@ export function planComparison(
   return { starts: evenSample(allStarts, MAX_OCCURRENCES), ordinary, isCalm, allStarts };
 }
 
-/** At most `max` items, evenly spread. */
+/** Picks at most `max` items, evenly spread. */
 export const evenSample = <Item>(items: readonly Item[], max: number): Item[] =>
   items.filter(
     (_, index) => Math.floor(((index + 1) * max) / items.length) > Math.floor((index * max) / items.length),
@@ -73,9 +81,9 @@ export interface Precursor<Message> {
   readonly windowMs: number;
   readonly occurrences: Tally;
   readonly ordinary: Tally;
-  /** Its last time before each occurrence that has it, and its lead time in ms. */
+  /** The message's last time before each occurrence that it precedes, and how many ms earlier that was. */
   readonly leadTimes: readonly { readonly at: number; readonly ms: number }[];
-  /** The probability that chance alone gives such counts. */
+  /** The p-value: the probability of such counts if the message were unrelated to the occurrences. */
   readonly chance: number;
 }
 
@@ -91,7 +99,8 @@ export function findPrecursors<Message extends MessageTimes>(
   comparison: ComparedTimes,
 ): Precursor<Message>[] {
   const scales = WINDOWS_MS.map((windowMs) => ({ windowMs, ...windowsOf(comparison, windowMs) }));
-  // The more messages are tried, the sooner one fits by chance. Those that are too rare to qualify are not tried.
+  // Bonferroni correction: the more messages are tested, the likelier one fits by chance. Those that are too
+  // rare to qualify are not tested.
   const candidates = messages.filter(({ times }) => times.length >= MIN_HITS);
   const maxChance = MAX_CHANCE / (candidates.length * scales.length);
   const precursors = candidates.flatMap((message) => {
@@ -129,7 +138,10 @@ export function findPrecursors<Message extends MessageTimes>(
 const byChance = (a: { readonly chance: number }, b: { readonly chance: number }): number =>
   a.chance - b.chance;
 
-/** The windows of one length before the occurrences, and in the ordinary minutes. Neither kind touches an incident. */
+/**
+ * Lists the windows of one length before the occurrences, and in the ordinary minutes. Windows that overlap
+ * an incident are left out.
+ */
 function windowsOf(
   { starts, allStarts, ordinary, isCalm }: ComparedTimes,
   windowMs: number,

@@ -12,7 +12,10 @@ export interface Witness {
   readonly trouble: TroubleMessage;
 }
 
-/** Finds all peers that timed out waiting for a server, in time order. Cached, since each gap in its log needs them. */
+/**
+ * Finds all peers that timed out waiting for a server, in time order. Cached, since each gap in its log needs
+ * them.
+ */
 const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[] => {
   const servers = [
     ...cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
@@ -37,13 +40,16 @@ function isTimeoutOn(reporter: Server, { category, learnerId, at }: TroubleMessa
   );
 }
 
-/** The last period in a role that began before a moment, or before the log. */
+/** Returns a server's last period in a role that began before `at`, or that began before its log did. */
 function lastBefore(server: Server, role: RolePeriod['role'], at: Instant): RolePeriod | undefined {
   const [first] = server.periods;
   return lastPeriod(server, role, at - 1) ?? (first?.beganBefore && first.role === role ? first : undefined);
 }
 
-/** A peer that times out sooner than this after a server's last record was already waiting before it, in ms. */
+/**
+ * The minimum delay from a server's last record to a peer's timeout, in ms. A peer that times out sooner was
+ * already waiting before that record.
+ */
 const MIN_WAIT_MS = 500;
 
 /** Finds the first peer that timed out waiting for a server after that server wrote a record. */
@@ -56,8 +62,8 @@ const countBefore = (all: readonly Witness[], at: number): number =>
   bisect(all.length, (index) => (all[index]?.trouble.at ?? Infinity) >= at);
 
 /**
- * Estimates when a witness last heard from a server: one timeout before its message, halfway between two
- * pings.
+ * Estimates when a witness last heard from a server: its message's time, minus the timeout, plus half a ping
+ * interval.
  */
 export const lastHeardByWitness = ({ peer, trouble }: Witness): Instant =>
   shift(trouble.at, peer.pingMs / 2 - peer.timeoutMs);
@@ -74,7 +80,8 @@ const followedBeforeLeading = cached(({ periods }: Server) =>
 );
 
 /**
- * Finds the line on which the next leader, while still a follower, lost the leader of the period `followed`.
+ * Finds the line on which the next leader, while still a follower, lost its leader in the epoch of
+ * `followed`.
  */
 export function lossSeenByNextLeader(followed: RolePeriod, { servers }: Cluster): TroubleMessage | undefined {
   for (const server of servers) {

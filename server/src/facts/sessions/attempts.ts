@@ -5,8 +5,8 @@ import type { Disruption } from './disruption.ts';
 /** An attempt to connect that failed. */
 export interface FailedAttempt extends ClientEvent {
   /**
-   * `unanswered`, `closed` and `tls` come after the TCP connection was made. `failed` has a reason that is
-   * not recognised.
+   * How the attempt failed. `unanswered`, `closed` and `tls` happen after the TCP connection was made.
+   * `failed` means that the reason is not recognised.
    */
   readonly how: NonNullable<ClientEvent['failure']> | 'failed' | 'timeout' | 'unanswered' | 'closed';
 }
@@ -17,7 +17,8 @@ export interface FailedAttempt extends ClientEvent {
  */
 export function failedAttempts({ events, client }: Disruption, cluster: Cluster): FailedAttempt[] {
   if (hasServerLogs(cluster)) return [];
-  // A disruption begins with its first failure, so the attempt that led to it is only among all the client's lines.
+  // `events` starts at the first failure, so the event before that must be looked up in the client's whole
+  // log.
   const [first] = events;
   const precedingEvent = client?.events.findLast(({ uri, line }) => uri === first?.uri && line < first.line);
   return events.flatMap((event, index) => {
@@ -39,7 +40,7 @@ function failureOf(
     : 'timeout';
 }
 
-/** The distinct addresses that some lines name, each as `host:port` or as a host. */
+/** Lists the distinct server addresses in some events, each as `host:port` or as a host. */
 export const addressesOf = (events: readonly ClientEvent[]): string[] => [
   ...new Set(events.flatMap(({ server }) => server ?? [])),
 ];

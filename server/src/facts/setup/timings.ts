@@ -8,7 +8,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 
 export type Limit = 'initLimit' | 'syncLimit';
 
-/** One timing of a server: in ms for tickTime, in ticks for the limits. */
+/** The value of one timing setting: in ms for tickTime, and in ticks for initLimit and syncLimit. */
 export interface Timing {
   readonly value: number;
   /** Sentences about the assumptions behind the value. */
@@ -28,8 +28,8 @@ export function timingsOf(member: Member | undefined, ensemble: Ensemble | undef
 }
 
 /**
- * Takes the greatest of a server's values: any of them may have been in force, and a search with the longest
- * timeout misses no cause.
+ * Returns the largest value that a server had for a setting. Any of its values may have been in force, and
+ * searching with the longest timeout misses no cause.
  */
 function ownTiming({ node }: Member, name: LocatedFact['trait']): Timing | undefined {
   const values = valuesOf(node.facts, name);
@@ -81,7 +81,7 @@ const valuesOf = (facts: readonly LocatedFact[], name: LocatedFact['trait']): nu
 ];
 
 const LEARNER_ROLES: ReadonlySet<Role | 'unknown'> = new Set<Role>(['following', 'observing']);
-/** Roles that a learner may have by the time when the lost connection is noticed. */
+/** Roles that a learner may already have when the lost connection is noticed. */
 const ROLES_AFTER_LOSS: ReadonlySet<Role | 'unknown'> = new Set<Role>(['looking', 'starting', 'down']);
 /** Accepted difference between the clocks of two servers, in ms. */
 const CLOCK_TOLERANCE_MS = 2_000;
@@ -108,7 +108,10 @@ export function phaseOf(
   return period && LEARNER_ROLES.has(period.role) ? phaseIn(period, at + slack) : undefined;
 }
 
-/** Finds the phase within a period. Without a record at its beginning, only "synchronised" is certain. */
+/**
+ * Finds whether a learner had synchronised at a moment in a period. `joining` needs either the time at which
+ * it began to serve, or the record that began the period.
+ */
 function phaseIn(
   { servingFrom, location: begun, beganBefore }: RolePeriod,
   moment: number,
@@ -117,7 +120,7 @@ function phaseIn(
   return begun === undefined || beganBefore ? undefined : 'joining';
 }
 
-/** Finds the server with an address, if there is just one. */
+/** Finds the server on the host of an address. Undefined unless exactly one matches. */
 function learnerAt({ members }: Ensemble, address: string | undefined): Member | undefined {
   const host = address?.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   const matching = host === undefined ? [] : members.filter(({ node }) => node.addresses.includes(host));

@@ -7,7 +7,7 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { hasRecordIn } from '../pauses/logSilences.ts';
 import { gcPausesOf } from '../pauses/serverPauses.ts';
 
-/** ZooKeeper warns from this length on, unless fsync.warningthresholdms is lower, in ms. */
+/** The duration from which ZooKeeper warns of an fsync, in ms, unless fsync.warningthresholdms is lower. */
 const SLOW_MS = 1_000;
 /** How many of the longest fsyncs are compared with the GC log. */
 const MAX_COMPARED = 20;
@@ -29,16 +29,20 @@ export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
     if (pauses.some(({ from, to }) => to - from >= ms / 2)) duringGc.add(fsync);
   }
   const remaining = unexplained.filter((fsync) => !duringGc.has(fsync));
-  // If pauses explain most, the others were probably too short to be logged.
+  // If pauses explain most slow fsyncs, the rest were probably due to pauses too short to be logged.
   return remaining.length * 2 < slowFsyncs.length ? [] : remaining;
 }
 
-/** A freeze may begin this long after the fsync that it interrupts, and end this long before it, in ms. */
+/**
+ * How much is ignored at each end of an fsync, in ms. A freeze that interrupts it may begin a little later,
+ * and end a little earlier.
+ */
 const EDGE_MS = 250;
 
 /**
- * Whether freezes that the log level hides could explain some slow fsyncs. The pause monitor reports those below 10 s at level
- * INFO. A line or a GC in the middle of an fsync shows that the process was running.
+ * Whether some slow fsyncs could be process freezes that a log at level WARN hides. The pause monitor reports
+ * freezes below 10 s at level INFO. A line or a GC in the middle of an fsync shows that the process was
+ * running.
  */
 export async function mayBeHiddenFreezes(
   fsyncs: readonly TroubleMessage[],
@@ -46,7 +50,7 @@ export async function mayBeHiddenFreezes(
   cluster: Cluster,
 ): Promise<boolean> {
   if (!server.logs.every(({ log }) => isWarnLog(log.uri, cluster))) return false;
-  // Slow fsyncs alone are a selection of lines, which says nothing about the level.
+  // A log whose only warnings are slow fsyncs was filtered, so it does not show the log level.
   if ((await messagesOf(server, 'warnings', ALL_TIME)).every(({ kind }) => kind === 'fsync-slow'))
     return false;
   const gcLogs = server.gcLogs.filter(({ log }) => ['local', 'utc'].includes(log.dialect.timeBase));

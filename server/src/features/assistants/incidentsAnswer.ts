@@ -12,7 +12,7 @@ import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.t
 import { type ToolInput, parseTimeRange } from './input.ts';
 import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
-/** With more incidents than this, evidence is left out. A recurrence counts as one. */
+/** With more incidents than this, evidence is left out. A recurring incident counts once. */
 const MAX_WITH_EVIDENCE = 8;
 
 /** Implements the `incidents` tool. */

@@ -34,10 +34,9 @@ export interface FileMatches {
 }
 
 /**
- * Finds the lines of a file that contain any of the texts, with a fast byte search.
- *
- * If the texts are spellings of `target`, only the blocks of a binary file that may contain it are decoded.
- * Rejects with an I/O error or the signal's reason.
+ * Finds the lines of a file that contain any of the texts, with a fast byte search. `target` is the id or
+ * endpoint that the texts represent, if any. In a binary file, only the blocks that may contain it are
+ * decoded. Rejects with an I/O error or the signal's reason.
  */
 export async function searchWholeFile(
   context: ToolContext,

@@ -33,7 +33,7 @@ export function findFileByName({ snapshot, names }: ToolContext, name: string): 
   const file = [...logs, ...otherLogs, ...unreadable, ...nonLogFiles].find(({ uri }) =>
     names.isNamed(uri, name),
   );
-  // A file that holds several logs is found by their uri without the fragment.
+  // The logs in one file have URIs that differ in their fragment. Without it, the URI names the whole file.
   const log = file && (snapshot.findAny(fileOf(file.uri)) ?? file);
   if (log && isLog(log)) return log;
   if (log) throw new CannotAnswer(t('{0}: {1}', name, markedReason(log.reason)));

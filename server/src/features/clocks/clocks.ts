@@ -216,8 +216,8 @@ function describeSkew(skew: Skew | undefined, eras: NodeClock['eras'], reference
 }
 
 /**
- * Returns an era's skew against the reference, with the configured offset added back. Undefined if no message
- * shows it.
+ * Returns a clock's skew against the reference in one era (the time between two clock steps). The configured
+ * offset is added back. Undefined if no message shows the skew.
  */
 function skewOf({ skews, reference, members }: NodeSkews, era: number, offsetMs: number): Skew | undefined {
   if (!reference || skews.eras[era]?.counts.size === 0) return undefined;

@@ -114,7 +114,10 @@ async function awaitEnsemble(snapshot: Snapshot, provisional: boolean): ReturnTy
   return result ? result.ensemble : 'pending';
 }
 
-/** Whether the parameters have a time, or a URI and a line. Another program may have sent them. */
+/**
+ * Whether the parameters have a time, or a URI and a line. They are checked because any program can send
+ * them.
+ */
 function hasValidStart(params: CorrelateParams): boolean {
   const { uri, line, time } = params as Partial<Record<'uri' | 'line' | 'time', unknown>>;
   return typeof time === 'string' || (typeof uri === 'string' && Number.isInteger(line) && Number(line) >= 0);

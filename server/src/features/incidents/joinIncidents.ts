@@ -55,8 +55,8 @@ const outagesIn = ({ totalOutages, incidents }: IncidentsAnswer): number =>
   totalOutages ?? incidents.reduce((sum, { outages }) => sum + outages.length, 0);
 
 /**
- * Removes duplicate changes and recounts the incidents of all ensembles before and after each. A known
- * verdict wins.
+ * Removes duplicates of the operator's changes, and recounts the incidents before and after each. Among
+ * duplicates, one whose verdict is not `unknown` is kept.
  */
 function mergeChanges(changes: readonly Change[], incidents: readonly Incident[]): Change[] {
   return [...listsBy(changes, ({ uri, line }) => `${line} ${uri}`).values()]

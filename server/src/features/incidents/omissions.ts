@@ -9,7 +9,8 @@ import { mostCommonZone } from '../servers/cluster.ts';
 type Notes = Pick<IncidentsAnswer, 'omissions' | 'notes'>;
 
 /**
- * Says what was left out of the analysis of a span. `extraOmissions` are the omissions of this answer alone.
+ * Describes the data that a limit or a damaged file kept out of the analysis of a span. `extraOmissions` are
+ * those that apply only to the current answer.
  */
 export function omissionNotes(
   { cluster, omissions }: ClusterIncidents,
@@ -37,7 +38,9 @@ export function withLaterOmissions(
   return { ...(all.length > 0 && { omissions: all }), notes: [...later, ...notes] };
 }
 
-/** Puts omissions before the notes of a correlation, replacing any earlier omissions. */
+/**
+ * Sets the omissions of a correlation, replacing earlier ones, and repeats them at the start of its notes.
+ */
 export function withOmissions(correlation: Correlation, omissions: string[]): Correlation {
   const { omissions: earlier = [], ...answer } = correlation;
   if (omissions.length + earlier.length === 0) return answer;

@@ -15,7 +15,7 @@ import { TokenList } from '../document/semanticTokens.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { asciiPunctuation, transactionKey } from './mergedText.ts';
 
-/** The maximum number of records in an answer, and from one log. */
+/** The maximum number of records, both in an answer and from any one log. */
 const MAX_RECORDS = 20_000;
 /** The maximum width of a server name or file name. */
 const MAX_NAME_WIDTH = 28;
@@ -43,8 +43,9 @@ interface MergedRecord {
 }
 
 /**
- * Answers `logLens/merged` with all records between two instants, one per line, without their own prefixes. A
- * transaction that several servers store appears once. Rejects with the signal's reason.
+ * Answers `logLens/merged` with the records of all logs between two instants, one per line. A uniform prefix
+ * replaces each log's own. A transaction that several servers store appears once. Rejects with the signal's
+ * reason.
  */
 export async function mergeLogs(
   snapshot: Snapshot,

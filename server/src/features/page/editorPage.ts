@@ -20,8 +20,8 @@ import { roleChartAround } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 
 /**
- * Writes a page for the editor with the report's renderer, and links its evidence and commands. Rejects with
- * the signal's reason.
+ * Renders a summary, finding or session as an HTML page for the editor. It uses the report's renderer, and
+ * turns evidence and commands into links. Rejects with the signal's reason.
  */
 export async function editorPage(
   { about, zoneOffsetMinutes = 0 }: PageParams,
@@ -41,7 +41,7 @@ export async function editorPage(
   if ('session' in about) return renderPage(await sessionPage(about.session, snapshot, nameOf, signal), uris);
   const zone = offsetText(zoneOffsetMinutes);
   const zonedStyle = outputStyleFor(zone, nameOf);
-  // Times omit the time zone, because the one under the title shows it.
+  // Times omit the time zone, because the date under the page's title already shows it.
   const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
   const { shown, notes } = await prepareForDisplay(about, snapshot);
   let page: Page;

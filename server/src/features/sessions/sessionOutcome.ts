@@ -18,8 +18,8 @@ const ENDS: ReadonlySet<string> = new Set([
 const isExpiry = ({ kind }: SessionStep): boolean => EXPIRIES.has(kind);
 
 /**
- * Returns the step that ended a session. An uncertain step counts only if there is no certain one, and a step
- * that was never committed does not count.
+ * Returns the step that ended a session. A step that may not have taken effect counts only if there is no
+ * other. One that certainly did not, such as an uncommitted expiry, never counts.
  */
 export function endingStepOf(life: readonly SessionStep[]): SessionStep | undefined {
   const ends = life.filter(({ kind, doubt }) => ENDS.has(kind) && !doubt?.certain);
@@ -75,6 +75,7 @@ function lastDisruption({ disruptions }: SessionAnswer, time: (ms: number) => st
   const last = disruptions?.at(-1);
   if (!last) return undefined;
   const { outcome, from, to, cause } = last;
+  // A cause without a fix means that nothing was wrong.
   if (cause.fix === undefined) return t('closed by the client {0}', time(to));
   if (outcome === 'survived') return t('survived a lost connection {0}: {1}', time(from), cause.words);
   return outcome === 'expired'
@@ -82,7 +83,9 @@ function lastDisruption({ disruptions }: SessionAnswer, time: (ms: number) => st
     : t('disconnected {0}: {1}', time(from), cause.words);
 }
 
-/** A reconnect this close to the end was an attempt that the leader refused. */
+/**
+ * A reconnect this close to the session's end is ignored, because it was an attempt that the leader refused.
+ */
 const REVALIDATION_MS = 250;
 
 function describeEnd({ kind, doubt }: SessionStep, time: string, { expiryCause }: SessionInLogs): string {

@@ -6,8 +6,9 @@ import { type Slice, parseSliceUri } from '../../protocol/documentUris.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /**
- * Translates `uri`, `line`, `fromLine` and `toLine` of a request from a slice to its log. Rejects with {@link
- * CannotAnswer} if the log no longer matches the slice.
+ * Translates a request's `uri`, `line`, `fromLine` and `toLine` from a slice to its log. A slice is a range
+ * of a log's lines, opened as its own document. Rejects with {@link CannotAnswer} if the log no longer
+ * matches the slice.
  */
 export async function fromSliceToLog<Params>(
   snapshot: Snapshot,
@@ -28,7 +29,10 @@ export async function fromSliceToLog<Params>(
   };
 }
 
-/** Translates a line of a slice's document, which has an extra empty line at its end. */
+/**
+ * Converts a line number in a slice to one in its log. The empty line that ends the slice's document maps to
+ * the slice's last line.
+ */
 function lineInSource({ fromLine, toLine }: Slice, line: unknown): number | undefined {
   if (typeof line !== 'number') return undefined;
   return Math.max(fromLine, Math.min(fromLine + line, toLine - 1));

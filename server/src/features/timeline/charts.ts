@@ -92,7 +92,7 @@ function busiestSessions(values: readonly ChartPoint[]): { readonly session: str
     .map(([session]) => ({ session }));
 }
 
-/** Returns the dated logs of a server. GC logs of other processes are left out. */
+/** Returns a server's logs that have dates. GC logs of other processes are left out. */
 const logsOf = (server: Server, logs: readonly DatedLog[]): readonly DatedLog[] =>
   [...server.gcLogs, ...logs.filter(({ log }) => !log.dialect.hasPauses)].filter(
     ({ log }) => log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc',

@@ -17,9 +17,10 @@ import { LimitReached, mebibytes } from '../../unpack/limits.ts';
 import { csvLineOrder, csvLog, jsonLog, unknownJsonText } from './exportedLog.ts';
 import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
 
-// An export is presented as an archive that holds one log, oldest line first: `export.json!/export.log`.
+// An export is a log that must be converted before it is read: JSON, CSV, or lines in another order. It is
+// presented as an archive that holds one log, oldest line first: `export.json!/export.log`.
 
-/** An export is held in memory in full, since its oldest line may be its last. */
+/** The size limit of an export. It is held in memory in full, since its oldest line may be its last. */
 const MAX_BYTES = 256 * 2 ** 20;
 
 /** One form of export: how it is recognised, and how its log is named and written. */

@@ -4,7 +4,7 @@ import { makeFolder } from '../../passes/makeFolder.ts';
 import type { ByteSource, FileRange } from '../../reading/source/byteSource.ts';
 import { isZeros } from '../../unpack/limits.ts';
 
-/** Closes the files of a store that has been garbage-collected. */
+/** Closes the handle of a {@link TempFile} that was garbage-collected without being closed. */
 const finalizer = new FinalizationRegistry((file: FileHandle) => void file.close().catch(() => undefined));
 
 /**

@@ -8,7 +8,7 @@ import { type TarEntry, tarEntries } from '../../unpack/tar.ts';
 import { unpackedCache } from '../../unpack/unpackedCache.ts';
 import { unpackFile } from '../../unpack/unpackFile.ts';
 
-/** The position of a data file within the opened file. */
+/** The position of a tcpmon data file within the opened file, which may be a tar archive. */
 export interface CaptureMember {
   /** Its path in the archive, or '' for the opened file itself. */
   readonly name: string;
@@ -29,9 +29,9 @@ export async function wholeFileMember(source: ByteSource): Promise<CaptureMember
 }
 
 /**
- * Lists the data files in an archive, with notes about damage. If a file is there in both forms, its
- * compression was interrupted, so the uncompressed one is used. Rejects with the signal's reason or an I/O
- * error.
+ * Lists the data files in an archive, with notes about damage. If a file is there both compressed and
+ * uncompressed, its compression was interrupted, so the uncompressed one is used. Rejects with the signal's
+ * reason or an I/O error.
  */
 export async function membersOf(
   source: ByteSource,

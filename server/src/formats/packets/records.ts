@@ -13,7 +13,9 @@ const FLAGS = [
   ['P', 'PSH'],
 ] as const;
 
-/** Reads a record from each TCP segment line. Records for list rows have no fields. */
+/**
+ * Reads a record from each TCP segment line. For the purpose `row` (an entry in a list), fields are left out.
+ */
 export function recordsOf(
   { lines, firstLine, offsets, stamps }: Section,
   _memory?: object,
@@ -93,12 +95,15 @@ function fieldsOf(line: SegmentLine): Fields {
 export const flagNames = (flags: string): string[] =>
   FLAGS.filter(([letter]) => flags !== 'none' && flags.includes(letter)).map(([, name]) => name);
 
-/** Matches only what most queries need, because they read tens of thousands of lines. */
+/**
+ * Matches a segment's addresses, flags, length, window and retransmission mark. The rest is not parsed,
+ * because a query reads tens of thousands of lines.
+ */
 const SEGMENT = /^\S+ (\S+) +> (\S+) +\[([^\]]+)\] +length (\d+) +win (\d+)( +retransmission)?/;
 
 /**
- * Reads the segment on a line, for queries about its connection. A packet that was captured twice counts
- * once.
+ * Parses the segment on a line, for queries about its connection. Undefined for the second copy of a packet
+ * that was captured twice.
  */
 export function segmentOn(text: string): TcpSegment | undefined {
   const match = SEGMENT.exec(text);

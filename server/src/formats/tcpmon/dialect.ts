@@ -40,7 +40,7 @@ export function exportDialect(syntax: ExportSyntax, precision: Precision, resolu
     headerFinder: () => finder,
     hasTrouble: true,
     memory: () => new ParseState(parser()),
-    // If a sample can span several lines, its relevance cannot be judged from the end of one line.
+    // `mayMatter` judges a single line, so it cannot be used if a sample spans several.
     ...(syntax.isPartOfSample ? {} : { mayMatter }),
     ...(syntax.changeFilter ? { changeFilter: syntax.changeFilter } : {}),
     read: (section, memory) => {

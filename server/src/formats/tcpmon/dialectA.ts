@@ -15,8 +15,9 @@ const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE
 const LAST_TAGS = ['ProcessName', 'TimerName'];
 
 /**
- * Dialect A, the first text export (7e0d7ca, 2023-09-11), in OpenTSDB style: field, comma-separated tags,
- * timestamp, value. `RetransTotal type=tcp,hostname=H,LocalAddr=L,PeerAddr=P 1698114690 488`
+ * Dialect A, tcpmon's first text export (its commit 7e0d7ca, 2023-09-11). A line is in OpenTSDB style, with
+ * field, comma-separated tags, timestamp and value: `RetransTotal type=tcp,hostname=H,LocalAddr=L,PeerAddr=P
+ * 1698114690 488`
  */
 export const syntaxA: ExportSyntax = {
   id: 'A',

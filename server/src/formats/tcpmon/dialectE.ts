@@ -9,8 +9,8 @@ const LINE_PREFIXES: LinePrefixes = [
 ];
 
 /**
- * Dialect E, which existed for two hours (b60616b, 2023-10-11 17:24, until c5d6cc9, 19:06): F with tags in
- * double quotes.
+ * Dialect E: like dialect F, but with tag values in double quotes. tcpmon had it for two hours on 2023-10-11,
+ * from its commit b60616b to c5d6cc9.
  */
 export const syntaxE: ExportSyntax = {
   id: 'E',
@@ -22,5 +22,5 @@ export const syntaxE: ExportSyntax = {
 const tagsOf: TagReader = (line, measurement, start, end) =>
   tagsWithProcess(line, measurement, start, end, ',Process="')
     .map((pair) => ({ ...pair, value: pair.value.replace(/^"|"$/g, '') }))
-    // Without a process F leaves the tag out, and E writes it empty.
+    // For a socket without a process, dialect F omits the tag, and E writes an empty one.
     .filter(({ name, value }) => name !== 'Process' || value !== '');

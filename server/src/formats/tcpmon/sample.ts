@@ -18,12 +18,12 @@ export interface NameValue {
   readonly valueRange?: { readonly start: number; readonly end: number };
 }
 
-/** One parsed export line. All dialects produce this type. */
+/** One parsed line of tcpmon's text export. All dialects (versions of that format) produce this type. */
 export interface Sample {
   readonly measurement: Measurement;
   /**
-   * The column of the measurement. It is above 0 after a byte order mark or other noise, and -1 if the
-   * measurement and tags are on an earlier line, as in dialect D.
+   * The column of the measurement's name. It is above 0 after a byte order mark or other noise. It is -1 if
+   * the name and tags are on an earlier line, as in dialect D.
    */
   readonly start: number;
   /** The host name, addresses, process or interface. Empty if the line's tags are damaged. */
@@ -31,7 +31,7 @@ export interface Sample {
   /** The fields: usually one, and three on a timer line. */
   readonly values: readonly NameValue[];
   readonly stamp: Stamp;
-  /** Columns of the stamp. */
+  /** The start and end columns of the timestamp. */
   readonly stampStart: number;
   readonly stampEnd: number;
 }

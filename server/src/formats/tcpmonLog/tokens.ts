@@ -24,7 +24,7 @@ export function tokensOf(lines: readonly string[], index: number): Token[] {
   return withEndpoints(ordered, text);
 }
 
-/** Adds connection endpoints to the tokens of a line, splitting the fact token around each. */
+/** Adds a token for each `host:port` on a line. The `fact` token that contains one is split around it. */
 function withEndpoints(tokens: readonly Token[], text: string): Token[] {
   const endpoints = endpointsIn(text);
   const result: Token[] = [];
@@ -75,7 +75,9 @@ function fieldTokens(field: LogField): Token[] {
   return [fact(field, explainField(field.name, text))];
 }
 
-/** Parses a date with its UTC offset, by presenting it as the start of a header line. */
+/**
+ * Parses a date with a UTC offset, or returns NaN. A level is appended so that the header parser accepts it.
+ */
 const dateOf = (text: string): number => (encoder.encode(text).length > 40 ? NaN : stampOf(`${text} INF`));
 
 const UNITS: Readonly<Record<string, (value: string) => string>> = {

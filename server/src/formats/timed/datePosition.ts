@@ -104,7 +104,7 @@ function largestGroup(dates: readonly DateMatch[]): readonly DateMatch[] {
 function positionOf(group: readonly DateMatch[], minCount: number): DatePosition | undefined {
   const [first] = group;
   if (!first || group.length < minCount) return undefined;
-  // A query result starts every row with the query's own time.
+  // Not a log but a query result, in which every row starts with the time of the query.
   if (group.length >= MAX_EQUAL_DATES && group.every(({ text }) => text === first.text)) return undefined;
   const { before, start, text: example } = first;
   const style = resolveDayMonthOrder(

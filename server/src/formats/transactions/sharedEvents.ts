@@ -8,11 +8,12 @@ export const sharedEventReader: SharedEventReader = {
     const transaction = parseLine(line);
     if (!transaction) return undefined;
     const { operation, zxid, session, cxid } = transaction;
-    // A server logs the creation of a file at its first transaction. Keys have their ids without `0x`.
+    // A server logs that it creates a transaction log file when it writes the file's first transaction. Keys
+    // hold ids without `0x`.
     if (isFirst) return sharedEventKey.fileBegan(zxid.slice(2));
     if (operation === 'createSession') return sharedEventKey.sessionBegan(session.slice(2));
     if (operation !== 'closeSession') return undefined;
-    // A server's own requests have cxid 0, and it closes a session when that expires.
+    // A closeSession with cxid 0 is the server's own request, which means that the session expired.
     const { sessionExpired, sessionClosed } = sharedEventKey;
     return (cxid === '0x0' ? sessionExpired : sessionClosed)(session.slice(2));
   },

@@ -36,8 +36,8 @@ export const classify = (className: string, message: string, level?: Level): Cla
   firstMatch(candidatesFor(className, message), message, level);
 
 /**
- * Works like {@link classify}, but only for messages about servers. The many other messages are rejected
- * quickly.
+ * Works like {@link classify}, but only for messages that may show a server's identity, settings or role. The
+ * many others are rejected quickly.
  */
 export function classifyServerMessage(
   className: string,
@@ -133,8 +133,8 @@ const SPACE = 0x20;
 
 /** The templates of rows that are recognised by their text alone. */
 const distinctiveTemplates = new Templates(catalogue.filter((row) => row.distinctive));
-// The rows used if a layout writes no class: distinctive ones, and those whose templates all start with
-// literal words.
+// The rows that are tried if a log's layout has no class name. A row's `distinctive` flag decides. Without
+// the flag, it must need no level, and all its templates must start with literal text.
 const classlessRows = catalogue.filter(
   (row) =>
     row.distinctive ?? (!row.requiresLevel && row.templates.every((template) => !/^[{…]/.test(template))),

@@ -11,8 +11,8 @@ import { isServerThread } from './threadNames.ts';
 export type LineOwner = 'server' | 'ambiguous' | 'other';
 
 /**
- * A set of class names. These are not patterns, because compiling those takes longer than detecting a log's
- * format.
+ * A set of class names. It is not a regular expression, because compiling one would take longer than
+ * detecting a log's format.
  */
 interface ClassNames {
   readonly exact: ReadonlySet<string>;
@@ -94,7 +94,7 @@ export function ownerOfLine(line: string, header: Header): LineOwner {
   if (header.className !== NO_CLASS) return ownerOf(header);
   const row = classify(NO_CLASS, line.slice(header.messageStart).trimEnd(), header.level)?.row;
   if (!row) return 'ambiguous';
-  // Any program may say "Shutting down".
+  // A short message such as "Shutting down" could come from any program.
   const isDistinctive = row.distinctive ?? line.length - header.messageStart > MAX_GENERIC_LENGTH;
   return isDistinctive && row.classes.some((name) => ownerOfClass(name) === 'server')
     ? 'server'
@@ -106,7 +106,7 @@ const MAX_GENERIC_LENGTH = 24;
 /** Whether a ZooKeeper server or client may have a class with this name. */
 export const isZooKeeperClass = (className: string): boolean => ownerOfClass(className) !== 'other';
 
-/** The cache size. A log has a few dozen classes. */
+/** The size limit of the `owners` cache. A log has a few dozen classes. */
 const MAX_CACHED_CLASSES = 1_000;
 const owners = new Map<string, LineOwner>();
 

@@ -107,8 +107,8 @@ type MutableRecord = { -readonly [Key in keyof LogRecord]: LogRecord[Key] };
 const NO_FIELDS: LogRecord['fields'] = {};
 
 /**
- * Builds a record with its kind and all fields if it is about servers, and otherwise with only the fields of
- * its header.
+ * Builds a full record only if the message may show a server's identity, settings or role. Other records get
+ * no kind, and only the fields of their header.
  */
 function serverRecordOf(
   { line, endLine, byteOffset, stamp }: RecordPosition,
@@ -192,8 +192,9 @@ export function fieldsOf(
 }
 
 /**
- * Whether the other side closed a connection to the quorum port without sending a packet. From 3.6 to 3.9,
- * LearnerHandler.run reads the first packet on a line from 466 to 473, and the next one after line 530.
+ * Whether the other side closed a connection to the quorum port without sending a packet. The stack trace
+ * shows this: in 3.6 to 3.9, LearnerHandler.run reads the first packet at a source line from 466 to 473, and
+ * the next one after line 530.
  */
 const endedBeforeFirstPacket = (lines: readonly string[]): boolean =>
   lines.some((line) => /EOFException|Connection reset/.test(line)) &&

@@ -160,7 +160,7 @@ export function maySessionIdFollow(bytes: Uint8Array, at: number): boolean {
   return false;
 }
 
-/** Search texts for the lines that may contain a session id. */
+/** Search texts for the lines that may contain a session id. `ession` matches `Session` and `session`. */
 const SESSION_ID_TEXTS: SessionReader['texts'] = [
   { text: '0x', isWanted: mayBeHexSessionId },
   { text: '0X', isWanted: mayBeHexSessionId },
@@ -172,7 +172,7 @@ const SESSION_ID_TEXTS: SessionReader['texts'] = [
 /** Reads sessions from audit logs. */
 export const sessionIdReader: SessionReader = { texts: SESSION_ID_TEXTS, parseLine: sessionIdsOn };
 
-/** Reads sessions from server logs, and the role starts after which a server creates new session ids. */
+/** Reads sessions from server logs, and the {@link MARKS} that show when a server took a role. */
 export const sessionReader: SessionReader = {
   texts: [
     ...SESSION_ID_TEXTS,

@@ -63,7 +63,7 @@ class Batch {
   #starts: number[] = [];
   #offsets: number[] = [];
   #stamps: number[] = [];
-  /** The length of those lines. There is no line feed between `#scanned` and `#searched`. */
+  /** `#scanned` is the total length of those lines. There is no line feed between it and `#searched`. */
   #scanned = 0;
   #searched = 0;
   /** Where the next line begins in the file. */
@@ -128,8 +128,8 @@ class Batch {
   }
 
   /**
-   * Whether a record must stay with the previous one, because each second's samples are compared with the
-   * previous second's.
+   * Whether a record must stay in the same batch as the previous one. A dialect with memory, such as
+   * tcpmon's, compares each second's samples with the previous second's.
    */
   #belongsWithPrevious(stamp: number): boolean {
     return this.#memory !== undefined && stamp === this.#lastStamp;
@@ -169,7 +169,7 @@ class Batch {
     return records.filter(({ line }) => line >= from && line < to);
   }
 
-  /** Continues at line `next`, keeping its context lines. */
+  /** Drops the lines before `next`, except for its context lines, and starts the next batch there. */
   #forgetBefore(next: number): void {
     let kept = Math.max(0, next - this.#contextLines);
     while (Number.isNaN(this.#stamps[kept])) kept++;

@@ -26,7 +26,7 @@ export interface FoundLine {
   readonly offset: number;
   /** The byte offset in the source of each match, in order. */
   readonly matchOffsets: readonly number[];
-  /** The index of the needle at each position. If several start there, the first. */
+  /** For each of `matchOffsets`, the index of the needle that matched. If several start there, the first. */
   readonly needles: readonly number[];
   /** The line's bytes, without its line end. Undefined if they were not all buffered, or not requested. */
   readonly bytes: Uint8Array | undefined;
@@ -35,7 +35,7 @@ export interface FoundLine {
 /** The range of a source to search. */
 export interface SearchRange {
   readonly from: number;
-  /** Needles that begin there or later are left out. */
+  /** The end offset, exclusive. Matches that begin at or after it are left out. */
   readonly to: number;
   /** Whether a line starts at `from`. Otherwise the line's start is searched for. */
   readonly beginsLine?: true;
@@ -48,9 +48,9 @@ export const MAX_FOUND_LINE_BYTES = 64 * 1024;
 
 /** Where a search ended, and how many lines it has passed. */
 export interface SearchEnd {
-  /** Where it ended: at the end of the range, unless the caller stopped it. */
+  /** The end offset: that of the range, unless the caller stopped the search. */
   readonly to: number;
-  /** Line ends up to there. */
+  /** The number of line ends before `to`. */
   readonly lineEnds: number;
 }
 
@@ -176,7 +176,10 @@ function findGroupMatches(
   return positions;
 }
 
-/** Finds the beginning of the line that holds the byte at `from`, at most {@link MAX_FOUND_LINE_BYTES} before it. */
+/**
+ * Finds the beginning of the line that holds the byte at `from`, at most {@link MAX_FOUND_LINE_BYTES} before
+ * it.
+ */
 async function lineBefore(source: ByteSource, from: number): Promise<number> {
   const start = Math.max(0, from - MAX_FOUND_LINE_BYTES);
   const bytes = new Uint8Array(from - start);

@@ -36,7 +36,7 @@ export async function withFile<Result>(
   }
 }
 
-/** Reads an open file of `size` bytes. */
+/** Creates a source for an open file of `size` bytes. */
 export function sourceOfFile(file: OpenedFile, size: number): ByteSource {
   return {
     size,
@@ -53,16 +53,16 @@ export const yieldingSource = (source: ByteSource): ByteSource => ({
   },
 });
 
-/** Reads `count` bytes at `from`, or fewer at the end of the source. Rejects as reading does. */
+/** Reads `count` bytes at `from`, or fewer at the end of the source. Rejects with an I/O error. */
 export async function bytesAt(source: ByteSource, from: number, count: number): Promise<Buffer> {
   const bytes = Buffer.allocUnsafe(Math.min(count, source.size - from));
   return bytes.subarray(0, await source.read(bytes, from));
 }
 
-/** Reads a text held in memory. */
+/** Creates a source for a string, encoded as UTF-8. */
 export const textSource = (text: string): ByteSource => bytesSource(new TextEncoder().encode(text));
 
-/** Reads the bytes `[offset, offset + size)` of another source, or fewer if it ends earlier. */
+/** Creates a source for the bytes `[offset, offset + size)` of another, or fewer if that ends earlier. */
 export function subSource(source: ByteSource, offset: number, size: number): ByteSource {
   const present = Math.max(0, Math.min(size, source.size - offset));
   const { range } = source;
@@ -76,7 +76,7 @@ export function subSource(source: ByteSource, offset: number, size: number): Byt
   };
 }
 
-/** Reads bytes held in memory. */
+/** Creates a source for bytes in memory. */
 export function bytesSource(bytes: Uint8Array): ByteSource {
   return {
     size: bytes.length,

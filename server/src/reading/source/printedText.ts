@@ -7,8 +7,8 @@ export interface PrintedText extends ByteSource {
   /** Returns the timestamps of a block's header lines, each at least once, and no others. */
   stampsIn(block: number): readonly number[];
   /**
-   * The header lines of a block that may show a change, as `changeLinesOf` keeps them. Rejects as reading
-   * does.
+   * Returns a block with only the header lines that may show a changed value, like `changeLinesOf`. Rejects
+   * with the same errors as `read`.
    */
   changeLines(block: number, dialect: Dialect): Promise<Block>;
 }

@@ -13,14 +13,15 @@ const BACKOFF_MS = 250;
 let turnStartedAt: number | undefined;
 
 /**
- * Runs small file system calls for one file or folder on this thread, as long as they are quick. Cached data
- * arrives in microseconds. Another thread would take twenty times as long, or far longer if all cores are
- * busy.
+ * Runs small file system calls synchronously, as long as they are quick. Cached data arrives in microseconds.
+ * The thread pool would take twenty times as long, or far longer if all cores are busy.
  */
 export class QuickFileCalls {
   #slowUntil = 0;
 
-  /** Calls `onThisThread`, or `inPool` if that might block this thread, as it always might for a remote path. */
+  /**
+   * Calls `onThisThread`, or `inPool` if that might block this thread, as it always might for a remote path.
+   */
   run<Result>(
     path: string,
     onThisThread: () => Result,

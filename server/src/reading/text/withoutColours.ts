@@ -5,8 +5,8 @@ import { type ByteSource, bytesAt } from '../source/byteSource.ts';
 const MARGIN_BYTES = 16 << 10;
 
 /**
- * Reads a text without colour codes, for a search in its bytes. Spaces fill up each line, so that all lines
- * keep their offsets.
+ * Wraps a source to remove terminal colour codes, for a byte search. Each line is padded with spaces, so that
+ * all lines keep their offsets.
  */
 export const withoutColours = (source: ByteSource): ByteSource => ({
   size: source.size,

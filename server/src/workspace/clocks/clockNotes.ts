@@ -64,7 +64,9 @@ export const hasClockNote = (log: LogFile, clock: Clock | undefined): boolean =>
 function validNote(log: LogFile, clock: Clock): ClockNote | undefined {
   const note = notesByLog.get(log);
   if (note?.zone !== clock.zone.name) return undefined;
-  // A corrected offset is reported once for the whole answer, but a wrong time zone still has to be set.
+  // A note is valid only for the offset that it was measured with. Correcting the clock automatically ends a
+  // note on its offset, which is then reported once for the whole answer. A note on its time zone stays,
+  // because the user still has to set the zone.
   const { offsetMs } = (note.isZone && clock.uncorrected) || clock;
   return note.offsetMs === offsetMs ? note : undefined;
 }
@@ -184,7 +186,10 @@ export function withClockNotes(correlation: Correlation, logs: readonly DatedLog
   };
 }
 
-/** Returns the clocks of an ensemble with only located steps corrected, and not their measured offsets. */
+/**
+ * Returns an ensemble's clocks without their automatic offset corrections, so that the offsets can be
+ * measured. Corrections of clock steps are kept.
+ */
 export const clocksToMeasure = ({ clocks }: Ensemble): Ensemble['clocks'] =>
   new Map(
     [...clocks].map(([uri, clock]) => {

@@ -13,8 +13,8 @@ const MAX_LINE_BYTES = 8 << 10;
 
 /**
  * Finds the last timestamp at which a log names each address, such as `10.255.0.141:41168`. An address is
- * included only if the log continues within `continuesWithinMs`, which shows that the socket ended and not
- * the log. Rejects with an I/O error or the signal's reason.
+ * included only if a later record follows within `continuesWithinMs`. That shows that the socket closed,
+ * rather than that the log ended. Rejects with an I/O error or the signal's reason.
  */
 export async function lastSeen(
   log: LogFile,

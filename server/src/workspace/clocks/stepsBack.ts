@@ -15,15 +15,15 @@ export interface StepsBack {
   readonly searchedFrom?: Stamp | undefined;
 }
 
-/** How many of the newest blocks with out-of-order lines are read: 64 MiB. */
+/** The maximum number of blocks with out-of-order lines that are read, newest first. They total 64 MiB. */
 const MAX_BLOCKS = 2_048;
 
 const searchOf = cached((log: LogFile): RunOnce<StepsBack> => runOnce((control) => findSteps(log, control)));
 
 /**
  * Finds where the timestamps of a log go back by a second or more. The index shows which blocks to read, so
- * the size of the log does not matter. A step that is shorter than the silence around it cannot be detected.
- * Rejects with the signal's reason or an I/O error.
+ * the size of the log does not matter. A step cannot be detected if it is shorter than the gap between the
+ * records around it. Rejects with the signal's reason or an I/O error.
  */
 export function stepsBackIn(log: LogFile, control?: TaskControl): Promise<StepsBack> {
   return searchOf(log)(control);

@@ -77,7 +77,7 @@ export class AddressBook {
   }
 }
 
-/** `server 8`, or `host of server 8`. */
+/** Names the owner of an address: `server 8`, or `host of server 8`. */
 export const addressOwnerText = ({ myid, isServerEndpoint }: AddressOwner): string =>
   isServerEndpoint ? t('server {0}', myid) : t('host of server {0}', myid);
 

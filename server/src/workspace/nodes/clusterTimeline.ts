@@ -57,6 +57,7 @@ interface TimelineFacts {
 /** Whether the given voters form a quorum at the current instant. */
 type IsQuorum = (histories: readonly VoterHistory[]) => boolean;
 
+/** Splits the timeline at every change in any voter, and finds the cluster's state in each piece. */
 function piecesOf(
   peers: readonly MemberPeer[],
   quorums: Quorums<MemberPeer>,
@@ -99,7 +100,7 @@ function piecesOf(
   return pieces;
 }
 
-/** Whether a server that observed also voted. */
+/** Whether a server was ever a follower or the leader. */
 const hasVoted = ({ periods }: Member): boolean =>
   periods.some(({ role }) => role === 'following' || role === 'leading');
 
@@ -113,7 +114,10 @@ function leaderlessSpans(pieces: readonly Piece[]): Interval[] {
   return spans;
 }
 
-/** Whether a server has an id, exists, and is not a standalone server of its own. */
+/**
+ * Whether a server belongs to the ensemble. It does not if it has no id, appears only in a wrong server list,
+ * or is an unrelated standalone server.
+ */
 function isInEnsemble(member: Member, ensemble: Ensemble): boolean {
   const { node, periods } = member;
   if (node.myid === undefined || isOnlyInWrongList(member, ensemble)) return false;
@@ -150,7 +154,8 @@ function stateOf(
       (b.current?.epoch ?? 0) - (a.current?.epoch ?? 0) || (b.current?.from ?? 0) - (a.current?.from ?? 0),
   );
   for (const leader of leaders) {
-    // If the leader's epoch began before its log, servers in another leader's epoch are not its followers.
+    // The leader's epoch is unknown if it began before its log. Servers in another leader's epoch are then
+    // excluded from its followers.
     const followsOther = ({ current }: VoterHistory): boolean =>
       leader.current?.epoch === undefined && current?.epoch !== undefined && leaderEpochs.has(current.epoch);
     const state =
@@ -199,7 +204,7 @@ function ledState(
   );
   const unknownVoters = histories.filter((history) => history.isUnknown && !followers.includes(history));
   if (!isQuorum([...followers, ...unknownVoters])) return undefined;
-  // Logs that have ended do not outweigh those that continue.
+  // An election in a log that continues outweighs followers whose logs have ended.
   const isElecting = histories.some(({ isUnknown, current }) => !isUnknown && current?.role === 'looking');
   if (isElecting && followers.every(({ isUnknown }) => isUnknown)) return undefined;
   const { epoch, location } = leadership;
@@ -216,8 +221,8 @@ function ledState(
 }
 
 /**
- * Whether a server follows in this leadership. If its epoch is unknown, it may be following an earlier
- * leader.
+ * Whether a server's current period follows the given leader. If an epoch is unknown, the times decide,
+ * because the server may still be following an earlier leader.
  */
 function isFollowing(
   now: RolePeriod | undefined,

@@ -5,8 +5,8 @@ import { isMemberRole } from './quorums.ts';
 import type { RolePeriod } from './roles.ts';
 
 /**
- * A standalone process that ends sooner is usually a failed start, and is unlikely to have accepted a write.
- * In ms.
+ * The minimum duration of a standalone period, in ms. A shorter one is usually a failed start, and is
+ * unlikely to have accepted a write.
  */
 const MIN_RUNNING_MS = 1_000;
 

@@ -17,7 +17,7 @@ export const startFailed: Rule = {
   async whyNotJoined(outage) {
     const errors = (await errorsDuring(outage)).filter(({ kind }) => kind === 'start-failed');
     const starts = failedStarts(outage);
-    // An excerpt has no role changes, so only the error itself shows that there was a start.
+    // A log excerpt has no role changes, so there only the error itself shows that the server was started.
     const failures = starts.length > 0 || outage.lostRole.role !== 'unknown' ? starts : errors;
     const last = failures.at(-1);
     if (!last) return undefined;

@@ -76,8 +76,9 @@ const wasClosedByPeer = ({ kind, exceptions: [thrown] }: Message): boolean =>
   (thrown?.type === 'EOFException' || thrown?.message.startsWith('Connection reset') === true);
 
 /**
- * Returns what the peer's log shows of the connections. If it was down, or received them and closed them
- * itself, no proxy is to blame.
+ * Checks the peer's log for the broken connections. Returns `own-fault` if the peer was down or received
+ * them, so that no proxy is to blame. Returns `nothing` if it ran but never saw them, and undefined if its
+ * log does not cover the span.
  */
 async function peerViewOf(peer: Server, span: Interval): Promise<'own-fault' | 'nothing' | undefined> {
   const periods = peer.periods.filter(({ from, to }) => from <= span.to && to >= span.from);

@@ -11,7 +11,7 @@ import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
 
-/** A running server logs within this time that the other end closed the connection, in ms. */
+/** A running server logs a closed connection within this time of the other end closing it, in ms. */
 const AT_ONCE_MS = 500;
 
 export const stalledDirection: Rule = {

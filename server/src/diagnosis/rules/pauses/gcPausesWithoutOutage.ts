@@ -17,7 +17,10 @@ import { pauseName } from '../../pauseTexts.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { gcFix } from './gcFix.ts';
 
-/** One default tick. Such a pause delays every client of the server, and on a leader every write. */
+/**
+ * A single pause is reported from this length on, which is the default tickTime. It delays every client of
+ * the server, and on a leader every write.
+ */
 const LONG_MS = 2_000;
 
 export const gcPausesWithoutOutage: ExcerptRule = {

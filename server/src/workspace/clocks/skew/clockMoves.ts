@@ -6,7 +6,7 @@ export const DRIFT_MS = 100;
 /** A change of one server's clock relative to the others. Times are on its own clock. */
 export interface ClockMove {
   readonly node: number;
-  /** It happened between these two records: the last one before the change and the first one after it. */
+  /** The times of the last record before the change (`after`) and of the first record after it (`before`). */
   readonly after: number;
   readonly before: number;
   /** The minimum size of the change, in ms. Positive if the clock was set forward. */
@@ -49,8 +49,8 @@ export function findFirstMove(bounds: readonly Bound[]): ClockMove | undefined {
 }
 
 /**
- * Finds bounds that contradict both earlier and later ones, because two messages were mistaken for one. A run
- * of more than {@link MAX_OUTLIERS} is kept: it means that a clock was changed twice.
+ * Finds bounds that contradict both earlier and later ones, because unrelated send and receive lines were
+ * paired. A run of more than {@link MAX_OUTLIERS} is not returned: it means that a clock was changed twice.
  */
 export function findOutliers(bounds: readonly Bound[]): Set<Bound> {
   const pairs = new Map<string, { at: number; max: number; min: number; bound: Bound }[]>();

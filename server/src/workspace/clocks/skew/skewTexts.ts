@@ -5,7 +5,10 @@ import { formatSpan } from '../../../protocol/spans.ts';
 /** Smallest difference between clocks that is worth a note, in ms. */
 const MIN_NOTED_MS = 100;
 
-/** Whether a clock is certainly wrong, by more than the usual drift. */
+/**
+ * Whether a clock is certainly wrong by more than the usual drift. `from` and `to` bound how far it is ahead,
+ * in ms.
+ */
 export function isClockWrong({ from = -Infinity, to = Infinity }: Pick<Skew, 'from' | 'to'>): boolean {
   return (
     from > MIN_NOTED_MS ||
@@ -32,14 +35,14 @@ export function skewText({ from, to }: Pick<Skew, 'from' | 'to'>, referenceName 
     : t('at most {0}', aheadText(bound, referenceName));
 }
 
-/** `3.2 s ahead of node9`, `2 s behind`. */
+/** Formats a clock offset: `3.2 s ahead of node9`, `2 s behind`. */
 export function aheadText(ms: number, referenceName = ''): string {
   const span = formatSpan(ms);
   if (referenceName === '') return ms < 0 ? t('{0} behind', span) : t('{0} ahead', span);
   return ms < 0 ? t('{0} behind {1}', span, referenceName) : t('{0} ahead of {1}', span, referenceName);
 }
 
-/** Formats a number of messages, for each kind. */
+/** For each kind of message between servers, a function that formats its count. */
 const COUNT_FORMATS: readonly (readonly [kind: string, format: (count: number) => string])[] = [
   ['vote', (count) => (count === 1 ? t('1 vote') : t('{0} votes', count))],
   [

@@ -31,8 +31,8 @@ export const quorumBlocked: Rule = {
     const { own, votes } = await joinLogOf(outage, cluster);
     const { election, quorum } = await dialsOf(outage, cluster);
     const leaderVotes = votes.filter(isFromLeader);
-    // A refusal counts only once the peer was leading, because a server that has just been elected still
-    // refuses.
+    // A refused connection counts only once the peer was leading, because a newly elected server has not
+    // opened its quorum port yet.
     const isLeading = ({ peer, at }: Dial): boolean =>
       leaderVotes.some((vote) => vote.at < at && peerIdOf(vote) === peer?.myid);
     const dials = quorum.filter(
@@ -53,14 +53,14 @@ export const quorumBlocked: Rule = {
     const didVotesArrive = laterVotes.some(
       (vote) => vote.at < last.at || (neverJoined(outage) && isFromLeader(vote)),
     );
-    // Each new attempt on the leader follows an election, which shows that votes arrive even in a log without
-    // INFO lines.
+    // Each new attempt to connect to the leader follows an election. That shows that votes arrive, even in a
+    // log without INFO lines.
     const wasElectedAgain =
       first.address.ip === address.ip &&
       elapsedMs(dials) >= server.timeoutMs &&
       filterByKind(own, 'learner-lost-leader').some(({ at }) => at > first.at && at < last.at);
     if (!(didVotesArrive || wasElectedAgain) || hasConnected || isWholeHostUnreachable) return undefined;
-    // A name may lead to an old address, and a refusal may come from a wrong port.
+    // A host name may resolve to an old address, and a refused connection may be due to a wrong port.
     const isRightHost = !address.name || (await listenerOf(peer, last.at))?.address.ip === address.ip;
     const isProven = isRightHost && last.failure === 'blocked' && isRunning(peer, last.at) === true;
     const leader = peer ? serverName(peer) : t('the leader');

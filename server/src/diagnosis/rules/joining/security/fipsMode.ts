@@ -9,9 +9,7 @@ import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disru
 import type { ProblemFinding, Rule } from '../../../rule.ts';
 import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
-/**
- * The longest time between the warning, which a client logs as it connects, and its failed authentication.
- */
+/** The longest time from a client's FIPS warning, logged as it connects, to its failed authentication. */
 const CONNECTING_MS = 60_000;
 
 const reason = (): string => t('FIPS mode forbids SASL with a password (DIGEST-MD5)');

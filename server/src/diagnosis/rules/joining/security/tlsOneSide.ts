@@ -112,7 +112,10 @@ export const tlsOneSide: Rule = {
   },
 };
 
-/** Advises changing only the outliers, because restarting the other servers would cost the quorum. */
+/**
+ * Advises changing only the servers that differ (`outliers`), because restarting the others would cost the
+ * quorum.
+ */
 function alignTlsWithPeers(
   deployment: Deployment,
   outliers: readonly Server[] | undefined,
