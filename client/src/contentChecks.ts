@@ -1,6 +1,6 @@
 // Cheap checks on a text, which decide whether it is worth starting the language server.
 
-/** A time of day, a JVM uptime or a measurement. Every log has one of these on its lines. */
+/** Matches a time of day, a JVM uptime or a tcpmon measurement. Every log has one of these on its lines. */
 const LOG_LINE =
   /(?:^|\D)\d\d:\d\d:\d\d(?!\d)|^\uFEFF?(?:\d+[.,]\d{3}: |\[\d+(?:[.,]\d+)?(?:s|ms|ns)\]|\[\S{0,100}\]\[|\[(?:Full )?GC|(?:tcp|nic|net),|\{"|\p{Cc}\[)/mu;
 
@@ -24,7 +24,7 @@ const CLIENT =
 /** Whether a text might be an application's log with lines of a ZooKeeper client. */
 export const hasClientLines = (text: string): boolean => CLIENT.test(text) && hasLogLines(text);
 
-/** Longer texts are treated as logs, which have timestamps. */
+/** A longer text is not treated as a paste. It counts as a log only if it has timestamps. */
 const MAX_PASTE_CHARACTERS = 64 * 1024;
 const STACK_TRACE =
   /^.{0,80}?(?:\bat |Caused by: |^)org\.apache\.(?:zookeeper|curator)\.[\w.$]{1,200}(?:Exception\b|\(\w{1,80}\.java:\d)/m;
@@ -33,7 +33,10 @@ const MESSAGE =
 const LINE_WITH_LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;
 const STARTS_WITH_MESSAGE = new RegExp(`^(?:[A-Z][a-z]{1,12} )?(?:${MESSAGE.source})`);
 
-/** Whether a short text might be lines of a server or client without timestamps. A saved file must look like a log, and not only mention one. */
+/**
+ * Whether a short text might be lines of a server or client without timestamps. A saved file must look like a
+ * log, and not only mention one.
+ */
 export function hasPastedLines(text: string, isSaved: boolean): boolean {
   if (text.length > MAX_PASTE_CHARACTERS) return false;
   const hasKeywords = (part: string): boolean =>

@@ -30,7 +30,7 @@ import { nodesView } from './views/nodes/view.ts';
 import { IncidentPage } from './views/page/panel.ts';
 import { registerSliceNavigation } from './views/sliceNavigation.ts';
 
-/** Registers everything. The language server starts with the first log. */
+/** Registers all commands and views. The language server is not started until there is a log. */
 export function activate(context: vscode.ExtensionContext): void {
   if (vscode.l10n.bundle) config({ contents: vscode.l10n.bundle });
   const log = vscode.window.createOutputChannel('ZooKeeper Log Lens', { log: true });

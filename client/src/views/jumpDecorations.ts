@@ -1,7 +1,9 @@
 import * as vscode from 'vscode';
 import { prefixOf } from '../linePrefix.ts';
 
-/** Lines folded above and below those in view, so that scrolling does not flicker. */
+/**
+ * How many lines above and below the view also get their prefixes folded, so that scrolling does not flicker.
+ */
 const MARGIN_LINES = 100;
 
 /**
@@ -23,19 +25,23 @@ export function highlightJumpTarget(editor: vscode.TextEditor, line: number): vo
   foldPrefixes(editor, [new vscode.Range(line, 0, line, 0)]);
 }
 
-/** Folds thread and class names in the log that a jump came from, so that the messages at both ends can be read. */
+/**
+ * Folds thread and class names in the log that a jump came from, so that the messages at both ends can be
+ * read.
+ */
 export function foldOrigin(editor: vscode.TextEditor): void {
   const [inView] = editor.visibleRanges;
   if (!inView || jumpEditors.has(editor)) return;
   jumpEditors.add(editor);
   foldPrefixes(editor, editor.visibleRanges);
   if (!isFoldingOn()) return;
-  // Folding moves the messages left, out of a view that was scrolled to them. A line in the middle causes no vertical scrolling.
+  // Scroll back to column 0: folding moves the messages left, out of a view that was scrolled right.
+  // Revealing a line in the middle avoids vertical scrolling.
   const middle = Math.floor((inView.start.line + inView.end.line) / 2);
   editor.revealRange(new vscode.Range(middle, 0, middle, 0));
 }
 
-/** Centers the cursors at both ends of a jump, after a panel has taken some of their height. */
+/** Centers the cursor in the source and target editors of a jump, after a panel has reduced their height. */
 export function centerJumpEditors(): void {
   for (const editor of vscode.window.visibleTextEditors)
     if (jumpEditors.has(editor)) editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenter);

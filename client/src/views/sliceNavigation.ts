@@ -5,7 +5,10 @@ import { SLICE_SCHEME, sourceUriOf, visibleText } from '#protocol';
 import { EARLIER, LATER, SEARCH_PAST, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
 import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../slices.ts';
 
-/** Adds navigation lenses to both ends of a slice, and shows the log's line number in the status bar. */
+/**
+ * Adds Earlier and Later code lenses to a slice, a document that shows part of a log. Also shows the cursor's
+ * line number in the whole log in the status bar.
+ */
 export function registerSliceNavigation(slices: Slices): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const item = vscode.window.createStatusBarItem('logLens.lineOfLog', vscode.StatusBarAlignment.Right, 101);
@@ -67,7 +70,7 @@ function lenses(
   ];
 }
 
-/** Checks a log again when its file changes, and when one of its slices is activated. */
+/** Checks whether open slices are outdated when their log changes on disk, or one of them is activated. */
 function watchLogs(slices: Slices): vscode.Disposable {
   const watchers = new Map<string, vscode.Disposable>();
   const check = (uris: readonly vscode.Uri[]): void => {

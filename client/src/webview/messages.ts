@@ -31,7 +31,7 @@ export type ToPage =
   | { readonly type: 'texts'; readonly texts: Record<string, string> }
   /** The answer to `requestLine`. */
   | { readonly type: 'line'; readonly serverInstant: ServerInstant; readonly line: TimelineLine | null }
-  /** The time at the text cursor. */
+  /** The time of the log line under the editor's cursor. */
   | { readonly type: 'cursor'; readonly instant: number }
   | TimelineTarget;
 

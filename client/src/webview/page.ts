@@ -44,7 +44,7 @@ export class TimelinePage {
   cursor: number | undefined;
   /** The time of the error or warning under the pointer. */
   hoveredTime: number | undefined;
-  /** The time at the text cursor. */
+  /** The time of the log line under the editor's cursor. */
   textCursor: number | undefined;
   range: TimeSpan | undefined;
   readonly #post: (message: ToExtension) => void;
@@ -59,7 +59,7 @@ export class TimelinePage {
    * The overview's event count for each pixel. It is cached, because the overview's time range never changes.
    */
   #density: Float64Array = new Float64Array(0);
-  /** The charts in the server's order. Those in `model` are reordered for the selected incident. */
+  /** The charts as received. Those in `model` are reordered for the selected incident. */
   #charts: readonly ChartModel[] = [];
   #isFrameRequested = false;
   #idleTimer: ReturnType<typeof setTimeout> | undefined;

@@ -7,7 +7,10 @@ import { sentences, type AdviceStep } from './step.ts';
 
 const QUORUM_PORTS = [2888, 3888];
 
-/** Records the traffic between servers in a ring buffer. Only the first bytes of each packet are kept, which leaves out znode data. */
+/**
+ * Builds a tcpdump command that records the traffic between servers in a ring buffer. Only the first bytes of
+ * each packet are kept, which leaves out znode data.
+ */
 function tcpdump({ members }: Deployment, output: string): string {
   const configured = members.flatMap(({ settings }) =>
     (settings?.servers ?? []).flatMap(({ quorumPort, electionPort }) =>

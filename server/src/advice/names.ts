@@ -2,7 +2,9 @@ import { t } from '@vscode/l10n';
 import { hasChange } from '../cluster/version.ts';
 import { membersIn, type Deployment, type Targets } from './deployment.ts';
 
-/** Where a ZooKeeper setting or command applies. A `property` works only as a JVM option, and `client` names belong to the Java client. */
+/**
+ * The type of a name in ZooKeeper. A `property` works only as a JVM option, and `client` is a client setting.
+ */
 export type NameKind = 'zoo.cfg' | 'property' | 'client' | 'script' | 'metric' | 'command';
 
 /**
@@ -12,8 +14,9 @@ export type NameKind = 'zoo.cfg' | 'property' | 'client' | 'script' | 'metric' |
 type NameInfo = readonly [kind: NameKind, ...since: string[]];
 
 /**
- * Every setting, script, metric and command of ZooKeeper that advice or a hover may name. The versions are from the source at each release tag.
- * A key of zoo.cfg is listed without `zookeeper.`, which the server adds itself.
+ * Every setting, script, metric and command of ZooKeeper that advice or a hover may name. The versions are
+ * from the source at each release tag. A key of zoo.cfg is listed without `zookeeper.`, which the server adds
+ * itself.
  */
 export const ZOOKEEPER_NAMES = {
   tickTime: ['zoo.cfg'],
@@ -103,7 +106,10 @@ export type ZooKeeperName = keyof typeof ZOOKEEPER_NAMES;
 /** Returns the first release that has a name on each branch; empty if every version has it. */
 export const firstReleasesOf = (name: ZooKeeperName): readonly string[] => ZOOKEEPER_NAMES[name].slice(1);
 
-/** Whether the targets support a setting or command. Undefined if neither their version nor that of a peer is known. */
+/**
+ * Whether the target servers support a setting or command. Undefined if neither their version nor that of a
+ * peer is known.
+ */
 export function supports(
   deployment: Deployment,
   name: ZooKeeperName,

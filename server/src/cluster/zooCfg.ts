@@ -1,4 +1,4 @@
-/** One `server.N` of a configuration, with one address of the several that 3.6 and later allow. */
+/** One address of a `server.N` line. From 3.6, a line may have several, and each gets its own entry. */
 export interface ConfiguredServer {
   readonly id: number;
   /** Host name or address, an IPv6 one without brackets. */

@@ -13,8 +13,8 @@ import { isUnsynced } from '../workspace/nodes/unsynced.ts';
 const MAX_ROLE_CHANGES = 10;
 
 /**
- * Adds each log's server, and its role at the pivot, to an answer. Without an ensemble, marks the servers as
- * pending.
+ * Adds each log's server, and its role at the pivot, to a correlation. Sets `membersPending` instead if the
+ * servers are not identified yet.
  */
 export async function withMembers(
   correlation: Correlation,
@@ -32,7 +32,7 @@ export async function withMembers(
     if (!member) return undefined;
     const described = members.get(member) ?? memberWithRoleChanges(member, at, window);
     members.set(member, described);
-    // A description that has only a name would just repeat `node`.
+    // With only a name, `member` would just repeat the log's `node` field.
     if (isNameOnly(described)) return undefined;
     return node === undefined || node === described.name ? described : { ...described, name: node };
   };

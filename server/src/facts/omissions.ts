@@ -12,7 +12,10 @@ export interface Omission {
 
 const ALWAYS: Span = { from: -Infinity, to: Infinity };
 
-/** Collects the omissions of one ensemble. Facts are lazy, so read it after everything else in an answer. */
+/**
+ * Collects the omissions of one ensemble. Facts are computed lazily and add omissions as they go, so read
+ * this last when building an answer.
+ */
 export class Omissions {
   readonly #spansByNote = new Map<string, Map<string, Span>>();
 
@@ -44,7 +47,8 @@ export class Omissions {
 }
 
 /**
- * Like {@link Omissions.keepNewest}, for items that are spans. Uses the omissions of a server or a cluster.
+ * Like {@link Omissions.keepNewest}, for items that are spans. The third argument is the server or cluster
+ * that records the omission.
  */
 export const keepNewest = <Item extends Span>(
   items: readonly Item[],
@@ -53,7 +57,7 @@ export const keepNewest = <Item extends Span>(
   note: () => string,
 ): Item[] => omissions.keepNewest(items, max, (item) => item, note);
 
-/** The span from the first to the last of some spans. There must be one. */
+/** Returns the smallest span that contains all `spans`, which must not be empty. */
 export const enclosingSpan = (spans: readonly Span[]): Span =>
   spans.reduce((a, b) => ({ from: Math.min(a.from, b.from), to: Math.max(a.to, b.to) }), {
     from: Infinity,

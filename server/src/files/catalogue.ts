@@ -48,7 +48,8 @@ export class LogCatalogue {
     const pending = this.#pending.get(uri);
     if (pending) {
       const file = await pending;
-      // That lookup began earlier, perhaps when a file that was being copied was still empty.
+      // The pending lookup may be outdated: a file that is being copied may still have been empty when it
+      // began.
       if (isLog(file) || !uri.startsWith('file:') || (await isUnchanged(file))) return file;
       return this.#find(uri, bundles);
     }
@@ -83,8 +84,8 @@ export class LogCatalogue {
   }
 
   /**
-   * Opens these URIs in order, followed by the logs inside exports, and separates the logs from other files.
-   * `known` is a log that the caller has just opened, so it is not examined again.
+   * Opens these URIs in order, and separates the logs from other files. The logs inside JSON or CSV exports
+   * come last. `known` is a log that the caller has just opened, so it is not examined again.
    */
   async findAll(
     uris: readonly string[],

@@ -16,22 +16,22 @@ export interface Measured extends Pick<Measure, 'unit' | 'kind'> {
 interface MeasuredValue {
   readonly at: Stamp;
   readonly value: number;
-  /** The shares of the busiest sessions in this second. */
+  /** How much of `value` each of the busiest sessions contributed, by session id. */
   readonly bySession?: Map<string, number>;
 }
 
 /** The size limit for decoded text that is read for a chart. Reading this much takes some seconds. */
 const MAX_DECODED_BYTES = 256 << 20;
 
-/** How many sessions' shares are kept for each second. */
+/** How many sessions are kept in `bySession` for each second. */
 const MAX_SESSIONS = 16;
 
 const runsOf = cached(() => new Map<string, RunOnce<Measured | 'too-large'>>());
 
 /**
- * Reads a measure from a whole log, once for each state of its file. Returns undefined if the log does not
- * report it, and `too-large` if reading would take too long. Rejects with the signal's reason or an I/O
- * error.
+ * Reads the time series of a measure, such as the heap after GC, from a whole log. The result is cached until
+ * the file changes. Returns undefined if the log does not report it, and `too-large` if reading would take
+ * too long. Rejects with the signal's reason or an I/O error.
  */
 export function readMeasureSeries(
   log: LogFile,

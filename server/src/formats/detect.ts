@@ -90,8 +90,8 @@ export function detect(head: FileHead, candidates: readonly LogFormat[] = format
 }
 
 /**
- * Detects the format of a line that we decoded from a binary file. Those formats are asked first, because the
- * others would try to learn its layout.
+ * Detects the format of a line that we decoded from a binary file. The binary formats, which are registered
+ * last, are asked first, because the others would try to learn its layout.
  */
 export const detectDecoded = (line: string): Recognised | undefined =>
   detect({ name: '', lines: line.split('\n') }, formats.toReversed());

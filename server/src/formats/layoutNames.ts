@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { translated } from '../log/template.ts';
 
-/** The names of all dialects, as they are shown. */
+/** The English display names of all dialects, which are also their translation keys. */
 export const LAYOUTS = [
   'log4j 2 layout, [myid:]',
   'log4j 2 layout, no [myid:]',

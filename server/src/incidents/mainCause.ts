@@ -15,8 +15,8 @@ export interface MainCause {
 }
 
 /**
- * Chooses the main cause of an incident. The reason why a server did not rejoin wins over a restart, and over
- * any cause that has ended.
+ * Chooses the main cause of an incident. The reason why a server did not rejoin wins over the restart that
+ * began the incident, and over any cause that has ended.
  */
 export function mainCauseOf({ primary, outages }: DiagnosedIncident): MainCause {
   const all = [primary, ...outages];

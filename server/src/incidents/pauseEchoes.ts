@@ -5,8 +5,8 @@ import type { DiagnosedIncident } from './classify.ts';
 const RESUME_MS = 3_000;
 
 /**
- * Drops the excerpt incidents that only echo an earlier pause: the server resumed, and found its connections
- * closed.
+ * Drops the incidents from log excerpts that are only the aftermath of an earlier pause. In those, the server
+ * resumed and found its connections closed.
  */
 export function withoutPauseEchoes(
   excerptIncidents: readonly DiagnosedIncident[],

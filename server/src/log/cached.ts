@@ -69,7 +69,10 @@ export function cachedByText<Result>(compute: (text: string) => Result): (text: 
   };
 }
 
-/** How many calls {@link cachedByArguments} keeps. Requests alternate between few states, such as those of a correlation and of a hover. */
+/**
+ * How many calls {@link cachedByArguments} keeps. Requests, such as correlations and hovers, alternate
+ * between only a few sets of arguments.
+ */
 const MAX_CALLS = 4;
 
 /**

@@ -44,9 +44,10 @@ export interface Section {
 }
 
 /**
- * The reason for reading records, so that a dialect can skip work:
- * - `row`: no kind, landmark, period, explanation or timeout, and no field but the exception.
- * - `table`: no landmark, period, explanation or timeout.
+ * The reason for reading records, so that a dialect can skip parts of a {@link LogRecord}:
+ * - `row`: a row in a list of results. No kind, landmark, period, explanation or timeout, and no field but
+ *   the exception.
+ * - `table`: a match of a search for messages. No landmark, period, explanation or timeout.
  * - `servers`: only what {@link ServerReader} reads.
  * - `collections`: only a GC log's pauses, safepoints, stalls and heap changes.
  */
@@ -65,7 +66,7 @@ export interface Dialect {
   readonly timeBase: TimeBase;
   /** The unit of the stamps in milliseconds: 1, or 1000 for whole seconds. */
   readonly resolution: number;
-  /** True if the file describes a state and not events, so that it is never queried by time. */
+  /** True if the file describes a state, as a ZooKeeper snapshot does, and so is never queried by time. */
   readonly describesState?: true;
   /** The placeholder year in its stamps, if the log writes none. See workspace/clocks/dateOtherLogs.ts. */
   readonly placeholderYear?: number;
@@ -113,11 +114,11 @@ export interface Dialect {
   readonly sharedEventReader?: SharedEventReader;
   /** Reads messages between the servers of a cluster. */
   readonly messages?: MessageReader;
-  /** Finds messages by their text. Only the log of a server has it. */
+  /** The known ZooKeeper messages, with the texts to search for. Only a server log has it. */
   readonly catalogue?: Catalogue;
   /** Reads TCP connections. */
   readonly connections?: ConnectionReader;
-  /** Returns a measure that the log reports repeatedly, by name. Undefined if it has no such measure. */
+  /** Looks up a value for charts, such as the heap after GC. Undefined if the log does not report it. */
   measure?(name: string): Measure | undefined;
   /** True if its `pause` and `stop` records say when all threads of a process were paused. */
   readonly hasPauses?: true;
@@ -131,14 +132,16 @@ export interface Dialect {
   /** True if records are in time order, to within some seconds. A time is then found by bisection. */
   readonly isInOrder?: true;
   /**
-   * True if any line that begins like a header, up to the seconds of its date, is also a header whose stamp
-   * differs by those seconds. {@link headerFinder} is then not called for each line. Do not combine with
-   * {@link headerShape}.
+   * True if lines with the same text up to the seconds of the timestamp are either all headers or none. Their
+   * stamps differ only by the seconds, so a scan calls the {@link headerFinder} only when that prefix
+   * changes. Do not combine with {@link headerShape}.
    */
   readonly hasUniformHeaders?: true;
   /** Set if colour codes may be anywhere in a line, so that a byte search has to skip them. */
   readonly isColoured?: true;
-  /** The shape of the lines that {@link headerFinder} finds, if all of them have it and no other line does. */
+  /**
+   * The shape of the lines that {@link headerFinder} finds, if all of them have it and no other line does.
+   */
   readonly headerShape?: HeaderShape;
   /**
    * Reads a record's level from the bytes of its header, so that the most severe records can be chosen before
@@ -147,14 +150,15 @@ export interface Dialect {
    */
   levelAt?(bytes: Uint8Array, at: number, end: number): Level | undefined;
   /**
-   * Whether the record of a header line may be more than a detail, alone or together with others. `false` is
-   * certain, and such lines are never parsed. On a line with one `name=value` before its stamp, only the name
-   * decides. Absent if every record may matter. Must not allocate.
+   * Whether a header line may give a record that is not a {@link LogRecord.detail}, alone or with other
+   * lines. `false` is certain, and such lines are never parsed. On a line with one `name=value` before its
+   * stamp, only the name decides. Absent if every record may matter. Must not allocate.
    */
   mayMatter?(bytes: Uint8Array, start: number, end: number): boolean;
   /**
    * Creates a filter for the lines that pass {@link mayMatter}, which drops values that never change. The
-   * first `minLines` lines of each group that was stored together are always kept.
+   * first `minLines` lines of each group of samples (in tcpmon, one measurement in one second) are always
+   * kept.
    */
   changeFilter?(minLines: number): ChangeFilter;
   /** Creates the state that one pass carries from section to section, such as the last value of a counter. */
@@ -175,10 +179,7 @@ export interface Dialect {
   readonly logsShutdown?: true;
   /** Reads a wall-clock time that a line has in addition to its stamp. Allocates only if there is one. */
   anchorAt?(bytes: Uint8Array, start: number, end: number): Anchor | undefined;
-  /**
-   * Converts a stamp of the wrapped dialect, given its 0-based line. Present only if this dialect corrects
-   * another.
-   */
+  /** Present if this dialect wraps another and corrects its stamps. Converts the stamp on a 0-based line. */
   readonly restamp?: (at: Stamp, line: number) => Stamp;
 }
 
@@ -276,7 +277,10 @@ export interface Recognition {
   readonly sourceOf?: (line: string) => string;
   /** Set if the layout was inferred from the lines. The logging configuration may be more accurate. */
   readonly isInferred?: true;
-  /** The text to read instead, if a paste wrapped or spaced its lines. Records have the same line numbers in both. */
+  /**
+   * The text to read instead, if pasting wrapped the lines or added blank ones. Records have the same line
+   * numbers in both.
+   */
   readonly repaired?: string;
   /** Present if some records have no date. */
   readonly standIn?: StandIn;
@@ -287,8 +291,8 @@ export interface StandIn {
   readonly text: string;
   readonly recognition: Recognition & { readonly dialect: Dialect };
   /**
-   * For each line of the text, the line of the log. `originalText` is its original text, if missing words
-   * were restored.
+   * For each line of `text`, its line in the original log. `originalText` is set if a missing start of the
+   * message was restored.
    */
   readonly lines: readonly {
     readonly line: number;
@@ -326,9 +330,11 @@ export interface LogFormat {
    * format.
    */
   readonly isBinary?: true;
-  /** Texts that appear every few lines in any layout. They find the log when other lines precede it. */
+  /** Texts that appear every few lines in any layout. They find the log if other output precedes it. */
   readonly marks?: readonly string[];
-  /** Matches the files that only its logger writes, unlike an output that other programs write to as well. */
+  /**
+   * Matches the names of files that hold only this log, unlike console output that other programs write to.
+   */
   readonly ownFiles?: RegExp;
   recognise(head: FileHead): Recognition;
 }

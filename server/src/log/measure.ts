@@ -8,7 +8,7 @@ export interface Measure {
    * `events`.
    */
   readonly kind: 'level' | 'counter' | 'events';
-  /** True if it counts the activity of sessions, so that the share of each is kept. */
+  /** True if `subject` is a session id. The series then also records how much each session contributed. */
   readonly isBySession?: true;
   /** ASCII texts to search for. Each line with the value contains one. */
   readonly texts: readonly string[];

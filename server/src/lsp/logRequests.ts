@@ -89,8 +89,8 @@ async function correlateLine(
 }
 
 /**
- * Answers `logLens.correlate`. The answer for thousands of logs has megabytes, so it is sent in parts to keep
- * both ends responsive.
+ * Answers `logLens.correlate`. The answer for thousands of logs takes megabytes, so it is sent in parts to
+ * keep both ends responsive.
  */
 export async function correlateWithPartialResults(
   context: Context,
@@ -163,7 +163,7 @@ function logUriOf(params: object): string {
   return typeof uri === 'string' ? sourceUriOf(uri) : '';
 }
 
-/** Lists the servers, and continues reading logs of which only the ends were read. */
+/** Lists the servers, and starts reading the middle of logs that were read only at their start and end. */
 export async function listNodes(
   { editor, followUp }: Context,
   params: NodesParams,
@@ -189,7 +189,7 @@ export async function reportText(
   return (format === 'html' ? asHtml : asMarkdown)(reportPageOf(content, pathOf));
 }
 
-/** Adds the servers of its logs to a correlation, and their incidents once these are known. */
+/** Adds each log's server to a correlation, and the incidents around the pivot if they are known yet. */
 export async function addServers(
   { editor, followUp }: Context,
   { correlation }: MembersParams,

@@ -8,7 +8,7 @@ export interface CaptureSection {
 
 /** Where packets were captured, and how their times are counted. */
 export interface CaptureInterface {
-  /** The link-layer header type, as numbered by tcpdump.org. */
+  /** The link-layer header type, as numbered by tcpdump.org: 1 is Ethernet. */
   readonly link: number;
   /** Timestamp ticks per second. */
   readonly ticksPerSecond: number;
@@ -62,8 +62,8 @@ export class FrameReader {
 
   /**
    * Reads the frame at `at`, where `view` holds the bytes up to `end`. Returns the start of the next frame,
-   * which may be beyond `end`. Returns {@link TRUNCATED} if the header is incomplete, and {@link DAMAGED} if it
-   * is invalid.
+   * which may be beyond `end`. Returns {@link TRUNCATED} if the header is incomplete, and {@link DAMAGED} if
+   * it is invalid.
    */
   read(view: DataView, at: number, end: number): number {
     return this.#isPcap ? this.#readRecord(view, at, end) : this.#readBlock(view, at, end);

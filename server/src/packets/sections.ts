@@ -8,7 +8,7 @@ export const FILE_HEADER_BYTES = 24;
 /** The beginning of a capture. */
 export interface FirstSection {
   readonly section: CaptureSection;
-  /** Byte at which its first frame begins. */
+  /** The byte offset of its first frame. */
   readonly start: number;
   /** A description of the file format. */
   readonly description: string;

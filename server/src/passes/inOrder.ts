@@ -3,13 +3,13 @@ import type { TaskControl } from '../reading/yielder.ts';
 
 interface OrderedWork<Result> {
   readonly begin: (part: SearchRange, control: TaskControl) => Promise<Result>;
-  /** Returns whether more results are wanted. */
+  /** Consumes the result of one part. Returns false to stop. */
   readonly take: (result: Result, part: SearchRange) => boolean | Promise<boolean>;
 }
 
 /**
  * Starts work on all parts of a file at once, and consumes the results in order. Cancels the rest if one
- * fails or no more are wanted. Rejects as they do.
+ * fails or no more are wanted. Rejects if `begin` or `take` does.
  */
 export async function inOrder<Result extends object>(
   parts: readonly SearchRange[],

@@ -79,7 +79,7 @@ export class PassRunner {
       const entry = bytes && (deserialize(bytes) as CachedResult);
       return entry?.build === this.#threads.build ? entry : undefined;
     } catch {
-      // A newer Node wrote it.
+      // The entry is unreadable, for example because a newer Node version serialised it.
       return undefined;
     }
   }
@@ -93,7 +93,9 @@ export class PassRunner {
   }
 }
 
-/** A file on disk is found by its inode and its first bytes, which stay the same when it is rotated. */
+/**
+ * Builds the cache key. A file on disk is identified by its inode and first bytes, which survive rotation.
+ */
 async function entryName(
   pass: PassName,
   { path, range, dialect, fingerprint }: FileToRead,

@@ -28,7 +28,9 @@ export interface LoggedCommit {
   readonly byteOffset: number;
 }
 
-/** The facts about servers in a log. A small log is read in full, and a larger one in its first and last MiB. */
+/**
+ * The facts about servers in a log. A small log is read in full, and a larger one in its first and last MiB.
+ */
 export interface ServerFacts extends CollectedRoleChanges {
   readonly facts: readonly FoundFact[];
   /**
@@ -55,7 +57,9 @@ export interface ServerFacts extends CollectedRoleChanges {
 
 /** How much is read at each end. A startup banner takes about 20 KiB. */
 const END_BYTES = 1 << 20;
-/** How much is read of a log without role changes, such as an export. Its first lines identify its host. */
+/**
+ * How much is read of a log without role changes, such as a tcpmon export. Its first lines identify its host.
+ */
 const FIRST_BYTES = 64 << 10;
 
 /** Whether the two ends of a log of this size cover all of it. */
@@ -202,7 +206,7 @@ export function factsIn(records: readonly LogRecord[], dialect: Dialect): readon
 /** How many distinct facts are kept per log. An ensemble has a few dozen. */
 export const MAX_FACTS = 5_000;
 
-/** Changes of the myid that one server's log may have without a logged start. */
+/** If the myid changes more often than this without a logged start, the log mixes several servers. */
 const MAX_MYID_CHANGES = 3;
 
 const COMMIT_KEY_PREFIX = sharedEventKey.sessionBegan('');
@@ -224,7 +228,7 @@ class FactCollector {
     this.#sharedEvents = sharedEventReader;
   }
 
-  /** Begins another range. */
+  /** Begins another byte range, which does not continue the previous one. */
   begin(): void {
     this.#changes.skip();
     this.missingLines.skip();

@@ -18,7 +18,7 @@ export function foldRotatedFiles(logs: readonly LogHits[]): (LogHits | FoldedLog
   const folded = new Map<string, FoldedLogs>();
   for (const [key, parts] of groupByRotatedLog(logs)) {
     const distant = parts.filter(missesPivot);
-    // The pivot's own part is not among the answers.
+    // The pivot's own file is not in `logs`, so a missing part means that it covers the pivot.
     const isPivotCovered = distant.length < parts.length || parts.length < (parts[0]?.set?.of ?? 0);
     const foldable = isPivotCovered ? distant : distant.slice(1);
     if (foldable.length < 2) continue;
@@ -92,7 +92,7 @@ export function foldCopies(rows: readonly (LogHits | FoldedLogs)[]): (LogHits | 
   });
 }
 
-/** Groups the answers by rotated log, nearest part first. */
+/** Groups the files of each rotated log, keeping their order: the nearest to the pivot first. */
 function groupByRotatedLog(logs: readonly LogHits[]): Map<string, LogHits[]> {
   const partsByLog = new Map<string, LogHits[]>();
   for (const log of logs) {

@@ -1,7 +1,7 @@
 /** The server that a log belongs to, and its role at one instant. */
 export interface MemberAt {
   myid?: number;
-  /** The name from this log's folders, or else its host, or else `server 8`. */
+  /** The server's name from the log's folders, or else its host, or else a name such as `server 8`. */
   name: string;
   /** Its first host or address, without port. */
   address?: string;

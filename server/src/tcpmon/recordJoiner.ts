@@ -21,7 +21,7 @@ export class RecordJoiner {
     return complete;
   }
 
-  /** Returns the last joined record. */
+  /** Joins and returns the pending records. Call it after the last `add`. */
   end(): LogRecord[] {
     const pending = this.#pending;
     this.#pending = [];

@@ -1,7 +1,6 @@
 /** Writes to standard output. Waits for a slow reader, and resolves to false once the output is closed. */
 export type Print = (text: string | Uint8Array) => Promise<boolean>;
 
-/** The size of the buffer. */
 const BUFFER_BYTES = 256 * 1024;
 /**
  * The number of characters encoded at once. Concatenated strings are ropes, and flattening a long one costs

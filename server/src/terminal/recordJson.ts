@@ -6,7 +6,8 @@ import { createIsoFormatter } from './isoTimes.ts';
 /**
  * Returns a function that serialises one log's records as JSON lines.
  *
- * The output equals `visibleJson` of {@link toProtocolRecord} with 1-based lines, but takes a fifth of the time.
+ * The output equals `visibleJson` of {@link toProtocolRecord} with 1-based lines, but takes a fifth of the
+ * time.
  */
 export function createRecordSerialiser(source: RecordSource): (record: LogRecord) => string {
   const { log, clock, node } = source;

@@ -123,7 +123,7 @@ class PeekableStream {
   }
 }
 
-/** Returns the clock of a log without neighbouring files. `firstBytes` are its first bytes. */
+/** Returns the clock of a streamed log, which has no neighbouring files that could show its time zone. */
 function clockOf(dialect: Dialect, firstBytes: Uint8Array, path: string, args: Arguments): Clock {
   const configured = args.settings.zones[0]?.value;
   const zone = {
@@ -139,10 +139,10 @@ function clockOf(dialect: Dialect, firstBytes: Uint8Array, path: string, args: A
 }
 
 /**
- * Returns how many ms the clock of a stream is ahead.
+ * Returns how many ms the clock of a stream is ahead, according to `--offset`.
  *
- * A stream has no server name. `-` and `*` match standard input, and so does any other name if nothing else
- * is read.
+ * A stream has no server name. The patterns `-` and `*` match standard input, and so does any other name if
+ * the stream is the only input.
  */
 function offsetOf(path: string, { paths, settings: { offsets } }: Arguments): number {
   const offset = settingFor(offsets, path, undefined);

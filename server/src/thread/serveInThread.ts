@@ -13,7 +13,8 @@ import { PARTIAL_RESULT } from './progressRelay.ts';
 import { EDITOR_STATE } from './workspaceThread.ts';
 
 /**
- * Sends results as bytes, because the main thread would take longer to clone the objects than to write them.
+ * Sends results already serialised. Cloning the objects would cost the main thread more than forwarding
+ * bytes.
  */
 class EncodingWriter extends PortMessageWriter {
   override async write(message: Message): Promise<void> {
@@ -24,8 +25,8 @@ class EncodingWriter extends PortMessageWriter {
 }
 
 /**
- * Runs the server of a workspace thread, whose client is the main thread at the other end of the port.
- * `indexer` is the path of the script for reader threads.
+ * Runs a language server in a worker thread. Its client is the main thread, at the other end of `port`.
+ * `indexer` is the path of the script for the threads that read logs.
  */
 export function serveInThread(port: MessagePort, indexer: string): void {
   const connection = createConnection(

@@ -4,8 +4,8 @@ import { dateLogs } from './dating/dating.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
- * Gives each selected log the time zone and server found from the whole snapshot, so that it can be analysed
- * alone. A GC log without dates also keeps the dates derived from its server's log.
+ * Attaches to each selected log the time zone and myid that were inferred from all logs. It can then be
+ * analysed alone. A GC log without dates also keeps the dates derived from its server's log.
  */
 export async function withNeighbourFacts(
   selectedLogs: readonly LogFile[],

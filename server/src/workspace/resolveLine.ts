@@ -9,13 +9,14 @@ import type { Snapshot } from './snapshot.ts';
 export interface LineOfLog {
   readonly log: LogFile;
   readonly line: number;
-  /** True if the line was located through a quotation of it in notes. */
+  /** True if the requested line was a quotation in Markdown notes, and this is the original. */
   readonly isCopy?: true;
 }
 
 /**
- * Maps a line of a file to the log that is analysed for it. That is one of the file's parts, its reversed
- * copy, or the original that notes quote. Rejects if the file cannot be read.
+ * Maps a line of a file to the log that is analysed in its place. That is one of several logs in the file,
+ * the converted copy of an export or newest-first log, or the original that notes quote. Rejects if the file
+ * cannot be read.
  */
 export async function resolveLine(
   snapshot: Snapshot,

@@ -1,6 +1,6 @@
 import { canonicalZone } from '../log/zone.ts';
 
-/** What the user set, parsed once. */
+/** The user's settings, parsed and with defaults applied. */
 export interface Settings {
   readonly scope: 'open' | 'workspace';
   /** Half the width of a correlation's window, in ms. */
@@ -8,7 +8,7 @@ export interface Settings {
   readonly maxPerLog: number;
   /** Time zones by server name, path suffix or glob. */
   readonly zones: readonly NodeSetting<string>[];
-  /** How many ms a server's clock is ahead, with the same patterns. */
+  /** How many ms a server's clock is ahead, by the same patterns as `zones`. */
   readonly offsets: readonly NodeSetting<number>[];
   /** Whether proven clock offsets and steps are corrected. */
   readonly correctsClocks: boolean;
@@ -17,7 +17,7 @@ export interface Settings {
   readonly lenses: boolean;
   /** Whether correlations include the logs of other programs. */
   readonly otherLogs: boolean;
-  /** Fields of tcpmon that the timeline draws. */
+  /** The tcpmon fields that the timeline shows as charts. */
   readonly charted: readonly string[];
 }
 

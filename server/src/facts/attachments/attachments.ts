@@ -13,7 +13,7 @@ import type { Evidence } from '../evidence.ts';
 
 export type { RawLine };
 
-/** A file that was collected with the logs, with the lines that its format selects. */
+/** A file collected with the logs, such as `dmesg` output, with the lines that are relevant for its kind. */
 export interface AttachedFile {
   /** The file's name. */
   readonly name: string;
@@ -99,7 +99,10 @@ function ownerOf({ name, folder }: Attachment, cluster: Cluster): Server | undef
   );
 }
 
-/** Finds the one server whose folder, host or pod a text names: `zk-1` in `zk-1-describe.txt`, but not in `zk-10.txt`. */
+/**
+ * Finds the one server whose folder, host or pod a text names: `zk-1` in `zk-1-describe.txt`, but not in
+ * `zk-10.txt`.
+ */
 export function serverNamedIn(text: string, cluster: Cluster): Server | undefined {
   const spacedText = spaceWords(text);
   const isNamed = ({ node: name, logs }: Server): boolean => {

@@ -8,8 +8,8 @@ import type { Omissions } from '../omissions.ts';
 import { type SingleLogStep, stepsBack, uptimeSteps } from './singleLogSteps.ts';
 
 /**
- * A step of a server's clock. `source` is the evidence: a comparison with other servers' commits, the uptime
- * in its GC log, or its own timestamps.
+ * A jump of a server's clock. `source` is the evidence: when other servers logged the same commits, the
+ * uptime in its GC log, or its own timestamps going back.
  */
 export type ServerStep =
   | (MeasuredStep & { readonly source: 'commits'; readonly clock: Clock; readonly isCorrected: boolean })
@@ -53,7 +53,7 @@ const isInterruption = ({ byMs, after, before }: SingleLogStep, periods: readonl
       (role === 'starting' || role === 'looking') && after <= from && from <= before + NOTICE_MS,
   );
 
-/** Finds the lines of the commits that show a step. */
+/** Finds the first session commit after a clock step, in this server's log and in another server's. */
 export const commitLines = (
   { commits }: MeasuredStep,
   { logs }: Cluster,

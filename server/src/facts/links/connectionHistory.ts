@@ -16,7 +16,6 @@ export interface HistorySide {
   readonly ackCount: number;
   /** How many of those ACKs had a zero window. */
   readonly zeroWindowCount: number;
-  /** The number of retransmissions. */
   readonly retransmissionCount: number;
 }
 
@@ -24,7 +23,7 @@ export interface HistorySide {
 export interface ConnectionHistory {
   readonly log: LogFile;
   readonly sides: readonly [HistorySide, HistorySide];
-  /** The first segment that ended it. */
+  /** The first FIN or RST. */
   readonly closed?: DatedSegment;
 }
 

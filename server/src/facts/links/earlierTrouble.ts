@@ -16,14 +16,17 @@ import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { PivotFacts } from './pivotFacts.ts';
 import { quorumPortsOf } from './quorumPorts.ts';
 
-/** How far before a timeout trouble is searched. In ms. */
+/** How far back from a timeout to search for TCP problems, in ms. */
 const MAX_BACK_MS = 120_000;
-/** Longest gap within the same trouble: TCP doubles its retransmission timeout, and gives up before this. In ms. */
+/**
+ * The longest gap between TCP problems that belong together, in ms. TCP doubles its retransmission timeout,
+ * and gives up before this.
+ */
 const MAX_GAP_MS = 30_000;
-/** The maximum number of blocks of one log that are read for one gap: 96 MiB. */
+/** The maximum number of blocks (about 96 MiB) read from one log in each backward step of the search. */
 const MAX_BLOCKS = 1_500;
 
-/** One record of trouble on a connection. */
+/** A record that shows a TCP problem on a connection, between the `host:port` addresses in `ends`. */
 export interface ConnectionTrouble {
   readonly from: Instant;
   readonly ends: readonly [string, string];
@@ -64,8 +67,8 @@ export async function widenToTrouble(
 }
 
 /**
- * Finds the first and the last trouble on the connection that a pivot lost, if it began before a moment.
- * Rejects with the signal's reason.
+ * Finds the first and last TCP problem on the connection whose loss the pivot line reports. Returns neither
+ * unless the first is earlier than `moment`. Rejects with the signal's reason.
  */
 export async function troubleBefore(
   moment: number,
@@ -82,7 +85,7 @@ export async function troubleBefore(
     : { tooDenseLogs: troubleRange.tooDenseLogs };
 }
 
-/** `23 s with retransmissions on …:33556 → …:2888`. */
+/** Says why the window was extended: `extended to 23 s for TCP retransmissions on …:33556 → …:2888`. */
 function extensionText({ from, ends, kind }: ConnectionTrouble, pivot: Instant): string {
   const distance = formatSpan(pivot - from);
   const [local, peer] = ends.map(portOf) as [number, number];
@@ -123,8 +126,8 @@ export interface TroubleRange {
 }
 
 /**
- * Finds where the trouble before the pivot began, by searching backwards one gap at a time until there is
- * none.
+ * Finds where the TCP problems before the pivot began. Searches backwards in steps of {@link MAX_GAP_MS},
+ * until a step finds none.
  */
 async function findTroubleRange(
   connection: LostConnection,
@@ -245,8 +248,9 @@ export interface LostConnection {
 }
 
 /**
- * Finds the connection that a pivot lost: by the address in its record, or, in a learner's log, between its host and the quorum port of another
- * server. Undefined where neither is known.
+ * Identifies the connection whose loss the pivot line reports, by the address in that line. For a learner's
+ * line without one, any connection from its host to another server's quorum port matches. Undefined if
+ * neither is known.
  */
 export function lostConnectionOf(
   { timeout, uri }: Pick<PivotFacts, 'timeout' | 'uri'>,

@@ -8,13 +8,12 @@ import { lastPeriod, nextPeriod, periodsBegunIn } from '../roles/periods.ts';
 import { failedStarts, failsToStartNow } from './failedStarts.ts';
 import type { ServerOutage } from './outages.ts';
 
-/** How many of the latest earlier runs in one outage are analysed. */
+/** How many earlier process runs are analysed in one outage. The newest are kept. */
 const MAX_RUNS = 10;
 
 /**
- * Finds the runs of a process that were replaced by another start before the server was available again,
- * newest first. Each is returned as the outage up to the end of that run. If consecutive starts fail in the
- * same way, only the last one counts.
+ * Finds the process runs in an outage that were followed by another start, newest first. Each is returned as
+ * the outage up to the end of that run. If consecutive starts fail in the same way, only the last one counts.
  */
 export function earlierRuns(outage: ServerOutage): ServerOutage[] {
   const { server, from } = outage;
@@ -38,7 +37,7 @@ export function earlierRuns(outage: ServerOutage): ServerOutage[] {
   ).reverse();
 }
 
-/** A process that runs for this many timeouts has had every chance to meet a fault again. */
+/** A fault that persists would have shown again once a process has run for this many timeouts. */
 const MIN_TIMEOUTS = 3;
 
 /**
@@ -50,8 +49,7 @@ export function hasLongLastRun({ server, from, to, isOpen }: ServerOutage): bool
 }
 
 /**
- * The start of the process that runs when the logs end, if its server is still unavailable and that start has
- * not failed.
+ * Returns the `starting` period of the last process, if it has neither joined nor failed when the logs end.
  */
 export const pendingStart = (outage: ServerOutage): RolePeriod | undefined =>
   outage.isOpen && outage.server.periods.at(-1)?.role !== 'down' && !failsToStartNow(outage)

@@ -16,7 +16,10 @@ export interface GcProfile {
 /** The lines of one GC are within this time of its pause, in ms. */
 const MARGIN_MS = 1_000;
 
-/** Reads the heap sizes and CPU times of a pause. Unified logging has them on separate lines with the same GC number. */
+/**
+ * Reads the heap sizes and CPU times of a pause. Unified logging has them on separate lines with the same GC
+ * number.
+ */
 export async function gcProfileOf({
   server,
   location,

@@ -24,8 +24,9 @@ import {
 /** How many servers' GC logs are read concurrently. */
 const CONCURRENCY = 4;
 /**
- * A pause that ended before the window is mentioned too, since its effects come later. The gap may be this
- * long, or `PRECEDING_LENGTHS` times the pause if that is longer, but at most `MAX_PRECEDING_MS`.
+ * The longest gap between a pause and the window for which the pause is still mentioned. Its effects come
+ * later, so the limit is this, or `PRECEDING_LENGTHS` times the pause if that is longer, but at most
+ * `MAX_PRECEDING_MS`.
  */
 const PRECEDING_MS = 5_000;
 const PRECEDING_LENGTHS = 30;
@@ -60,7 +61,10 @@ export async function gcVerdicts(
   );
 }
 
-/** Whether these are excerpts in notes that identify no server. They are listed only for the pauses that they show. */
+/**
+ * Whether these are excerpts in notes that identify no server. They are listed only for the pauses that they
+ * show.
+ */
 const isUnattributedExcerpt = ({ node = '', logs, serverLogs }: GcNode): boolean =>
   isExcerptName(node) || (serverLogs.length === 0 && logs.length > 0 && logs.every(({ log }) => log.quoted));
 
@@ -131,7 +135,7 @@ function withoutLog(node: string | undefined): GcVerdict {
 const distinctPauses = (pauses: readonly Pause[]): Pause[] =>
   pauses.filter(({ from, to }, index) => pauses[index - 1]?.from !== from || pauses[index - 1]?.to !== to);
 
-/** Finds the last pause before the window, if it is near enough for its length. */
+/** Finds the last pause before the window, unless the gap is too long (see {@link PRECEDING_MS}). */
 function lastBefore(pauses: readonly Pause[], { window }: PauseQuestion): Pause | undefined {
   const last = pauses.reduce<Pause | undefined>((a, b) => (a && a.to >= b.to ? a : b), undefined);
   const maxGapMs = last && Math.max(PRECEDING_MS, PRECEDING_LENGTHS * (last.to - last.from));
@@ -179,7 +183,7 @@ interface LogPauses {
 
 const UNREAD: LogPauses = { state: 'closed', pauses: [], examinedCount: 0, isComplete: true };
 
-/** Reads the pauses of one log. */
+/** Reads the pauses of one log around the window. Leaves an unindexed log unread if it exceeds `budget`. */
 async function pausesOf(
   { log, clock }: DatedLog,
   question: PauseQuestion,

@@ -10,8 +10,8 @@ export interface GcLogs {
 
 /**
  * Separates the GC logs of a server from those of other processes on its host, by their names. A GC log
- * belongs to another process if it is named after another program. It also does if only a second GC log has a
- * name like the server log's: `app-gc.log` next to `zookeeper-gc.log`.
+ * belongs to another process if it is named after another program. The same holds if its name shares no word
+ * with the server log's, while another GC log's does: `app-gc.log` next to `zookeeper-gc.log`.
  */
 export function splitGcLogsByProcess(logs: readonly DatedLog[]): GcLogs {
   const gcLogs = logs.filter(({ log }) => log.dialect.hasPauses);
@@ -29,7 +29,9 @@ export function splitGcLogsByProcess(logs: readonly DatedLog[]): GcLogs {
   return { own: gcLogs.filter((gcLog) => !isOther(gcLog)), others: gcLogs.filter(isOther) };
 }
 
-/** Programs that often share a host with ZooKeeper. With a number, as in `kafka-01`, the word is a host name. */
+/**
+ * Programs that often share a host with ZooKeeper. With a number, as in `kafka-01`, the word is a host name.
+ */
 const OTHER_PROGRAM =
   /(?:kafka|broker|bookie|solr|nifi|elasticsearch|cassandra|tomcat|regionserver|hbase|hive|zkfc|(?:name|data|journal)node|(?:resource|node|task|job)manager)(?!-?\d)/g;
 

@@ -16,12 +16,12 @@ import {
 } from './joinLog.ts';
 import { isRunning, ownRoleAt, serverOnHost, serverWithId } from './peers.ts';
 
-/** A dial: one server's failed attempt to connect to another. */
+/** One server's failed attempt to connect to another. */
 export interface Dial extends Message {
   /** Undefined if the leader that was dialed cannot be identified. */
   readonly peer: Server | undefined;
   readonly address: PeerAddress;
-  /** `blocked`: a timeout, or no route. */
+  /** `unresolved` is a DNS failure. `blocked` is a timeout, or no route. */
   readonly failure: 'unresolved' | 'blocked' | 'refused' | 'other';
 }
 
@@ -31,7 +31,7 @@ export interface Dials {
   readonly election: readonly Dial[];
   /** From the server to the quorum port of the leader. */
   readonly quorum: readonly Dial[];
-  /** From available servers to its election port. They dial only a server that has just dialed them. */
+  /** From available servers back to its election port. They dial only a server that has just dialed them. */
   readonly callbacks: readonly Dial[];
 }
 
@@ -43,7 +43,7 @@ export function failureOf(message: Message): Dial['failure'] {
   return text.includes('ConnectException') ? 'refused' : 'other';
 }
 
-/** The JVM and Kubernetes each cache DNS answers for up to 30 s. A name that is wrong for longer than this is at fault, in ms. */
+/** How long DNS may stay stale without a fault, in ms. The JVM and Kubernetes each cache for up to 30 s. */
 export const DNS_SETTLING_MS = 40_000;
 
 /** Whether a dial may have failed only because its target had just started, and DNS had not caught up. */
@@ -58,7 +58,9 @@ function isSettling({ peer, address, failure, at }: Dial, outage: ServerOutage):
   );
 }
 
-/** A callback fails within this time after the call, in ms: the connect timeout is 5 s. */
+/**
+ * How soon after an incoming connection the dial back to its sender fails, in ms. Connects time out in 5 s.
+ */
 const CALLBACK_MS = 6_000;
 
 export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Promise<Dials> => {
@@ -68,7 +70,8 @@ export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Pr
     const address = lastAddressIn(message.text);
     // `Failed connect to` repeats the line before it.
     if (!address || message.text.startsWith('Failed')) return [];
-    // Once the votes go to another server, an old vote of a leader no longer shows which server is dialed.
+    // The dialed leader is identified by its last vote, unless that is old and later votes name another
+    // server.
     const vote = votes.findLast(({ at }) => at <= message.at);
     const leaderVote = leaderVotes.findLast(({ at }) => at <= message.at);
     const isOutdated =
@@ -104,12 +107,15 @@ export const peersOf = (dials: readonly Dial[]): Server[] => [
   ...new Set(dials.flatMap(({ peer }) => peer ?? [])),
 ];
 
-/** A round of an election dials all missing peers within this time, in ms. Up to 3.5 it waits for each in turn. */
+/**
+ * How long an election round takes to dial all missing peers, in ms. Up to 3.5, they are dialed one by one.
+ */
 const ROUND_MS = 16_000;
 
 /**
- * Finds the dials to election ports that kept failing in one way, if the server was left without a quorum or without the leader. Peers that
- * were down do not count. Peers without logs count only if the server never joined: otherwise they may have started late.
+ * Finds the dials to election ports that kept failing with `failure`, and cost the server its quorum or
+ * leader. Peers that were down do not count. Peers without logs count only if the server never joined:
+ * otherwise they may have started late.
  */
 export async function blockingDials(
   outage: ServerOutage,
@@ -139,7 +145,7 @@ export async function blockingDials(
 /** A single failed callback is normal when a server stops. */
 const MIN_CALLBACKS = 3;
 
-/** Finds the callbacks that kept failing in one way. */
+/** Finds the dials back to the server's election port that kept failing with `failure`. */
 export async function failedCallbacks(
   outage: ServerOutage,
   cluster: Cluster,
@@ -175,7 +181,10 @@ export async function unansweredCalls(outage: ServerOutage, cluster: Cluster): P
   return isRepeated && hasWaited && persists(calls, outage) ? calls : [];
 }
 
-/** Whether the complete log of the peer ends before a call. A frozen process accepts connections too, but neither logs them nor calls back. */
+/**
+ * Whether the peer's log, which must not be an excerpt, ends before the connection to it was opened. A frozen
+ * process accepts connections too, but neither logs them nor calls back.
+ */
 function hasGoneSilent(call: Message, cluster: Cluster): boolean {
   const peer = cluster.servers.find(
     ({ myid, hasOnlyExcerpts }) => myid === peerIdOf(call) && !hasOnlyExcerpts,

@@ -1,4 +1,7 @@
-/** Events are regular if their gaps vary by less than this share of the mean. Random gaps vary by as much as their mean. */
+/**
+ * Events are regular if their gaps vary by less than this share of the mean. Random gaps vary by as much as
+ * their mean.
+ */
 const MAX_VARIATION = 0.25;
 /** The stricter limit for only a few gaps, which are often similar by chance. */
 const MAX_VARIATION_OF_FEW = 0.05;
@@ -19,11 +22,14 @@ export function regularIntervalMs(times: readonly number[]): number | undefined 
     : undefined;
 }
 
-/** A part of a repeating period, in ms from the period's start. `to` is less than `from` if it spans the period's end. */
+/**
+ * A part of a repeating period, such as 02:00 to 02:10 of each day, in ms from the period's start. `to` is
+ * less than `from` if it spans the period's end.
+ */
 export interface Phase {
   readonly from: number;
   readonly to: number;
-  /** In how many periods there were events. */
+  /** The number of periods that had an event. */
   readonly periods: number;
 }
 

@@ -3,7 +3,7 @@ import { cached } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 
-/* Finds the role periods of a server by bisection: an unstable server has thousands, and each outage asks for some. */
+// These lookups use bisection: an unstable server has thousands of role periods, and each outage needs some.
 
 interface HasPeriods {
   /** In time order. */
@@ -34,13 +34,13 @@ export function periodsBegunIn(
   return periods.slice(countBegunBefore(periods, from), countBegunBy(periods, to));
 }
 
-/** The first period in a role that begins at a moment or later. */
+/** The first period in a role that begins at or after `at`. */
 export function nextPeriod(server: HasPeriods, role: PeriodRole, at: number): RolePeriod | undefined {
   const periods = periodsInRole(server, role);
   return periods[countBegunBefore(periods, at)];
 }
 
-/** The last period in a role that begins at a moment or earlier. */
+/** The last period in a role that begins at or before `at`. */
 export function lastPeriod(server: HasPeriods, role: PeriodRole, at: number): RolePeriod | undefined {
   const periods = periodsInRole(server, role);
   return periods[countBegunBy(periods, at) - 1];
@@ -50,7 +50,7 @@ const withServiceStart = cached((periods: readonly RolePeriod[]) =>
   periods.filter(({ servingFrom }) => servingFrom !== undefined),
 );
 
-/** The first period in which a server starts serving at a moment or later. */
+/** The first period in which a server starts serving at or after `at`. */
 export function nextServing(server: HasPeriods, at: number): RolePeriod | undefined {
   const periods = withServiceStart(server.periods);
   return periods[bisect(periods.length, (index) => (periods[index]?.servingFrom ?? Infinity) >= at)];

@@ -18,7 +18,9 @@ export interface DeletedZnodes extends LineLocation {
   };
 }
 
-/** How long after a disruption, and among how many transactions, a successor is looked for. */
+/**
+ * Limits on the search for a re-created znode: the time after the disruption, and the number of transactions.
+ */
 const SEARCH_MS = 60_000;
 const MAX_TRANSACTIONS = 50_000;
 

@@ -51,7 +51,7 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
       }),
     );
   if (!expiry) return [];
-  // A new leader gives every session one timeout.
+  // A new leader restarts every session's timer, so abandoned sessions expire one timeout after the election.
   const isAfterElection = leadershipsOf(cluster).some(
     (leadership) => Math.abs(expiry.at - timeoutMs - TICK_MS / 2 - leadership.from) <= TICK_MS,
   );

@@ -9,11 +9,17 @@ const BANNER_MS = 60_000;
 /** A server logs its directories within this time after it gets a role, in ms. */
 const ROLE_MS = 1_000;
 
-/** Returns the first period of the process that was running at `at`, or the first in the log if its start is missing. */
+/**
+ * Returns the first period of the process that was running at `at`, or the first in the log if its start is
+ * missing.
+ */
 export const runAt = ({ periods }: Server, at: Instant | undefined): RolePeriod | undefined =>
   periods.findLast(({ role, from }) => role === 'starting' && from <= (at ?? Infinity)) ?? periods[0];
 
-/** The lines in which one run of a process describes itself: version, environment, configuration file, timings, directories and ports. */
+/**
+ * Reads the banner of a process: the startup lines with its version, environment, configuration file,
+ * timings, directories and ports.
+ */
 export const bannerOf = cached(async (run: RolePeriod, server: Server): Promise<readonly Message[]> => {
   const laterPeriods = server.periods.filter(({ from }) => from > run.from);
   const end = laterPeriods.find(({ role }) => role === 'starting')?.from ?? Infinity;

@@ -6,12 +6,12 @@ import { NEAR_MS } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import { witnessBefore } from '../roles/witnesses.ts';
 
-/** How long after a moment an fsync that was running then is searched, in ms: it is logged when it ends. */
+/** How far ahead to search for a running fsync, in ms. It is logged only when it ends. */
 const MAX_FSYNC_MS = 600_000;
 /** The share of a timeout that a disk must have spent in slow fsyncs to explain it. */
 const MIN_SHARE = 0.75;
 
-/** Finds the longest fsync of a disk that was stalled for most of the timeout before a moment. */
+/** Finds the longest slow fsync in the timeout before `at`, if slow fsyncs filled most of that time. */
 export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | undefined {
   const from = shift(at, -server.timeoutMs);
   const lengthOf = ({ ms = 0 }: TroubleMessage): number => ms;

@@ -18,7 +18,7 @@ import { rankHighlights } from './highlights.ts';
 const MAX_KEY_LINES = 5;
 const MAX_HIGHLIGHTS = 9;
 
-/** On the same scale as the weights of known trouble in highlights.ts. */
+/** The importance of each type of line, on the same scale as `WEIGHTS` in highlights.ts. */
 const WEIGHTS = {
   overlappingPause: 130,
   cause: 120,
@@ -150,8 +150,8 @@ function overlapCandidates(
 }
 
 /**
- * Adds the longest pause of each GC verdict that the incidents lack. Incidents leave out servers whose logs
- * show no role.
+ * Returns each server's longest GC pause, if it is long and missing from `context.pauses`. That list leaves
+ * out servers whose logs show no role.
  */
 function longPauseCandidates({ gc = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
   const knownPauseUris = new Set(context.pauses.map(({ location }) => location?.uri));
@@ -171,8 +171,8 @@ function longPauseCandidates({ gc = [] }: Correlation, context: KeyLineContext):
 }
 
 /**
- * Chooses one packet for each verdict: the first retransmission on a link that lost packets, or else the last
- * data before the silence.
+ * Chooses one packet for each verdict from a packet capture. It is the first retransmission on a link that
+ * lost packets, or else the last data before the silence.
  */
 function packetCandidates({ packets = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
   const { cluster } = context;

@@ -15,10 +15,13 @@ import { isOrderlyRestart } from './harm.ts';
 import { paragraph } from './sentences.ts';
 import { judgeChanges, type Observation } from './verdicts.ts';
 
-/** A change from notes or logs. `logged` describes the difference that the logs show afterwards. */
+/**
+ * A change that an operator made, found in their notes or in the logs. For a change from notes, `logged`
+ * describes the difference that the logs show afterwards.
+ */
 export type FoundChange = DatedChange & { readonly logged?: string };
 
-/** A note and a server start within this time of each other are one change. */
+/** A change in the notes and one in the logs count as the same if they are within this time of each other. */
 const SAME_CHANGE_MS = 120_000;
 /** Commands within this time of each other are steps of one change. */
 const MAX_STEP_GAP_MS = 30_000;
@@ -126,8 +129,8 @@ export function withVerdicts(
 }
 
 /**
- * Collects the occurrences and the observed time. Only a server's own log proves that it did not drop out,
- * but the logs of its peers are used if it has none.
+ * Collects when a recurring fault occurred, and the periods in which the logs would have shown it. Only a
+ * server's own log proves that it did not drop out, but the logs of its peers are used if it has none.
  */
 function observationOf(
   occurrences: readonly Incident[],

@@ -9,7 +9,7 @@ import { expiredSessionsText } from './clientImpact.ts';
 import { longestOutageMs, recurringServersOf } from './harm.ts';
 import { paragraph, formatRoughly } from './sentences.ts';
 
-/** The duration or count in a label: `Freeze 7 s (probably)`. */
+/** Matches the duration or count in a label: ` 7 s` in `Freeze 7 s (probably)`. */
 const AMOUNT = / \d[\d.]*(?:×| (?:ms|s|min|h)\b| [毫秒分小][秒钟时]?)/g;
 
 export const withoutAmount = (label: string): string => label.replace(AMOUNT, '');
@@ -97,7 +97,7 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
   );
 }
 
-/** A shorter interruption goes unnoticed. */
+/** A shorter interruption of writes goes unnoticed, and is not reported. */
 const MIN_NOTICEABLE_MS = 50;
 
 function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {

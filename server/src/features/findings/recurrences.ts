@@ -106,8 +106,8 @@ export async function withComparisons(
 }
 
 /**
- * Adds the step that records the next occurrence to a freeze whose reason the logs do not show. The rules for
- * unknown causes already include it.
+ * Adds advice on capturing the next occurrence, if the cause is a freeze that the logs do not explain. The
+ * rules for unknown causes already give this advice.
  */
 async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
   if (!isUnexplainedFreeze(cause)) return cause;
@@ -161,8 +161,8 @@ function exampleOf(incidents: readonly Incident[]): Incident {
 }
 
 /**
- * Counts all outages of the recurring server, including those beyond the limit. Undefined if its listed
- * outages have other causes too.
+ * Counts all outages of the recurring server, including older ones that were not analysed. Undefined if its
+ * listed outages have other causes too.
  */
 function outageCount(
   incidents: readonly Incident[],
@@ -177,10 +177,7 @@ function outageCount(
   return count > incidents.length ? count : undefined;
 }
 
-/**
- * Merges the recurrences of several ensembles. Their indexes then refer to `all`, the incidents of every
- * part.
- */
+/** Merges the recurrences of several ensembles. Their indexes then refer to `all`, the combined incidents. */
 export function joinRecurrences(
   parts: readonly Pick<IncidentsAnswer, 'incidents' | 'recurrences'>[],
   all: readonly Incident[],

@@ -18,7 +18,7 @@ export interface EpochInfo {
   readonly firstFollowedAt?: Instant;
   /** The lowest and highest epoch in the logs. Present only if this epoch is not in them. */
   readonly knownRange?: { readonly min: number; readonly max: number };
-  /** The number of logs of which only the ends were read. */
+  /** The number of logs that were read only at their start and end so far. */
   readonly pendingLogs: number;
 }
 

@@ -113,7 +113,8 @@ export function incidentBlocks(findings: Findings, style: OutputStyle): OutputBl
     const { cause, title, lines } = incident;
     const prefix = entryPrefix(`${numberOf(index, findings)}.`, incident, findings, style);
     const at = cause.at ?? lines[0];
-    // Its own entry would only repeat the description of the recurrence.
+    // A minor incident with the same unknown cause as a recurrence gets one line. A full entry would repeat
+    // the recurrence's description.
     if (!style.isFull && unknownCauseIds.has(cause.id) && harmOfIncident(incident) === 'other' && at)
       similar.push(`${prefix}  ${title}  ${locationText(at, style)}`);
     else
@@ -193,8 +194,8 @@ export const patternBlocks = (findings: Findings, style: OutputStyle): OutputBlo
   );
 
 /**
- * Chooses the patterns to show. Those that first appear in an incident come first, and lines already quoted
- * as evidence are left out.
+ * Chooses the patterns (repeated warnings and errors) to show. Those that first appear in an incident come
+ * first, and lines already quoted as evidence are left out.
  */
 function shownPatterns(
   { incidents, problems, patterns, recurrences }: Findings,

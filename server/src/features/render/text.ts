@@ -69,7 +69,7 @@ const stepLines = (steps: readonly Step[], label: string, continuationIndent: st
     ];
   });
 
-/** Writes each quotation on one line, with its time and explanation on the line above. */
+/** Writes each quoted log line unwrapped. If it has a note, its time and note go on the line above. */
 function quoteLines(quotes: readonly Quote[]): string[] {
   return quotes.flatMap((quote) => {
     const { time = '', note, brief, text } = quote;
@@ -103,8 +103,8 @@ function tableLines(rows: readonly (readonly Cell[])[]): string[] {
 }
 
 /**
- * Text that must not wrap: a word with its quotation, so that grep finds it, or a number with its unit.
- * Chinese wraps after punctuation.
+ * Matches text that must stay on one line: a word, a quoted text (so that grep finds it), or a number with
+ * its unit. Chinese wraps after punctuation.
  */
 const UNBREAKABLE = /(?:“[^”]*”?|\d (?:ms|s|min|h|[KMG]B)\b|[^ “，。；])+[，。；]* *|[ ，。；]+/g;
 

@@ -5,8 +5,8 @@ import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /**
- * Returns the snapshot of the ensemble that a timeline or chart should show. Rejects with the signal's
- * reason.
+ * Returns the logs of the ensemble that a timeline or chart should show. That is the one named `ensemble`, or
+ * else the one that has the log `uri`. Rejects with the signal's reason.
  */
 export async function chosenEnsemble(
   snapshot: Snapshot,

@@ -57,7 +57,8 @@ export async function openArchivedLog(
         ? unlessRewritten(work({ path, dialect, fingerprint, size: source.size, range: source.range }))
         : undefined,
     );
-  // Leaves out `timeIndexIfBuilt`, because a probe would have to decompress the log as well.
+  // Leaves out `timeIndexIfBuilt`, because bisecting the log before it is indexed would have to decompress
+  // the log as well.
   const asCompressed = ({
     uri: logUri,
     recognition,
@@ -91,7 +92,8 @@ export async function openArchivedLog(
     ...(convertedUri !== undefined && { convertedUri }),
   });
   if (!isLog(log) && bytes.length === 0) {
-    // An export of which no message could be read is not just an empty file.
+    // Reading sets `problem` if this is a JSON or CSV export without a readable message, and not an empty
+    // file.
     await read(() => Promise.resolve());
     if (problem !== undefined) return { ...log, reason: problem, looksLikeLog: true };
   }

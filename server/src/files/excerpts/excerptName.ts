@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 
-/** Names an excerpt whose host and server are unknown by its 1-based line in the notes. */
+/** Names a log excerpt in Markdown notes after its 1-based line. Used if its host and server are unknown. */
 export const excerptName = (line: number): string => t('excerpt at line {0}', line);
 
 /** Whether a server name is only the placeholder for an excerpt. */

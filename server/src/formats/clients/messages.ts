@@ -1,9 +1,9 @@
 import type { ClientEventKind, ClientLibrary } from '../../log/clientEvent.ts';
 
 /**
- * One client message. `pattern` is matched starting at `text`, and its named groups are the fields of a
- * ClientLine. Without a `kind`, the rest of the line and the exception below it give the reason for a lost
- * connection.
+ * One message of a ZooKeeper client. `pattern` is matched from where `text` starts on the line, and its named
+ * groups give the fields of a `ClientLine`. Without a `kind`, the rest of the line and the exception below it
+ * give the reason for a lost connection. `isAmbiguous` means that other programs write the same text.
  */
 export type ClientMessage = readonly [
   text: string,
@@ -12,7 +12,7 @@ export type ClientMessage = readonly [
   isAmbiguous?: true,
 ];
 
-/** Versions 3.3 to 3.9. */
+/** The Java client, 3.3 to 3.9. */
 const JAVA: readonly ClientMessage[] = [
   [
     'Initiating client connection, connectString=',
@@ -233,7 +233,7 @@ export const ERROR_CODES: ReadonlyMap<string, string> = new Map([
   ['version conflict', 'BadVersion'],
 ]);
 
-/** The first message that fits a line wins. */
+/** The messages of each library. The leftmost match on a line wins, and on a tie the first one listed. */
 export const CLIENT_MESSAGES: readonly (readonly [ClientLibrary | undefined, readonly ClientMessage[]])[] = [
   ['Java', JAVA],
   ['Java', NETWORK_EXCEPTIONS],

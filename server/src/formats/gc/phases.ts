@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 
 /**
- * Explanations of GC phases, by their names in both formats. The first match wins. Sources:
+ * Explanations of GC phases, by their names in legacy and unified GC logs. The first match wins. Sources:
  * `shenandoahPhaseTimings.hpp`, `zStat.cpp`, `g1ConcurrentMarkThread.cpp`,
  * `concurrentMarkSweepGeneration.cpp`.
  */

@@ -55,7 +55,10 @@ export function levelOf(event: GcEvent): Level {
 
 const stopsAllThreads = ({ kind }: GcEvent): boolean => kind === 'pause' || kind === 'stop';
 
-/** Matches a plausible name of a pause or safepoint. Longer text might imitate one of our sentences. */
+/**
+ * Matches a plausible name of a pause or safepoint. Longer text is quoted, so that a log cannot pass it off
+ * as our own words.
+ */
 const PLAIN_NAME = /^(?:Pause |Degenerated )?\w{1,40}(?: \w{1,12}){0,2}(?: \([\w ]{1,16}\))?$/;
 
 const quoted = (text: string): string => `“${text.replaceAll(/[“”]/g, '"')}”`;

@@ -7,7 +7,10 @@ const LEVEL_COLUMNS = 120;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** Dates header lines by their collection time, for loggers that write no time or only the time of day. */
+/**
+ * Adds a date to header lines that have no time, or only a time of day. It comes from the time at which the
+ * collector, such as Docker, received the line.
+ */
 export const withCollectorDates =
   (collector: LogCollector): LogCollector =>
   (line) => {

@@ -26,7 +26,9 @@ const TIME_AND_OFFSET = TIME + OFFSET;
 const TIME_FIELDS =
   /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
 
-/** English month names. The JVM also prints numerals of other scripts, and names that start like these. */
+/**
+ * The first three letters of the English month names. Names in other languages match if they start the same.
+ */
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const CHINESE_MONTHS = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
 

@@ -4,7 +4,7 @@ import { loggerTextStart } from './loggerTextStart.ts';
 
 /**
  * The field names that loggers and collectors use for the parts of a record, with or without a leading `_`.
- * The end of a nested name also matches.
+ * The end of a nested name, such as `level` in `log.level`, also matches.
  */
 const FIELD_NAMES = {
   time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|timegenerated|_realtime_timestamp)$/i,
@@ -58,7 +58,7 @@ export function lineOfFields(values: readonly JsonValue[]): UnwrappedLine | unde
   const time = findField(values, 'time');
   const date = time && dateOf(time.text, Number(findField(values, 'nanos')?.text ?? 0));
   const className = findField(values, 'className');
-  // A host may run several pods, or be the collector's own.
+  // The pod identifies the server best: a host may run several pods, or be the collector's own.
   const source =
     (findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance'))?.text ?? '';
   // A collector may add a level of its own to every line.

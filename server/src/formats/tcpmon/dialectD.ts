@@ -18,14 +18,16 @@ import type { NameValue, Sample } from './sample.ts';
 const QUOTE = 39;
 const PROCESS_START = ",Process='";
 
-/** The start of the last line of a Process: its closing quote, and the space before the field. */
+/**
+ * How the last line of a multi-line Process tag starts: the closing quote, and the space before the field.
+ */
 const PROCESS_END = "' ";
 const PROTOBUF_FIELD = /^(name|pid|fd):\s+(\S.*)$/;
 const BROKEN_TIMER = /(Timer=\S{1,64},ExpireTimeUs=\d{1,20}),(Retrans=\$v %!s\(uint32=(\d{1,20})\))\r?$/;
 
 /**
- * Recognises a timer line without its timestamp, which the builds of 2023-10-09 to 10-11 wrote on the next
- * line.
+ * Recognises a timer line without its timestamp, which tcpmon's builds of 2023-10-09 to 10-11 wrote on the
+ * next line.
  */
 export const isBrokenTimer = (line: string): boolean => BROKEN_TIMER.test(line);
 
@@ -43,9 +45,9 @@ export const isBareValue = (text: string): boolean =>
   /^(?:-?\d+(?:\.\d+)?|"[^"]*"|[A-Za-z][\w-]*)$/.test(text);
 
 /**
- * Dialect D, the first with 216 host fields (91c4bc1, 2023-10-09, until 3d01971, 2023-10-11 16:30). Its
- * Process tag is protobuf text over several lines, and its timer lines are malformed. A record starts at the
- * line with the field and timestamp. The lines before it name the socket.
+ * Dialect D of tcpmon's export, the first with 216 host fields (from its commit 91c4bc1 of 2023-10-09 to
+ * 3d01971 of 2023-10-11 16:30). Its Process tag is protobuf text over several lines, and its timer lines are
+ * malformed. A record starts at the line with the field and timestamp. The lines before it name the socket.
  */
 export const syntaxD: ExportSyntax = {
   id: 'D',
@@ -152,7 +154,7 @@ export function tokensBetweenSamples(line: string): Token[] {
     : [];
 }
 
-/** Returns the tags except the Process, which either build may have quoted in its own way. */
+/** Returns the tags except the Process, which has single or double quotes depending on the tcpmon build. */
 function tagsBefore(line: string, start: number, end: number): readonly NameValue[] {
   const opening = line.indexOf(PROCESS_START, start) < 0 ? ',Process="' : PROCESS_START;
   return tagsWithProcess(line, 'tcp', start, end, opening).filter(({ name }) => name !== 'Process');

@@ -230,7 +230,10 @@ const ICMP_TYPES: Readonly<Record<string, string>> = {
   AddrMaskReps: 'address mask reply',
 };
 
-/** The 216 fields of a host since 2023-10-09 (91c4bc1), by name; `parseTable` reads the tables above. */
+/**
+ * Returns the 216 host fields that tcpmon exports since 2023-10-09 (its commit 91c4bc1), by name.
+ * `parseTable` reads the tables above.
+ */
 export function netFields(parseTable: (text: string) => Map<string, Field>): Map<string, Field> {
   const types = Object.entries(ICMP_TYPES).flatMap(([suffix, type]) => [
     `IcmpIn${suffix} messages c Received: ${type}`,

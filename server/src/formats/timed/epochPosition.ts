@@ -5,7 +5,7 @@ import type { DatePosition } from './datePosition.ts';
 const EPOCH_TIME = String.raw`((1\d{9})(?:\.(\d{1,9})|(\d{3}|\d{6}|\d{9}))?)\b`;
 
 /**
- * Patterns that precede such a number if it is the record's time, each with the share of lines that must
+ * The texts that precede a Unix time if it is the record's timestamp. Each has the share of lines that must
  * match.
  */
 const POSITIONS = (

@@ -59,7 +59,7 @@ function dialectOf(position: DatePosition): Dialect {
   };
 }
 
-/** The date of a line is within this many bytes. A character may take four. */
+/** A line's date is within this many bytes of its start, allowing four bytes per character. */
 const MAX_HEADER_BYTES = 1_400;
 const decoder = new TextDecoder();
 

@@ -25,7 +25,7 @@ export function knownMessageIn(text: string, suffix: string): KnownMessage | und
   return undefined;
 }
 
-/** The length of fixed text that no other program would log by chance. */
+/** A message with this much fixed text is not logged by another program by chance. */
 const MIN_FIXED_LENGTH = 24;
 
 /** Whether a message identifies ZooKeeper without the name of its class. */
@@ -66,7 +66,7 @@ export function classByBeginning(text: string): string | undefined {
 }
 
 /**
- * The messages that a server logs above a stack trace, by a frame unique to that trace. The first match wins.
+ * Maps a frame that is unique to a stack trace to the message logged above that trace. The first match wins.
  */
 const MESSAGES_BY_FRAME: readonly (readonly [frame: RegExp, className: string, message: string])[] = [
   [/\.Follower\.followLeader\(/, 'Follower', 'Exception when following the leader'],
@@ -94,8 +94,8 @@ const MESSAGES_BY_FRAME: readonly (readonly [frame: RegExp, className: string, m
 ];
 
 /**
- * For exceptions that only a ZooKeeper server throws, a frame that their stack trace always has. It serves as
- * the key into {@link MESSAGES_BY_FRAME} if the frames were not copied.
+ * Maps exceptions that only a ZooKeeper server throws to a frame that their stack trace always has. That
+ * frame is the key into {@link MESSAGES_BY_FRAME} if the trace was not copied.
  */
 const FRAMES_BY_EXCEPTION: readonly (readonly [text: RegExp, frame: string])[] = [
   [

@@ -6,7 +6,7 @@ import { parseHeaderLeniently } from '../zookeeper/header.ts';
 import { messageLines, type Paste, type PastedRecord, type NumberedLine, traceLines } from './paste.ts';
 import { readLine } from './readLine.ts';
 
-// Converts a paste to ZooKeeper's default layout.
+// Converts a paste (a few copied log lines, possibly incomplete or wrapped) to ZooKeeper's default layout.
 
 const DAY_MS = 86_400_000;
 /** The made-up day of records without a date. It is never shown. */
@@ -23,8 +23,8 @@ export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; 
 }
 
 /**
- * Creates timestamps for all records. They keep the order, and also the intervals if the lines have a time of
- * day.
+ * Makes up timestamps for all records. They keep the order, and also the intervals if the lines have a time
+ * of day.
  */
 export function standInStamps({ records }: Paste): number[] {
   const first = records.findIndex(({ header }) => header.timeOfDay !== undefined);
@@ -90,7 +90,7 @@ export function repairedText({ records }: Paste): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** Creates the piece for a range that is copied from column `from` of the original line to column `start`. */
+/** Maps a range at column `start` of the normalised line back to column `from` of the original line. */
 function pieceOf(
   original: string,
   from: number,
@@ -132,8 +132,8 @@ function normaliseContinuation(
 }
 
 /**
- * Normalises the lines of a paste, as they are written or as {@link repairedText} has them. Records without
- * one of the `stamps` are left out. Lines are looked up by their text.
+ * Creates the normaliser for a paste. It looks lines up by their text, either the original or that of
+ * {@link repairedText}. Records whose entry in `stamps` is undefined are left out.
  */
 export function pasteNormaliser(
   paste: Paste,

@@ -24,7 +24,7 @@ export const transactionLog: LogFormat = {
 const colours = (lines: readonly string[]): Colour[][] => lines.map(coloursOn);
 
 /**
- * The times are the leader's, whichever server holds the log. They are in UTC, and occasionally step back.
+ * Transaction times are from the leader's clock, in every server's log. They are in UTC, and may step back.
  */
 const dialect: Dialect = {
   name: 'transactions',

@@ -1,7 +1,7 @@
 /**
  * A transaction as `transactions/printTransaction.ts` prints it. A path may contain anything except a line
- * break, even text that looks like the fields after it, so the end of the line decides. Only one repetition
- * is unbounded, which keeps the time linear.
+ * break, even text that looks like the fields after it, so those fields are matched at the end of the line.
+ * Only one repetition is unbounded, which keeps the time linear.
  */
 const TRANSACTION =
   /^(?<time>\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z) session (?<session>0x[0-9a-f]{1,16}) cxid (?<cxid>0x[0-9a-f]{1,8}) zxid (?<zxid>0x[0-9a-f]{1,16}) (?<operation>\w{1,40})(?: (?<target>.*))?, (?<bytes>\d{1,9}) bytes(?:, timeout (?<timeout>-?\d{1,10}) ms)?(?<badChecksum>, wrong checksum)?$/;

@@ -3,7 +3,7 @@ import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { Level } from '../../log/record.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
 
-/** The part of a head line before the message. */
+/** The part of a header line before the message. */
 export interface Header {
   readonly level: Level;
   /** The value in `[myid:…]`, '' when blank, undefined when the layout has none. */
@@ -17,8 +17,9 @@ export interface Header {
 }
 
 /**
- * Matches head lines in ZooKeeper's default layout, `%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n`
- * (conf/log4j.properties of 3.4 to 3.7, conf/logback.xml from 3.8).
+ * Matches header lines in ZooKeeper's default layout,
+ * `%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n` (conf/log4j.properties of 3.4 to 3.7,
+ * conf/logback.xml from 3.8).
  *
  * `[myid:]` may be missing (≤ 3.3, Debian), and TRACEFILE adds `[%x]`. Thread names contain colons and
  * possibly unbalanced brackets and parentheses, so the class anchors the split.
@@ -34,7 +35,7 @@ const LEVELS: ReadonlySet<string> = new Set(['FATAL', 'ERROR', 'WARN', 'INFO', '
 /** Converts a word to a level. Unknown words become INFO. */
 export const levelOf = (word: string): Level => (LEVELS.has(word) ? (word as Level) : 'INFO');
 
-/** Splits a head line; undefined when the line is not one. */
+/** Parses a header line. Undefined for any other line. */
 export function parseHeader(line: string): Header | undefined {
   const match = HEADER.exec(line);
   if (!match || !LEVELS.has(match[2] ?? '')) return undefined;
@@ -48,12 +49,12 @@ export function parseHeader(line: string): Header | undefined {
   };
 }
 
-/** The level of a head line, whatever follows it. */
+/** Matches the level of a header line, whatever follows it. */
 const LEVEL = /^.{23}(?: \[myid:[^\]]*\])? - ([A-Z]+) */;
 
 /**
- * Splits a head line like {@link parseHeader}, but still returns the level and message if thread and class
- * are truncated or missing. Undefined for what {@link headerFinder} treats as a continuation line.
+ * Like {@link parseHeader}, but also accepts a line whose thread and class are truncated or missing.
+ * Undefined for what {@link headerFinder} treats as a continuation line.
  */
 export function parseHeaderLeniently(line: string): Header | undefined {
   if (!isHeaderLine(line)) return undefined;
@@ -76,10 +77,10 @@ export function parseHeaderLeniently(line: string): Header | undefined {
  */
 export const simpleClass = (className: string): string => className.slice(className.lastIndexOf('.') + 1);
 
-/** The width of a head line's timestamp: `2023-10-24T10:32:31,666`. */
+/** The width of a header line's timestamp: `2023-10-24T10:32:31,666`. */
 export const STAMP_COLUMNS = ISO_SECONDS + 4;
 
-/** Returns the timestamp of a decoded head line. NaN if there is none. */
+/** Returns the timestamp of a decoded header line. NaN if there is none. */
 export function stampOf(line: string): Stamp {
   const bytes = encoder.encode(line.slice(0, STAMP_COLUMNS));
   return dateAt(bytes, 0, bytes.length);

@@ -22,7 +22,7 @@ import { sharedEventReader } from './sharedEvents.ts';
 import { stepAt } from './startupSteps.ts';
 import { tokensOf } from './tokens.ts';
 
-/** The share of dated lines that must be audit events in an audit log. */
+/** The share of timestamped lines that must be audit events in an audit log. */
 const MIN_AUDIT_SHARE = 0.5;
 
 const MARKS = ['[myid', 'zookeeper.server.', 'o.a.z.s', 'QuorumPeer', 'ZooKeeperServer', 'ServerCnxn'];

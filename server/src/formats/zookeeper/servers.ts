@@ -52,7 +52,7 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
     return undefined;
   // A server with read-only mode enabled logs this in every election.
   if (kind === 'read-only-mode' && message.startsWith('Attempting')) return { kind: 'role', role: 'looking' };
-  // The lower-case variant only means that a looking server has heard of a newer configuration.
+  // The same message with a lower-case "r" only means that a looking server heard of a newer configuration.
   if (kind === 'election-restarting' && message.startsWith('R')) return { kind: 'reconfigured' };
   if (kind === 'election-decided') {
     const role = message.startsWith('OBSERVING') ? 'observing' : 'following';

@@ -3,7 +3,10 @@ import { weightOf } from '../../log/record.ts';
 import type { Block } from '../records/block.ts';
 import type { HeaderPosition } from '../records/blocks.ts';
 
-/** Returns a record's display priority: warnings and worse by their level, all others equally, and details last. */
+/**
+ * Converts a record's weight to its display priority. FATAL, ERROR and WARN keep their weights (6, 5, 4), the
+ * other levels get 1, and detail records get 0.
+ */
 export const priorityOf = (weight: number): number => (weight >= 4 ? weight : Math.min(1, weight));
 
 /** All results of {@link priorityOf}, the highest first. */
@@ -51,8 +54,8 @@ class WindowHeaders {
 
   /**
    * Chooses the `limit` headers to show, in file order. It prefers the highest priority, then the nearest,
-   * then the first in the file. The nearest of all is always included, on top of the limit if a nearer one
-   * may be outside the window.
+   * then the first in the file. The header nearest to the pivot is always included. It counts towards the
+   * limit only if `isNearestInside`, which means that no nearer one can be outside the window.
    */
   mostSevere(limit: number, isNearestInside: boolean): HeaderPosition[] {
     const nearest = rows[this.#nearest + 2] ?? 0;
@@ -137,10 +140,7 @@ export interface RankedWindow {
   readonly after: number;
 }
 
-/**
- * Ranks the headers in a time window by their log levels. Takes the blocks in
- * file order.
- */
+/** Ranks the headers in a time window by their log levels. `blocks` must be in file order. */
 export function rankHeaders(
   blocks: readonly (readonly [index: number, block: Block])[],
   dialect: Dialect,

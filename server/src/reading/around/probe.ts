@@ -8,10 +8,10 @@ import { byteOrderMark } from '../text/lines.ts';
 import { type ProbedHeader, ProbedHeaders } from './probedHeaders.ts';
 
 /**
- * Bisects an unindexed file for the part with the timestamps from `from` to `to`, and builds a time index for
- * that part only. It takes about twenty small reads for any file size, and fewer with headers that were
- * `probed` before. The part also includes the records just before and after the span. Its `lines` are NaN,
- * because they were not counted.
+ * Bisects an unindexed file for the timestamps in `span`, and builds a time index for only that part. It
+ * takes about twenty small reads for any file size, and fewer with headers that were `probed` before. The
+ * part also includes the records just before and after the span. Its `lines` are NaN, because they were not
+ * counted.
  *
  * The result is exact if records are out of order by at most {@link MAX_DISORDER_MS}. A clock that was set
  * back can hide records, so the answer is provisional until the whole file is read.
@@ -65,7 +65,9 @@ async function withProbe(
   }
 }
 
-/** How far records may be out of order, because a thread takes its timestamp before it gets the log's lock. */
+/**
+ * How far records may be out of order, because a thread takes its timestamp before it gets the log's lock.
+ */
 export const MAX_DISORDER_MS = 5_000;
 /** Enough for a few records. A probe reads more if they contain no header. */
 const PROBE_BYTES = 2 * 1024;
@@ -107,7 +109,7 @@ async function findLastBefore(probed: ProbedFile, target: number): Promise<Probe
  * Chooses where to probe between two headers for the first one at or after `target`.
  *
  * Logs grow at a fairly constant rate, so it interpolates: first a little before the estimate, then a little
- * after it, which brings both bounds close. Every third step takes the middle, for logs that do not.
+ * after it, which brings both bounds close. Every third step takes the middle, in case the rate is uneven.
  */
 export function chooseProbeOffset(
   low: ProbedHeader | undefined,
@@ -212,7 +214,8 @@ async function readNextHeader(
 }
 
 /**
- * Finds the first header in `bytes` that starts after a line end and before `to`. Undefined if there is none.
+ * Finds the first header in `bytes` that starts after a line end and before `to`. Undefined if there is none,
+ * and `none yet` if `bytes` end before `to` is reached.
  */
 function firstHeader(
   bytes: Uint8Array,

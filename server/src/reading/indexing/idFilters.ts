@@ -1,8 +1,8 @@
 /**
- * Bloom filters that show where in a file an id may occur: one per cell of {@link CELL_BYTES}, with four bits
- * set for each id. A filter has no false negatives, and passes one in a few hundred other ids. One that a
- * flood of ids has filled passes everything. They take at most a kilobyte per cell, or four megabytes per
- * gigabyte of log.
+ * Bloom filters that show where in a file an id, such as a session id, may occur. There is one per cell of
+ * {@link CELL_BYTES}, with four bits set for each id. A filter has no false negatives, and passes one in a
+ * few hundred other ids. A filter that is saturated with ids passes everything. They take at most a kilobyte
+ * per cell, or four megabytes per gigabyte of log.
  *
  * The scan kernel (kernel/ids.ts) indexes ids in these forms:
  * - 9 to 16 hex digits, in lower or mixed case, with or without `0x`.
@@ -50,7 +50,9 @@ export function filtersOf(parts: readonly Uint8Array[]): IdFilters {
   return { starts: Uint32Array.from(starts), bits };
 }
 
-/** Joins the filters of a file's first `cells` with those of a later scan from there on. */
+/**
+ * Appends `rest` to the first `cells` filters of `earlier`. `rest` is from a scan that resumed at that cell.
+ */
 export function joinFilters(earlier: IdFilters, cells: number, rest: IdFilters): IdFilters {
   const end = earlier.starts[cells] ?? 0;
   const starts = new Uint32Array(cells + rest.starts.length);
@@ -78,7 +80,9 @@ export function findCellsWith({ starts, bits }: IdFilters, id: bigint): number[]
 const isSet = (bits: Uint8Array, start: number, position: number): boolean =>
   ((bits[start + (position >> 3)] ?? 0) & (1 << (position & 7))) !== 0;
 
-/** Computes the four bits of an id in a filter of 8192 bits; in a smaller one they are taken modulo its size. */
+/**
+ * Computes the four bits of an id in a filter of 8192 bits; in a smaller one they are taken modulo its size.
+ */
 function bitPositionsOf(id: bigint): number[] {
   let mixed = BigInt.asUintN(64, id * 0x9e3779b97f4a7c15n);
   mixed ^= mixed >> 32n;
@@ -86,7 +90,9 @@ function bitPositionsOf(id: bigint): number[] {
   return [51n, 38n, 25n, 12n].map((shift) => Number((mixed >> shift) & 8191n));
 }
 
-/** Whether every occurrence of `forms` that means this id is indexed, in hex and in decimal. */
+/**
+ * Whether the filters cover every occurrence of an id. `forms` are its searched spellings, hex and decimal.
+ */
 export function isIndexedId(id: bigint, forms: readonly string[]): boolean {
   if (id >> 32n === 0n) return false;
   const hex = id.toString(16);

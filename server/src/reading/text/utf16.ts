@@ -3,7 +3,7 @@ export type Utf16 = 'utf-16le' | 'utf-16be';
 
 /** Bytes that {@link utf16In} looks at. */
 export const UTF16_HEAD_BYTES = 1024;
-/** Share of characters whose upper byte is 0: the rest may be Chinese. */
+/** The minimum share of characters whose upper byte is 0. The rest may be Chinese, for example. */
 const MIN_ASCII_SHARE = 0.5;
 
 /**
@@ -24,7 +24,7 @@ export function utf16In(head: Uint8Array): Utf16 | undefined {
   return evenZeros >= MIN_ASCII_SHARE * pairs && oddZeros === 0 ? 'utf-16be' : undefined;
 }
 
-/** Converts UTF-16 text to UTF-8, without its byte order mark. Rejects as the chunks do. */
+/** Converts UTF-16 text to UTF-8, without its byte order mark. Rejects if reading the chunks fails. */
 export async function* utf8Of(
   chunks: AsyncIterable<Uint8Array>,
   encoding: Utf16,

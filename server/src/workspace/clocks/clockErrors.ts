@@ -13,15 +13,17 @@ import { findSteps, isZoneDifference, ZONE_TOLERANCE_MS } from './skew/findSteps
 import { measureSkews, type NodeSkews } from './skew/measureSkews.ts';
 import { aheadText, isClockWrong } from './skew/skewTexts.ts';
 
-/** No real ensemble has more servers, and every pair of them would have to be compared. */
+/**
+ * Clocks are not compared above this many servers, since every pair is compared. No real ensemble has more.
+ */
 const MAX_SERVERS = 64;
 /** How many of a server's newest logs are searched for clock steps. */
 const MAX_LOGS = 4;
 
 /**
- * Measures the clock errors in one ensemble and decides which to correct. It only samples the logs: messages
- * around role changes give offsets, and commits at both ends give steps. The clocks of `ensemble` must be
- * uncorrected.
+ * Measures the clock errors in one ensemble and decides which to correct. It only samples the logs. Messages
+ * around role changes reveal constant offsets, and the session commits at the start and end of each log
+ * reveal steps (jumps of a clock). The clocks of `ensemble` must be uncorrected.
  */
 export async function findClockErrors(ensemble: Ensemble, settings: Settings): Promise<ClockErrors> {
   const members = ensemble.members.filter((member) => serverLogs(member, ensemble).length > 0);

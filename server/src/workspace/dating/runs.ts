@@ -16,7 +16,7 @@ export interface Run {
   readonly last: number;
   /** The longest silence between two stamps, in milliseconds. */
   readonly silence: number;
-  /** Whether the run's start is in this log: its first steps, or an uptime near zero. */
+  /** Whether the run's start is in this log: its startup messages, or an uptime near zero. */
   readonly hasStart: boolean;
   /** Whether the process logged its exit here. */
   readonly ended: boolean;
@@ -39,7 +39,7 @@ export interface AnchorInRun extends Anchor {
 const OUT_OF_ORDER_MS = 1_000;
 /** An uptime below this marks the start of a run. Logs do not rotate in a JVM's first minute. */
 const MAX_START_UPTIME_MS = 60_000;
-/** Limits on what is kept per run: enough to identify its start, whatever the size of the log. */
+/** Limits on what is kept, per run and in total: enough to identify a run's start in a log of any size. */
 const MAX_STAMPS = 20_000;
 const MAX_ANCHORS = 1_000;
 const MAX_TOTAL_STAMPS = 400_000;

@@ -3,9 +3,10 @@ import { type Instant, instant } from '../../log/instant.ts';
 import type { RolePeriod } from './roles.ts';
 
 /**
- * Moves the start of each silent `down` period to when other servers lost their connections to the server. A
- * dying process closes all its connections, between its last record and its next start. Without such
- * evidence, the period is unchanged.
+ * Dates each unlogged death of a process by when other servers lost their connections to it.
+ *
+ * Such a `down` period initially starts at the process's last record. A dying process closes all its
+ * connections, between that record and its next start. Without such evidence, the period is unchanged.
  */
 export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonly Instant[]): RolePeriod[] {
   return moveDownStarts(periods, (period) => {
@@ -21,7 +22,7 @@ export function withDeaths(periods: readonly RolePeriod[], lostByOthers: readonl
 }
 
 /**
- * Moves the start of overlapping silent `down` periods to the last record of any of those servers. Until
+ * Gives servers whose unlogged deaths overlap the same time of death: the last record of any of them. Until
  * then, the last server had not lost the others.
  */
 export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): RolePeriod[][] {
@@ -42,7 +43,9 @@ export function stoppedTogether(histories: readonly (readonly RolePeriod[])[]): 
   );
 }
 
-/** Moves the start of each silent `down` period to the result of `begins`, unless that is undefined. */
+/**
+ * Applies the result of `findStart`, if any, to each `down` period that starts at the process's last record.
+ */
 function moveDownStarts(
   periods: readonly RolePeriod[],
   findStart: (

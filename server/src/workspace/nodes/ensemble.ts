@@ -27,7 +27,7 @@ export interface Ensemble {
    * no other.
    */
   readonly name: string;
-  /** Set if this only combines the servers of several ensembles: those ensembles. */
+  /** The separate ensembles, if this object is only the union of several. */
   readonly parts?: readonly Ensemble[];
   /** In order of their ids; those without one last. */
   readonly members: readonly Member[];
@@ -39,7 +39,7 @@ export interface Ensemble {
   readonly clocks: ReadonlyMap<string, Clock>;
   /** Sentences that say what is unknown, and why. */
   readonly notes: readonly string[];
-  /** Logs of which only the ends were read, so that part of their server's roles is `unknown`. */
+  /** Logs that were read only at their start and end, so that their server's role in between is `unknown`. */
   readonly partlyReadLogs: readonly LogFile[];
   /** The server of each log, which was used to find its time zone. */
   readonly servers: ServerOfLog;
@@ -53,7 +53,7 @@ export interface Ensemble {
 
 /** Limits on how much is read to identify the servers. */
 export interface EnsembleLimits {
-  /** Searches logs of any size. */
+  /** True to search logs in full, whatever their size. */
   readonly readAll?: boolean;
   /**
    * The most bytes that may be decompressed. If the compressed logs are larger in total, they are left out.
@@ -147,7 +147,10 @@ function serversOf({ nodes }: Roster): Map<string, string> {
   );
 }
 
-/** Whether a server is an observer. Its own log decides, or else a configuration or its leader's log. */
+/**
+ * Whether a server is an observer, according to its own roles, or else to a configuration or its leader's
+ * log.
+ */
 export function isObserver({ node, periods }: Member): boolean {
   if (periods.some(({ role }) => role === 'observing')) return true;
   if (periods.some(({ role }) => role === 'following' || role === 'leading')) return false;

@@ -19,8 +19,8 @@ export function targetNames(attempts: readonly FailedAttempt[]): string {
 }
 
 /**
- * Returns the evidence for similar attempts: the first one with their count, and the line at which the
- * disruption began.
+ * Returns the evidence for a client's failed connection attempts. That is the first attempt, with the total
+ * count, and the line at which the disruption began.
  */
 export function attemptEvidence(
   attempts: readonly FailedAttempt[],

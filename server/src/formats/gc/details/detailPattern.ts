@@ -1,2 +1,4 @@
-/** A kind of detail line: the pattern of its start, its title, and a one-sentence note or ''. */
+/**
+ * Describes one type of detail line in a GC log. `pattern` matches its start, and `note` is a sentence or ''.
+ */
 export type DetailPattern = readonly [pattern: RegExp, title: string, note: string];

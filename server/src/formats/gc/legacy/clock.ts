@@ -1,8 +1,8 @@
 import { type Stamp, stamp, UNDATED } from '../../../log/instant.ts';
 
 /**
- * Which timestamp of a legacy line is used: its date (`utc` with an offset, `local` without), its uptime, or
- * none.
+ * Which timestamp of a legacy (JDK 8 or earlier) GC line is used: its date (`utc` with an offset, `local`
+ * without), its uptime, or none.
  */
 export type LegacyTimeBase = 'utc' | 'local' | 'uptime' | 'none';
 

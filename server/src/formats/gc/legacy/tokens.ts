@@ -34,7 +34,7 @@ export function tokensOf(lines: readonly string[], index: number, clock: LegacyC
   spans.sort((a, b) => a.start - b.start);
   const painter = new TokenPainter(line);
   const message = line.slice(prefixLength(line));
-  // A line without brackets is identified by its start.
+  // A line that does not begin with a bracket is identified by its first words.
   const detail = /^ *\[/.test(message) ? undefined : explainDetail(message);
   for (const { start, end, explanation } of spans) {
     painter.paint(start - lineStart, end - lineStart, { kind: 'fact', explanation });

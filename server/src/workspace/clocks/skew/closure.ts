@@ -1,4 +1,4 @@
-/** An upper bound on how far `to` is ahead of `from`. */
+/** An upper bound on how far the clock with index `to` is ahead of the one with index `from`. */
 export interface Edge {
   readonly from: number;
   readonly to: number;
@@ -9,13 +9,13 @@ export interface Edge {
 export interface Closure<E extends Edge> {
   /** The most that `to` can be ahead of `from`. Infinity if unbounded, and 0 if they are the same. */
   atMost(from: number, to: number): number;
-  /** The given bounds that prove that limit. */
+  /** The path of given bounds from which `atMost` follows. */
   chain(from: number, to: number): E[];
 }
 
 /**
- * Derives the tightest bounds on the differences among `count` values, by shortest paths (Floyd-Warshall). Undefined when the bounds contradict each
- * other. `slack` is added to each bound.
+ * Derives the tightest bounds on the differences among `count` values, by shortest paths (Floyd-Warshall).
+ * Undefined when the bounds contradict each other. `slack` is added to each bound.
  */
 export function closureOf<E extends Edge>(
   count: number,

@@ -21,8 +21,8 @@ const agrees = ({ from, to }: SkewRange): boolean =>
 const isKnown = ({ from, to }: SkewRange): boolean => Number.isFinite(from) && Number.isFinite(to);
 
 /**
- * Chooses the reference clock: the one that most others agree with, and then the longest leader's. A clock in
- * `stepped` agrees with none.
+ * Chooses the reference clock: the one that most others agree with. The server that led longest wins a tie. A
+ * clock that jumped, as those in `stepped` did, agrees with none.
  */
 export function chooseReference(
   members: readonly Member[],

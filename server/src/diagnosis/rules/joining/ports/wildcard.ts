@@ -29,7 +29,7 @@ export const wildcard: Rule = {
     // Only releases with the fix have "myId" in this line.
     if (!last || last.text.includes('myId')) return undefined;
     const { own } = await joinLogOf(outage, cluster);
-    // 3.4 announces no address, so it is not affected. Its votes have no config version.
+    // Skip 3.4, which announces no address and so is not affected. Its votes have no config version.
     if (!own.some(({ fields }) => 'configVersion' in fields)) return undefined;
     const listener = await listenerOf(server, last.at);
     const entry = settingsOf(server, cluster)?.servers.find(({ id }) => id === server.myid);
