@@ -45,6 +45,14 @@ describe('log-lens mcp on the sample incident', () => {
     assert.ok(Buffer.byteLength(all) <= 8 * 1024, `${Buffer.byteLength(all)} bytes`);
   });
 
+  it('says once where to continue if both the record limit and the length limit are reached', async () => {
+    const { text } = await assistant.call('records', { file: 'zk-9-node-143/zookeeper.log', toLine: 5_000 });
+    const [continueAt, ...others] = text.match(/(?<="fromLine" set to )\d+/g) ?? [];
+    assert.deepEqual(others, []);
+    const lastShown = Number(text.match(/^\d+(?= )/gm)?.at(-1));
+    assert.equal(Number(continueAt), lastShown + 1);
+  });
+
   it('searches all logs, also within a time range without an offset', async () => {
     const { text } = await assistant.call('search', { text: 'Read timed out' });
     assert.match(text, /^"Read timed out" appears on 3 lines in 2 of 12 logs\./);

@@ -32,15 +32,16 @@ export async function recordsAnswer(context: ToolContext, input: ToolInput): Pro
   const name = formatLocation(context, { uri });
   if (records.length === 0) return t('{0}: no record starts between lines {1} and {2}.', name, first, last);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
-  return joinWithinLimit(
-    [name, untrustedTextNote(), unreadNote(context)],
-    records.map((record) => describeRecord(record, zone)),
-    (_, index) =>
-      t('… more records follow. Call again with "fromLine" set to {0}', (records[index]?.line ?? 0) + 1),
-  ).concat(
-    next === undefined
-      ? ''
-      : `\n${t('… more records follow. Call again with "fromLine" set to {0}', next + 1)}`,
+  const rows = records.map((record) => describeRecord(record, zone));
+  const continueAt = (index: number): string =>
+    t(
+      '… more records follow. Call again with "fromLine" set to {0}',
+      (records[index]?.line ?? next ?? 0) + 1,
+    );
+  // This row is dropped with the others if they do not all fit.
+  if (next !== undefined) rows.push(continueAt(records.length));
+  return joinWithinLimit([name, untrustedTextNote(), unreadNote(context)], rows, (_, index) =>
+    continueAt(index),
   );
 }
 
