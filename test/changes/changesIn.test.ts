@@ -27,6 +27,20 @@ Mon 23 Oct 2023 11:50:00 PM UTC
     ]);
   });
 
+  it('is dated the next day if it follows the last output of date after midnight', () => {
+    const shell = `
+\`\`\`
+admin@zk-1:~$ date
+Mon 23 Oct 2023 11:58:00 PM UTC
+[admin@zk-1 23:59:00 ~]$ systemctl stop zookeeper
+[admin@zk-1 00:02:00 ~]$ systemctl start zookeeper
+\`\`\``;
+    assert.deepEqual(describeChanges(shell).slice(-2), [
+      '5 2023-10-23T23:59:00 UTC zk-1 systemctl stop zookeeper',
+      '6 2023-10-24T00:02:00 UTC zk-1 systemctl start zookeeper',
+    ]);
+  });
+
   it('is read from a shell transcript with colour codes', () => {
     const shell = plainText(
       'Script started on Mon 23 Oct 2023 06:18:03 PM CST\n' +

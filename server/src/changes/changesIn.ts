@@ -164,7 +164,7 @@ class TranscriptParser {
     if (!last) return [];
     return this.#undatedCommands
       .filter(({ timeOfDay }) => timeOfDay !== undefined)
-      .map((command) => dateCommand(command, last));
+      .map((command) => dateCommand(command, last, true));
   }
 
   #hostField(): { host?: string } {
@@ -180,10 +180,16 @@ class TranscriptParser {
  * Dates a command from the time in its prompt and the day of a nearby time. Without a time in the prompt, it
  * uses the nearby time.
  */
-function dateCommand({ timeOfDay, ...command }: ShellCommand, near: NotedTime): NotedChange {
+function dateCommand(
+  { timeOfDay, ...command }: ShellCommand,
+  near: NotedTime,
+  isAfterNear = false,
+): NotedChange {
   if (timeOfDay === undefined) return { ...near, ...command };
   const wall = Math.floor(near.wall / DAY) * DAY + timeOfDay;
   // The command may have run before midnight, and the output be from the next day.
   const isDayBefore = wall - near.wall > DAY / 2;
-  return { ...near, ...command, wall: isDayBefore ? wall - DAY : wall };
+  // Or the output is from before midnight, and the command followed it.
+  const isDayAfter = isAfterNear && near.wall - wall > DAY / 2;
+  return { ...near, ...command, wall: wall + (isDayAfter ? DAY : 0) - (isDayBefore ? DAY : 0) };
 }
