@@ -29,12 +29,12 @@ export function parseHost(text: string): string | undefined {
   const [bare = ''] = (bracketed?.[1] ?? text).split('%', 1);
   if (isIpv4(bare)) return bare === '0.0.0.0' ? undefined : bare;
   const mapped = /^::ffff:(\d{1,3}(?:\.\d{1,3}){3})$/i.exec(bare)?.[1];
-  if (mapped !== undefined && isIpv4(mapped)) return mapped;
+  if (mapped !== undefined && isIpv4(mapped)) return parseHost(mapped);
   const groups = groupsOf(bare);
   if (!groups || groups.every((group) => group === 0)) return undefined;
   const [, , , , , mark, high = 0, low = 0] = groups;
   const isMapped = mark === 0xffff && groups.slice(0, 5).every((group) => group === 0);
-  if (isMapped) return [high >> 8, high & 255, low >> 8, low & 255].join('.');
+  if (isMapped) return parseHost([high >> 8, high & 255, low >> 8, low & 255].join('.'));
   return groups.map((group) => group.toString(16)).join(':');
 }
 
