@@ -70,9 +70,9 @@ export class MergedLogs implements vscode.Disposable {
     const provider: vscode.DocumentSemanticTokensProvider = {
       provideDocumentSemanticTokens: ({ uri }) => {
         const { tokens = [], notes = [] } = this.#documents.get(uri.toString()) ?? {};
-        return new vscode.SemanticTokens(
-          new Uint32Array([(tokens[0] ?? 0) + notes.length, ...tokens.slice(1)]),
-        );
+        // Positions are relative, so the notes above the log shift only the first token's line.
+        const shifted = tokens.map((value, index) => (index === 0 ? value + notes.length : value));
+        return new vscode.SemanticTokens(new Uint32Array(shifted));
       },
     };
     const legend = new vscode.SemanticTokensLegend([...tokenTypes], [...tokenModifiers]);
