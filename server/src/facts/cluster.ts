@@ -73,7 +73,7 @@ export interface PeerReport {
 /** A period in which a server did nothing at all: a GC pause or a freeze. */
 export interface ServerPause extends Interval {
   readonly server: Server;
-  readonly cause: 'gc' | 'process' | 'unknown';
+  readonly cause: 'gc' | 'process';
   /** True if it may have begun earlier. */
   readonly isLowerBound?: true;
   /** The evidence as text: `its log is silent, and server 9 timed out waiting for it`. */

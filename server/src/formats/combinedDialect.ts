@@ -6,7 +6,7 @@ import { NO_STAMP } from '../log/instant.ts';
  */
 export function combinedDialect(dialects: readonly Dialect[]): Dialect {
   const [first] = dialects;
-  if (!first) throw new RangeError('allOf: there is no dialect');
+  if (!first) throw new RangeError('There is no dialect to combine.');
   const base = { ...first };
   delete base.levelAt;
   return {

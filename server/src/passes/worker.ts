@@ -79,7 +79,7 @@ export interface WorkerData {
   readonly kernel: WebAssembly.Module;
   /**
    * Whether jobs run at a lower priority than the thread that answers requests. Searches are exempt, because
-   * the user is waiting.
+   * the user is waiting, unless the system forbids raising a thread's priority again.
    */
   readonly isLowPriority: boolean;
 }

@@ -35,10 +35,10 @@ export async function records(args: Arguments, print: Print): Promise<number> {
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));
   if (opened.logs.length + unusable.length === 0)
     for (const { uri, reason } of opened.unread) warn(t('{0}: not read: {1}', displayPath(uri), reason));
-  const resolveClocks = await logsWithClocks(opened);
-  const byFile = listsBy(resolveClocks, ({ log }) => fileOf(log.uri));
+  const datedLogs = await logsWithClocks(opened);
+  const byFile = listsBy(datedLogs, ({ log }) => fileOf(log.uri));
   const warnings = new Set<string>();
-  for (const { log, clock } of resolveClocks) {
+  for (const { log, clock } of datedLogs) {
     if (clock.zone.assumed && log.dialect.timeBase === 'local') {
       const warning = t(
         '{0}: time zone {1} {2}',

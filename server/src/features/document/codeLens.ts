@@ -1,6 +1,6 @@
 import type { CodeLens } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
-import { weight } from '../../log/record.ts';
+import { weight, weightOf } from '../../log/record.ts';
 import { CORRELATE_COMMAND } from '../text/markdown.ts';
 import { correlateTitle } from './codeActions.ts';
 import type { LineSource } from './lineSource.ts';
@@ -19,8 +19,7 @@ export async function codeLens(
   const lenses: CodeLens[] = [];
   for await (const records of recordsInDocument(source, dialect, signal)) {
     for (const record of records) {
-      // 4 is the weight of WARN.
-      if (weight(record) < 4) continue;
+      if (weight(record) < weightOf('WARN')) continue;
       const { line } = record;
       lenses.push({
         range: { start: { line, character: 0 }, end: { line, character: 0 } },

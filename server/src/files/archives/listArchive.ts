@@ -36,7 +36,7 @@ export interface ArchiveListing {
 
 /** Thrown for a file whose content cannot be listed. The message is shown after the file name. */
 export class CannotList extends Error {
-  override name = 'NotPacked';
+  override name = 'CannotList';
   /** True for a file that is not an archive or compressed, despite its name. */
   readonly isPlain: boolean;
 

@@ -1,4 +1,5 @@
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 
@@ -50,17 +51,6 @@ export async function cutAround(
     fromLine: timeIndex.lines[from] ?? 0,
     toLine: timeIndex.lines[to] ?? 0,
   };
-}
-
-/** Returns the block that contains a line, or the last block for a line past the end. */
-export function blockOfLine({ lines, count }: TimeIndex, line: number): number {
-  let [low, high] = [0, count - 1];
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((lines[middle] ?? 0) <= line) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }
 
 /**

@@ -46,7 +46,7 @@ export const syntaxF: ExportSyntax = {
 export function lineProtocolParser(
   linePrefixes: LinePrefixes,
   read: TagReader,
-  convertField?: (convertField: NameValue) => NameValue,
+  convertField?: (field: NameValue) => NameValue,
 ): Parser {
   const readTags = cachingTags(read);
   return (line): Sample | undefined => {

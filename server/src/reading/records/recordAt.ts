@@ -28,7 +28,7 @@ export async function recordAt(
   return records.find((record) => record.endLine >= line) ?? records.at(-1);
 }
 
-/** Finds the block that holds a 0-based line. */
+/** Finds the block that holds a 0-based line, or the last block for a line past the end. */
 export function blockOfLine({ lines, count }: TimeIndex, line: number): number {
   let low = 0;
   let high = count - 1;
