@@ -53,7 +53,7 @@ const plainExportsFooter = `module.exports = Object.defineProperties({}, Object.
   Object.entries(Object.getOwnPropertyDescriptors(module.exports)).map(([name, own]) =>
     [name, typeof own.get?.() === 'function' ? { value: own.get(), enumerable: true } : own])));`;
 
-/** Returns the names of the files that it wrote. */
+/** Converts an ES module to CommonJS and writes it to `dist`. Returns the names of the written files. */
 async function writeModule(name, module) {
   const { code, map } = await transform(module, {
     ...common,

@@ -28,14 +28,14 @@ function times({ user, sys, ms }) {
 
 const sizeChange = (before, after, capacity) => `${before}K->${after}K(${capacity}K)`;
 
-/** Formats the timestamp and uptime that precede each bracket. */
+/** Formats the timestamp and uptime that precede a bracket such as `[GC` or `[DefNew`. */
 const prefix = (node, at) =>
   `${gcTimestamp(at, node.zone)}: ${((Math.floor(at) - node.jvmStart) / SECOND).toFixed(3)}: `;
 
 /**
  * Simulates the heap of a server with the serial collector.
  *
- * @param {{node: object, old: number}} start `old` is the initial size of the old generation
+ * @param {{node: object, old: number}} start `old` is the old generation's initial usage, in KB
  */
 export function serialHeap({ node, old, metaspace }) {
   const random = randomStream(`serial heap ${node.id}`);
@@ -105,7 +105,7 @@ export function serialHeap({ node, old, metaspace }) {
   };
 }
 
-/** Simulates the heap of a server with the parallel collector. Its inner brackets have no duration. */
+/** Simulates the heap of a server with the parallel collector, which logs no duration per generation. */
 export function parallelHeap({ node, old, metaspace }) {
   const random = randomStream(`parallel heap ${node.id}`);
   const young = 412160;

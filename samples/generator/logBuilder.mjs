@@ -14,7 +14,7 @@ import { HOUR_START, HOUR_END } from './story.mjs';
  * @property {string} site class and line, `Follower@96`
  * @property {string} message
  * @property {string[]} trace continuation lines
- * @property {string} [key] name of the entry in the truth file
+ * @property {string} [key] the entry's name in `incident-truth.json`, by which tests find it
  */
 
 export class LogBuilder {
@@ -51,8 +51,9 @@ export class LogBuilder {
   }
 
   /**
-   * Moves the lines that fall into a GC pause to its end, because a paused thread logs nothing. Then trims to
-   * the hour, sorts, and swaps a few neighbouring lines of different threads, as races in real appenders do.
+   * Moves the lines that fall into a GC pause to its end, because a paused thread logs nothing. Then drops
+   * lines outside the sample's hour, and sorts. Finally swaps a few neighbouring lines of different threads,
+   * as races in real appenders do.
    */
   #sortEntries(pauses) {
     for (const entry of this.#entries) {
@@ -77,7 +78,7 @@ export class LogBuilder {
   }
 
   /**
-   * Returns the text of the log, and the 1-based line of each named entry.
+   * Returns the text of the log, and the 1-based line of each entry that has a key.
    *
    * @param {{start: number, end: number}[]} pauses
    */

@@ -4,7 +4,7 @@
 
 const names = (text) => text.trim().split(/\s+/);
 
-/** Each has one line per socket, after the timer's line if the socket has a timer. */
+/** An export has one line per socket for each of these fields, after the socket's timer line, if any. */
 export const SOCKET_FIELDS = names(`
   State RecvQ SendQ RmemAlloc RcvBuf WmemAlloc SndBuf FwdAlloc WmemQueued OptMem BackLog SockDrop Ts Sack
   Cubic AppLimited PacingRate DeliveryRate Send SndWscale RcvWscale Rto Rtt Rttvar Minrtt RcvRtt RetransNow
@@ -13,19 +13,19 @@ export const SOCKET_FIELDS = names(`
   SndbufLimited Ecn Ecnseen
 `);
 
-/** Written with six decimals. */
+/** The socket fields that are written with six decimals. */
 export const SOCKET_FRACTIONS = new Set(
   names(`
   PacingRate DeliveryRate Send Rto Rtt Rttvar Minrtt RcvRtt Ato
 `),
 );
 
-/** Each has one line per interface. */
+/** An export has one line per network interface for each of these fields. */
 export const INTERFACE_FIELDS = names(`
   RxErrors RxDropped RxOverruns RxFrame TxErrors TxDropped TxOverruns TxCarrier TxCollisions
 `);
 
-/** Each has one line per second and host. */
+/** An export has one line per second and host for each of these fields. */
 export const HOST_FIELDS = names(`
   IpForwarding IpDefaultTtl IpInReceives IpInHdrErrors IpInAddrErrors IpForwDatagrams IpInUnknownProtos
   IpInDiscards IpInDelivers IpOutRequests IpOutDiscards IpOutNoRoutes IpReasmTimeout IpReasmReqds

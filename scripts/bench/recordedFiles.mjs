@@ -30,8 +30,8 @@ export function largeCapture(size, dir) {
         const micros = (ROUND_SECONDS * 1e6 * index) / headerOffsets.length;
         bytes.writeUInt32LE(START / 1000 + round * ROUND_SECONDS + Math.floor(micros / 1e6), at);
         bytes.writeUInt32LE(Math.floor(micros % 1e6), at + 4);
-        // Ethernet and IPv4 without options. TCP has the ports, then the sequence and acknowledgement
-        // numbers.
+        // Skips the pcap record header (16 bytes), and Ethernet and IPv4 without options (34). The TCP
+        // header starts with the ports, then the sequence and acknowledgement numbers.
         const tcp = at + 16 + 34;
         const port = bytes.readUInt16BE(tcp) === 2888 ? tcp + 2 : tcp;
         bytes.writeUInt16BE(portOf(round), port);

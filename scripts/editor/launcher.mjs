@@ -14,7 +14,7 @@ import { startServer } from './server.mjs';
 const relay = path.join(path.dirname(fileURLToPath(import.meta.url)), 'testOutputRelay.cjs');
 const timeoutExitCode = 124;
 const crashExitCode = 70;
-/** Tests in the extension host cannot see highlighting, and computing it takes a tenth of their CPU time. */
+/** Turns off highlighting, which extension host tests cannot see. It takes a tenth of their CPU time. */
 const settingsForTests = {
   'editor.maxTokenizationLineLength': 1,
   'editor.experimental.asyncTokenization': false,

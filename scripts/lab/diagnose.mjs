@@ -14,7 +14,7 @@ import { promisify } from 'node:util';
 const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /**
- * Collects the logs into `folder`, and writes the output of log-lens next to it.
+ * Collects the logs into `folder` and diagnoses them. Also saves the result as `<folder>.json`.
  * @param {import('./ensemble.mjs').Ensemble} ensemble
  * @param {string} folder
  * @returns {Promise<Answer>}
@@ -27,7 +27,7 @@ export async function diagnose(ensemble, folder) {
 }
 
 /**
- * The output of `log-lens incidents`.
+ * Runs `log-lens incidents` on a folder, and returns its output.
  * @param {string} folder
  * @param {string[]} flags
  * @returns {Promise<string>}

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { createNetwork } from './host.mjs';
 
 /**
- * Sets up the namespaces that lab.mjs gave this process.
- * @returns {import('./runFaults.mjs').Plan}
+ * Creates the lab's tmpfs and network inside the Linux namespaces in which lab.mjs started this process.
+ * @returns {import('./runFaults.mjs').Plan} the plan that was passed on the command line
  */
 export function enterLab() {
   if (process.pid !== 1)

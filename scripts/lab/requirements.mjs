@@ -7,8 +7,8 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path';
 
 export const DEBIAN_SCRIPTS = '/usr/share/zookeeper/bin';
 /**
- * The manifest of zookeeper.jar loads most dependencies. These add a logger, and what Netty and the
- * AdminServer lack.
+ * The manifest of zookeeper.jar loads most dependencies. The other jars add a logger, and the missing
+ * dependencies of Netty and the AdminServer.
  */
 const DEBIAN_JARS = [
   'zookeeper',
@@ -35,7 +35,7 @@ const PROGRAMS = {
 export const PATH = `${process.env.PATH}:/usr/sbin:/sbin`;
 
 /**
- * The files of a class path, with `folder/*` expanded.
+ * Returns the files of a class path, with `folder/*` expanded.
  * @param {string} [classPath]
  * @returns {string[]}
  */
@@ -51,7 +51,7 @@ export function findJars(classPath) {
 }
 
 /**
- * The flags of `unshare` for the lab's own namespaces.
+ * Returns the `unshare` flags that create the lab's namespaces.
  * @returns {string[]}
  */
 export function unshareFlags() {
@@ -60,7 +60,7 @@ export function unshareFlags() {
 }
 
 /**
- * One sentence for each thing that is missing.
+ * Returns an error message for each requirement that is not met.
  * @param {Installation} installation
  * @returns {string[]}
  */

@@ -1,4 +1,5 @@
-// The handlers that carry out sentences of the advice. A handler does what its sentence says, and no more.
+// Carries out the repair advice of log-lens in the lab. Each handler matches a sentence of the advice, and
+// does what it says and no more.
 import { CONFIG, SPARE_DISK } from './server.mjs';
 import { poll, waitUntil } from './wait.mjs';
 
@@ -6,11 +7,11 @@ import { poll, waitUntil } from './wait.mjs';
 export const PLACEHOLDERS = { NEW_DIR: SPARE_DISK };
 const CHECK_SECONDS = 45;
 
-/** For a sentence that does not apply to the lab's hosts, or that leaves nothing to do. */
+/** The action for a sentence that does not apply to the lab's hosts, or that asks for nothing. */
 export const nothingToDo = () => undefined;
 
 /**
- * Runs the printed command, or else `ownCommand`.
+ * Runs the step's command on each of its servers, or `ownCommand` if the step has none.
  * @param {import('./followAdvice.mjs').Task} task
  * @param {string} [ownCommand]
  */
@@ -57,7 +58,7 @@ const processHandlers = [
       await restart({ ...task, servers: changed.sort((a, b) => rank(a) - rank(b)) });
     },
   },
-  // The restart in the same step does this.
+  // The handler of the restart in the same step covers these sentences.
   {
     sentence: /^(?:Wait for each running one to rejoin|A changed setting needs a restart)\.$/,
     act: nothingToDo,
@@ -105,7 +106,7 @@ const settingHandlers = [
       }
     },
   },
-  // No fault gives the running quorum a wrong list, and no host runs Docker.
+  // No lab fault gives the running quorum a wrong server list, and no lab host runs Docker.
   {
     sentence: /^Keep the rest of the line\.$|^If the running quorum has the wrong list|^In Docker, /,
     act: nothingToDo,
@@ -125,7 +126,7 @@ const dataHandlers = [
     sentence: /^(?:Otherwise do not empty any server|Leave the myid file in place|Do not delete the data)\.$/,
     act: nothingToDo,
   },
-  // No fault unmounts a volume.
+  // No lab fault unmounts a volume.
   { sentence: /^Check that .+ is mounted|^If it was not, only /, act: nothingToDo },
 ];
 

@@ -18,7 +18,7 @@ it('a single pattern matches all decoded files, because VS Code asks which edito
   );
 });
 
-it('a click on an archive may open a bundle, but a tcpmon backup or a compressed capture is decoded', () => {
+it('archives open in the bundle view, but tcpmon backups and single compressed files do not', () => {
   const archives = [
     'logs.tar.gz',
     'LOGS.ZIP',

@@ -24,7 +24,7 @@ describe('every rule', () => {
     return rules.map(({ id }) => id).filter((id) => !tested.has(id));
   };
 
-  it('has an id of its own', () => assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length));
+  it('has a unique id', () => assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length));
 
   it('has a test in which it fires', () => assert.deepEqual(untested('checkDiagnosis'), []));
 

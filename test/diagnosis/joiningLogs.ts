@@ -3,7 +3,7 @@ import { ensemble, type Files, leads, runs, serverLog, starts } from '../support
 
 const TIMES = ['10:04:01', '10:04:10', '10:04:25', '10:04:50'];
 
-/** Lines that repeat with each round of an election. */
+/** Repeats lines for each round of an election. */
 export const repeated = (...lines: readonly string[]): string[] =>
   TIMES.flatMap((time) => lines.map((line) => `${time} ${line}`));
 
@@ -40,7 +40,7 @@ export const cannotListen = (exception: string, address = 'zk1.test/10.9.9.9:388
   `10:04:01.100 ERROR QuorumCnxManager: Exception while listening\n${exception}`,
 ];
 
-/** A server whose only start ends with an error. */
+/** The log of a server that starts once, and exits with an error. */
 export const failsToStart = (problem: string, ...exceptions: readonly string[]): Files => ({
   'zk-1/zookeeper.log': serverLog(
     1,
@@ -72,7 +72,7 @@ export const onlyServer1 = (files: Files): Files => ({
   'zk-1/zookeeper.log': files['zk-1/zookeeper.log'] ?? '',
 });
 
-/** Replaces the log of server 3 with one that shows where it listens. */
+/** A log of server 3, the leader, that shows the address on which it listens. */
 export const leaderAt = (address: string): Files => ({
   'zk-3/zookeeper.log': serverLog(
     3,

@@ -18,11 +18,11 @@ const newLog = (time: string, zxid: string): string =>
 const snapshot = (time: string, zxid: string): string =>
   `${time} INFO FileTxnSnapLog: Snapshotting: 0x${zxid} to /data/version-2/snapshot.${zxid}`;
 
-/** A server that restarts, and has data up to a zxid. */
+/** The lines of a server that restarts with data up to `zxid`. */
 const restartsAt = (time: string, myid: number, zxid: string): string =>
   `${starts(time)}\n${time}.500 INFO FastLeaderElection: New election. My id = ${myid}, proposed zxid=0x${zxid}`;
 
-/** A server that becomes a follower after one line about its sync. */
+/** The lines of a server that becomes a follower, with `line` showing how it synced with the leader. */
 const syncs = (time: string, line: string): string => follows(time).replace('\n', `\n${time}.100 ${line}\n`);
 const truncates = (zxid: string): string =>
   `WARN Learner: Truncating log to get in sync with the leader 0x${zxid}`;
@@ -30,7 +30,7 @@ const getsSnapshot = (zxid: string): string => `INFO Learner: Getting a snapshot
 
 const WRITES = [newLog('10:00:05', '100000001'), snapshot('10:00:30', '100000200'), runs('10:01:00')];
 
-/** Servers 2 and 3 restart with data up to a zxid, and elect server 3 before server 1 is back with all the data. */
+/** Servers 2 and 3 restart with data up to `zxid`, and elect 3 before server 1 returns with all the data. */
 const restartedWith = (zxid: string, sync: string): Files =>
   ensemble({
     1: [...WRITES, restartsAt('10:01:20', 1, '100000300'), syncs('10:01:22', sync)],
@@ -38,8 +38,8 @@ const restartedWith = (zxid: string, sync: string): Files =>
     3: [...WRITES, restartsAt('10:01:05', 3, zxid), leads('10:01:07', 2)],
   });
 
-describe('lost writes', () => {
-  it('finds an empty majority that overwrites the rest', async () => {
+describe('the rule for lost writes', () => {
+  it('finds a majority with empty databases that overwrites the data of the other server', async () => {
     await checkDiagnosis('data-damaged/lost-writes', restartedWith('0', truncates('100000000')), {
       certainty: 'proven',
       servers: [1, 3],
@@ -58,7 +58,7 @@ describe('lost writes', () => {
     });
   });
 
-  it('needs only the log of the server that gave up its data', async () => {
+  it('needs only the log of the server that discarded its data', async () => {
     const { 'zk-1/zookeeper.log': log = '' } = restartedWith('0', getsSnapshot('100000000'));
     await checkDiagnosis(
       'data-damaged/lost-writes',
@@ -121,7 +121,7 @@ describe('lost writes', () => {
     await checkNoDiagnosis('data-damaged/lost-writes', ensemble({ 1: lines }));
   });
 
-  it('ignores the resync of one emptied follower', async () => {
+  it('ignores the resync of one follower whose data was deleted', async () => {
     const emptied = [...WRITES, restartsAt('10:01:05', 1, '0'), syncs('10:01:07', getsSnapshot('100000300'))];
     await checkNoDiagnosis('data-damaged/lost-writes', ensemble({ 1: emptied, 2: WRITES, 3: WRITES }));
   });

@@ -40,13 +40,13 @@ describe('a connection that ended for no known reason', () => {
   const files = ensemble({ 1: [losesLeader('10:01:00'), follows('10:01:01')] });
   const expected = { certainty: 'possible', words: /lost the connection/, evidence: /EOFException/ } as const;
 
-  it('asks for the GC logs of both ends', () =>
+  it('gets the advice to add the GC logs of both servers', () =>
     checkDiagnosis('unknown/lost-connection', files, {
       ...expected,
       fix: /^Add the GC log of servers 1 and 3\. Set jvm\.pause\.monitor=true/,
     }));
 
-  it('does not ask for files or settings that are already present', () =>
+  it('gets no advice to add files or settings that are already present', () =>
     checkDiagnosis(
       'unknown/lost-connection',
       {
@@ -57,7 +57,7 @@ describe('a connection that ended for no known reason', () => {
       { ...expected, fix: /^Until it happens again, record the quorum traffic on servers 1 and 3/ },
     ));
 
-  it('is not a restart', () =>
+  it('is not reported for a restart', () =>
     checkNoDiagnosis(
       'unknown/lost-connection',
       ensemble({ 1: [runs('10:00:58'), starts('10:01:00'), follows('10:01:01')] }),
@@ -130,7 +130,7 @@ describe('a server that does not join', () => {
     evidence: /Reading configuration/,
   } as const;
 
-  it('asks for the files of its peers', () =>
+  it('gets the advice to add the logs of its peers, and its zoo.cfg', () =>
     checkDiagnosis('unknown/not-joined', onlyFolder(all, 'zk-1'), {
       ...expected,
       fix: /^Add the logs of the other servers, and zoo\.cfg of server 1\./,

@@ -6,7 +6,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type SimulatedClock, shiftTimestamps } from '../support/shiftedLog.ts';
 
-/** Answers `clocks` for logs whose timestamps are shifted as `shifts` describes for each folder. */
+/** Runs the clock analysis on logs whose timestamps are shifted. `shifts` has each folder's clock. */
 export async function clocksOf(
   files: Readonly<Record<string, string>>,
   shifts: Readonly<Record<string, SimulatedClock>> = {},
@@ -31,7 +31,7 @@ export const withZone = (value: string): Partial<Settings> => ({ zones: [{ patte
 export const clockOf = (answer: ClocksAnswer, name: string): NodeClock =>
   answer.nodes.find(({ node }) => node === name)!;
 
-/** Asserts that the skew's range contains `truth` and is no wider than `width`, in ms. */
+/** Asserts that a server's estimated clock skew range contains `truth` and is at most `width` wide, in ms. */
 export function assertSkew(answer: ClocksAnswer, name: string, truth: number, width: number): void {
   const { skew } = clockOf(answer, name);
   assert.ok(skew, `${name}: ${clockOf(answer, name).words}`);

@@ -29,7 +29,7 @@ describe("a hover in VS Code's popup", () => {
     assert.equal(lines.join().match(/Field \d+/g)?.length, 12);
   });
 
-  it('cuts a huge value and keeps the other rows', () => {
+  it('truncates a huge value and keeps the other rows', () => {
     const lines = inPopup({ title: 'Title', rows: [['Path', '/a'.repeat(50_000)], ...rows(2, FULL_LINE)] });
     assert.match(lines[1] ?? '', /^Path \| [/a]{200,800}…$/);
     assert.equal(lines.length, 4);

@@ -11,7 +11,7 @@ async function answerOf(folder: ArchiveFolder): Promise<NodesAnswer> {
   return nodes(await workspace.snapshot());
 }
 
-describe('the address in the name of the main thread', () => {
+describe('the server address in the name of the QuorumPeer thread', () => {
   const cases: [printed: string, addresses: string[]][] = [
     ['10.0.0.4', ['10.0.0.4']],
     ['/10.0.0.4', ['10.0.0.4']],

@@ -9,7 +9,7 @@ after(() => editors.forEach(({ client }) => client.dispose()));
 
 const LEARNER = '10.0.0.3:43002';
 
-/** A leader's log in +08:00, and a capture of the learner that it loses. */
+/** Opens a leader's log in +08:00, and a packet capture of its connection to a learner that it drops. */
 async function editor(): Promise<TestEditor> {
   const { lines } = await readCapture(
     captureOf(`
@@ -51,7 +51,7 @@ describe('an endpoint in a server log', () => {
     assert.match(text, /Copy filter for packet 4/);
   });
 
-  it('is found in captures', async () => {
+  it('is found in packet captures by Find All References', async () => {
     const found = await (await editor()).references('zk-5/zookeeper.log', 0, LEARNER);
     assert.equal(found.filter((location) => location.startsWith('zk-5/trace.txt')).length, 9);
   });

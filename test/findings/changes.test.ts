@@ -16,7 +16,7 @@ async function changeWith(
   return (await diagnose(files, ['--zone', 'UTC', ...options])).changes?.[0];
 }
 
-describe('a change', () => {
+describe('a change that the notes record', () => {
   it('probably helped if the dropouts stop for long enough', async () => {
     const change = await changeWith([], 7_200);
     assert.deepEqual(
@@ -30,7 +30,7 @@ describe('a change', () => {
     );
   });
 
-  it('is too early to judge if the logs, or the time asked about, end soon after it', async () => {
+  it('is too early to judge if the logs or the --to range end soon after it', async () => {
     for (const change of [await changeWith([], 3_900), await changeWith([], 7_200, '--to', timeAt(3_900))])
       assert.deepEqual(
         [change?.verdict, change?.verdictWords],
@@ -55,7 +55,7 @@ describe('a change', () => {
     );
   });
 
-  it('is judged only up to the next one', async () => {
+  it('is judged only up to the next change', async () => {
     const files = {
       ...logsWith([...EARLIER_DROPOUTS, 4_000, 4_700].map(dropsOut), 9_000),
       'notes.md': notes + notesWithCommand(4_800, 'Cable', 'sysctl -w a=1'),
@@ -90,7 +90,7 @@ describe('a change', () => {
     );
   });
 
-  it('is not judged a success from excerpts', async () => {
+  it('is not judged a success from log excerpts', async () => {
     const lost = (seconds: number): string =>
       `${timeAt(seconds)} WARN Follower: Exception when following the leader\n--`;
     const log = serverLog(

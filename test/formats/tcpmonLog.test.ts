@@ -32,7 +32,7 @@ function tokensOn(line: string): Token[] {
   return tokens;
 }
 
-describe('tcpmon log records', () => {
+describe('the tcpmon log parser', () => {
   const records = read(fixture('console'));
   const recordStartingWith = (start: string): LogRecord => {
     const found = records.find(({ message }) => message.startsWith(start));
@@ -88,7 +88,7 @@ describe('tcpmon log records', () => {
     ]);
   });
 
-  it('reads an export: its data files and their times', () => {
+  it('reads the log of `tcpmon export`, with its data files and their times', () => {
     const exported = read(fixture('export'));
     assert.deepEqual(
       exported.map(({ kind, level, message }) => [kind, level, message]),
@@ -131,7 +131,7 @@ describe('tcpmon log records', () => {
     }
   });
 
-  it('treats equals signs as part of the message, unless fields continue to the end', () => {
+  it('reads key=value pairs as fields only at the end of a line', () => {
     const header = '2023-10-24T10:28:02+08:00 INF github.com/zperf/tcpmon/a.go:1 >';
     const [record] = read(`${header} a=b is not c=d but file=tcpmon-dataf-1 n=-3 big=18446744073709551615`);
     assert.deepEqual(record?.fields, {
@@ -156,7 +156,7 @@ describe('tcpmon log records', () => {
   });
 });
 
-describe('tcpmon log record starts', () => {
+describe('the first lines of tcpmon log records', () => {
   for (const name of NAMES) {
     it(`are the same for the header finder and the records: ${name}`, () => {
       const text = fixture(name);
@@ -252,7 +252,7 @@ describe('tcpmon log tokens', () => {
 describe('tcpmon log recognition', () => {
   const confidence = (text: string): number => tcpmonLog.recognise(headOf(text)).confidence;
 
-  it('detects the format, and takes the time zone from a daemon but not from an export', () => {
+  it('detects the format, and takes the time zone from the daemon but not from `tcpmon export`', () => {
     const detected = NAMES.map((name) => {
       const { name: layout, writtenOffset, timeBase, resolution } = dialectOf(tcpmonLog, fixture(name));
       assert.deepEqual([timeBase, resolution], ['utc', 1000]);

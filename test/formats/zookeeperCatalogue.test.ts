@@ -12,7 +12,7 @@ import { SAMPLES } from './zookeeperCatalogueSamples.ts';
 /** Fields that the first line of every record has. */
 const HEADER_FIELDS = new Set(['thread', 'class', 'sourceLine']);
 
-describe('the catalogue', () => {
+describe('the catalogue of ZooKeeper messages', () => {
   for (const row of catalogue) {
     const { id, kind } = row;
     it(`${id} ${kind}: ${row.templates[0]}`, () => {
@@ -40,7 +40,7 @@ describe('the catalogue', () => {
     });
   }
 
-  it('gives the same server facts and role changes when read only for servers', () => {
+  it('gives the same server facts and role changes in the reduced read mode "servers"', () => {
     const { servers } = dialect;
     assert.ok(servers);
     for (const { className, level, message } of SAMPLES) {
@@ -73,7 +73,7 @@ describe('the catalogue', () => {
     }
   });
 
-  it('scans every wording that changes a role', () => {
+  it('marks every message that changes a role for the scan of the whole log', () => {
     for (const { className, level, message } of SAMPLES) {
       const record = recordOf(className, level, message);
       const change = dialect.servers?.roleChange(record);
@@ -123,7 +123,7 @@ describe('the catalogue', () => {
     }
   });
 
-  it('accepts only distinctive texts from an unknown class', () => {
+  it('recognises a message from an unknown class only if its text is distinctive', () => {
     assert.equal(classify('', 'Expiring session 0x1, timeout of 4000ms exceeded')?.row.id, 'C10');
     assert.equal(classify('SiteServer', 'Exception when following the leader')?.row.id, 'R07');
     assert.equal(classify('SiteServer', 'LOOKING'), undefined);

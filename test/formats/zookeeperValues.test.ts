@@ -9,7 +9,7 @@ const dialect = dialectOf(zookeeper, `${HEADER}x`);
 
 /**
  * Returns the timestamp and the values on a line, as `session 0x… "as printed"`, without explanations. Fails
- * if the dialect's `ids` returns different ones.
+ * if `dialect.ids` and `dialect.tokens` find different ids.
  */
 function valuesOnLine(line: string, lines = [line], index = 0): string[] {
   const tokens = dialect.tokens(lines, index);
@@ -324,7 +324,7 @@ describe('numbers that are not ids', () => {
     it(message.slice(0, 110), () => assert.deepEqual(valuesOf(message), []));
   }
 
-  it('a memory address in a stack frame, which is padded unlike any session id', () => {
+  it('include a memory address in a stack frame, which is zero-padded unlike a session id', () => {
     const lines = [
       `${HEADER}boom`,
       '\tat org.apache.zookeeper.Foo$$Lambda$14/0x0000000840064c40.run(Unknown Source)',
@@ -364,7 +364,7 @@ describe('the search for values on a line', () => {
     assert.deepEqual(valuesOnLine(lines[1]!, lines, 1), [touches]);
   });
 
-  it('decodes a ping of thousands of sessions in full, and never a part of a longer one', () => {
+  it('decodes a ping of thousands of sessions in full, and none of a ping over the length limit', () => {
     const countsIn = (padding: number, sessions: number): number[] => {
       const data = 'AwCO4WgXCLEAAAfQ'.repeat(sessions);
       const line = `${HEADER}Learner ping writePacket() takes ${'1'.repeat(padding)}ms, data: ${data}`;
@@ -372,7 +372,7 @@ describe('the search for values on a line', () => {
         .tokens([line], 0)
         .flatMap((token) => (token.kind === 'touches' ? [token.touches.length] : []));
     };
-    // One of these paddings puts the limit exactly between two sessions.
+    // One of these paddings makes the length limit of a ping fall exactly between two sessions.
     for (let padding = 1; padding <= 16; padding++) {
       assert.deepEqual(countsIn(padding, 3000), [3000]);
       assert.deepEqual(countsIn(padding, 70_000), []);

@@ -7,7 +7,7 @@ const everySecond = (minute: string, from: number, count: number): string[] =>
   Array.from({ length: count }, (_, index) => runs(`10:${minute}:${String(from + index).padStart(2, '0')}`));
 
 describe('in the middle of large logs', () => {
-  it('a clock that was set back is a problem', async () => {
+  it('a clock that was set back is reported as a problem', async () => {
     const files = ensemble({ 1: [...everySecond('02', 10, 20), ...everySecond('01', 30, 20)] });
     const { problems } = await diagnose(padLogs(files, 6_000_000));
     assert.deepEqual(
@@ -23,7 +23,7 @@ describe('in the middle of large logs', () => {
     assert.deepEqual((await diagnose(padLogs(files, 6_000_000))).problems, []);
   });
 
-  it('a flood of messages beyond the limit prevents an unqualified "No incident found"', async () => {
+  it('a message that repeats too often to be read in full prevents an unqualified "No incident found"', async () => {
     const flood = Array.from(
       { length: 12_000 },
       () =>

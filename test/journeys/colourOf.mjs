@@ -4,7 +4,7 @@ const activeEditor = '.editor-group-container.active > .editor-container .editor
  * Returns the colour of a text in the active editor.
  * @param {import('playwright-core').Page} page
  * @param {number} lineNumber counted from 1
- * @param {string} text its first occurrence in the line
+ * @param {string} text the first occurrence in the line is used
  * @returns {Promise<string | undefined>} such as `rgb(204, 204, 204)`; undefined while it is not in view
  */
 export const colourOf = (page, lineNumber, text) =>

@@ -24,7 +24,8 @@ export async function eventually(read, condition, description, limitMs = waitLim
 }
 
 /**
- * Repeats assertions until they hold, for a part of the window that may lag behind. Not for things that must never appear.
+ * Repeats assertions until they hold, for a part of the window that may update late. Do not use it to check
+ * that something never appears: it returns at the first success.
  * @template T
  * @param {() => Promise<T>} check reads the window, and asserts
  * @returns {Promise<T>}

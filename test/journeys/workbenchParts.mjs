@@ -4,7 +4,7 @@ import { eventually } from './eventually.mjs';
  * @typedef {object} TreeRow
  * @property {string} label
  * @property {string} description
- * @property {number} level from 1
+ * @property {number} level the depth in the tree, counted from 1
  * @property {boolean | undefined} expanded undefined for a row without children
  */
 
@@ -63,7 +63,7 @@ export function workbenchParts(page, input) {
     /** @returns {Promise<string[]>} the visible notifications, which disappear after ten seconds */
     notifications: () => toasts.locator('.notification-list-item-message').allInnerTexts(),
 
-    /** @param {string} label of a button in a notification */
+    /** @param {string} label the text of a button in a notification */
     clickNotificationButton: (label) => toasts.getByRole('button', { name: label }).click(),
 
     /** @returns {Promise<string[]>} the items of the context menu that is open */

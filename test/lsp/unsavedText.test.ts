@@ -26,7 +26,7 @@ async function correlatePasted(text: string, line: number): Promise<string[]> {
   }
 }
 
-describe('a correlation from a text that the editor does not synchronise', () => {
+describe('a correlation from a text that is sent with the request instead of being opened', () => {
   it('works on log lines', async () => {
     const [pivotText, nearest] = await correlatePasted(PASTED, 1);
     assert.equal(pivotText, 'Read timed out');

@@ -45,7 +45,7 @@ describe('the index of a log', () => {
     }
   });
 
-  it('starts again if the file was replaced rather than appended to', async () => {
+  it('is rebuilt from the start if the file was replaced rather than appended to', async () => {
     const { bytes } = generateLog({ seed: 63, records: 6_000 });
     const { timeIndex, seal } = await indexOf(bytes);
     const from = { ...resumeAt(timeIndex), seal };

@@ -43,7 +43,7 @@ it('many files can be opened in sequence', async () => {
   for (const name of names) assert.equal(await cachedFile(folder.at(name), '1').read(text), name);
 });
 
-it('an error of the reader is propagated', async () => {
+it('an error in the read callback is propagated, and the file stays readable', async () => {
   const folder = new LogFolder({ log: 'text' });
   await assert.rejects(
     cachedFile(folder.at('log'), '1').read(() => Promise.reject(new Error('mine'))),

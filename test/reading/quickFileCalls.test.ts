@@ -7,7 +7,7 @@ mock.method(performance, 'now', () => now);
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Returns where a call that takes `ms` was made. */
+/** Makes a call that takes `ms`. Returns where it ran: `here` (this thread) or `elsewhere` (thread pool). */
 const threadOfCall = async (calls: QuickFileCalls, ms = 0): Promise<string> =>
   calls.run(
     'zookeeper.log',

@@ -24,7 +24,7 @@ export class ArchiveFolder extends LogFolder {
   }
 }
 
-/** A tar.gz of these texts. */
+/** Builds a tar.gz archive from file names and their contents. */
 export const tarGz = async (files: Readonly<Record<string, string | Uint8Array>>): Promise<Buffer> =>
   gzipSync(
     await tarball(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)]))),

@@ -12,9 +12,9 @@ createRequire(import.meta.url)('node:test');
 asyncHooks.createHook = createHook;
 
 /**
- * Turns the async hook of `node:test` on or off. It tracks every promise, which takes a fifth of the time of tests
- * that run the engine. It is needed to register tests. Without it, an uncaught error ends the process instead of
- * failing one test.
+ * Turns the async hook of `node:test` on or off. The hook tracks every promise, which takes a fifth of the
+ * time of tests that analyse logs. It must be on while tests are registered. While it is off, an uncaught
+ * error ends the process instead of failing one test.
  * @param {boolean} isOn
  */
 export function setAsyncTracking(isOn) {

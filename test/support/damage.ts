@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 
-// A way in which log lines get damaged when they are pasted into an issue or a chat.
+// Damages log lines in the ways that pasting them into an issue or a chat does.
 
+/** `choose(count)` returns a random integer from 0 to `count - 1`. */
 type Damage = (lines: readonly string[], choose: (count: number) => number) => string[];
 
 const DATE = /^\d{4}-\d\d-\d\d /;

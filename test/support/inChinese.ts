@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 
 const chinese = JSON.parse(readFileSync('l10n/bundle.l10n.zh-cn.json', 'utf8')) as Record<string, string>;
 
-/** Runs a function in Chinese. Returns its result, and the texts that had no translation. */
+/** Runs a function with the Chinese translations. Returns its result, and the texts that had none. */
 export async function inChinese<T>(run: () => T | Promise<T>): Promise<{ answer: T; missing: string[] }> {
   const missing = new Set<string>();
   const contents = new Proxy(chinese, {

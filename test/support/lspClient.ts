@@ -25,6 +25,7 @@ export interface EditorOptions {
    */
   readonly settings?: unknown;
   readonly pullsSettings?: boolean;
+  /** True if the editor has the extension's commands, so that hovers and lenses may link to them. */
   readonly clientCommands?: boolean;
   /** The server's cache folder. */
   readonly storage?: string;
@@ -33,8 +34,8 @@ export interface EditorOptions {
   /** How long the editor takes to reply with its configuration, in ms. */
   readonly configurationDelayMs?: number;
   /**
-   * The script of a workspace thread. If set, that thread answers the requests about all logs, even for a
-   * few.
+   * The script of the workspace worker thread. If set, that thread answers the requests that need all logs,
+   * however few logs there are.
    */
   readonly thread?: string;
 }
@@ -43,7 +44,7 @@ export interface EditorOptions {
 export interface Client {
   readonly connection: ProtocolConnection;
   readonly initialized: InitializeResult;
-  /** What the server wrote to its log. */
+  /** The server's `window/logMessage` messages. */
   readonly messages: string[];
   /** Methods that the server has registered for. */
   readonly registered: string[];
@@ -73,7 +74,7 @@ export function connectInMemory(thread?: string): { connection: ProtocolConnecti
     new StreamMessageReader(toClient),
     new StreamMessageWriter(toServer),
   );
-  // Neither that thread nor in-memory streams keep the process alive.
+  // Neither the workspace thread nor in-memory streams keep the process alive.
   const keepAlive = thread ? setInterval(() => undefined, 60_000) : undefined;
   const dispose = (): void => {
     clearInterval(keepAlive);

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-/** The test runner hides extra CA certificates from all other programs. See `unitTests.mjs`. */
+/** Restores NODE_EXTRA_CA_CERTS for npm. `unitTests.mjs` unsets it, because it slows down Node's start. */
 const env = { NODE_EXTRA_CA_CERTS: process.env['LOG_LENS_NPM_CA_CERTS'], ...process.env };
 
 /** Runs npm in a folder, preferring its cache. Throws with npm's output if it fails. */

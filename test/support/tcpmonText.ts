@@ -8,7 +8,7 @@ export interface DecodedTcpmon {
   readonly index: CaptureIndex;
   readonly text: string;
   readonly notes: readonly string[];
-  /** Opens a new reader of the text, and returns it with the sources of its data. */
+  /** Opens a new reader of the decoded text. `raws` are the data files that it reads from. */
   readonly open: () => { source: ExportText; raws: readonly MemorySource[] };
 }
 

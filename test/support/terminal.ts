@@ -31,7 +31,7 @@ export function runCli(args: readonly string[], options: CommandOptions = {}): P
   return result;
 }
 
-/** Runs a shell command line in which `log_lens` starts the command in a separate process. */
+/** Runs a shell command line, in which the function `log_lens` starts `log-lens` in a separate process. */
 export const shell = (line: string, options: CommandOptions = {}): Promise<CommandResult> =>
   spawnCommand(
     'sh',

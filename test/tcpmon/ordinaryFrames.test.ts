@@ -67,7 +67,7 @@ async function collectFrames(bytes: Uint8Array, printer: FramePrinter) {
 const random = seeded(53);
 const randomCounter = (): number => oneOf(random, [0, 9, 10, 127, 128, 70_000, 2 ** 40]);
 
-/** Builds a socket that the kernel can measure, by omitting its one number that is too large. */
+/** Builds a socket that the WebAssembly fast path can measure, by omitting field 38, which exceeds 2^53. */
 const ordinarySocket = (index: number): Message =>
   socket('10.0.0.1:2181', `10.0.0.2:${30_000 + index}`, index).filter(([field]) => field !== 38);
 
@@ -98,7 +98,7 @@ const randomOrdinaryRecord = (second: number): Uint8Array =>
     () => counters(second, { 100: 1, 102: randomCounter(), 303: -1, 311: randomCounter() }),
   ])();
 
-/** Records that are not ordinary, both valid and invalid. */
+/** Valid and invalid records that the WebAssembly fast path cannot measure. */
 const UNUSUAL_RECORDS: readonly ((second: number) => Uint8Array)[] = [
   (second) => metric('tcp', second, [item(socket('10.0.0.1:1', '10.0.0.2:2', 3)), item(ordinarySocket(1))]),
   (second) => metric('tcp', second, [item([[29, varint(1)]])]),
@@ -129,7 +129,7 @@ const UNUSUAL_RECORDS: readonly ((second: number) => Uint8Array)[] = [
   () => Buffer.from('no message at all'),
 ];
 
-describe('ordinary records, which the WebAssembly kernel measures in batches,', () => {
+describe('ordinary records, which the WebAssembly fast path measures in batches,', () => {
   it('give the same result in a batch as one by one, whatever is between them', async () => {
     const counting = new CountingPrinter('zk-9');
     for (let round = 0; round < 40; round++) {
@@ -169,7 +169,7 @@ describe('ordinary records, which the WebAssembly kernel measures in batches,', 
     }
   });
 
-  it('continue in the next kernel call if they do not fit into one', async () => {
+  it('are split into several batches if they do not fit into one', async () => {
     const busy = metric(
       'tcp',
       SECOND,

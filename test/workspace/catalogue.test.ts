@@ -19,7 +19,7 @@ const lineCount = async (result: LogFile | Unusable): Promise<number> => {
   return lines[count]!;
 };
 
-describe('the catalogue', () => {
+describe('the catalogue of log files', () => {
   it('caches a log while its file is unchanged', async () => {
     const catalogue = new LogCatalogue();
     const uri = new LogFolder().write('zookeeper.log', zookeeperLine('10:00:00,000', 'LOOKING'));
@@ -39,7 +39,7 @@ describe('the catalogue', () => {
 
   it('sees a file that is written while an earlier lookup finds it empty', async () => {
     const folder = new LogFolder();
-    // Each delay puts the write between two other steps of the first lookup.
+    // Each delay makes the write happen at a different `await` of the first lookup.
     for (let delay = 0; delay < 60; delay++) {
       const catalogue = new LogCatalogue();
       const uri = folder.write(`${delay}.log`, '');
@@ -146,7 +146,7 @@ describe('the catalogue', () => {
   });
 });
 
-describe('the shared pass over a file', () => {
+describe('an indexing pass that several callers share', () => {
   it('continues for waiting callers if the first one cancels', async () => {
     const text = zookeeperLine('10:00:00,000', 'x'.repeat(200)).repeat(20_000);
     const result = asLog(await new LogCatalogue().find(new LogFolder().write('zookeeper.log', text)));

@@ -10,8 +10,8 @@ import { type LogRoleHistory, roleAt, rolePeriods } from '../../server/src/works
 const PEER = 'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)';
 
 /**
- * Formats log lines as ZooKeeper 3.5 and later print them, from the second of one minute, the thread and
- * class, and the message.
+ * Formats log lines as ZooKeeper 3.5 and later print them. `second` counts from 10:32:00, and `source` is
+ * `thread:class`.
  */
 const log = (...lines: [second: number, source: string, message: string, level?: string][]): string =>
   lines
@@ -23,7 +23,7 @@ const log = (...lines: [second: number, source: string, message: string, level?:
 
 const MINUTE = Date.UTC(2023, 9, 24, 10, 32);
 
-/** Reads the role changes of a log, taking its dates as true time. */
+/** Reads the role changes of a log, treating its timestamps as UTC. */
 async function roleHistory(text: string): Promise<LogRoleHistory> {
   const bytes = Buffer.from(text);
   const { dialect } = detect(headOf('zookeeper.log', bytes, true))!;
@@ -46,7 +46,7 @@ async function roleHistory(text: string): Promise<LogRoleHistory> {
   };
 }
 
-/** Describes the roles as `following 3–9 epoch 2 serves 4`, in seconds of the minute. */
+/** Describes the roles as `following 3–9 epoch 2 serves 4`, with times in seconds from 10:32:00. */
 async function rolesIn(...texts: string[]): Promise<string[]> {
   const periods = rolePeriods(await Promise.all(texts.map(roleHistory)));
   const second = (ms: number): number => (ms - MINUTE) / 1000;
@@ -116,7 +116,7 @@ describe('the roles of a server', () => {
     assert.deepEqual(await rolesIn(text), ['starting 1–2', 'down 2–9', 'starting 9–10', 'looking 10–10']);
   });
 
-  it('are inferred from their end if a log begins in the middle of one', async () => {
+  it('are inferred from the line that ends a role if the log begins during that role', async () => {
     const text = log(
       [0, 'CommitProcessor:8:LearnerSessionTracker', 'Committing global session 0x800001f6771002a'],
       [9, `${PEER}:Observer`, 'Exception when observing the leader', 'WARN'],
@@ -168,7 +168,7 @@ describe('the roles of a server', () => {
     ]);
   });
 
-  it('are inferred from the election duration line if only that was kept', async () => {
+  it('are inferred from "LEADER ELECTION TOOK" if the line with the new state is missing', async () => {
     const electionLine = 'FOLLOWING - LEADER ELECTION TOOK - 318 MS';
     const text = log(
       [1, `${PEER}:QuorumPeer`, 'LOOKING'],
@@ -285,7 +285,7 @@ describe('the search texts for role changes', () => {
 });
 
 describe('servers that stopped together', () => {
-  it('are down from the last record of any of them', async () => {
+  it('are all down from the latest of their last records', async () => {
     const restarted = async (last: number): Promise<ReturnType<typeof rolePeriods>> =>
       rolePeriods([
         await roleHistory(

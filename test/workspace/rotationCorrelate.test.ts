@@ -22,7 +22,7 @@ const ROTATED_LOG = `
 const byName = (logs: readonly LogHits[]): Record<string, LogHits> =>
   Object.fromEntries(logs.map((log) => [log.uri.split('/').slice(-2).join('/'), log]));
 
-/** Returns where the time falls in each log (`landing`) and the explanation, by folder and name. */
+/** Returns `landing: explanation` by `folder/name`. The landing says where the time falls in that log. */
 async function explanations(text: string, time: string): Promise<Record<string, string>> {
   const { answer } = await correlateAround(text, { time, ...CHINA });
   const logs = byName(answer.logs);
@@ -92,7 +92,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
     });
   });
 
-  it('adds nothing for a time before its start or after its end', async () => {
+  it('points to no further part for a time before its first part or after its last', async () => {
     const late = await explanations(ROTATED_LOG, '2023-10-24T12:00:00+08:00');
     assert.equal(late['node8/zookeeper.log'], 'ends-before: ends 1 h 20 min earlier (10:40:00 +08:00)');
     assert.match(late['node8/zookeeper.log.2'] ?? '', /; continues in zookeeper\.log\.1$/);
@@ -114,7 +114,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
     );
   });
 
-  it('counts the part from which the correlation starts', async () => {
+  it('includes the part from which the correlation starts when it numbers the parts', async () => {
     const { answer } = await correlateAround(
       ROTATED_LOG.replace('following the leader', 'following<|> the leader'),
       CHINA,

@@ -131,7 +131,7 @@ describe('the time zone of a log', () => {
       },
     ));
 
-  it('is assumed to be this machine’s if there is no evidence', async () => {
+  it('is assumed to be that of this machine if there is no evidence', async () => {
     await checkZones({ 'node2/zookeeper.log': zookeeper }, { 'node2/zookeeper.log': MACHINE_ZONE });
     await checkZones(
       {

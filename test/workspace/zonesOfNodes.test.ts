@@ -12,7 +12,7 @@ import { correlateIn } from '../support/workspace.ts';
 const startupLog = (id: number, host: string): string =>
   new ServerLog(id, `10.255.0.${id}:2181`).start('10:30:00,000', host).text;
 
-/** Server 8's log is in another folder than its GC log. Only its banner shows that it runs on zk-8. */
+/** Server 8's log is in another folder than its GC log. Only its startup lines show that it runs on zk-8. */
 const files = {
   'from-colleague/zookeeper.log': startupLog(8, 'zk-8'),
   'zk-8/gc.log': gcLog('2023-10-24T10:00:00.000+0800'),

@@ -1,4 +1,5 @@
-// Turns a seed into faults and their timing. A seed always gives the same faults, but real servers vary between runs.
+// Draws random faults and their timing from a seed. A seed always gives the same faults, but real servers
+// react differently in each run.
 import { createHash } from 'node:crypto';
 import { fileFaults, linkFaults, processFaults } from './faults.mjs';
 
@@ -6,11 +7,11 @@ import { fileFaults, linkFaults, processFaults } from './faults.mjs';
  * @typedef {object} DrawnFault
  * @property {import('./faults.mjs').ChaosFault} fault
  * @property {boolean} hitsLeader whether it hits the leader, if there is one that no other fault affects
- * @property {number} choice from 0 to 1: which of the other servers it hits otherwise
+ * @property {number} choice a number from 0 to 1 that selects the server if the leader is not hit
  * @property {boolean} overlaps whether it begins before the previous fault is over
- * @property {number} delaySeconds after the previous fault began if it overlaps, or else after that was over
- * @property {number} seconds until the repair, or until the next fault if there is none
- * @property {boolean} isRepaired
+ * @property {number} delaySeconds counted from the previous fault's start if it overlaps, else from its end
+ * @property {number} seconds the wait before the repair, even a skipped one; unused without `fault.repair`
+ * @property {boolean} isRepaired false if the repair is skipped
  */
 
 /** @param {string} seed @returns {DrawnFault[]} */

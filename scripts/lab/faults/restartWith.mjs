@@ -1,10 +1,11 @@
 import { waitUntil } from '../wait.mjs';
 
 /**
- * Stops server 1, changes it and starts it again. Markers written meanwhile exist only on the other servers.
+ * Stops server 1, applies `change` to it and starts it again. Meanwhile, creates marker znodes that only
+ * the other servers have.
  * @param {import('../runFault.mjs').Lab} lab
  * @param {(server: import('../server.mjs').Server) => unknown} change
- * @param {string} symptom what server 1 then logs
+ * @param {string} symptom the text to wait for in the log of server 1 after its start
  */
 export async function restartWith({ ensemble, workload }, change, symptom) {
   const [server, other] = ensemble.servers;

@@ -36,7 +36,7 @@ describe('Hover', () => {
     assert.match(text, /not a date/);
   });
 
-  it('shows a timestamp in UTC, with its time zone and the source of it, and links to correlate', async () => {
+  it('shows a timestamp in UTC, its time zone and where that comes from, and a Correlate link', async () => {
     const { file, line } = knownEvent('first.readTimedOut');
     const text = await hoverOn(logUri(file), line, '2023-10-25T14:17:48,213');
     assert.match(text, /2023-10-25 14:17:48\.213 \+08:00/);

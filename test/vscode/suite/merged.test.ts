@@ -8,7 +8,7 @@ describe('Merged logs', function () {
 
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('are in true time order, and link to their lines', async () => {
+  it('are in time order, and link to the original lines', async () => {
     const editor = await openLog(logUri(timeout.file));
     editor.selection = new vscode.Selection(timeout.line - 1, 0, timeout.line - 1, 0);
     await vscode.commands.executeCommand('logLens.mergeAround');
