@@ -19,17 +19,18 @@ import * as sockets from './tcpmonSockets.mjs';
 const { cut, lastPacketAtFollower, lastPacketAtLeader, followerTimedOut, leaderTimedOut } = SECOND_DROPOUT;
 const { leaderRto, followerRto, votesDelivered } = SECOND_DROPOUT;
 
-/** The follower's next client request is the first segment that it cannot deliver. */
+/** When the follower sends its first segment that is lost: the next client request after the cut. */
 const followerLost = cut + 31;
 /**
- * Server 8 retransmits once more after the link is back. The other end is closed, and replies with a reset.
+ * When the old connection is reset. Server 8 retransmits once more after the link is back, and the leader's
+ * end, which is closed by then, replies with a reset.
  */
 const RESET = followerLost + followerRto * (2 ** 6 - 1) + 1;
 
 const LEADER_RATES = { out: 4711, in: 1187, segments: 47, wobble: 0.37 };
 const FOLLOWER_RATES = { out: 1187, in: 4711, segments: 47, wobble: 0.37 };
 
-/** A server's tick is a whole second, and its sockets are read a little later. */
+/** Returns when tcpmon reads a host's sockets: 58 to 112 ms after the whole second. */
 const sampledAt = (node, second) => second + randomStream(`tick ${node.id} ${second}`).integer(58, 112);
 
 const mapped = (ip, port) => `::ffff:${ip}:${port}`;
@@ -205,7 +206,7 @@ function leaderExport(rejoinedAt, joinedAgain, votes) {
       interfaceLines(node, at, timestamp, from),
       second === shanghaiTime('14:41:59') ? [] : hostLines(node, at, timestamp, from),
     ];
-    // The three are collected concurrently, and whichever finishes first is written first.
+    // tcpmon collects sockets, interfaces and host counters concurrently, so their order varies.
     records.sort(() => random.next() - 0.5);
     lines.push(...records.flat());
   }
@@ -227,7 +228,7 @@ function followerExport(rejoinedAt, joinedAgain) {
 }
 
 /**
- * Returns the lines of both exports. `first` and `second` are the two times that server 8 joined the leader.
+ * Returns the lines of both exports. `first` and `second` hold the times of server 8's two dropouts.
  */
 export function tcpmonExports(first, second) {
   const [rejoinedAt, joinedAgain] = [first.servingSince - 9, second.servingSince - 9];

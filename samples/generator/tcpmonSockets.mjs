@@ -8,7 +8,7 @@ import { SECOND, SECOND_DROPOUT, retransmissions, shanghaiTime } from './story.m
 const { congestedFrom, cut } = SECOND_DROPOUT;
 const MSS = 1448;
 
-/** Rates are printed with one decimal and a unit, so a large one loses its last digits. */
+/** Converts a rate to kbit/s, rounded as `ss` prints it: with one decimal and a unit, such as 37.4Mbps. */
 function kilobits(bitsPerSecond) {
   const unit = [1e9, 1e6, 1e3].find((size) => bitsPerSecond >= size) ?? 1;
   return (Math.round((bitsPerSecond / unit) * 10) / 10) * (unit / 1000);
@@ -98,7 +98,6 @@ export function electionSocket(exchanges) {
   };
 }
 
-/** A listening socket. */
 export const listeningSocket = (backlog) => () => ({
   State: 'TCP_LISTEN',
   SendQ: backlog,
@@ -108,7 +107,10 @@ export const listeningSocket = (backlog) => () => ({
   Cwnd: 10,
 });
 
-/** Converts a timer's remaining time as `ss` and tcpmon do together: 1 to 9 seconds come out in ms. */
+/**
+ * Converts a timer's remaining time to tcpmon's ExpireTimeUs. It imitates a bug for 1 to 9 seconds: `ss`
+ * prints 4 s 125 ms as `4.125ms`, which tcpmon stores as 4125.
+ */
 export function expireTime(milliseconds) {
   const seconds = Math.floor(milliseconds / SECOND);
   const rest = Math.floor(milliseconds % SECOND);
@@ -127,7 +129,7 @@ export function expireTime(milliseconds) {
  * @param {number} end.lastReceived when the last packet arrived from the peer
  * @param {number} end.closed when the process gave up and closed it
  * @param {number} end.reset when the kernel removed it
- * @param {{rtt: number, rttvar: number, rto: number}} end.worst the path just before it broke
+ * @param {{rtt: number, rttvar: number, rto: number}} end.worst the round-trip times just before the cut
  */
 export function cutSocket({
   name,

@@ -1,6 +1,6 @@
 /**
  * Stack traces as log4j 2 prints them on JDK 1.8.0_131. The line numbers are those of that JDK, and of
- * ZooKeeper 3.5.9 with this site's ping timing patch.
+ * ZooKeeper 3.5.9 with a custom patch that logs slow pings.
  */
 
 const JDK = '~[?:1.8.0_131]';

@@ -26,8 +26,8 @@ const MEASURES = [
  * Compares what is read from logs with the ground truth next to them. README.md describes the ground truth
  * files.
  * @param {string[]} folders as they are named on the command line
- * @returns {Promise<{code: 0 | 1 | 2, out: string, err: string}>} a table, with code 1 if a bound is missed,
- * or code 2 and why there is nothing to measure
+ * @returns {Promise<{code: 0 | 1 | 2, out: string, err: string}>} a Markdown table, with code 1 if a
+ * threshold is missed. With code 2, `err` says why there is nothing to measure.
  */
 export async function accuracyOf(folders) {
   const usageError = (message) => ({ code: 2, out: '', err: `${message}\n` });

@@ -1,3 +1,4 @@
+// Checks how damaged and unusual tcpmon data files and backups are read.
 import path from 'node:path';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { filesNamed } from './files.mjs';
@@ -44,7 +45,7 @@ async function checkReadable(file) {
   return typeof records === 'string' ? `not read: ${records}` : undefined;
 }
 
-/** Compares a file with the intact data files next to it, from which it was made. */
+/** Compares a file with the intact data files in the `db` folder, from which it was made. */
 async function checkRaw(file, files, { min, max, notePattern }) {
   const records = await recordsOf(file);
   if (typeof records === 'string') return `not read: ${records}`;
@@ -81,8 +82,8 @@ function valuesBySecond(records) {
 const dataFileCache = new Map();
 
 /**
- * Finds the host in db that a file was made from. Returns all its records, and those of its most similar data
- * file.
+ * Finds the host in the `db` folder whose data a file was made from. Returns the values of all that host's
+ * data files (`all`), and of the most similar one (`nearest`).
  */
 async function findSource(actual, file, files) {
   const db = path.join(

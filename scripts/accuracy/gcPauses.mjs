@@ -4,7 +4,7 @@ import { filesNamed } from './files.mjs';
 import { recordsOf } from './logs.mjs';
 import { formatShare } from './table.mjs';
 
-/** The share of files that must match, where two parsers agree on the ground truth and where they do not. */
+/** The share of files that must match. It is higher where two reference parsers agree on the ground truth. */
 const MIN_SHARE_AGREED = 0.97;
 const MIN_SHARE_DISPUTED = 0.9;
 /**

@@ -15,12 +15,12 @@ export const samplesFolder = path.join(projectRoot, 'samples');
 /**
  * @typedef {object} Release
  * @property {string} vscode the version that `vscode.version` reports
- * @property {string} codeServer the npm version of `code-server` that carries that VS Code
- * @property {number} [nodeMajor] the oldest Node.js that runs it, where ours may be too old
+ * @property {string} codeServer the npm version of `code-server` that bundles that VS Code
+ * @property {number} [nodeMajor] the Node.js major version that it needs, if the project's may be too old
  */
 
 /**
- * The oldest VS Code that the extension supports, and the newest that code-server carries.
+ * The oldest VS Code that the extension supports, and the newest that code-server bundles.
  * @type {Record<'1.100' | 'latest', Release>}
  */
 export const releases = {

@@ -38,7 +38,7 @@ describe('the table of ZooKeeper settings, scripts and metrics', () => {
 });
 
 describe('a hover on a message or an exception', () => {
-  it('never advises changing data, which only the procedures may do', () => {
+  it('never advises changing server data, which is left to the repair procedures', () => {
     const exceptions = readFileSync(join(SOURCE, 'formats/zookeeper/exceptions.ts'), 'utf8');
     const texts = [
       ...catalogue.flatMap(({ meaning, whatToCheck = '' }) => [meaning, whatToCheck]),
@@ -59,7 +59,7 @@ describe('a change that was released on several branches', () => {
       hasChange(parseVersion(text) ?? [0, 0, 0], releases),
     );
 
-  it('is in their later releases, and in later branches', () =>
+  it('is in the later releases of those branches, and in newer branches', () =>
     assert.deepEqual(versionsWith(['3.5.10', '3.6.3', '3.7.1']), [
       '3.5.10',
       '3.7.2',

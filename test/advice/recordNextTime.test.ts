@@ -13,7 +13,7 @@ java.io.EOFException
 
 const dropout = (): Files => ensemble({ 1: [DROPS_OUT, follows('10:01:01')] });
 
-/** The same logs, of processes that read their configuration from `path`. */
+/** Returns the logs of `dropout`, changed so that the servers read their configuration from `path`. */
 const startedWith = (path: string): Files =>
   Object.fromEntries(
     Object.entries(dropout()).map(([name, text]) => [
@@ -42,7 +42,7 @@ describe('the script that records the next dropout', () => {
     ]);
   });
 
-  it('copies a missing zoo.cfg without its passwords', async () =>
+  it('copies zoo.cfg without its passwords if it was not collected with the logs', async () =>
     assert.match(
       await scriptFor(startedWith('/opt/zk/zoo.cfg')),
       /; grep -Eiv 'password\|secret\|digest' \/opt\/zk\/zoo\.cfg >zoo\.cfg;/,

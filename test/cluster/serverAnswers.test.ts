@@ -4,7 +4,7 @@ import { parseServerAnswer } from '../../server/src/cluster/fourLetterWords.ts';
 import { parseZkList } from '../../server/src/cluster/zkList.ts';
 
 describe('four-letter word output', () => {
-  it('of srvr gives the version, role and epoch', () => {
+  it('gives the version, role and epoch for srvr', () => {
     const answer = parseServerAnswer(
       'Zookeeper version: 3.5.9-18, built on 2021-12-30 03:57 GMT\nLatency min/avg/max: 0/4/469\nReceived: 153\n' +
         'Zxid: 0x11100200bfb\nMode: follower\nNode count: 2602\n',
@@ -17,7 +17,7 @@ describe('four-letter word output', () => {
     });
   });
 
-  it('of mntr gives the version and role', () => {
+  it('gives the version and role for mntr', () => {
     const answer = parseServerAnswer(
       'zk_version\t3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC\nzk_server_state\tleader\n',
     );
@@ -32,7 +32,7 @@ describe('four-letter word output', () => {
   });
 });
 
-describe('a list of servers', () => {
+describe('the output of zbs-tool zk list', () => {
   it('maps management addresses to client addresses', () => {
     const text =
       '$ zbs-tool zk list\n192.168.17.96  10.255.0.96:2181          follower      0x11100200bfb\n' +

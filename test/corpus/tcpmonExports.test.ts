@@ -87,7 +87,7 @@ describe('tcpmon sample exports', () => {
     }
   });
 
-  it('are read in older dialects, each under its own name', () => {
+  it('are recognised in older dialects, each as the right dialect', () => {
     for (const file of files('dialects/')) {
       const { confidence, reason, dialect } = tcpmon.recognise(headOf(headText(file), nameOf(file)));
       assert.ok(confidence > 0.9, `${nameOf(file)}: ${reason}`);
@@ -127,7 +127,7 @@ describe('tcpmon sample exports', () => {
   });
 });
 
-/** Returns every value and tag of a file, keyed by owner, second and name. */
+/** Returns every value and tag of a file, keyed by host, socket or interface, time and field name. */
 function valuesIn(file: URL): Map<string, FieldValue> {
   const text = readFileSync(file, 'utf8');
   const values = new Map<string, FieldValue>();

@@ -28,7 +28,7 @@ const leaderLog = (addLines: (log: ServerLog) => ServerLog, suffix = ''): string
 const followerLog = (synchronised: boolean): ServerLog => {
   const log = new ServerLog(8, '10.255.0.141:2181').peer('10:00:00,500', 'QuorumPeer', 'LOOKING');
   log.peer('10:32:00,000', 'QuorumPeer', 'FOLLOWING');
-  // In an earlier role it logs the end of the sync, which shows that this version logs that message.
+  // This shows that the server logs the end of a sync, so a later sync without the message is unfinished.
   log.peer('10:32:00,100', 'Learner', 'Learner received UPTODATE message');
   if (synchronised) return log;
   return log.peer('10:32:10,000', 'QuorumPeer', 'LOOKING').peer('10:32:11,000', 'QuorumPeer', 'FOLLOWING');
@@ -53,7 +53,7 @@ async function windowOf(
 const losesLearner = (log: ServerLog): ServerLog => log.line('10:32:31,666', HANDLER, SHUTDOWN, 'ERROR');
 const NODE_9 = 'node9/zookeeper.log';
 
-describe('the window of a line that reports a timeout', () => {
+describe('the correlation window of a line that reports a timeout', () => {
   it("reaches back by its server's tickTime × syncLimit, and forward as usual", async () => {
     const files = {
       [NODE_9]: leaderLog(losesLearner, TRACE),
@@ -65,7 +65,7 @@ describe('the window of a line that reports a timeout', () => {
       ahead: 5_000,
       reason: '10 s before: tickTime 2000 × syncLimit 5',
     });
-    // From the stack trace as well.
+    // A line of the stack trace gives the same window.
     assert.equal((await windowOf(files, NODE_9, 3)).back, 10_000);
   });
 
@@ -126,7 +126,7 @@ describe('the window of a line that reports a timeout', () => {
     assert.match(notes?.[0] ?? '', /this is a timeout, but its length is unknown without zoo\.cfg/);
   });
 
-  it("falls back to the other servers' timing with a note, and uses the longer of two own values", async () => {
+  it("falls back to the other servers' timing with a note, and uses the larger value if its server has two", async () => {
     const others = {
       [NODE_9]: leaderLog(losesLearner, TRACE),
       'node8/zoo.cfg': CONFIG,

@@ -12,7 +12,7 @@ const FIRST_SECOND = 1_698_114_690;
 const folder = new LogFolder();
 const leader: Endpoint = { host: '10.255.0.143', port: 2888 };
 
-/** The lines of one more second after a fixture, with one more retransmission. */
+/** Returns a copy of a fixture that is one second later and has one more retransmission. */
 const nextSecond = (text: string): string =>
   text
     .replaceAll(String(FIRST_SECOND), String(FIRST_SECOND + 1))
@@ -22,7 +22,7 @@ const nextSecond = (text: string): string =>
         before === undefined ? `${mark}${Number(count) + 1}` : `${before}${Number(old) + 1}`,
     );
 
-describe('a connection around a moment', () => {
+describe('a TCP connection looked up around a given time', () => {
   for (const dialect of ['a', 'b', 'c', 'd', 'd2', 'e', 'l']) {
     it(`is read from dialect ${dialect.toUpperCase()}`, async () => {
       const text = readFileSync(join(FIXTURES, `dialect-${dialect}.txt`), 'utf8');

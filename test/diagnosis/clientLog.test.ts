@@ -38,7 +38,7 @@ const descriptionsOf = async (files: Files): Promise<string> =>
   (await diagnose(files)).problems.map(({ words }) => words).join('\n');
 
 describe("a client's log alone: attempts to connect", () => {
-  it('names the address that refuses, and suspects a default only for the loopback address', async () => {
+  it('names the address that refuses, and suspects a default connect string only for loopback', async () => {
     await checkDiagnosis(
       'unreachable-port/client-refused',
       appLog(tries('10:01:00', 'localhost/127.0.0.1:2181'), fails('10:01:00', REFUSED)),
@@ -182,7 +182,7 @@ describe("a client's log alone: lost connections", () => {
     assert.deepEqual(await causesOf(twice(30_004)), ['unknown/client-lost']);
   });
 
-  it('reports a C client that ran seconds late, but not milliseconds', async () => {
+  it('reports a C client that missed its deadline by seconds, but not by milliseconds', async () => {
     await checkDiagnosis('client-frozen/reported', appLog('10:01:00 Exceeded deadline by 95000ms'), {
       certainty: 'proven',
       words: /1 min 35 s late.*clock jumped/,
@@ -194,7 +194,7 @@ describe("a client's log alone: lost connections", () => {
     );
   });
 
-  it('names a pause that the application reports only once', async () =>
+  it('reports only the pause if the application logs both a pause and a timeout', async () =>
     assert.deepEqual(
       await causesOf(appLog('10:01:00 We slept 43000ms instead of 3000ms', timesOut('10:01:00', 51_000))),
       ['jvm-pause/application'],
@@ -230,7 +230,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${timeoutType} t
     assert.match(words, /timed out after 20 s.*at any error, here “Exception in sendThread”/);
   });
 
-  it("names the Go client's own buffer", () =>
+  it("blames the Go client's buffer limit for a response that is too large", () =>
     checkDiagnosis(
       'packet-too-large/session-response',
       {
@@ -327,7 +327,7 @@ describe("a client's log alone: errors of the application", () => {
   });
 });
 
-it('reports "refused" if it follows a closed handshake, and the handshake if that comes last', async () => {
+it('reports whichever came last: a refused connection or a closed handshake', async () => {
   const closed = (time: string): string[] => [
     tries(time),
     `${time} Unable to read additional data from server sessionid 0x0, likely server has closed socket, closing socket connection and attempting reconnect`,
@@ -342,7 +342,7 @@ it('reports "refused" if it follows a closed handshake, and the handshake if tha
 });
 
 describe('the exception below "closing socket connection"', () => {
-  it('is read after the prefix of a collector', async () =>
+  it('is read after the prefix that a log collector adds', async () =>
     assert.deepEqual(
       await causesOf(appLog(tries('10:01:00'), fails('10:01:00', `[kafka-3] [I] ${REFUSED}`))),
       ['unreachable-port/client-refused'],

@@ -15,7 +15,7 @@ import {
   UNKNOWN_HOST,
 } from './joiningLogs.ts';
 
-describe('host names', () => {
+describe('the diagnosis of DNS failures', () => {
   it('finds peers whose names do not resolve', async () => {
     const expected = { servers: [1], words: /could not resolve/, evidence: /UnknownHost/, fix: /zk3\.test/ };
     const files = restarted(cannotReachPeers(UNKNOWN_HOST));

@@ -121,7 +121,7 @@ describe('a server whose log ends before its leader times out', () => {
       fix: /thread dump/,
     }));
 
-  it('has an unknown cause if its log ends long before', () =>
+  it('is not reported as frozen if its log ends long before', () =>
     checkNoDiagnosis('frozen/still-silent', endingAt('10:00:30')));
 });
 
@@ -149,7 +149,7 @@ ${time}.210 INFO LearnerHandler: Sending DIFF zxid=0x100000072  for peer sid: 1`
         command: /ping -c 3 -M do -s 1472/,
       }));
 
-  it('is only slow if the learner never times out', () =>
+  it('is not blamed on lost packets if the learner never times out', () =>
     checkNoDiagnosis('network/large-packets', attempts(TIMED_OUT, CLOSED)));
 });
 
@@ -180,10 +180,10 @@ describe('an election without votes', () => {
       fix: /tcpKeepAlive=true/,
     }));
 
-  it('may be a partition if it began with a timeout', () =>
+  it('is not blamed on an idle connection if it began with a timeout, as in a partition', () =>
     checkNoDiagnosis('network/idle-election-link', afterLeaderLoss(TIMED_OUT)));
 
-  it('has another cause if a connection fails', () =>
+  it('is not blamed on an idle connection if a new connection fails', () =>
     checkNoDiagnosis(
       'network/idle-election-link',
       afterLeaderLoss(CLOSED, [
@@ -254,7 +254,7 @@ describe('a quota that is exceeded', () => {
       ],
     });
 
-  it('refuses writes only if it is hard', async () => {
+  it('is reported as refusing writes only if it is a hard quota', async () => {
     await checkDiagnosis('client-request/quota', exceeds('hardByteLimit'), {
       certainty: 'proven',
       words: /“\/queue” were refused at its hard quota of 2048 bytes/,

@@ -29,7 +29,7 @@ const { contributes } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf
 const scopes: Readonly<Record<string, readonly string[]>> = contributes.semanticTokenScopes[0]?.scopes ?? {};
 const OWN_TYPES = semanticTokenCapabilities(true).legend.tokenTypes;
 
-/** Kinds that require parsing values. A grammar may colour them as any number, or not at all. */
+/** Token kinds that depend on a parsed value. A TextMate grammar colours them as numbers, or not at all. */
 const SEMANTIC_ONLY_KINDS = new Set<string>(['session', 'zxid', 'notable', 'severe']);
 
 interface GrammarSpan {
@@ -142,7 +142,7 @@ describe('the semantic token types', () => {
     }
   });
 
-  it('are the standard ones for other editors, which may request whole documents', () => {
+  it('are the standard LSP types for other editors, which may also request whole documents', () => {
     const { legend, full } = semanticTokenCapabilities(false);
     assert.equal(full, true);
     assert.equal(semanticTokenCapabilities(true).full, false);
@@ -189,7 +189,7 @@ describe('colouring a range of a log', () => {
     ]);
   });
 
-  it('leaves the levels to the grammar, as long as VS Code uses it', async () => {
+  it('leaves log levels to the TextMate grammar, as long as VS Code uses it', async () => {
     const line = zookeeperLine('LOOKING');
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
     const source = (size: Partial<LineSource>): LineSource => ({ ...lineSource(line), ...size });
@@ -302,7 +302,7 @@ describe('semantic tokens that a grammar cannot find', () => {
   });
 });
 
-describe('a hostile line', () => {
+describe('a pathological line', () => {
   const seeds: Readonly<Record<string, string>> = {
     zookeeper: zookeeperLine('LOOKING'),
     gc: '[1.000s][info][gc] GC(1) Pause Young (Normal) 10M->1M(20M) 1.500ms',

@@ -16,7 +16,7 @@ function tokens(text: string, index = 0): string[] {
 }
 
 describe('hovers on GC detail lines', () => {
-  it('explain a unified line by its text', () => {
+  it('explain a line of a unified log by its message', () => {
     const titles = [
       'GC(0) Eden regions: 51->0(44)',
       'GC(0) Phase 3: Adjust pointers 1.484ms',
@@ -55,7 +55,7 @@ describe('hovers on GC detail lines', () => {
     ]);
   });
 
-  it('explain a line inside a legacy event', () => {
+  it('explain each line of a multi-line event in a legacy log', () => {
     const event = `2022-08-01T17:17:33.375+0000: 0.163: #7: [GC pause (G1 Evacuation Pause) (young), 0.0087570 secs]
    [Parallel Time: 7.9 ms, GC Workers: 8]
       [Object Copy (ms): Min: 5.1, Avg: 5.9, Max: 6.4, Diff: 1.3, Sum: 47.0]

@@ -21,7 +21,7 @@ const iso = (ms: number | undefined): string => new Date(ms ?? NaN).toISOString(
 const summarise = (text: string): string[] =>
   read(text).flatMap(({ kind, level, message, detail }) => (detail ? [] : [`${kind} ${level} ${message}`]));
 
-describe('unified collections', () => {
+describe('the parser for unified GC logs (-Xlog)', () => {
   it('reads a run of G1', () => {
     assert.deepEqual(summarise(fixture('unified-g1.log')), [
       'pause INFO Young GC (G1 Evacuation Pause) 6.1 ms, 6.0 MB → 3.0 MB of 48 MB',
@@ -65,7 +65,7 @@ describe('unified collections', () => {
     );
   });
 
-  it("treats a summary's timestamp as the end, and the announcement's as the exact start", () => {
+  it('takes the end of a pause from its summary line, and its exact start from the gc,start line', () => {
     const text = `[2026-11-23T08:20:08.547+0800][1.314s][info][gc,start    ] GC(0) Pause Young (Normal) (G1 Evacuation Pause)
 [2026-11-23T08:20:08.905+0800][1.672s][info][gc          ] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 6M->2M(72M) 358.260ms
 [2026-11-23T08:20:08.905+0800][1.672s][info][gc,cpu      ] GC(0) User=0.02s Sys=0.01s Real=0.36s`;
@@ -95,7 +95,7 @@ describe('unified collections', () => {
     assert.equal(cpu.detail, true);
   });
 
-  it('computes the start if there is no announcement, or only one from another run', () => {
+  it('computes the start if there is no gc,start line, or only one from another run', () => {
     const text = `[2026-11-23T08:00:00.000+0800][gc,start] GC(0) Pause Full (System.gc())
 [2026-11-23T08:20:08.905+0800][gc      ] GC(0) Pause Full (System.gc()) 6M->2M(72M) 358.260ms`;
     const pause = nth(read(text), 1);
@@ -153,7 +153,7 @@ describe('unified collections', () => {
     assert.equal(read(text)[4]?.level, 'WARN');
   });
 
-  it('reads stops, and treats those that repeat their GC as details', () => {
+  it('reads safepoint stops, and marks those that duplicate a GC pause as details', () => {
     const text = `[10.000s][info][gc       ] GC(5) Pause Young (Normal) (G1 Evacuation Pause) 6M->2M(72M) 300.000ms
 [10.001s][info][safepoint] Safepoint "G1CollectForAllocation", Time since last: 1000 ns, Reaching safepoint: 500000 ns, Cleanup: 1 ns, At safepoint: 300100000 ns, Total: 300600001 ns
 [20.000s][info][safepoint] Safepoint "RedefineClasses", Time since last: 1000 ns, Reaching safepoint: 900000000 ns, At safepoint: 100000000 ns, Total: 1000000000 ns
@@ -209,7 +209,7 @@ and something printed between
   });
 });
 
-describe('unified tokens', () => {
+describe('the tokenizer for unified GC logs', () => {
   const tokensOf = (line: string): string[] =>
     dialectOf(gc, line)
       .tokens([line], 0)
@@ -218,7 +218,7 @@ describe('unified tokens', () => {
         return `${line.slice(token.start, token.end)} | ${title}`;
       });
 
-  it('explains the parts of a summary', () => {
+  it('explains the parts of a summary line', () => {
     assert.deepEqual(
       tokensOf(
         '[2026-11-23T08:20:08.905+0800][1.672s][info][gc          ] GC(5) Pause Full (Ergonomics) 6M->2M(72M) 358.260ms',
@@ -234,7 +234,7 @@ describe('unified tokens', () => {
     );
   });
 
-  it('explains announcements, CPU times and concurrent phases', () => {
+  it('explains gc,start lines, CPU times and concurrent phases', () => {
     assert.deepEqual(
       [
         '[1.000s][gc,start] GC(5) Pause Young (Allocation Failure)',

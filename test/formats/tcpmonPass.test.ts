@@ -35,7 +35,7 @@ const net = (second: number, fields: Readonly<Record<string, string | number>> =
   ),
 });
 
-/** Two blocks that show that a file was written by several workers. */
+/** Two blocks in reverse order, from which the reader infers that several workers wrote the file. */
 const CONCURRENT = [net(1), net(0)];
 
 const textOf = (blocks: readonly Block[]): string =>
@@ -134,7 +134,7 @@ describe('tcpmon counter increases in one pass', () => {
     assert.equal(late.landmark, 'RetransTotal +1 · 10.20.0.143:2888 → …:42652');
   });
 
-  it('are mentioned but not counted while the missing seconds may still come', () => {
+  it('are reported but not counted while the missing seconds may still appear later in the file', () => {
     // The block of second 1 is late, so the file is known to be out of order.
     const text = textOf([...CONCURRENT, tcp(0, 488), tcp(3, 489), tcp(2, 489), tcp(1, 488)]);
     for (const size of [1, 3]) {
@@ -364,7 +364,7 @@ describe('gaps in a tcpmon export', () => {
     }
   });
 
-  it('are not reported for lines that are read outside their file', () => {
+  it('are not reported if lines are read on their own, outside a pass over the file', () => {
     const text = textOf([tcp(0, 1), tcp(5, 1)]);
     assert.equal(notable(dialectOf(tcpmon, text).read(sectionOf(text))).length, 0);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { detect, detectAny } from '../../server/src/formats/detect.ts';
 
-/** Logs of other programs, each with the expected time, level and message. */
+/** Logs of other programs: the text, and the time, level and message expected for each record. */
 const LOGS: Readonly<Record<string, readonly [text: string, read: string]>> = {
   'logback, with a stack trace': [
     `2023-10-25 14:17:47,301 ERROR [worker-1] c.e.Orders - order 2 failed

@@ -10,7 +10,7 @@ import {
   checkClassesUnder,
 } from './zookeeperOwnersHelpers.ts';
 
-describe('whether a class belongs to a server, is ambiguous, or belongs to another program', () => {
+describe('the owner of a logging class (server, ambiguous or other)', () => {
   const namesInPatterns = [...`${SERVER.source} ${AMBIGUOUS.source}`.matchAll(/[A-Z]\w+/g)].map(
     ([name]) => name,
   );

@@ -41,7 +41,7 @@ describe('a disk that stalls', () => {
     assert.equal(first?.title, 'Slow fsync · server 1');
   });
 
-  it("is proven by the leader's line and the slow fsync", async () => {
+  it("has the slow fsync and the leader's timeout as evidence", async () => {
     const [first] = await incidentsIn(SLOW);
     assert.deepEqual(
       first?.lines.map(({ title }) => title),
@@ -81,7 +81,7 @@ describe('a disk that stalls', () => {
   });
 });
 
-describe('the answer names a limit that was reached:', () => {
+describe('an incident names the limit that was reached:', () => {
   const LIMITS = join(FIXTURES, 'limits');
 
   it('jute.maxbuffer', async () => {
@@ -93,11 +93,11 @@ describe('the answer names a limit that was reached:', () => {
 
   const ROLLOVER_TITLE = 'zxid rollover · server 3';
 
-  it('the zxids of an epoch', async () => {
+  it('zxid rollover', async () => {
     assert.equal((await incidentsIn(LIMITS))[2]?.title, ROLLOVER_TITLE);
   });
 
-  it('the zxids of an epoch, with the reason on the next line as up to 3.5', async () => {
+  it('zxid rollover, with the reason on the next line as ZooKeeper logs it up to 3.5', async () => {
     const old = modifiedCopy(LIMITS, (log) =>
       log.replaceAll('. For the reason ', '\njava.lang.Exception: shutdown Leader! reason: '),
     );

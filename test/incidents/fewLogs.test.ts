@@ -9,7 +9,7 @@ import { LogFolder } from '../support/logFolder.ts';
 
 const SAMPLE = join(import.meta.dirname, '..', '..', 'samples', 'incident');
 
-/** The times and descriptions of the incidents in some logs of a cluster, with the others missing. */
+/** Returns the time and description of each incident in the logs at `path`, followed by the notes. */
 async function incidentsFrom(path: string, zone = 'UTC'): Promise<string> {
   const { snapshot } = await openPaths([path], {
     ...DEFAULT_SETTINGS,

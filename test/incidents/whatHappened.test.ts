@@ -30,7 +30,7 @@ async function sectionsOf(...args: readonly string[]): Promise<ReadonlyMap<strin
 }
 
 describe('a correlation during an incident', () => {
-  it('begins with what happened, and needs no advice on clocks that are corrected', async () => {
+  it('begins with what happened, and gives no clock advice if the skew is already corrected', async () => {
     const sections = await sectionsAround(
       join(FIXTURES, 'clocks-off'),
       'zk-2/zookeeper.log',
@@ -43,7 +43,7 @@ describe('a correlation during an incident', () => {
     assert.equal(sections.get('Clock skew'), undefined);
   });
 
-  it('offers the offsets of clocks that are not corrected', async () => {
+  it('suggests --offset options if clock correction is off', async () => {
     const at = ['--at', 'zk-2/zookeeper.log:17'];
     const sections = await sectionsOf(join(FIXTURES, 'clocks-off'), ...at, '--no-clock-correction');
     assert.equal(
@@ -65,7 +65,7 @@ describe('a correlation during an incident', () => {
     );
   });
 
-  it('names the servers in the verdicts on packets', async () => {
+  it('names the servers in the key lines that come from packet captures', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
     const lines =
       (await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('Key lines') ?? '';
@@ -122,7 +122,7 @@ describe('a correlation far from any incident', () => {
     assert.deepEqual(rows.slice(5), ['  and 2 more (--all lists them)']);
   });
 
-  it('lists each of them with --all', async () => {
+  it('lists each silent log with --all', async () => {
     const titles = [...(await sectionsOf(...moment, '--all')).keys()];
     assert.equal(titles.filter((title) => title.includes(' nothing logged for 2 min')).length, 7);
   });

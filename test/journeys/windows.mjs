@@ -2,19 +2,19 @@ import { startEditorHost } from './editorHost.mjs';
 import { openWindow } from './workbench.mjs';
 
 /**
- * Gives journeys their windows, one at a time. They share a VS Code server and a browser, which are slow to start.
- * Each window is loaded afresh, so no journey depends on the ones before it.
+ * Opens VS Code windows for journeys (end-to-end tests), one at a time. The windows share a VS Code server
+ * and a browser, which are slow to start. Each is loaded afresh, so no journey depends on earlier ones.
  */
 export class Windows {
   #latest;
   /** @type {import('./editorHost.mjs').EditorHost | undefined} */
   #host;
-  /** The extension that the host has installed, if it is not the project. */
+  /** The extension that is installed in the host. Undefined if the host runs this project's working copy. */
   #extension;
   /** @type {import('./workbench.mjs').Workbench | undefined} */
   current;
 
-  /** @param {boolean} latest the newest VS Code instead of the oldest supported one */
+  /** @param {boolean} latest whether to use the newest VS Code instead of the oldest supported one */
   constructor(latest) {
     this.#latest = latest;
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gapsIn } from '../../scripts/lab/chaos/truth.mjs';
 
-describe('the gaps that the chaos mode records as truth', () => {
+describe('the write gaps that the chaos mode records as ground truth', () => {
   it('are the pauses of a second or more between writes', () =>
     assert.deepEqual(gapsIn([200, 400, 3400, 4300], 0, 4500), [{ from: 400, to: 3400, isOpen: false }]));
 

@@ -40,7 +40,7 @@ it('cachedAsync shares a result, but tries again after a rejection', async () =>
   assert.deepEqual(await Promise.all([read(log), read(log), read({})]), [2, 2, 3]);
 });
 
-it('cachedByKey drops the oldest key of a subject when it is full', async () => {
+it('cachedByKey drops the oldest key when an object has too many', async () => {
   let calls = 0;
   const cache = cachedByKey<number>();
   const log = {};

@@ -30,7 +30,7 @@ describe('a correlation among hundreds of logs', () => {
     return { answer, parts };
   };
 
-  it('names the servers immediately if it is not provisional', async () => {
+  it('names the servers in its first answer if provisional results are turned off', async () => {
     const { answer } = await ask({});
     assert.equal(answer.membersPending, undefined);
     assert.ok(answer.logs.every(({ member }) => member !== undefined));

@@ -28,7 +28,7 @@ describe('Markdown notes in the terminal', () => {
     `${positionOf(FULL_GC).line + 1} zk-b gc 01:15:01.900`,
   ];
 
-  it('have their records at the lines of the notes, on the hosts of the prompts', async () =>
+  it('give records with the line numbers of the notes, and the hosts named in shell prompts', async () =>
     assert.deepEqual(await recordsOf(NOTES), expected));
 
   it('give the same records in Windows encodings and line endings', async () => {
@@ -61,7 +61,7 @@ describe('Markdown notes in the terminal', () => {
   const QUIET_LOG =
     '2024-03-06T10:00:00,000 [myid:1] - INFO  [main:QuorumPeerConfig@137] - Reading configuration from: /etc/zoo.cfg\n';
 
-  it('give their incidents when they are named, whatever else is in the folder', async () => {
+  it('give their incidents when they are passed as an argument, whatever else is in the folder', async () => {
     const [incidents] = await incidentsIn({ 'notes.md': NOTES, 'zookeeper.log': QUIET_LOG }, 'notes.md');
     assert.deepEqual(incidents, ['server 2']);
   });
@@ -71,7 +71,7 @@ describe('Markdown notes in the terminal', () => {
     assert.deepEqual(incidents, []);
   });
 
-  it('are reported as ignored if server logs are named too', async () => {
+  it('are reported as ignored if server logs are passed too', async () => {
     const [, warnings] = await incidentsIn(
       { 'notes.md': NOTES, 'zookeeper.log': QUIET_LOG },
       'notes.md',

@@ -14,7 +14,7 @@ import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { shiftTimestamps } from '../support/shiftedLog.ts';
 
-/** Finds the clock steps among timestamps, formatted as `line: size`. */
+/** Finds where the timestamps jump back. `301: -2000` is a jump of 2,000 ms at line 301. */
 function stepsAmong(stamps: readonly number[]): string[] {
   const search = new StepSearch();
   stamps.forEach((at, line) => search.add(at, line, line * 100));
@@ -65,7 +65,7 @@ describe('clock steps within a file', () => {
   it("split a server's clock skew into two periods", async () => {
     const FIXTURES = join(import.meta.dirname, '../fixtures/clocks');
     const election = (node: string): string => readFileSync(join(FIXTURES, `${node}.log`), 'utf8');
-    // A second election an hour later, with other zxids. The clock was set back in between.
+    // A second election an hour later, with other zxids. The clock of node3 is set back in between.
     const later = (node: string): string =>
       shiftTimestamps(election(node), { aheadMs: 3_600_000 })
         .replaceAll('0x10000', '0x90000')

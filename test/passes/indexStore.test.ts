@@ -37,7 +37,7 @@ describe('indexes cached on disk', () => {
     assert.deepEqual(await cache.load(keyFor('/logs/zookeeper.log')), entry);
   });
 
-  it('are loaded with their id filters', async () => {
+  it('are loaded with their Bloom filters for ids', async () => {
     const folder = new LogFolder();
     const ids = {
       starts: Uint32Array.from([0, 16, 16, 48]),

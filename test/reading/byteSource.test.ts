@@ -36,14 +36,14 @@ describe('byte sources', () => {
     });
   }
 
-  it('a missing file rejects', async () => {
+  it('reject if the file is missing', async () => {
     await assert.rejects(
       withFile(join(folder, 'none'), () => Promise.resolve()),
       { code: 'ENOENT' },
     );
   });
 
-  it('the file is closed afterwards, even if the callback fails', async () => {
+  it('close the file afterwards, even if the callback fails', async () => {
     let kept: ByteSource | undefined;
     const use = withFile(path, (source) => {
       kept = source;

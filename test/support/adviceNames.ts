@@ -29,8 +29,8 @@ export const unlistedNames = (text: string): string[] =>
   nameLikeWords(text).filter((word) => !isListedName(word) && !OTHER_WORDS.has(word));
 
 /**
- * Returns the settings, scripts and metrics that the steps name but the version lacks. Steps after an upgrade
- * are ignored.
+ * Returns the settings, scripts and metrics that the steps name but the version lacks. Steps from the first
+ * one that advises an upgrade are ignored.
  */
 export function namesMissingIn(version: string, steps: readonly Step[]): ZooKeeperName[] {
   const upgrade = steps.findIndex(({ words }) => /\bupgrade (?:the servers )?to\b/i.test(words));

@@ -8,7 +8,7 @@ import { root } from './testFiles.mjs';
  * Bundles test files. Code that several of them import goes into shared chunks.
  * @param {string[]} files paths from the project root
  * @param {string} folder
- * @returns {Promise<Map<string, string>>} the source of each bundle, in the order of `files`
+ * @returns {Promise<Map<string, string>>} maps each bundle to its test file, in the order of `files`
  */
 export async function bundleTests(files, folder) {
   const { metafile } = await esbuild.build({

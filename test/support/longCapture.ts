@@ -8,8 +8,8 @@ const PING = '00:00:00.000000 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 PING 0x1
 const TCP_OFFSET = 34;
 
 /**
- * Writes a capture with one packet for each time, in ms since 1970: pings on seven connections, some of them
- * retransmitted.
+ * Builds a packet capture with one packet for each time, in ms since 1970. The packets are pings on seven
+ * connections, and some are retransmitted.
  */
 export function longCapture(times: readonly number[], format: LongCaptureFormat): Uint8Array {
   const packets =
@@ -20,7 +20,7 @@ export function longCapture(times: readonly number[], format: LongCaptureFormat)
     const packet = Buffer.from(packets.packetAt(index, ms));
     const tcp = packets.packetHeaderBytes + TCP_OFFSET;
     packet.writeUInt16BE(43_002 + (index % 7), tcp + 2);
-    // Now and then the sequence number goes back.
+    // In every 50th packet the sequence number goes back, as in a retransmission.
     packet.writeUInt32BE(index * 20 - (index % 50 === 0 ? 4_000 : 0) + 10_000, tcp + 4);
     return packet;
   });

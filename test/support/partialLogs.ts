@@ -33,7 +33,7 @@ export const between =
   (records) =>
     records.filter((record) => timeOfRecord(record) >= from && timeOfRecord(record) <= to);
 
-/** Kafka's layout, which has no thread names, and so does not show which learner a leader drops. */
+/** Converts records to Kafka's layout. Without thread names, it hides which learner a leader drops. */
 const withoutThreads: RecordFilter = (records) =>
   records.map((record) =>
     record.replace(

@@ -7,7 +7,7 @@ import { filesOfStage, root, unitTestFiles } from './testFiles.mjs';
 /** @typedef {import('./stageResult.mjs').StageResult} StageResult */
 /** @typedef {{ files?: string[], latest: boolean, quick: boolean }} StageOptions */
 
-/** The stages, in the order in which they start. */
+/** The stages of a test run, in the order in which they start. */
 export const stages = {
   build: () => command('node', 'scripts/build.mjs'),
   unit: async ({ files, quick }) => {

@@ -2,11 +2,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { root } from './testFiles.mjs';
 
-/** Matches tests that measure the whole process (steps, bytes read, memory), mock it for good, or ask to be alone. */
+/**
+ * Matches test files that cannot share a process. They measure the whole process (executed steps, bytes read,
+ * memory), install a top-level mock, or have an "Own process" comment.
+ */
 const NEEDS_OWN_PROCESS = /support\/(?:steps|bytesRead)\.ts'|setFlagsFromString|^mock\.|^\/\/ Own process: /m;
 
 /**
- * Groups test files into processes: one per folder, so that the engine is loaded and compiled once for all its files.
+ * Groups test files into one process per folder, so that the code under test is compiled once per folder.
  * @param {string[]} files paths from the project root
  * @returns {string[][]} the files of each process, in the order of their first file
  */

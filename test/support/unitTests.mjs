@@ -10,11 +10,11 @@ import { report } from './unitReport.mjs';
 
 /** Lower than the priority of the editor tests, and higher than that of a server's reading threads. */
 const BACKGROUND_PRIORITY = 5;
-/** Ends a process that hangs. */
+/** The timeout after which a hanging test process is killed. */
 const PROCESS_LIMIT_MS = 30 * 60_000;
 /** The same on every machine, and not UTC, which would hide a dependence on the local time zone. */
 const TIME_ZONE = 'America/New_York';
-/** Test processes are short-lived and allocate much. Less compiling and fewer GCs save a fifth of their CPU time. */
+/** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
 const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=32', '--max-semi-space-size=64'];
 
 /**
@@ -40,7 +40,7 @@ export async function runUnitTests(files, { listsTests = false, inBackground = f
 
 /**
  * Writes one script per process, which runs the bundles of its test files.
- * @param {Map<string, string>} sources the source of each bundle
+ * @param {Map<string, string>} sources maps each bundle to its test file
  * @returns {Map<string, string[]>} the test files of each script
  */
 function writeEntryPoints(sources, folder, tracksErrors) {
@@ -59,7 +59,10 @@ function writeEntryPoints(sources, folder, tracksErrors) {
   );
 }
 
-/** Hides extra certificates from all programs but npm. Node parses them at every start, which can triple its cost. */
+/**
+ * Hides extra CA certificates from all child processes except npm. Node parses them at every start, which can
+ * triple its startup time.
+ */
 function keepCertificatesForNpm() {
   const { NODE_EXTRA_CA_CERTS: file } = process.env;
   if (file === undefined) return;

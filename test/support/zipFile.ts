@@ -5,6 +5,7 @@ export interface ZipMember {
   /** Pass bytes for a name that is not in Unicode. It then has no UTF-8 flag. */
   readonly name: string | Uint8Array;
   readonly bytes: Uint8Array;
+  /** Stores the bytes without compression. */
   readonly isStored?: boolean;
   /** The declared uncompressed size. */
   readonly declaredSize?: number;
@@ -12,7 +13,7 @@ export interface ZipMember {
   readonly mode?: number;
   /** General purpose bits: 1 is encrypted. */
   readonly flags?: number;
-  /** Points at the data of the previous member. */
+  /** Makes the directory entry point at the data of the previous member. */
   readonly isShared?: boolean;
 }
 

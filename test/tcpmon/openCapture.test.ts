@@ -48,6 +48,7 @@ const read = async (file: LogFile): Promise<[string, readonly string[]]> => [
   (await file.decoded?.notes()) ?? ['no notes'],
 ];
 
+/** Checks that `bytes` open as tcpmon data, decode to the same text as `intact`, and have these notes. */
 async function check(
   name: string,
   bytes: Uint8Array,
@@ -63,7 +64,7 @@ async function check(
   return found;
 }
 
-describe('raw data as a log', () => {
+describe('tcpmon raw data opened as a log', () => {
   it('is recognised by its bytes', async () => {
     for (const name of ['node-9/db/tcpmon-dataf-197', 'node-9/renamed.log', 'node-9/x.txt']) {
       const found = await check(name, data, data);
@@ -182,7 +183,7 @@ describe('raw data as a log', () => {
     assert.ok(isLog(await open('a.log', Buffer.from(`net,Hostname=h TcpRetransSegs=5 ${FIRST_SECOND}\n`))));
   });
 
-  it('is named as unsupported if it is an old badger database', async () => {
+  it('is reported as unsupported if it is an old badger database', async () => {
     const entries = Buffer.from(`\x0a\x1e\x0a\x16tcp/1691130000000/0001\x12\x04abcd`, 'latin1');
     const length = Buffer.alloc(8);
     length.writeBigUInt64LE(BigInt(entries.length));
@@ -194,7 +195,7 @@ describe('raw data as a log', () => {
   });
 });
 
-describe('a backup as a log', () => {
+describe('a tcpmon backup opened as a log', () => {
   const members = {
     'tcpmon-dataf-10.zst': zstdFrame(later),
     'tcpmon-dataf-9.zst': zstdFrame(data),
@@ -272,7 +273,7 @@ describe('a backup as a log', () => {
     assert.match(await rejectionReason('e.tar', tar), /compressed file \(tar\)/);
   });
 
-  it('counts the remaining problems if very many files are damaged', async () => {
+  it('lists 20 problems and counts the rest if many files are damaged', async () => {
     const files = Object.fromEntries(
       Array.from({ length: 30 }, (_, index) => [
         `tcpmon-dataf-${index}`,

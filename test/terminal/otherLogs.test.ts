@@ -65,7 +65,7 @@ describe('logs of other programs', () => {
     assert.doesNotMatch(out + err, /orders|messages/);
   });
 
-  it('are printed by records only if they are named', async () => {
+  it('are printed by the records command only if they are passed as an argument', async () => {
     const { code, out } = await runCli(['records', join(folder.path, 'app/orders.log'), '--zone', '+08:00']);
     assert.equal(code, 0);
     const [first] = out

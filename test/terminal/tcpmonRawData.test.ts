@@ -24,7 +24,7 @@ const FIRST_SECOND = 1_698_114_708;
 const LEADER = '::ffff:10.255.0.143:2888';
 const FOLLOWER = '::ffff:10.255.0.141:41168';
 
-/** Six seconds of the leader's socket to a follower, with a retransmission in the third. */
+/** Six one-second samples of the leader's socket to a follower. The third shows a retransmission. */
 const seconds = Array.from({ length: 6 }, (_, round) => {
   const quiet = socket(LEADER, FOLLOWER, 0).filter(([field]) => field !== 26);
   const sockets = [...quiet, [26, varint(round < 2 ? 487 : 488)]] as typeof quiet;

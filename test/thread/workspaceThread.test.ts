@@ -52,7 +52,7 @@ describe('the workspace thread', () => {
       assert.deepEqual(await ask(threaded!), expected);
     });
 
-  it('rejects a request with the same message', async () => {
+  it('rejects an invalid request with the same error as the main thread', async () => {
     const refusal = (client: Client): Promise<unknown> =>
       client.execute('logLens.correlate', { time: 'soon' }).catch((error: unknown) => error);
     const expected = await refusal(plain!);
@@ -82,7 +82,7 @@ describe('the workspace thread', () => {
     assert.equal(await instant(), '09:32:50');
   });
 
-  it('notifies the editor of what it finds after an answer', async (context) => {
+  it('notifies the editor when it has identified the servers after a provisional answer', async (context) => {
     const client = await opened(bundle('server.js'));
     context.after(() => client.dispose());
     const notified = new Promise<SettledParams>((resolve) =>

@@ -41,7 +41,7 @@ async function decompressedNames(workspace: Workspace): Promise<string[]> {
 }
 
 describe('a correlation with compressed logs', () => {
-  it('decompresses only the rotated file that covers the time, and explains the others', async () => {
+  it('decompresses only the rotated file that covers the time, and says why it skips the others', async () => {
     const folder = new ArchiveFolder();
     writeRotationSet(folder, 6);
     const workspace = workspaceOf(folder);

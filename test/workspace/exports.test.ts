@@ -20,7 +20,7 @@ import { connectClient } from '../support/lspClient.ts';
 import { runCli } from '../support/terminal.ts';
 import { openEditor } from '../support/testEditor.ts';
 
-/** Converts a JSON text to a log, and appends any error. */
+/** Converts a JSON export to log text. If that fails, appends the error message in parentheses. */
 async function logOf(json: string): Promise<string> {
   let text = '';
   try {
@@ -136,13 +136,13 @@ describe('a JSON export', () => {
   });
 });
 
-describe('the terminal, given an export', () => {
+describe('the command line, given a JSON export', () => {
   const messages = ['10:32:33,000', '10:32:32,000', '10:32:31,000'].map((time) => ({
     message: zookeeperLine(time, 'LOOKING'),
   }));
   const { path: cwd } = new LogFolder({ 'export.json': pretty(messages) });
 
-  it('prints each record once, with its line in the log', async () => {
+  it('prints each record once, with its line number in the converted log', async () => {
     const { code, out } = await runCli(['records', 'export.json', '--zone', 'UTC'], { cwd });
     const records = out.trimEnd().split('\n');
     assert.deepEqual(
@@ -161,7 +161,7 @@ describe('the terminal, given an export', () => {
     );
   });
 
-  it('does not treat a line number of the JSON as one of the log', async () => {
+  it('does not treat a line number of the JSON as a line number of the converted log', async () => {
     const { err } = await runCli(['correlate', '.', '--at', 'export.json:3'], { cwd });
     assert.match(err, /its messages are read as the log export\.json!\/export\.log/);
   });

@@ -85,7 +85,7 @@ describe('the server facts of a large log', () => {
       );
     });
 
-  it('are the same from threads, while the main thread reads almost nothing', async () => {
+  it('are the same when worker threads read them, and the main thread reads almost nothing', async () => {
     const folder = new LogFolder({ 'zookeeper.log': linesOf(2, 70_000, 2_000) });
     const reader = new LogReader(bundle('indexer.js'));
     const log = await logAt(folder.uri('zookeeper.log'), reader);
@@ -102,7 +102,7 @@ describe('the server facts of a large log', () => {
   });
 
   it(
-    'need only the ends and the new lines after the log has grown or was renamed',
+    'are updated from only the start, the end and the new lines after the log grows or is renamed',
     { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder({ 'zookeeper.log': linesOf(3, 110_000, 40_000).slice(0, -30) });
@@ -110,7 +110,7 @@ describe('the server facts of a large log', () => {
       const reader = new LogReader(bundle('indexer.js'));
       const first = await bytesRead(async () => factsInWholeLog(await logAt(uri, reader)));
       assert.ok(first > statSync(path).size);
-      // The truncated last line is completed here, and becomes a role change.
+      // The first appended line continues the truncated last line.
       appendFileSync(path, `${linesOf(4, 1, 1)}${linesOf(5, 300, 3)}`);
       let facts: LogFacts | undefined;
       const bytesAfterGrowth = await bytesRead(

@@ -112,7 +112,7 @@ describe('the pattern of a setting', () => {
     it(`"${pattern}" does not match`, () => assert.equal(matches(pattern), false));
   }
 
-  it('is the most specific one that matches', () => {
+  it('wins if it is the most specific one that matches', () => {
     const settings = [
       { pattern: '*', value: 'first' },
       { pattern: 'zk-8.example', value: 'second' },

@@ -5,7 +5,7 @@ import { seeded, randomInt } from '../log/random.ts';
 
 const WITHIN = { earliest: 0, latest: 4_000 };
 
-describe('fitting the start of a process to its pauses and lines', () => {
+describe('estimating the start time of a process from its pauses and log lines', () => {
   it('allows any start if there are no pauses or no lines', () => {
     assert.deepEqual(startFits([], [100, 200], WITHIN), { ...WITHIN, hits: 0 });
     assert.deepEqual(startFits([[100, 200]], [], WITHIN), { ...WITHIN, hits: 0 });

@@ -1,4 +1,4 @@
-// Servers that cannot reach or understand each other.
+// Faults in which servers cannot communicate: slow links, TLS mismatches, wrong addresses, ports and names.
 import { randomBytes } from 'node:crypto';
 import { memberAddress } from '../ensemble.mjs';
 import { waitUntil } from '../wait.mjs';
@@ -34,7 +34,7 @@ export const networkFaults = [
         lab.ensemble.servers.some((server) => server.log().includes('Read timed out')),
       );
     },
-    // Nothing can be done about the link.
+    // The link stays throttled, so the advice to check it is skipped.
     handlers: [{ sentence: /^Also check the size of the snapshot, /, act: nothingToDo }],
   },
   {

@@ -55,7 +55,7 @@ describe('Correlate Around This Line', () => {
     }
   });
 
-  it('answers from all logs of the workspace with their distances', async () => {
+  it('returns records from all logs of the workspace, with their time differences', async () => {
     await openLog(logUri('zk-2-node-96/zookeeper.log'));
     await openLog(logUri(pivot.file));
     const answer = await correlate({
@@ -80,7 +80,7 @@ describe('Correlate Around This Line', () => {
     );
   });
 
-  it('looks back over the timeout that fired, and says which JVM paused', async () => {
+  it('extends the window back by the timeout that fired, and says which JVM paused', async () => {
     await openLog(logUri(pivot.file));
     const answer = await correlate({
       uri: logUri(pivot.file).toString(),
@@ -140,7 +140,7 @@ describe('Correlate Around This Line', () => {
     assert.equal(activeLine(), `${pivot.file}:${pivot.line}`);
   });
 
-  it('keeps two rows, with the starting log on top, when it starts from the lower log', async () => {
+  it('keeps two editor rows, and moves the starting log to the top if it was the lower one', async () => {
     const jump = async (): Promise<string> => {
       const start = activeLine();
       const done = vscode.commands.executeCommand('logLens.correlateAroundThisLine');
@@ -239,7 +239,7 @@ describe('Correlate Around This Line', () => {
     assert.match(text, /from the nearby JVM GC log/);
   });
 
-  it('starts from a plain text that was never saved', async () => {
+  it('starts from log lines in an untitled document', async () => {
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
     const lines = readLog(pivot.file).split('\n');
     const content = lines.slice(pivot.line - 3, pivot.line).join('\n');

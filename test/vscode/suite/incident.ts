@@ -53,7 +53,7 @@ export async function until(what: string, condition: () => unknown, timeoutMs = 
   }
 }
 
-/** Returns the active editor's file name and 1-based cursor line. */
+/** Returns the cursor position as `path:line`, relative to the incident folder and 1-based. */
 export function activeLine(): string {
   const editor = vscode.window.activeTextEditor;
   if (!editor) return 'no editor';
