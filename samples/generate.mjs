@@ -1,8 +1,8 @@
 /**
  * Writes the sample incident: `samples/incident`, `samples/incident-truth.json` and `samples/README.md`.
  *
- * Run `node samples/generate.mjs`. Every run writes the same bytes. Check the result with `node
- * samples/check.mjs`.
+ * Run `node samples/generate.mjs`. Every run writes the same bytes. Check the result with
+ * `node samples/check.mjs`.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

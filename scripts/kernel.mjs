@@ -1,5 +1,5 @@
-// Compiles the kernels (AssemblyScript, SIMD) into TypeScript files that embed their bytes, so that builds
-// and tests need no compiler. `--check` verifies that those files are up to date.
+// Compiles the AssemblyScript fast paths in server/kernel to WebAssembly with SIMD. The bytes are embedded in
+// TypeScript files, so that builds and tests need no compiler. `--check` verifies that those are up to date.
 import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import asc from 'assemblyscript/asc';

@@ -128,11 +128,11 @@ async function captureDecodedFile(name, { file, line, beforeCapture, ...options 
   }
 }
 
-/** The line where the leader times out on server 4. */
+/** The line of the leader's log where its read from server 4 times out. */
 const TIMEOUT_LINE = 311;
 /** The first unanswered packets from server 4, shown below the leader's timeout. */
 const PACKETS = { openFile: 'zk-5/zookeeper.log', line: 1477, file: 'zk-4/capture/quorum.pcap' };
-/** The end of the session that held the lock. */
+/** The transaction that closes the session of the client that held the sample's lock. */
 const TRANSACTIONS = {
   file: 'zk-5/version-2/log.100000001',
   line: 118,

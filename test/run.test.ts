@@ -31,7 +31,7 @@ describe('npm run test:quick', () => {
   const all = unitTestFiles();
   const quick = unitTestFiles({ quick: true });
 
-  it('leaves out only tests that exist', () => {
+  it('has no stale entry in its list of slow tests', () => {
     const missing = SLOW_TESTS.filter((part) => !all.some((file) => file.startsWith(`test/${part}`)));
     assert.deepEqual(missing, []);
   });
@@ -49,8 +49,8 @@ describe('npm run test:quick', () => {
   });
 });
 
-describe('the stages', () => {
-  it('list only main journeys that exist', () => {
+describe('the stages of npm test', () => {
+  it('have no stale entry in their list of main journeys', () => {
     const all = filesOfStage('journeys');
     assert.deepEqual(
       MAIN_JOURNEYS.filter((file) => !all.includes(file)),
@@ -58,7 +58,7 @@ describe('the stages', () => {
     );
   });
 
-  it('run each unit test file in one process, shared with its folder unless it counts steps', () => {
+  it('run each unit test file once, in one process per folder unless it needs its own', () => {
     const files = unitTestFiles();
     const groups = groupByProcess(files);
     assert.deepEqual(groups.flat().sort(), files.toSorted());

@@ -9,7 +9,7 @@ const INSTANTS = 10_000;
 const WINDOW_MS = 2000;
 /** These logs are smaller than those of the other benchmarks by this factor. */
 const SIZE_DIVISOR = 8;
-/** A smaller log is read in full instead of being probed. */
+/** The minimum log size. A smaller log would be read in full, so the search would not be tested. */
 const MIN_BYTES = 12e6;
 
 /** Compares answers at random instants with a full scan, on logs with clock steps and out-of-order lines. */

@@ -10,7 +10,7 @@ import { manyLogsFolder } from './folders.mjs';
 const HOVER_INTERVAL_MS = 20;
 const MAX_WAIT_MS = 200;
 
-/** Measures how long hovers wait during the first correlation of a thousand logs, including its incident. */
+/** Measures the slowest hover during the first correlation of 1,000 logs, incident analysis included. */
 export async function many({ dir, server: program, rounds }) {
   const logs = manyLogsFolder(1_000, dir);
   const runs = await runRounds(rounds, () => hoverDuringCorrelation(program, logs));

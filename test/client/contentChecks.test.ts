@@ -8,7 +8,7 @@ import { zookeeperLine } from '../support/lines.ts';
 
 const TESTS = join(import.meta.dirname, '..');
 
-describe('the quick check before the server is started', () => {
+describe('the quick content check that decides whether to start the language server', () => {
   it('accepts every fixture that the server recognises as a text log', () => {
     const logs = readdirSync(join(TESTS, 'fixtures'), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && !entry.name.endsWith('.tokens'))

@@ -17,7 +17,7 @@ const answer = diagnose(
   ensemble({ 1: [...tooLarge('10:01'), ...tooLarge('10:03')], 2: [refused, refused, refused] }),
 );
 
-it('each cause is marked once, on the line that shows its last occurrence', async () => {
+it('each cause gets one mark in the Problems panel, on the line of its last occurrence', async () => {
   assert.deepEqual(
     causeMarksOf(await answer).map(({ id, severity, occurrences, at, related }) => [
       id,
@@ -33,7 +33,7 @@ it('each cause is marked once, on the line that shows its last occurrence', asyn
   );
 });
 
-it('a cause in zoo.cfg is marked there too', async () => {
+it('a cause with evidence in zoo.cfg gets a second mark there', async () => {
   const { incidents, ...rest } = await answer;
   const setting = { uri: 'file:///logs/zk-1/zoo.cfg', line: 3, instant: 0, text: 'initLimit=1' };
   const marks = causeMarksOf({
@@ -59,7 +59,7 @@ it('a mark underlines the level, else a separator, else the first word of the me
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
 });
 
-it('the view lists problems after the incidents, each with its evidence', async () => {
+it('the Incidents view lists problems after the incidents, each with its evidence', async () => {
   const result = await answer;
   const root = children(undefined, result);
   assert.match(headingText(result) ?? '', /^2 incidents · 1 problem · 3 servers/);

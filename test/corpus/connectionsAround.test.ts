@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { learner, connectionsAt, retransmissionSteps } from '../correlation/connectionsAroundHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
-describe('a connection around a moment', () => {
+describe('the retransmissions that tcpmon recorded on a connection around a given time', () => {
   const CORPUS = dataPath('corpus/tcpmon');
   const sources: Readonly<Record<string, () => string[]>> = {
     'exports of both ends': () => readdirSync(join(CORPUS, 'exports')).map((name) => join('exports', name)),

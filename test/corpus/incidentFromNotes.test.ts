@@ -26,7 +26,7 @@ function checkRetransmissions(answer: Correlation): void {
   assert.ok(lines.every(({ text }) => text.includes(`RetransTotal +1`) && text.includes(SOCKET)));
 }
 
-describe("the incident in an operator's real notes, from the timeout at 10:32:31.666", () => {
+describe("the TCP retransmissions before the timeout at 10:32:31.666 in an operator's real notes", () => {
   for (const kind of ['db', 'exports'] as const)
     it(`is also found from tcpmon’s own ${kind === 'db' ? 'data files' : 'exports'}, of both ends`, async () => {
       const folder = incidentFolder();

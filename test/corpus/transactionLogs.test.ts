@@ -29,7 +29,7 @@ interface LogCounts {
 
 const catalogue = new LogCatalogue();
 
-/** Returns all records of a file. It may be plain, compressed, or named after a `!` inside a bundle. */
+/** Returns all records of a plain or compressed file, or of an archive entry named as `archive!entry`. */
 async function recordsOf(run: string, name: string): Promise<LogRecord[]> {
   const [path = '', inside] = name.split('!');
   const file = pathToFileURL(join(CORPUS, run, path)).href;

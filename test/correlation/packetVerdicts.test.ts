@@ -11,7 +11,7 @@ async function verdictsAt(time: string, ...paths: readonly string[]): Promise<Pa
   return (JSON.parse(out) as Correlation).packets ?? [];
 }
 
-/** The verdicts for 00:50:15 from the captures of some hosts. */
+/** Correlates at 00:50:15 and returns the packet verdicts. `captures` maps each host to its packets. */
 async function verdictTexts(captures: Readonly<Record<string, string>>): Promise<string[]> {
   const folder = new ArchiveFolder();
   for (const [host, packets] of Object.entries(captures))
@@ -36,8 +36,8 @@ const sortedByTime = (...lines: readonly string[]): string =>
     .sort()
     .join('\n');
 
-describe('packets around trouble', () => {
-  it('show a frozen process by the ACKs of its kernel', async () => {
+describe('captured packets around the correlated time', () => {
+  it('show a frozen process if it sends no data while its kernel still sends ACKs', async () => {
     const packets = sortedByTime(
       pings(14),
       `00:50:08.000100 ${FOLLOWER} > ${LEADER} [P.] seq 1 PING 0x1`,

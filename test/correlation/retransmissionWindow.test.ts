@@ -13,7 +13,7 @@ import {
   retransmissions,
 } from './retransmissionWindowHelpers.ts';
 
-describe('the window of a read timeout that follows TCP retransmissions', () => {
+describe('the correlation window of a read timeout that follows TCP retransmissions', () => {
   it('extends back to the first retransmission on the connection that timed out', async () => {
     const folder = incidentFolder();
     folder.write(`${LEADER}/tcpmon.txt`, tcpmon());
@@ -31,7 +31,7 @@ describe('the window of a read timeout that follows TCP retransmissions', () => 
     );
   });
 
-  it('is not widened by much earlier trouble on a socket with the same address', async () => {
+  it('is not widened by much earlier retransmissions on a socket with the same address', async () => {
     const folder = incidentFolder();
     const early = tcpmon().replaceAll(
       / 16981147(\d\d)$/gm,
@@ -61,7 +61,7 @@ describe('the window of a read timeout that follows TCP retransmissions', () => 
   });
 });
 
-/** Two quorum sockets of the leader, second by second as tcpmon exports them. */
+/** Returns a tcpmon export of two of the leader's quorum sockets, with one line each per second. */
 function tcpmon(): string {
   const rises = new Set(RETRANSMITTED.map(unixSeconds));
   const lines: string[] = [];

@@ -16,7 +16,7 @@ import {
 const readsConfig = (time: string): string =>
   `${time} INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg`;
 
-/** A start that cannot load the database. `before` is a line that precedes the error. */
+/** The lines of a server start that cannot load the database. `before` is a line before the error. */
 const failsToLoad = (time: string, exception: string, before = ''): string =>
   `${readsConfig(time)}
 ${time}.200 INFO QuorumPeerMain: Starting quorum peer${before && `\n${time}.300 ${before}`}
@@ -29,7 +29,7 @@ Caused by: ${exception}`;
 const exits = (time: string, exception: string): string =>
   `${readsConfig(time)}\n${time}.100 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\n${exception}`;
 
-/** Server 1 follows, and then logs these lines. The other two keep running. */
+/** Logs in which server 1 becomes a follower and then logs these lines. The other two keep running. */
 const server1Logs = (...lines: readonly string[]): Files => ({
   ...ensemble(),
   'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:01:00'), ...lines),

@@ -31,7 +31,7 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
 const losesLeader = (time: string, exception = 'java.io.EOFException'): string =>
   `${time} WARN Follower: Exception when following the leader\n${exception}\n${time}.010 INFO QuorumPeer: LOOKING`;
 
-/** The leader drops server 1 at 10:01:10, which notices at 10:01:15. */
+/** Logs in which the leader drops server 1 at 10:01:10, and server 1 notices at 10:01:15. */
 const dropped = (before: readonly string[] = [], exception?: string): Files =>
   ensemble({
     1: [...before, losesLeader('10:01:15', exception), follows('10:01:16')],
@@ -49,7 +49,7 @@ const gcLog = (...lines: readonly string[]): string =>
 describe('a server that drops out', () => {
   const longGc = gcLog(fullGc('10:01:15.000', 15_000));
 
-  it('was paused by its GC, but not by that of another JVM', async () => {
+  it('was paused by a long GC in its own GC log, but not by one in the log of another JVM', async () => {
     await checkDiagnosis(
       'jvm-pause/gc',
       { ...dropped(), 'zk-1/gc-kafka01.log': longGc },
@@ -63,7 +63,7 @@ describe('a server that drops out', () => {
     assert.equal(gc?.find(({ node }) => node === 'zk-1')?.verdict, 'unknown');
   });
 
-  it('was paused by an allocation stall only if that hit a key thread', async () => {
+  it('was paused by an allocation stall only if that hit a thread such as QuorumPeer', async () => {
     const stalled = (thread: string): Files => ({
       ...dropped(),
       'zk-1/gc.log': gcLog(gcLine('10:01:15.000', `Allocation Stall (${thread}) 15000.000ms`)),
@@ -77,7 +77,7 @@ describe('a server that drops out', () => {
     await checkNoDiagnosis('jvm-pause/gc', stalled('qtp1-31'));
   });
 
-  it('was paused by a GC that only its pause monitor lists', async () => {
+  it('was paused by a GC that only JvmPauseMonitor reports', async () => {
     const monitored = (gc: string): Files =>
       dropped([
         `10:01:14.990 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1 \n${gc}`,
@@ -165,7 +165,7 @@ describe('a connection to the quorum port that ends', () => {
 });
 
 describe('slow pings', () => {
-  /** Two sessions whose ids have their halves swapped. */
+  /** A ping payload with two session ids. Their halves are swapped, so their Java hash codes collide. */
   const sessions = Buffer.from('0100000102000002' + '00007530' + '0200000201000001' + '00007530', 'hex');
   const slow = (ms: number): Files =>
     dropped([
@@ -173,7 +173,7 @@ describe('slow pings', () => {
       `10:01:14.950 WARN Follower: Follower ping() takes ${ms}`,
     ]);
 
-  it('explain a dropout unless a GC explains them', async () => {
+  it('explain why a follower dropped out, unless a GC made them slow', async () => {
     await checkDiagnosis('slow-ping/follower', slow(14_000), {
       certainty: 'likely',
       servers: [1],
@@ -248,7 +248,7 @@ describe('pauses that cause no outage', () => {
 describe('servers whose logs are silent together', () => {
   const poll = (time: string, port: number): string =>
     `${time} INFO NIOServerCnxn: Processing srvr command from /10.0.0.9:${port}`;
-  /** All log at 10:00:50, and then nothing until every timeout fires at 10:01:15. */
+  /** All servers log at 10:00:50, and then nothing until every timeout fires at 10:01:15. */
   const allSilent = (queued: readonly string[]): Files =>
     ensemble({
       1: [poll('10:00:50', 1), losesLeader('10:01:15', TIMED_OUT), ...queued, follows('10:01:16')],

@@ -30,7 +30,7 @@ const dropsConnection = (peer: number): string =>
 const listens = (time: string, ip: string): string =>
   `${time}.500 INFO QuorumCnxManager: My election bind port: zk1.test/${ip}:3888`;
 
-/** Server 1 runs on loopback from 10:01:00 for 50 s. `later` is what it logs then. */
+/** Server 1 binds its election port to loopback at 10:01:00 and runs for 50 s. Then it logs `later`. */
 const onLoopback = (...later: readonly string[]): Files =>
   ensemble({
     1: [
@@ -56,8 +56,8 @@ ${exceptions.join('\nCaused by: ')}`;
 const NOT_LOCAL = 'java.net.BindException: Cannot assign requested address';
 const DENIED = 'java.io.FileNotFoundException: /data/version-2/snapshot.0 (Permission denied)';
 
-describe('a cause after its repair', () => {
-  it('stays the cause, with the time of the repair and no repair steps', async () => {
+describe('a fault that is repaired within the logs', () => {
+  it('is still reported as the cause, with the time of the repair and no repair steps', async () => {
     const { cause, words } = await onlyIncident(
       onLoopback(starts('10:02:00'), listens('10:02:00', '10.0.0.1'), follows('10:02:02')),
     );
@@ -71,7 +71,7 @@ describe('a cause after its repair', () => {
     assert.equal(cause.fix, 'This fault needs no further repair.');
   });
 
-  it('keeps the advice while the fault lasts', async () => {
+  it('keeps its repair steps if it recurs after a restart', async () => {
     const again = [
       starts('10:04:00'),
       listens('10:04:00', '127.0.1.1'),
@@ -83,7 +83,7 @@ describe('a cause after its repair', () => {
     assert.match(cause.fix ?? '', /\/etc\/hosts/);
   });
 
-  it('does not let the fault of an earlier run explain why the server is still out', async () => {
+  it('is not blamed for a server that is still unavailable after a restart without the fault', async () => {
     const { cause, words } = await onlyIncident(
       onLoopback(starts('10:02:00'), listens('10:02:00', '10.0.0.1')),
     );
@@ -93,7 +93,7 @@ describe('a cause after its repair', () => {
     assert.match(cause.fix ?? '', /Check whether server 1 joined/);
   });
 
-  it('names each of two faults that were repaired in turn', async () => {
+  it('is reported along with a second fault that was repaired after it', async () => {
     const { cause, alsoSeen } = await onlyIncident(
       ensemble({
         1: [
@@ -111,7 +111,7 @@ describe('a cause after its repair', () => {
     assert.ok(causes.every(({ fix }) => fix === 'This fault needs no further repair.'));
   });
 
-  it('gives the upgrade for a known bug, but not its workaround', async () => {
+  it('gets the advice to upgrade if it is a known bug, but not the workaround', async () => {
     const { cause } = await onlyIncident(
       ensemble({
         1: [
@@ -167,7 +167,7 @@ describe('a full heap', () => {
   });
 });
 
-describe('why a server is still out', () => {
+describe('why a server is still unavailable', () => {
   const waiting = [
     runs('10:00:58'),
     starts('10:01:00'),
@@ -255,7 +255,7 @@ describe('a server that was started again just before the logs end', () => {
   const START_BEGINS = '10:04:55 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg';
   const DAMAGED = 'java.io.IOException: CRC check failed';
 
-  it('is checked before any repair step', async () => {
+  it('gets the advice to check that start before any repair step', async () => {
     const { cause } = await onlyIncident(endingWith(failsToStart('10:04:00', DAMAGED), START_BEGINS));
     assert.equal(cause.id, 'data-damaged/transaction-log');
     assert.equal(cause.fixedAt, undefined);
@@ -321,7 +321,7 @@ describe('two servers that fail to start', () => {
     assert.doesNotMatch(await incidentsOutput(failing(DENIED)), /For server/));
 });
 
-describe('a server that gets no connection back', () => {
+describe('a server whose peer never connects back to its election port', () => {
   const withLeaderLogUntil = (leaderLogEnd: string): Files => ({
     ...ensemble({
       1: [
@@ -340,7 +340,7 @@ describe('a server that gets no connection back', () => {
       'unreachable-port/no-callback',
     ));
 
-  it('is not blamed if the log of its peer has ended', () =>
+  it('is not suspected of a blocked port if the log of its peer has ended', () =>
     checkNoDiagnosis('unreachable-port/no-callback', withLeaderLogUntil('10:00:50')));
 });
 

@@ -21,6 +21,6 @@ it('a role that an excerpt shows for one instant has an unknown duration', async
   assert.deepEqual(await withoutDuration(folder), ['following', 'looking']);
 });
 
-it('a role that a whole log shows to last 0 ms keeps that duration', async () => {
+it('no role in a complete log has an unknown duration', async () => {
   assert.deepEqual(await withoutDuration(new LogFolder(incident)), []);
 });

@@ -83,7 +83,7 @@ const ZXID_MESSAGES: readonly (readonly [className: string, message: string])[] 
   ['FileSnap', `Reading snapshot /data/version-2/snapshot.${HEX}`],
   ['FileSnap', `Reading snapshot /data/version-2/snapshot.${HEX}.gz`],
 ];
-/** The same digits within other numbers. */
+/** Lines that must not match: the same digits inside a longer number, or as a session id. */
 const NEAR_MISSES = [
   `Getting a diff from the leader 0x${HEX}1`,
   `Getting a diff from the leader 0x1${HEX}`,
@@ -116,7 +116,7 @@ describe('a zxid', () => {
     );
   });
 
-  it('is defined at its earliest mention in all logs', async () => {
+  it('has its earliest mention in any log as its definition', async () => {
     const { definition } = await editor({
       'node8/zookeeper.log': zookeeperLine('10:33:00,000', `Creating new log file: log.${HEX}`),
       'node9/zookeeper.log':
@@ -135,7 +135,7 @@ describe('a zxid', () => {
     .line('10:40:01,000', 'SyncThread:7:FileTxnLog', 'Creating new log file: log.11100000001')
     .line('10:40:02,000', 'SyncThread:7:FileTxnLog', 'Creating new log file: log.99900000001').text;
 
-  it('shows the leader of its epoch, and when the epoch began', async () => {
+  it('has a hover that shows the leader of its epoch, and when the epoch began', async () => {
     const files = { ...incident, 'node7/zookeeper.log': server };
     const { hover } = await editor(files);
     const line = server.split('\n').findIndex((text) => text.includes('log.111'));
@@ -145,7 +145,7 @@ describe('a zxid', () => {
     assert.match(text, /Epoch started \| 2023-10-24 10:30:05\.\d00 \+08:00/);
   });
 
-  it('says when the logs do not cover its epoch', async () => {
+  it('has a hover that says so if the logs do not cover its epoch', async () => {
     const files: Record<string, string> = { ...incident, 'node7/zookeeper.log': server };
     const line = server.split('\n').findIndex((text) => text.includes('log.999'));
     const text = await (await editor(files)).hover('node7/zookeeper.log', line, '99900000001');

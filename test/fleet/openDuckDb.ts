@@ -2,10 +2,10 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { npm } from '../support/npm.ts';
 
-/** A separate package, so that the rest of the project does not have to install 70 MB. */
+/** DuckDB is installed in a separate package, so that the rest of the project does not need its 70 MB. */
 const PACKAGE_FOLDER = join(import.meta.dirname, 'duckdb');
 
-/** The parts that the tests use of `@duckdb/node-api`. */
+/** The parts of `@duckdb/node-api` that the tests use. */
 interface Connection {
   run(sql: string): Promise<unknown>;
   runAndReadAll(sql: string): Promise<{ getRowObjectsJson(): Record<string, unknown>[] }>;

@@ -115,7 +115,7 @@ describe('log-lens records --schema', () => {
     for (const { id } of formats) assert.ok(text.includes(`\`${id}\``), id);
   });
 
-  it('is accepted only by records, and without paths', async () => {
+  it('is a usage error with another command, or with a path', async () => {
     for (const args of [
       ['detect', '--schema', 'x'],
       ['records', '--schema', 'x'],

@@ -24,7 +24,7 @@ const pauses = (text: string): LogRecord[] =>
     .filter(({ kind }) => kind === 'pause');
 
 describe('a rotated GC log', () => {
-  it('keeps the rotation lines at its start and end out of its pauses', () => {
+  it('does not include the rotation lines at its start and end in any pause record', () => {
     const found = pauses(HEADING + youngGc('3600.500') + youngGc('3700.500') + ROTATION_END);
     assert.deepEqual(
       found.map(({ line, endLine, stamp }) => [line, endLine, stamp]),
@@ -67,7 +67,8 @@ describe('a rotated GC log', () => {
   for (const name of readdirSync(fixtures).filter((file) => file.endsWith('.log'))) {
     it(`reports no false pause, wherever ${name} is cut`, () => {
       const lines = readFileSync(join(fixtures, name), 'utf8').trimEnd().split('\n');
-      // A nested event starts at the line of the enclosing event, or at its own line if that one is cut off.
+      // Pauses are compared by their last line, since a nested event starts at the line of the enclosing
+      // event, or at its own line if that one is cut off.
       const key = ({ endLine, fields }: LogRecord, from = 0): string =>
         `up to ${endLine + from}, ${fields['durationMs']} ms`;
       const whole = pauses(lines.join('\n'));

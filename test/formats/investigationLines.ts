@@ -1,6 +1,6 @@
 import type { Fields } from '../../server/src/log/record.ts';
 
-/** A quoted log excerpt, with each record's expected time and values: level, message and fields. */
+/** A log excerpt, with the expected time, level, message and fields of each record. */
 export interface Quote {
   readonly name: string;
   readonly text: string;

@@ -3,7 +3,8 @@ import type { Dialect } from '../../server/src/log/format.ts';
 import { sectionOf, stampsOf } from '../support/section.ts';
 
 /**
- * Asserts that records start exactly on the lines that the finder reports as headers, with its timestamps.
+ * Asserts that the header finder and the record reader agree on the lines and timestamps of all records.
+ * Returns the line numbers of the headers.
  */
 export function assertFinderMatchesRecords(dialect: Dialect, text: string): number[] {
   const stamps = stampsOf(dialect, text);

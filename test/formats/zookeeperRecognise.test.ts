@@ -10,7 +10,7 @@ import { dialectOf, headOf, sectionOf, stampsOf } from '../support/section.ts';
 const owner = (line: string): string => ownerOf(parseHeader(line)!);
 const confidence = (text: string): number => zookeeper.recognise(headOf(text)).confidence;
 
-describe("the owner of a line in ZooKeeper's layout", () => {
+describe("the program that wrote a line in ZooKeeper's layout", () => {
   const cases: readonly (readonly [line: string, owner: string])[] = [
     ['2023-10-24 10:32:31,666 - INFO  [main:QuorumPeer@1] - LOOKING', 'server'],
     ['2023-10-24 10:32:31,666 [myid:] - INFO  [main:o.a.z.s.q.QuorumPeer@1] - LOOKING', 'server'],
@@ -33,7 +33,7 @@ describe("the owner of a line in ZooKeeper's layout", () => {
   for (const [line, wanted] of cases)
     it(`${wanted}: ${line.slice(24)}`, () => assert.equal(owner(line), wanted));
 
-  it('is never another program for a class in the catalogue', () => {
+  it('is never "other" for a class in the message catalogue', () => {
     const classes = [...new Set(catalogue.flatMap(({ classes: all }) => all))];
     const others = classes.filter(
       (name) => owner(`2023-10-24 10:32:31,666 - INFO  [main:${name}@1] - x`) === 'other',
@@ -178,7 +178,7 @@ describe('zookeeper.out with console output', () => {
     'Invalid config, exiting abnormally',
   ].join('\n');
 
-  it('is recognised, with the script’s output in no record and blank lines in the record above', () => {
+  it('is recognised; the start script’s output is in no record, and blank lines join the one above', () => {
     const dialect = dialectOf(zookeeper, OUT);
     const records = dialect.read(sectionOf(OUT));
     assert.deepEqual(

@@ -11,7 +11,7 @@ const FIXTURES = join(import.meta.dirname, '..', 'fixtures');
 const outputOf = async (folder = join(FIXTURES, 'lateJoin')): Promise<string> =>
   (await incidentRows([folder, '--zone', 'UTC'])).out;
 
-/** A folder with the log of server 1 alone, from one second up to another. */
+/** Writes only the log of server 1, between two times (`hh:mm:ss`), to a new folder. Returns its path. */
 function excerpt(fixture: string, from: string, to?: string): string {
   const text = readFileSync(join(FIXTURES, fixture, 'zk1', 'zookeeper.log'), 'utf8');
   const part = text.slice(
@@ -60,7 +60,7 @@ it('the cause is given for a server that never syncs', async () => {
 });
 
 it('keeps a leader in the same incident if it notices the loss of its followers late', async () => {
-  // With these lines it would be a reconfiguration, and no incident.
+  // Replace the messages that would identify this as a reconfiguration, which is not an incident.
   const logs = ['zk1', 'zk2', 'zk3'].map((name) => {
     const text = readFileSync(join(FIXTURES, 'reconfig', name, 'zookeeper.log'), 'utf8');
     const other = text.replaceAll(/changes proposed in reconfig|Restarting Leader Election/g, 'other');

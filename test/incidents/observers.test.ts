@@ -15,7 +15,7 @@ const outputOf = async (command: string, folder = LOGS): Promise<string> =>
       : runCli([command, folder, '--zone', 'UTC']))
   ).out;
 
-it('each of eight faults is one incident', async () => {
+it('each of the eight faults in the recording is one incident', async () => {
   assert.match(await outputOf('incidents'), /^8 incidents/);
 });
 
@@ -26,7 +26,7 @@ it('observers do not count for the quorum', async () => {
   );
 });
 
-it('a frozen leader is found where lines name their logger instead of their class', async () => {
+it('a frozen leader is found in logs that print the logger name instead of the class', async () => {
   assert.match(
     await outputOf('incidents'),
     /01:43:09.* Server 3 \(leader\) probably paused or froze for 8 s/,
@@ -56,21 +56,21 @@ it('a log that was collected early does not mean that its server died', async ()
   assert.deepEqual(incidents.match(/\d\d:\d\d:\d\d(?=\S* UTC +Server 1\b)/g), ['01:44:03']);
 });
 
-it('a server that is gone counts in later incidents', async () => {
+it('a server that stays down counts as affected in later incidents', async () => {
   assert.match(
     await outputOf('incidents'),
     /Server 5 \(observer\) probably paused or froze for 8.2 s\. Server 1 was already down\..*\n.* 2 of 5 servers affected/,
   );
 });
 
-it('the history of leaders shows servers that are gone, and the resulting loss of the quorum', async () => {
+it('the leader history shows servers that stay down, and the resulting loss of the quorum', async () => {
   const nodes = await outputOf('nodes');
   assert.match(nodes, /epoch 3 · 2 to 3 of 3 available · until its process exited/);
   assert.match(nodes, /01:44:34.* No quorum .* servers 1 and 3 were out/);
   assert.match(nodes, /^1 · zk1 .* down since 2026-12-25 01:44:03/m);
 });
 
-it('observers without logs have no vote either', async () => {
+it('observers do not count for the quorum even if their logs are missing', async () => {
   const folder = new LogFolder({});
   cpSync(LOGS, folder.path, { recursive: true });
   for (const observer of ['zk4', 'zk5']) rmSync(folder.at(observer), { recursive: true });

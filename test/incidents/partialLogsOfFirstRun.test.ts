@@ -1,7 +1,7 @@
 import { checkPartialLogs } from '../support/partialLogs.ts';
 
-// The faults of the recording named "first". Each row has the fault, its start (mm:ss), the servers at fault,
-// the seconds until recovery, and the start of the expected description.
+// The faults recorded in fixtures/hangsAndCuts/first. Each row has the fault, its start (mm:ss), the servers
+// at fault, the seconds until recovery, and the start of the expected description.
 checkPartialLogs('first', [
   [
     'two followers are frozen',

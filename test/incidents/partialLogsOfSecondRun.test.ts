@@ -1,7 +1,7 @@
 import { checkPartialLogs } from '../support/partialLogs.ts';
 
-// The faults of the recording named "second". Each row has the fault, its start (mm:ss), the servers at
-// fault, the seconds until recovery, and the start of the expected description.
+// The faults recorded in fixtures/hangsAndCuts/second. Each row has the fault, its start (mm:ss), the servers
+// at fault, the seconds until recovery, and the start of the expected description.
 checkPartialLogs('second', [
   ['the leader is killed', '24:55', [5], 40, 'Server 5 (leader) stopped or crashed'],
   [

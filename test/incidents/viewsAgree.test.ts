@@ -14,7 +14,7 @@ const isAvailable = ({ role, serves, beganBefore, from }: NodeRole, at: number):
   role === 'standalone' ||
   (/following|leading|observing/.test(role) && (serves ?? (beganBefore ? from : Infinity)) <= at);
 
-/** Lists where Nodes, the timeline or Correlate contradict the Incidents view. */
+/** Lists where the Nodes view, the timeline or the Correlate command contradict the Incidents view. */
 async function disagreements(files: Files): Promise<string[]> {
   const snapshot = await snapshotOf(files);
   const all = (await incidents(snapshot)).incidents.filter(({ outages }) => outages.length > 0);

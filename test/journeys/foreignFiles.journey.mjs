@@ -33,10 +33,10 @@ export default async (open) => {
         `the text of ${file}`,
       );
     }
-    // An item would appear only after the server has answered.
+    // Give the language server time to answer: a status bar item would appear only after that.
     await page.waitForTimeout(5_000);
     assert.deepEqual(await ourStatusItems.evaluateAll((items) => items.map(({ id }) => id)), []);
-    // VS Code has a language status of its own.
+    // VS Code shows its own language status, so check only that it mentions no log.
     const languageStatus = await page
       .locator('#status\\.languageStatus')
       .evaluateAll((items) => items.map((item) => item.ariaLabel).join());
@@ -64,7 +64,7 @@ export default async (open) => {
     await eventually(workbench.statusBarText, (text) => /\d incidents?/.test(text), 'its incidents');
     await workbench.screenshot('bundle-by-click');
 
-    // Among ZooKeeper logs, the user probably expected logs in the archive.
+    // Now that ZooKeeper logs are open, the user probably expects logs in this archive too, and gets a notice.
     await workbench.runCommand('Close All Editors');
     await workbench.chooseFile(path.join(folder, 'sources.tar.gz'));
     await workbench.webview().getByText('No supported log was found in sources.tar.gz.').waitFor();

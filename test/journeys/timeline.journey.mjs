@@ -16,7 +16,7 @@ export default async (open) => {
 
   assert.match(await timeline.locator('#legend').innerText(), /Leader\s+Follower/);
 
-  // By keyboard alone: the first incident, then the line of its cause.
+  // Use the keyboard to go to the first incident, and then to the log line of its cause.
   await timeline.locator('#stage').focus();
   await page.keyboard.press('n');
   await assertEventually(async () => {
@@ -47,7 +47,7 @@ export default async (open) => {
   await page.locator('.quick-input-widget:visible').waitFor();
   await workbench.press('Escape');
 
-  // From a line to its moment in the timeline.
+  // Jump from a log line to its time on the timeline.
   await workbench.openFile('incident/zk-9-node-143/zookeeper.log');
   await workbench.goToLine(228);
   await workbench.runCommand('Show in Timeline');

@@ -25,7 +25,7 @@ async function openForHovers(
   };
 }
 
-/** A hover waits only briefly for the cause, so on a busy machine it takes several attempts. */
+/** Repeats a hover until it shows a cause. Each waits only briefly, too briefly on a busy machine. */
 async function hoverUntilCause(hover: () => Promise<string>): Promise<string> {
   let text = '';
   for (let tries = 0; tries < 200 && !text.includes('Cause'); tries++) text = await hover();
@@ -46,7 +46,7 @@ it('the hover on a message that shows a cause, and on its repeats, begins with t
   assert.doesNotMatch(await hover(7, 'Processing'), /Cause/);
 });
 
-it('the hover on the signature of a known bug names it', async (context) => {
+it('the hover on a message that is typical of a known bug names the bug', async (context) => {
   const lines = [
     '10:00:03 INFO Environment: Server environment:zookeeper.version=3.5.7-0a1b2c, built on 01/02/2020',
     '10:01:00 ERROR NIOServerCnxnFactory: Thread Thread[WorkerReceiver[myid=1],5,main] died\njava.nio.BufferUnderflowException',

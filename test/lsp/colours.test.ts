@@ -53,7 +53,7 @@ function describeTokens(client: Client, { data }: SemanticTokens): string[] {
 }
 
 describe('semantic tokens', () => {
-  it('are sent for a range, with our own types, to our own extension', async () => {
+  it('are sent for a range, with custom token types, to the VS Code extension', async () => {
     const folder = new LogFolder({ 'zookeeper.log': LOG });
     const client = await connectEditor({ folders: [folder], clientCommands: true });
     const { range, full } = client.initialized.capabilities.semanticTokensProvider!;

@@ -25,7 +25,7 @@ function largeGcLog(): string {
 const verdictOf = ({ gc = [] }: Correlation, node: string): GcVerdict =>
   gc.find((verdict) => verdict.node === node) ?? assert.fail(`no verdict for ${node}`);
 
-describe('a large unread GC log outside the scope', () => {
+describe('a large, unread GC log that is not among the open tabs being correlated', () => {
   it('is reported as still being read, and gives a verdict when the request is repeated', async () => {
     const folder = new LogFolder({
       'node9/zookeeper.log': zookeeperLine('10:32:31,666', 'GOODBYE', 'WARN'),
@@ -39,7 +39,7 @@ describe('a large unread GC log outside the scope', () => {
     const uris = ['node9/zookeeper.log', 'node8/zookeeper.log'].map((name) => folder.uri(name));
     await client.connection.sendNotification('logLens/openTabs', { uris });
     const notification = new Promise<{ uris: string[] }>((resolve) =>
-      // The notification that the servers are known has no URIs.
+      // Skip the notification without URIs, which only says that the logs have been grouped by server.
       client.connection.onNotification('logLens/settled', (notification: { uris: string[] }) => {
         if (notification.uris.length > 0) resolve(notification);
       }),

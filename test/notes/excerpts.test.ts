@@ -44,7 +44,7 @@ describe('the excerpts of Markdown notes', () => {
     );
   });
 
-  it('take the host of a prompt right above the block', () => {
+  it('take their host from a shell prompt right above the block', () => {
     assert.deepEqual(excerpts('`root@a:~# tail zookeeper.log`\n\n```\none\n```'), ['a: one']);
     assert.deepEqual(excerpts('Mail ops@example.org about it:\n```\none\n```'), ['?: one']);
   });

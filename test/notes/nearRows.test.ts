@@ -11,7 +11,7 @@ const FENCE = '```';
 const excerpt = (host: string, line: string): string =>
   `${FENCE}\n[ops@${host} ~]$ grep WARN zookeeper.log\n${line}\n${FENCE}\n`;
 
-/** A dropout of another server, on a day of March 2024. */
+/** Returns an excerpt in which server `myid` loses its leader on a given day of March 2024. */
 const onDay = (myid: number, day: string): string =>
   excerpt(`zk-${myid}`, LOST_LEADER.replace('03-05', `03-${day}`).replace('myid=2', `myid=${myid}`));
 
@@ -38,14 +38,14 @@ const rowsOf = (answer: Correlation, unfolded: readonly string[] = []): string[]
   ),
 ];
 
-describe('the rows of Correlate in notes', () => {
-  it('are the excerpts that are near, with their line in the notes', async (context) => {
+describe('the Quick Pick rows of a correlation in Markdown notes', () => {
+  it('list the excerpts that are close in time, with their line in the notes', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
     assert.deepEqual(rowsOf(answer), ['+268 ms  server 2  notes.md:8']);
     assert.equal(groupOtherLogs(answer, new Set()).silent.length, OTHER_DAYS.length);
   });
 
-  it('include the excerpts of other days once those are unfolded', async (context) => {
+  it('include the excerpts of other days once the hidden logs are expanded', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
     assert.deepEqual(
       rowsOf(answer, [HIDDEN_LOGS])
@@ -55,7 +55,7 @@ describe('the rows of Correlate in notes', () => {
     );
   });
 
-  it('keep an excerpt that only an assumed time zone puts hours away', async (context) => {
+  it('include an excerpt hours away if an assumed time zone could explain the gap', async (context) => {
     const shifted = excerpt('zk-b', LOST_LEADER.replace('T09', 'T17'));
     const rows = rowsOf(await correlateIn(context, [shifted, ...OTHER_DAYS]));
     assert.equal(rows.length, 1);

@@ -9,7 +9,7 @@ export const LOST_LEADER =
 export const FULL_GC =
   '2024-03-05T09:15:01.900+0800: 912.004: [Full GC (Ergonomics) [PSYoungGen: 2324K->1477K(4121K)] [ParOldGen: 12287K->12286K(12288K)] 14612K->13763K(16409K), [Metaspace: 16501K->16501K(1064960K)], 10.4000000 secs] [Times: user=30.84 sys=0.30, real=10.40 secs]';
 
-/** A page of notes on one dropout of server 2. */
+/** An operator's Markdown notes on an incident in which server 2 lost its leader. */
 export const NOTES = `# Tuesday
 
 The id 0x2001776d0d90001 in prose is left alone.

@@ -43,7 +43,7 @@ async function tableOf(text: string): Promise<MessageTable> {
 }
 
 describe('the scan of a server log', () => {
-  it('finds the same records of scanned kinds as parsing every line of the fixtures', async () => {
+  it('finds the same records as a full parse of the fixtures, for the kinds it searches for', async () => {
     const root = join(import.meta.dirname, '../fixtures');
     let compared = 0;
     for (const name of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
@@ -64,7 +64,7 @@ describe('the scan of a server log', () => {
     assert.ok(compared > 1_000, `${compared} records`);
   });
 
-  it('has few enough texts for the fast search, and none that slows it down', () => {
+  it('has search strings that are few and long enough for the fastest multi-string search', () => {
     const needles = searchTexts
       .scanTexts()
       .map(({ text, beginsMessage }) => Buffer.from(beginsMessage ? searchTexts.beforeMessage + text : text));
@@ -90,7 +90,7 @@ describe('the scan of a server log', () => {
     assert.equal(rows[0]?.count, 10);
   });
 
-  it('keeps the newest records of a flood, notes where they start, and still finds a rare message before them', async () => {
+  it('keeps the newest records of a frequent kind, notes the cut-off, and keeps an older rare one', async () => {
     const count = 60_000;
     const table = await tableOf(expiry(0) + repeated(count, (index) => fsync(1_000 * (index + 1))));
     const { rows = [], truncation } = table.get('fsync-slow') ?? {};
@@ -103,7 +103,7 @@ describe('the scan of a server log', () => {
     assert.deepEqual([expiries?.rows.map((row) => row.line), expiries?.truncation], [[0], undefined]);
   });
 
-  it('keeps everything up to the limit, however dense', async () => {
+  it('keeps all records up to the limit, even if they have the same timestamp', async () => {
     const { rows, truncation } = (await tableOf(repeated(MAX_ROWS, () => fsync(0)))).get('fsync-slow') ?? {};
     assert.deepEqual([rows?.length, truncation], [MAX_ROWS, undefined]);
   });

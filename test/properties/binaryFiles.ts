@@ -67,7 +67,7 @@ const nameIn = <Files extends object>(files: Files): fc.Arbitrary<keyof Files> =
   fc.constantFrom(...(Object.keys(files) as (keyof Files)[]));
 
 interface Damage {
-  /** Overwritten bytes. `at` is the position in thousandths of the file. */
+  /** Each change overwrites `width` bytes with `value`. `at` is the position in thousandths of the file. */
   readonly changes: readonly (readonly [at: number, value: number, width: number])[];
   /** The thousandths of the file that remain after truncation. */
   readonly left: number;

@@ -66,7 +66,7 @@ describe('finding a text in a file of any size', () => {
     }
   });
 
-  it('handles any number of texts, even overlapping ones', async () => {
+  it('handles any number of search strings, even overlapping ones', async () => {
     const random = seeded(6);
     const word = (letters: string, min: number, most: number): string =>
       Array.from({ length: randomInt(random, min, most) }, () => oneOf(random, letters.split(''))).join('');

@@ -57,7 +57,7 @@ describe('lines of a source', () => {
     });
   }
 
-  it('do not depend on the chunk size: random texts', async () => {
+  it('do not depend on the chunk size, for random texts', async () => {
     const random = seeded(5);
     const letters = ['a', 'bc', '\n', '\r\n', '\r', '', '\ufeff', 'é', '\0'];
     for (let round = 0; round < 400; round++) {
@@ -96,7 +96,7 @@ describe('lines of a source', () => {
     }
   });
 
-  it('of a range keep their offsets in the source', async () => {
+  it('keep their offsets in the source if only a range is read', async () => {
     const bytes = bytesOf('abc\ndef\nghi\n');
     assert.deepEqual(await visited(bytes, 2, { from: 4 }), ['4:def', '8:ghi']);
     assert.deepEqual(await visited(bytes, 2, { from: 4, to: 8 }), ['4:def']);
@@ -117,10 +117,10 @@ describe('lines of a source', () => {
   });
 });
 
-describe('a pass that is interrupted', () => {
+describe('reading lines', () => {
   const bytes = bytesOf('abc\n'.repeat(100));
 
-  it('before it starts reads nothing', async () => {
+  it('reads nothing if it is cancelled before it starts', async () => {
     const source = sourceOf(bytes);
     const pass = eachLine(source, () => assert.fail('visited'), {
       signal: AbortSignal.abort(new Error('not now')),
@@ -129,7 +129,7 @@ describe('a pass that is interrupted', () => {
     assert.equal(source.reads(), 0);
   });
 
-  it('midway reads no further', async () => {
+  it('reads no further chunk once it is cancelled', async () => {
     const source = sourceOf(bytes, 40);
     const stop = new AbortController();
     let lines = 0;
@@ -144,7 +144,7 @@ describe('a pass that is interrupted', () => {
     assert.deepEqual([source.reads(), lines], [2, 20]);
   });
 
-  it('by an I/O error propagates it', async () => {
+  it('propagates an I/O error', async () => {
     const source = { size: 10, read: () => Promise.reject(new Error('EIO')) };
     await assert.rejects(
       eachLine(source, () => undefined),

@@ -23,7 +23,7 @@ const LINES = [
   '',
 ];
 
-it('matching by shape finds the same headers as the finder, whatever surrounds them and wherever the text is cut', () => {
+it('matching by `headerShape` finds the same headers as the header finder, wherever the text is cut', () => {
   const random = seeded(17);
   const { headerShape, ...plain } = dialect;
   assert.ok(headerShape);
@@ -46,7 +46,7 @@ it('matching by shape finds the same headers as the finder, whatever surrounds t
   }
 });
 
-it('the best block is found among any number of blocks', () => {
+it('searches of the time index find the same blocks as a linear scan, for any number of blocks', () => {
   const random = seeded(23);
   for (let round = 0; round < 40; round++) {
     const count = oneOf(random, [1, 5, 128, 129, 700]);

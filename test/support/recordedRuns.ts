@@ -9,7 +9,7 @@ import { LogFolder } from './logFolder.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 
-/** The recordings of real ensembles, relative to the fixtures. */
+/** The recordings of real ensembles, as folders relative to `test/fixtures`. */
 export const RECORDED_RUNS = [
   'cutAndFrozen',
   'failedStarts',

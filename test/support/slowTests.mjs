@@ -1,6 +1,6 @@
 /**
- * The folders and files under `test/` that `npm run test:quick` leaves out. The full run starts with their folders, in this order.
- * A test belongs here if it starts other programs or reads large input.
+ * The folders and files under `test/` that `npm run test:quick` leaves out. A test belongs here if it starts
+ * other programs or reads large input. The full run starts with the folders of these tests, in this order.
  */
 export const SLOW_TESTS = [
   // These start programs or threads.

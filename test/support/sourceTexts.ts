@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type Argument, parseSync, Visitor } from 'oxc-parser';
 
-/** The literal texts that a source file passes to `t`. */
+/** Returns the string literals that a source file passes to the translation function `t`. */
 export function textsIn(path: string): string[] {
   const code = readFileSync(path, 'utf8');
   if (!code.includes('@vscode/l10n')) return [];

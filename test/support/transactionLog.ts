@@ -3,8 +3,11 @@ import { adler32 } from '../../server/src/transactions/adler32.ts';
 
 /**
  * Builds a transaction log in ZooKeeper's format, from one line per transaction. A line has the time,
- * session, cxid, zxid, operation, and its path, timeout or error: `2026-12-18T00:49:57.123Z 0x4 0x1
- * 0x100000004 setData /config`. The members of a `multi` follow each other: `create=/a delete=/b`.
+ * session, cxid, zxid, operation, and its path, timeout or error:
+ *
+ *     2026-12-18T00:49:57.123Z 0x4 0x1 0x100000004 setData /config
+ *
+ * A `multi` lists its operations: `multi create=/a delete=/b`. `padding` zero bytes are appended.
  */
 export function transactionLog(text: string, padding = 0): Buffer {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
@@ -15,7 +18,7 @@ export function transactionLog(text: string, padding = 0): Buffer {
   ]);
 }
 
-/** Builds a snapshot from one session per line (`0x4 4000`), followed by the start of the tree. */
+/** Builds the start of a snapshot file from one session id and timeout per line: `0x4 4000`. */
 export function snapshot(text: string): Buffer {
   const sessions = text.split('\n').filter((line) => line.trim() !== '');
   const rows = sessions.map((line) => {

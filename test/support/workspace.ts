@@ -17,7 +17,7 @@ export function createWorkspace(folder: Pick<LogFolder, 'uri'>, settings: Partia
   return workspace;
 }
 
-/** Makes these logs the scope of a correlation. `servers` gives the server of each log, if known. */
+/** Creates a correlation scope from these logs. `servers` gives the server of each log, if known. */
 export function scopeOf(
   logs: readonly LogFile[],
   settings: Settings = DEFAULT_SETTINGS,
@@ -34,7 +34,7 @@ export async function correlateIn(workspace: Workspace, params: CorrelateParams)
   return correlate(snapshot, params, workspace.openUris);
 }
 
-/** Returns the final correlation of all logs in a folder around a 0-based line of a file. */
+/** Correlates all logs in a folder around a 0-based line of a file, and waits for the complete answer. */
 export function correlateAt(
   folder: Pick<LogFolder, 'uri'>,
   name: string,

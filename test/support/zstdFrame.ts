@@ -2,13 +2,12 @@ import { Checksum } from '../../server/src/unpack/xxh64.ts';
 
 const MAX_BLOCK_BYTES = 128 << 10;
 
-/** The options of a frame. */
 export interface FrameOptions {
   /** The window is 2^(10 + exponent) bytes. The default of 13 (8 MiB) is what tcpmon writes. */
   readonly exponent?: number;
   /** Replaces the correct checksum. */
   readonly checksum?: number;
-  /** How many identical bytes to append, in run-length blocks of four bytes each. */
+  /** How many identical bytes to append. Each run-length block encodes up to 128 KiB of them in 4 bytes. */
   readonly repeated?: number;
 }
 

@@ -45,7 +45,7 @@ const formatCount = (value: number): string => value.toLocaleString('en-US');
 const gapNote = (index: number): string =>
   `bytes ${formatCount(offsetOf(index))} to ${formatCount(offsetOf(index + 1) - 1)} are damaged and were skipped`;
 
-describe('a damaged data file', () => {
+describe('a damaged tcpmon data file', () => {
   it('is read up to a truncated body or header', async () => {
     const [last, size] = [records.length - 1, records.at(-1)!.length];
     const body = size - 6;
@@ -110,7 +110,7 @@ describe('a damaged data file', () => {
     await check(withRecord(9, withNewField), intactFile, []);
   });
 
-  it('reads both generations of host counters', async () => {
+  it('reads host counters in both the old and the new format', async () => {
     const old = counters(FIRST_SECOND, { 16: 263_199 });
     const all = await textOf(
       Buffer.concat([frame(old), frame(counters(FIRST_SECOND + 1, { 311: 263_199 }))]),
@@ -164,7 +164,7 @@ describe('a damaged data file', () => {
     }
   });
 
-  it('among several files, leaves the intact ones in time order', async () => {
+  it('is skipped, and the other files are read in time order', async () => {
     const [early, late] = [dataFile(FIRST_SECOND, 3), dataFile(FIRST_SECOND + 3, 2)];
     const { text: all, notes } = await decodeTcpmon([late, Buffer.from('noise'), early, new Uint8Array()]);
     assert.equal(all, await textOf(Buffer.concat([early, late])));

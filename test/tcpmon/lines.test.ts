@@ -81,7 +81,7 @@ describe('a socket', () => {
     assert.equal(lines.length, 53);
   });
 
-  it('prints its timer first, and its processes joined', async () => {
+  it('prints its timer first, and all its processes in one tag', async () => {
     const process = (name: string, pid: number, fd: number): Message => [
       [1, text(name)],
       [2, varint(pid)],
@@ -163,7 +163,7 @@ describe('interfaces and hosts', () => {
     assert.equal(lines.length, 18);
   });
 
-  it('print 216 64-bit values, one of which is signed', async () => {
+  it('print the 216 host counters as 64-bit values, with TcpMaxConn signed', async () => {
     const lines = await linesOf(
       counters(SECOND, { 728: 5, 303: -1, 607: 18_446_744_073_299_846_897n, 100: 1 }),
     );
@@ -174,7 +174,7 @@ describe('interfaces and hosts', () => {
     assert.equal(lines[215], `net,Hostname=node-9 IcmpOutAddrMaskReps=5 ${SECOND}`);
   });
 
-  it('print the 22 totals of builds before 2023-10-09 under their old names', async () => {
+  it('print the 22 counters of tcpmon builds before 2023-10-09 under their old names', async () => {
     const lines = await linesOf(counters(SECOND, { 3: 12, 16: 263_199, 24: 7 }));
     assert.equal(lines.length, 22);
     assert.equal(lines[0], `net,Hostname=node-9 IpTotalPacketsReceived=12 ${SECOND}`);
@@ -190,7 +190,7 @@ describe('interfaces and hosts', () => {
     assert.equal((await decodeTcpmon([frame(metric('tcp', SECOND, []))])).text, '');
   });
 
-  it('take the kind from the field, because some builds omitted the type', async () => {
+  it('are identified by their field number, because some tcpmon builds omit the record type', async () => {
     const body = encode([
       [
         3,
@@ -204,7 +204,7 @@ describe('interfaces and hosts', () => {
   });
 });
 
-describe('the measured and the printed size', () => {
+describe('the predicted and the printed size of a record', () => {
   it('are equal for random input', async () => {
     const random = seeded(29);
     const randomMessage = (depth: number): Message =>
@@ -228,7 +228,7 @@ describe('the measured and the printed size', () => {
         SECOND + round,
         kind === 'net' ? randomMessage(1).filter(([field]) => field > 2) : items,
       );
-      // Reading fails if the printed text is not as long as measured.
+      // Reading fails if the printed text is not as long as predicted.
       const { text: all, index } = await decodeTcpmon([frame(body), dataFile(SECOND, 1)]);
       assert.equal(all.split('\n').length - 1, index.timeIndex.lines[index.timeIndex.count]);
     }

@@ -11,7 +11,7 @@ import { double, encode, type Message, nested, socket, text, varint } from '../s
 
 const SUFFIX = Buffer.from(' 1698114690\n');
 
-/** Returns the printer's measurement of a socket, and the size that it really prints. */
+/** Returns the bytes and lines that the printer predicts for a socket, and those that it really prints. */
 function measureAndPrint(body: Uint8Array): {
   measured: number;
   printed: number;
@@ -29,8 +29,8 @@ function measureAndPrint(body: Uint8Array): {
 const kernel = new MeasureKernel(',Hostname=zk-9'.length, SUFFIX.length);
 
 /**
- * Returns the kernel's measurement of a socket. Undefined if the socket is not ordinary, that is, too unusual
- * for the WebAssembly fast path.
+ * Returns the bytes and lines that the WebAssembly kernel predicts for a socket. This fast path handles only
+ * "ordinary" sockets, and the result is undefined for all others.
  */
 function measureInKernel(body: Uint8Array): { lines: number; measured: number } | undefined {
   const record = encode([
@@ -45,6 +45,7 @@ function measureInKernel(body: Uint8Array): { lines: number; measured: number } 
 
 const isOrdinary = (body: Uint8Array): boolean => measureInKernel(body) !== undefined;
 
+/** The protobuf field numbers of a socket's floating-point values. */
 const FLOATS = [15, 16, 17, 20, 21, 22, 23, 24, 30];
 
 describe('the measured size of a record', () => {
@@ -144,7 +145,7 @@ describe('the measured size of a record', () => {
     assert.equal(isOrdinary(encode(withLineFeed)), false, 'a line feed in a name');
   });
 
-  it('equals the printed length of a host, and only ordinary hosts are measured', () => {
+  it('equals the printed length of host counters, unless a field is unknown or repeated', () => {
     const random = seeded(43);
     const printer = new HostPrinter('zk-9');
     const zeros = printer.measure(new ProtobufReader(new Uint8Array()), 0, SUFFIX.length);

@@ -8,7 +8,7 @@ import { runCli } from '../support/terminal.ts';
 const folder = new LogFolder(sessionLogs);
 
 describe('log-lens session with logs', { concurrency: 2 }, () => {
-  it('prints what the logs add', async () => {
+  it('prints the decoded id, and the history and details from the logs', async () => {
     const { code, out, err } = await runCli(['session', ids.falselyExpired, '.', '--zone', '+08:00'], {
       cwd: folder.path,
     });
@@ -48,7 +48,7 @@ describe('log-lens session with logs', { concurrency: 2 }, () => {
     assert.deepEqual([logs?.seen?.first?.line, logs?.life.map(({ line }) => line)], [22, [22]]);
   });
 
-  it('exits with 1 if no log mentions it, but still decodes the id', async () => {
+  it('exits with 1 if no log mentions the session, but still decodes its id', async () => {
     const { code, out } = await runCli(['session', '0x2001776d0d90000', folder.path]);
     assert.equal(code, 1);
     assert.match(out, /Role started +unknown: no log of server 2 covers that time\n/);

@@ -47,7 +47,7 @@ describe('the transactions of a session', () => {
     ]);
   });
 
-  it('do not count if only a deposed leader has them', async () => {
+  it('are marked as never committed if only a deposed leader has them', async () => {
     const others = [CREATE_SESSION, SET_DATA];
     assert.deepEqual(await historyOf([others, others, [CREATE_SESSION, EXPIRY, SET_DATA]]), [
       '02:32:20 createSession (timeout 6000 ms), 3',
@@ -67,7 +67,7 @@ describe('references', () => {
   const clients: Client[] = [];
   after(() => clients.forEach((client) => client.dispose()));
 
-  it('lead from a server log to the transactions of the session, in text that editors can show', async () => {
+  it('lead from a session id in a server log to its transactions, decoded as text', async () => {
     const folder = servers([[CREATE_SESSION, SET_DATA]]);
     const text = zookeeperLine('10:32:31,100', `Expiring session ${ID}, timeout of 6000ms exceeded`);
     folder.write('zk-1/zookeeper.log', text);

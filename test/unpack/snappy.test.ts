@@ -25,7 +25,7 @@ describe("snappy-java's streams", () => {
     assert.deepEqual(await unpack(stream()), { text: '', problem: undefined });
   });
 
-  it('give the intact data before damage', async () => {
+  it('yield the blocks before a truncated or corrupt one, and report the damage', async () => {
     const whole = stream(BLOCK, BLOCK);
     const cut = await unpack(whole.subarray(0, whole.length - 2));
     assert.deepEqual(cut, {

@@ -104,7 +104,7 @@ describe('zip', () => {
     assert.deepEqual(passed, { overlap: names });
   });
 
-  it('stops at the file limit and reports it, even if its directory lists a million', async () => {
+  it('stops at the file limit and reports it, even if the directory lists a million files', async () => {
     const bytes = text('');
     const members = Array.from({ length: 1_000_000 }, (_, index) => ({
       name: `${index}`,

@@ -23,7 +23,7 @@ describe('event times on the canvas', () => {
   const random = numbers(7);
   const next = (): number => random.next().value as number;
 
-  it('match a naive count at every zoom', () => {
+  it('are counted per pixel with the same result as a naive count, at every zoom', () => {
     const times = Float64Array.from({ length: 5_000 }, () => Math.floor(next() * 60_000)).sort();
     for (let round = 0; round < 50; round++) {
       const from = Math.floor(next() * 50_000);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { stallText } from '../../client/src/webview/labels.ts';
 
-it('a stall is called a pause or a freeze only if its cause is known', () => {
+it('a stall is labelled "paused" for a GC, "froze" for a frozen process, else "paused or froze"', () => {
   const causes = ['gc', 'process', 'unknown'] as const;
   assert.deepEqual(
     causes.map((cause) => stallText({ from: 0, to: 10_000, words: '', cause })),

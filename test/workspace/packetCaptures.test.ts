@@ -35,7 +35,7 @@ async function records(...paths: readonly string[]): Promise<PrintedRecord[]> {
 }
 
 describe('packet captures among logs', () => {
-  it('are found in a folder under the names that tcpdump gives them, and belong to its server', async () => {
+  it('are found under tcpdump’s file names, and belong to the server of their folder', async () => {
     const folder = new ArchiveFolder();
     folder.write('zk-3/capture/trace-261218-085009.pcap0.gz', gzipSync(FIRST));
     folder.write('zk-3/capture/trace-261218-085109.pcap1', SECOND);

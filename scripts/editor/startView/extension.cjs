@@ -18,7 +18,8 @@ async function arrange({ workspaceState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
   const currentSample = [sample, sample.tcpmon].find((candidate) => candidate.folder === folder?.uri.fsPath);
   if (currentSample && others.length === 0) return showSample(currentSample);
-  // A window reload keeps what was open.
+  // LOG_LENS_START identifies this run of `npm start`. If it is unchanged, the window was only reloaded, and
+  // its tabs are kept.
   const thisStart = process.env.LOG_LENS_START;
   if (thisStart !== undefined && workspaceState.get('lastStart') === thisStart) return;
   await workspaceState.update('lastStart', thisStart);
@@ -38,7 +39,8 @@ async function showSample({ folder, log, line, column }) {
   await run('workbench.action.closePanel');
   await run('logLens.incidentsView.focus');
   await vscode.extensions.getExtension(LOG_LENS)?.activate();
-  // A jump folds thread and class names, which brings messages and session ids into view. The record begins one line above.
+  // This command collapses thread and class names, which brings messages and session ids into view.
+  // `position` is on the exception, so the record begins one line above it.
   await run('logLens.openEvidence', { uri: editor.document.uri.toString(), line: position.line - 1 });
   editor.selection = new vscode.Selection(position, position);
   showKeyHint(editor, position);

@@ -1,4 +1,5 @@
-// The faults of the chaos mode. Unlike those in ../faults, they hit any server, whatever state the others are in.
+// The faults that a chaos run injects at random. Unlike those in ../faults, they can hit any server, whatever
+// state the others are in.
 import { CONFIG, DATA, SPARE_DISK } from '../server.mjs';
 import { poll, sleep } from '../wait.mjs';
 
@@ -6,8 +7,8 @@ import { poll, sleep } from '../wait.mjs';
  * @typedef {import('../server.mjs').Server} Server
  * @typedef {object} FaultContext
  * @property {Server} server the server that the fault hits
- * @property {Server} peer its leader if it has one, or else another server
- * @property {Server[]} others
+ * @property {Server} peer the leader, unless that is `server` or there is none: then any other server
+ * @property {Server[]} others all servers except `server`
  * @property {import('../workload.mjs').Workload} workload
  *
  * @typedef {object} ChaosFault
@@ -100,12 +101,12 @@ export const linkFaults = [
     describe: ({ server }) =>
       `Packets above ${SMALL_MTU} bytes to and from ${server.name} are lost, and a client writes 4 kB`,
     async begin({ server, peer, others, workload }) {
-      // A bridge forwards offloaded segments whatever their size.
+      // Turn off segmentation offload, because a bridge forwards offloaded segments whatever their size.
       await Promise.all(
         [server, ...others].map((host) => host.runOrThrow('ip link set eth0 gso_max_segs 1')),
       );
       server.limitPacketSize(SMALL_MTU);
-      // The write may hang or fail, which the gaps show.
+      // The write may hang or fail. That is ignored, because the workload records any gap in its own writes.
       workload.createMarkers(peer, 1, Buffer.alloc(4000)).catch(() => undefined);
     },
     repair: async ({ server }) => server.limitPacketSize(1500),
@@ -113,10 +114,10 @@ export const linkFaults = [
 ];
 
 /**
- * Stops the server, changes its files and starts it. The repair stops it, restores the files and starts it.
+ * Creates a fault that restarts the server with changed files. The repair restarts it with the originals.
  * @param {string} name
- * @param {string} description
- * @param {(context: FaultContext) => string} command
+ * @param {string} description `PEER` in it is replaced with the peer's name
+ * @param {(context: FaultContext) => string} command returns the shell command that changes the files
  * @returns {ChaosFault}
  */
 const restartWith = (name, description, command) => ({

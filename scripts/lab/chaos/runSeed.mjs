@@ -1,4 +1,5 @@
-// One chaos run: a healthy ensemble, the faults of a seed, and the ground truth next to the output of log-lens.
+// One chaos run: starts a healthy ensemble and injects the random faults that a seed selects. Saves what
+// really happened next to the output of log-lens, for comparison.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runIncidents } from '../diagnose.mjs';
@@ -15,7 +16,7 @@ const REJOIN_SECONDS = 15;
 /**
  * @param {string} seed
  * @param {import('../runFaults.mjs').Plan} plan
- * @returns {Promise<string>} what to print
+ * @returns {Promise<string>} the ground truth and the output of log-lens, as text to print
  */
 export async function runSeed(seed, { installation, folder, keepFolder }) {
   const target = join(keepFolder, `seed-${seed}`);
@@ -103,7 +104,7 @@ async function injectFaults(faults, { ensemble, workload }) {
       available.add(server);
     };
     const done = run();
-    // A failure is thrown where the run is awaited.
+    // Avoid an unhandled rejection. `Promise.all(running)` throws the error later.
     done.catch(() => undefined);
     running.push(done);
   }

@@ -9,12 +9,14 @@ import { networkFaults } from './network.mjs';
  * @typedef {object} Fault
  * @property {string} name
  * @property {string} title
- * @property {string} cause the id that log-lens must name
- * @property {number} [servers] 3 unless given; 1 is a standalone server
- * @property {(lab: Lab) => unknown} [prepare] before the first start
- * @property {(lab: Lab) => Promise<void>} provoke returns when the logs show the fault
- * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] for sentences that need knowledge of this fault
- * @property {(lab: Lab) => Promise<string | undefined>} [checkRepaired] returns what is still wrong although all servers serve
+ * @property {string} cause the cause id that log-lens must report
+ * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
+ * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
+ * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
+ * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] carry out the sentences of the advice
+ *   that are specific to this fault
+ * @property {(lab: Lab) => Promise<string | undefined>} [checkRepaired] describes what is still wrong after
+ *   the repair, although all servers are available
  */
 
 /** @type {Fault[]} */

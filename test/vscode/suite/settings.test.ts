@@ -27,7 +27,7 @@ describe('Settings', () => {
     });
   });
 
-  it('store a measured clock offset, and undo that', async () => {
+  it('store a measured clock offset, and remove it on Undo', async () => {
     const fixture = (node: string): string =>
       readFileSync(path.join(__dirname, '../../test/fixtures/clocks', `${node}.log`), 'utf8');
     // Shifting the seconds is enough, because the logs cover one minute.
@@ -65,7 +65,7 @@ describe('Settings', () => {
     await vscode.workspace.fs.delete(folder, { recursive: true });
   });
 
-  it('show lenses on WARN and above only if enabled', async () => {
+  it('show CodeLenses on WARN and ERROR lines only if enabled', async () => {
     const { document } = await openLog(logUri('zk-8-node-141/zookeeper.log'));
     const lenses = (): Thenable<vscode.CodeLens[]> =>
       vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', document.uri, 50);
