@@ -54,7 +54,7 @@ function checkRepeatable() {
   }
 }
 
-/** Checks that each GC log's UTC offset matches the ground truth's time zone on that day. */
+/** Checks that each GC log's UTC offset matches the time zone in incident-truth.json on that day. */
 function checkZones() {
   for (const { id, zone, host } of truth.nodes) {
     const format = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' });
@@ -65,7 +65,7 @@ function checkZones() {
   }
 }
 
-/** Checks the lines about both dropouts on the leader and the follower. */
+/** Checks what the leader and the follower log about both dropouts. Only the first is due to a GC pause. */
 function checkDropOuts(pauses, timing) {
   const errors = leader.log.filter(({ level }) => level === 'ERROR');
   const goodbyes = leader.log.filter(({ message }) => message.startsWith('******* GOODBYE'));
@@ -108,7 +108,7 @@ function checkDropOuts(pauses, timing) {
   return { errors, lost, ports };
 }
 
-/** Checks that the lines referenced by the ground truth and the guide exist. */
+/** Checks that the lines referenced by incident-truth.json and README.md exist. */
 function checkLineReferences() {
   const instants = new Map();
   for (const { file, line, instant, node, key } of truth.events) {

@@ -46,7 +46,7 @@ async function start(args) {
   }
   const folders = positionals.length > 0 ? positionals.map(existingFolder) : [sample.folder];
   if (!values['no-build']) await build();
-  // The window inherits this variable and uses it to distinguish a start from a reload.
+  // The extension in editor/startView reads this to distinguish a new start from a window reload.
   process.env.LOG_LENS_START = String(Date.now());
   if (values.editor === 'code') return openDesktop(folders);
   if (!isServerSupported()) {
@@ -131,7 +131,7 @@ async function serve(folders, port, openBrowser) {
   throw new SetupError(`The VS Code server exited unexpectedly:\n${server.output()}`);
 }
 
-/** Returns the URL payload that opens the sample's line before the first extension runs. */
+/** Returns the URL payload that opens the sample at its read timeout, before any extension is activated. */
 function samplePayload([folder, ...others], server) {
   if (folder !== sample.folder || others.length > 0) return [];
   return [

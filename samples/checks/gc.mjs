@@ -1,4 +1,4 @@
-/** Checks the GC logs: timestamps, durations, heap sizes, and the silence that pauses cause. */
+/** Checks the GC logs: timestamps, durations, heap sizes, and that a paused server logs nothing. */
 import assert from 'node:assert/strict';
 
 const LEGACY_TIMESTAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})([+-]\d\d)(\d\d): (\d+\.\d{3}): \[/;
@@ -88,7 +88,7 @@ function checkUnifiedLog(lines, label) {
   return pauses;
 }
 
-/** Reads the pauses of a host and checks the file. */
+/** Checks a host's GC log, and returns its pauses. */
 export function checkGc(host) {
   const { name, lines } = host.gc;
   const label = `${host.name}/${name}`;
@@ -99,7 +99,7 @@ export function checkGc(host) {
   return pauses;
 }
 
-/** Checks that a server logs nothing during a GC pause. */
+/** Checks that a server logs nothing during any GC pause of 4 ms or more. */
 export function checkSilence(host, pauses) {
   const long = pauses.filter(({ ms }) => ms >= 4);
   for (const { start, end, line } of long) {

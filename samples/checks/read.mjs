@@ -1,4 +1,4 @@
-/** Reads the sample's files back, independently of the generator. */
+/** Parses the generated sample files for the checks, without using the generator's code. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -22,7 +22,7 @@ function zoneOf(lines) {
   return [...offsets][0];
 }
 
-/** Parses the records of a ZooKeeper log, with their continuation lines and instants. */
+/** Parses the records of a ZooKeeper log, with their continuation lines and times in epoch ms. */
 function parseRecords(lines, offset) {
   const records = [];
   lines.forEach((text, index) => {
@@ -66,7 +66,7 @@ export function readIncident(folder) {
   return new Map(hosts.map((entry) => [entry.myid, entry]));
 }
 
-/** Decodes a session id. */
+/** Splits a session id into its parts. `prefix` is the myid and uptime bits together, in hex. */
 export function decodeSessionId(text) {
   const id = BigInt(text);
   return {

@@ -1,6 +1,6 @@
 /**
- * The guide to the recorded incident. Its links are found by searching the logs, so they also fit a new
- * recording.
+ * Generates the Markdown guides to the recorded samples. Linked lines are found by searching the logs, so the
+ * links stay correct after a new recording.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -8,7 +8,7 @@ import { openFile } from './logs.mjs';
 import { formatShare } from './table.mjs';
 
 /**
- * Checks each damaged or unusual file against its note in NOTES.json.
+ * Checks that each damaged or unusual tcpmon file is read as its entry in NOTES.json describes.
  * @param {string[]} files
  */
 export async function measureEdgeCases(files) {
@@ -40,7 +40,7 @@ export async function measureEdgeCases(files) {
   return rows;
 }
 
-/** Returns how a file differs from its note, or undefined if it matches. */
+/** Runs the check that is registered for a file name. Returns the problem, or undefined if it passes. */
 function checkFile(file, name, files) {
   const [folder = ''] = name.split('/');
   const base = path.basename(name);

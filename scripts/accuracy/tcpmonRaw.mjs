@@ -6,7 +6,7 @@ import { parseExportLine, seriesKey, seriesKeyOfRecord } from './exportLine.mjs'
 import { formatShare } from './table.mjs';
 
 /**
- * Compares the values in tcpmon's raw data with the export of the same host.
+ * Compares the values decoded from tcpmon's binary data files with tcpmon's own text export of the same host.
  * @param {string[]} files
  */
 export async function measureRawValues(files) {
@@ -78,7 +78,7 @@ async function valuesOfRaw(files, notes) {
   return values;
 }
 
-/** Matches the fields that are not measured values: tags, and those that the parser derives. */
+/** Matches the fields that are not measured values: tags, and the lower-case fields that the parser adds. */
 const NOT_A_VALUE = /^(?:measurement|Hostname|LocalAddr|PeerAddr|Name|Process|[a-z]\w*)$/;
 
 function addValues(record, values) {
@@ -87,5 +87,5 @@ function addValues(record, values) {
   }
 }
 
-/** Strips the redundant zeros of `%f` from decimals, and keeps all digits of other values. */
+/** Strips trailing zeros from decimals: `0.107000` becomes `0.107`. Integers keep all their digits. */
 const normalise = (value) => (/^-?\d+\.\d+$/.test(value) ? String(Number(value)) : value);

@@ -1,5 +1,5 @@
 /**
- * Measures speed and memory on large logs, and prints one table of goals and figures. `--help` lists the
+ * Measures speed and memory on large logs, and prints one table of goals and results. `--help` lists the
  * options.
  */
 import { execFileSync } from 'node:child_process';

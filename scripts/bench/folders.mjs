@@ -28,7 +28,7 @@ const NODES = [
   { id: 8, layout: 'log4j1' },
   { id: 9, layout: 'log4j1' },
 ];
-/** GC logs and the export are smaller than a ZooKeeper log by this factor. */
+/** GC logs and the tcpmon export are smaller than a ZooKeeper log by this factor. */
 const SIZE_DIVISOR = 8;
 
 /** Converts a size such as `64m` or `1g` to bytes. */
@@ -40,7 +40,8 @@ export function parseSize(text) {
 
 /**
  * Generates a folder with five ZooKeeper logs of `size` bytes each, five GC logs and one tcpmon export. It is
- * written once and kept under `dir`. `kinds` selects the kinds of files. `span` is in epoch ms.
+ * written once and kept under `dir`. `kinds` selects the kinds of files. The returned `span` is the time
+ * that the logs cover, in epoch ms.
  */
 export function incidentFolder(size, dir, kinds = ['zookeeper', 'gc', 'tcpmon']) {
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-${kinds.join('-')}`);
@@ -73,8 +74,8 @@ export function incidentFolder(size, dir, kinds = ['zookeeper', 'gc', 'tcpmon'])
 }
 
 /**
- * Generates five logs of a troubled ensemble, `size` bytes each, and lists its outages. `rotated` is the
- * number of older `.gz` files per log.
+ * Generates five server logs with recurring outages, `size` bytes each, and lists the outages. `rotated` is
+ * the number of older `.gz` files per log.
  */
 export function stormFolder(size, dir, rotated = 0) {
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-storm-${rotated}`);
@@ -97,7 +98,8 @@ export function stormFolder(size, dir, rotated = 0) {
 }
 
 /**
- * The irregularities of each log in {@link disorderedFolder}. Traits that are not listed keep their defaults.
+ * The `traits` option of `zookeeperLog` for each myid in {@link disorderedFolder}. For example, the step
+ * `[0.4, -2000]` sets the clock back by 2 s after 40 % of the log.
  */
 const IRREGULARITIES = {
   2: { steps: [[0.4, -2000]] },
@@ -115,7 +117,7 @@ const IRREGULARITIES = {
   },
 };
 
-/** Like {@link incidentFolder}, but five UTC ZooKeeper logs with every kind of disorder. */
+/** Generates five ZooKeeper logs in UTC with clock steps, out-of-order records and irregular line ends. */
 export function disorderedFolder(size, dir) {
   const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-disordered`);
   const hours = (HOURS_PER_GB * size) / 1e9;

@@ -2,7 +2,8 @@ import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { seededRandom } from './random.mjs';
 
 /**
- * The integer fields of a socket (`Socket` in tcpmon's proto/tcpmon.proto), each with its value per second.
+ * The integer fields of `Socket` in tcpmon's proto/tcpmon.proto, as pairs of field number and
+ * `(random, second) => value`.
  */
 const INTEGERS = [
   [4, (r) => r.below(200)],

@@ -1,6 +1,9 @@
 import { seededRandom } from './random.mjs';
 
-/** Layouts of the shipped configurations: logback abbreviates packages, log4j 1 prints the class alone. */
+/**
+ * The log layouts that ZooKeeper ships with. `separator` goes between date and time. With `packages`, the
+ * class has an abbreviated package, as in `o.a.z.s.q.Learner`.
+ */
 export const LAYOUTS = {
   logback: { separator: ' ', myid: () => ' [myid:]', packages: true },
   log4j1: { separator: ' ', myid: () => '', packages: false },
@@ -41,8 +44,9 @@ const QUORUM = 'o.a.z.s.q.';
 const SERVER = 'o.a.z.s.';
 
 /**
- * The messages of a busy ZooKeeper 3.8 ensemble, with their shares per thousand as counted in the logs of
- * five servers over eighty incidents: [share, level, package, thread, class@line, message, stack].
+ * The messages of a busy ZooKeeper 3.8 ensemble: [share, level, package, thread, class@line, message, stack].
+ * Shares are per thousand, as counted in the logs of five servers over eighty incidents. In a thread name,
+ * `#` becomes the myid and `*` a random number.
  */
 const MESSAGES = [
   [

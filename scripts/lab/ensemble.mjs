@@ -1,4 +1,4 @@
-// The servers of one run.
+// Creates, starts and removes the real ZooKeeper servers of one lab run.
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { CONFIG, DATA, LOGS, Server } from './server.mjs';
@@ -68,7 +68,7 @@ export class Ensemble {
   }
 
   /**
-   * The mode of each server.
+   * Returns the mode that each server reports, such as `leader`, or undefined if it is not serving.
    * @returns {Promise<(string | undefined)[]>}
    */
   modes() {

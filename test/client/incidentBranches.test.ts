@@ -111,7 +111,7 @@ describe('the rows of the Incidents view', () => {
     ]);
   });
 
-  it('begin with the summary, group recurring incidents, and end with the verdicts on changes', () => {
+  it('begin with the summary, group recurring incidents, and end with changes and their effects', () => {
     const incidents = [0, 1, 2, 3].map((minutes) => ({
       ...pause,
       from: pause.from + minutes * 60_000,
@@ -162,7 +162,7 @@ describe('the rows of the Incidents view', () => {
     );
   });
 
-  it('are empty if there is nothing, so that the welcome text shows', () => {
+  it('are empty without servers or incidents, so that the welcome text shows', () => {
     assert.deepEqual(rowsOf({ ...answer, incidents: [], notes: ['None.'], unread: [], servers: 0 }), []);
   });
 
@@ -194,7 +194,7 @@ describe('the rows of the Incidents view', () => {
     assert.equal(periodText(outage, timeFormatOf(answer)), '14:17:38, end unknown');
   });
 
-  it('name the server of an evidence line, and show only folders that exist', () => {
+  it('name the server of an evidence line, as a path prefix only if it is a folder in the path', () => {
     const line = { line: 4, instant: 0, text: '' };
     const labels = [
       { ...line, node: 'zk 5', uri: 'file:///logs/zk%205/var/log/zookeeper.log' },
@@ -217,7 +217,7 @@ describe('the heading and status text', () => {
     assert.equal(statusText(answer), '5 servers, 1 incident');
   });
 
-  it('give no all-clear while logs are being read, or if no server is known', () => {
+  it('say "so far" while logs are being read, and omit the heading if no server is known', () => {
     const withoutIncidents = { ...answer, incidents: [] };
     assert.equal(statusText(withoutIncidents), '5 servers, no incidents');
     assert.equal(statusText({ ...withoutIncidents, pending: [log] }), '5 servers, no incidents so far');
@@ -237,7 +237,7 @@ describe('the heading and status text', () => {
 describe('the incident page', () => {
   const earlier = { ...pause, from: pause.from - 60_000 };
 
-  it('follows its incident when the list changes, and has no subject if the incident is gone', () => {
+  it('finds its incident after the list changes, and nothing if the incident is gone', () => {
     assert.deepEqual(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] }), {
       incident: pause,
     });

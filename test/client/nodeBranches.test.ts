@@ -44,7 +44,7 @@ function labelOf(row: NodeBranch): string {
   }
 }
 
-describe('the rows of the view of the servers', () => {
+describe('the rows of the Nodes view', () => {
   it('list logs, roles and facts, each with its source lines', async () => {
     const folder = new LogFolder(incident);
     const rows = rowsOf(await answerOf(folder));
@@ -90,7 +90,7 @@ describe('the rows of the view of the servers', () => {
     ]);
   });
 
-  it('are empty if there is nothing, and say what was not read', () => {
+  it('are empty without logs, and otherwise list unassigned logs, pending logs and notes', () => {
     const cluster = { voters: 0, zone: 'UTC', stretches: [] };
     const emptyAnswer = { cluster, nodes: [], others: [], notes: [], pending: [], unread: [] };
     assert.deepEqual(rowsOf(emptyAnswer), []);
@@ -127,7 +127,7 @@ describe('the description of a server', () => {
     assert.match(memberText({ name: 'zk-8' }), /^zk-8 · role at this time unknown$/);
   });
 
-  it('appears in the title, on one line', () => {
+  it('appears in the title of a correlation, on one line', () => {
     const pivot = {
       instant: 0,
       zoneOffsetMinutes: 480,

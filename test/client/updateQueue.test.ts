@@ -4,7 +4,7 @@ import type { CurrentCorrelation } from '../../client/src/correlations.ts';
 import { UpdateQueue } from '../../client/src/updateQueue.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 
-/** A fake of the current correlation, with a text as its answer. */
+/** A fake `Correlations` whose answer is a plain string, to which updates are appended. */
 class FakeCorrelations {
   current: CurrentCorrelation | undefined;
 

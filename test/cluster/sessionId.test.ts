@@ -46,7 +46,7 @@ describe('session ids', () => {
     assert.equal(new Date(epochOfStamp(stampMs)).toISOString(), '2023-10-27T07:40:54.695Z');
   });
 
-  it('explain their clock in a sentence', () => {
+  it('explain why their timestamp is taken as uptime or as wall-clock time', () => {
     assert.match(read('0x2001776d0d90000').reason, /^The timestamp is host uptime.* 3\.5\.1\+.*\.$/);
     assert.match(read('0x88b701436270000').reason, /^The timestamp is wall-clock time.*exceed ten years\.$/);
   });
@@ -60,7 +60,7 @@ describe('session ids', () => {
     assert.match(container.reason, /container/);
   });
 
-  it('have the same hash if their halves are swapped, or a pair of bits is flipped', () => {
+  it('have the same Java hash code if their halves are swapped, or the same bit is flipped in both', () => {
     const hashes = ['0x3008ee1681708b1', '0x681708b103008ee1', '0x3018ee1681608b1'].map(
       (id) => read(id).hash,
     );
@@ -102,7 +102,7 @@ describe('printed forms of a session id', () => {
     it(`${JSON.stringify(text)} is rejected`, () => assert.equal(parseSessionId(text), undefined));
   }
 
-  it('round-trip through hex and signed decimal, and split without loss', () => {
+  it('round-trip through hex and signed decimal, and split into myid, timestamp and counter without loss', () => {
     const random = seeded(1);
     for (let i = 0; i < 2_000; i++) {
       const id =

@@ -14,7 +14,10 @@ async function verdictsAt(time: string, ...paths: readonly string[]): Promise<Pa
 
 const RUN = dataPath('corpus/capture/run1');
 
-/** A fault injected into a server or a link, and what tshark shows on the affected connections. */
+/**
+ * A fault injected into a server or a link, and what tshark shows on the affected connections.
+ * `t` and `t_end` are its start and end in epoch ms. A connection's key is its two ends, sorted.
+ */
 interface InjectedFault {
   readonly kind: string;
   readonly t: number;
@@ -40,7 +43,7 @@ describe('packets of a real cluster', () => {
   const { incidents } = JSON.parse(readFileSync(join(RUN, 'expected.json'), 'utf8')) as {
     incidents: readonly InjectedFault[];
   };
-  // Shorter gaps do not count, because the protocol is normally quiet for that long.
+  // Skip faults of up to 3 s, because a healthy connection can be quiet for that long.
   const faults = incidents.filter(({ kind, t, t_end: end = t }) => KINDS[kind] && end - t > 3_000);
   for (const { kind, t, t_end: end = t, connections } of faults)
     it(`prove the injected fault: ${kind} at ${new Date(t).toISOString()}`, async () => {
@@ -50,7 +53,8 @@ describe('packets of a real cluster', () => {
       assert.equal(first.kind, KINDS[kind]);
       const connection = connections[[first.silent, first.other].sort().join(' ')];
       assert.ok(connection, `${first.silent} ${first.other}`);
-      // Another host's capture has the same packets slightly later, and those from just after a cut began.
+      // Allow for captures on other hosts: they see each packet slightly later, and may include packets sent
+      // just after the link was cut.
       const near = (ms: number, expected = ms): boolean =>
         Math.abs(ms - expected) < (kind === 'link_cut' ? 300 : 1);
       assert.ok(near(first.from, connection.last_data_before_ms[first.silent]), `from ${first.from}`);

@@ -20,7 +20,7 @@ after(() => threadedReader.dispose());
 const ensemble = dataPath('corpus/ensemble-a');
 
 describe('the references to ids in real logs', () => {
-  it('match a plain search', async () => {
+  it('match those that a plain text search finds', async () => {
     const folder = new LogFolder();
     const texts = ['2', '3', '7', '8', '9'].map((node) =>
       readFileSync(join(ensemble, `node${node}/log/zookeeper.log`), 'utf8'),

@@ -24,7 +24,7 @@ const notesOf = async (path: string): Promise<readonly string[] | undefined> =>
   (await openLog(path)).decoded?.notes();
 const exported = (host: string): Buffer => readFileSync(new URL(`exports/${host}.txt`, CORPUS));
 
-describe('raw samples', () => {
+describe('real tcpmon data files', () => {
   for (const host of ['dogfood-idc-elf-19-41', 'dogfood-idc-elf-19-43']) {
     it(`db/${host} prints, byte for byte, what tcpmon exported`, async () => {
       const names = readdirSync(new URL(`db/${host}/`, CORPUS)).sort();
@@ -39,7 +39,7 @@ describe('raw samples', () => {
     });
   }
 
-  it('a tar of the folder prints the same', async () => {
+  it('a tar of the data folder decodes to the text that tcpmon exported', async () => {
     const host = 'dogfood-idc-elf-19-43';
     assert.ok((await textOf(`seed-style/tcpmon-db-${host}.tar`)).equals(exported(host)));
   });

@@ -9,7 +9,7 @@ const allLogsInZone = (value: string): { settings: { zones: { pattern: string; v
 });
 
 describe('a correlation', () => {
-  it('includes the kind of every hit on request', async () => {
+  it('includes the message kind of each record only if the kinds option is set', async () => {
     const text = `// zookeeper: node9/zookeeper.log
 2023-10-24 10:32:31,666 [myid:9] - INFO  [SessionTracker:ZooKeeperServer@637] - Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded
 `;
@@ -146,7 +146,7 @@ c/zookeeper.log after: 0.1 s after, the first entry in this log
       allLogsInZone('UTC'),
     ));
 
-  it("uses the record's first line when started in a stack trace, and shows a hit's exception", () =>
+  it("uses the record's first line when started in a stack trace, and shows the exceptions of other records", () =>
     checkAround(
       `
 // zookeeper: a/zookeeper.log
@@ -167,7 +167,7 @@ b/zookeeper.log after: 1 ms after, the first entry in this log
       allLogsInZone('UTC'),
     ));
 
-  it('says so when it starts before the first dated line', () =>
+  it('uses the first dated record, with a note, if it starts above that record', () =>
     checkAround(
       `
 // zookeeper: a/zookeeper.log
@@ -199,7 +199,7 @@ b/zookeeper.log after: 1.5 s after, the first entry in this log
       { ...allLogsInZone('Asia/Shanghai'), time: '2023-10-24 10:00:00,500+0800' },
     ));
 
-  it('reports a file that was deleted or truncated in the meantime', () =>
+  it('reports a file that was deleted or truncated after it was indexed', () =>
     checkAround(
       `
 // zookeeper: a/zookeeper.log
@@ -225,7 +225,7 @@ gone/zookeeper.log unreadable: cannot be read: no such file
     ));
 });
 
-describe('the window of a correlation', () => {
+describe('the time window of a correlation', () => {
   const busyLogs = `
 // zookeeper: a/zookeeper.log
 ${zookeeperLine('10:00:10,000', 'pivot<|>')}// zookeeper: b/zookeeper.log
@@ -270,7 +270,7 @@ b/zookeeper.log before: 0.1 s before
       { ...allLogsInZone('UTC'), options: { maxPerLog: 1 } },
     ));
 
-  it('comes with a description of its width', async () => {
+  it('is centred on the start time, and has a label such as "±1 min 30 s"', async () => {
     const { answer } = await correlateAround(busyLogs, {
       ...allLogsInZone('UTC'),
       options: { windowMs: 90_000 },
@@ -282,7 +282,7 @@ b/zookeeper.log before: 0.1 s before
   });
 });
 
-describe('an invalid pivot', () => {
+describe('a correlation with an invalid starting point', () => {
   const log = `
 // zookeeper: a/zookeeper.log
 ${zookeeperLine('10:00:10,000', 'only')}`;

@@ -15,7 +15,7 @@ const PIVOT = `
 `;
 const SETTINGS = { zones: [{ pattern: 'zookeeper.log', value: '+08:00' }] };
 
-/** The verdict on each server for five seconds on both sides of 10:32:31.666 +08:00. */
+/** Returns each server's GC verdict: whether it paused within `windowMs` (default 5 s) of 10:32:31.666. */
 async function verdicts(
   logs: string,
   windowMs?: number,
@@ -38,10 +38,10 @@ async function checkText(
   assert.equal(`\n${actual.join('\n')}\n`, expected);
 }
 
-/** A pause as JDK 8 logs it, with its start in seconds after 10:32. */
+/** Formats a pause as JDK 8 logs it. `second` is its start, in seconds after 10:32. */
 const jdk8Pause = (second: string, ms: number, kind = 'Full GC (Ergonomics)'): string =>
   `2023-10-24T10:32:${second}+0800: 5.000: [${kind} [PSYoungGen: 10K->1K(20K)] [ParOldGen: 20K->20K(40K)] 30K->21K(60K), [Metaspace: 5K->5K(9K)], ${(ms / 1000).toFixed(7)} secs] [Times: user=0.00 sys=0.00, real=${(ms / 1000).toFixed(2)} secs]\n`;
-/** A pause as JDK 17 logs it, with its end. */
+/** Formats a pause as JDK 17 logs it. `second` is its end, in seconds after 10:32. */
 const jdk17Pause = (second: string, ms: number, kind = 'Pause Full (Ergonomics)', id = 1): string =>
   `[2023-10-24T10:32:${second}+0800][5.000s][info][gc] GC(${id}) ${kind} 100M->20M(300M) ${ms.toFixed(3)}ms\n`;
 const gc = (node: string, text: string, name = 'gc.log'): string => `// gc: ${node}/${name}\n${text}`;
@@ -69,7 +69,7 @@ node8 paused: 0.5 s Full GC (Ergonomics), started 0.834 s after; 0.21 s Full GC 
 node9 unknown: no GC log found for this server
 `,
       undefined,
-      // Only the folder identifies one of its logs.
+      // gc.log.1 is left out here, so only its folder assigns it to server 8.
       { 'node8/gc.log': '8 node8', 'zk-bj-08/gc.log': '8 node8' },
     ));
 
@@ -100,7 +100,7 @@ node10 unknown: no pause over 50 ms within ±5 s, but gc.log covers only the pre
 `,
     ));
 
-  it('lists all pauses with their total, first the one that covers the pivot', () =>
+  it('lists the pause that covers the correlated time first, and gives the total of all pauses', () =>
     checkText(
       gc(
         'node8',
@@ -116,7 +116,7 @@ node9 unknown: no GC log found for this server
 `,
     ));
 
-  it('reports a one-minute pause that began long before the window', () =>
+  it('reports a 45 s pause that began long before the window', () =>
     checkText(
       gc('node8', jdk8Pause('00.000', 5) + jdk8Pause('05.000', 45_000) + jdk8Pause('55.000', 5)),
       `
@@ -177,7 +177,7 @@ node9 unknown: no GC log found for this server
 describe('attributing a pause', () => {
   const server = '2023-10-24 10:32:20,000 [myid:4] - INFO  [main:QuorumPeer@1000] - LOOKING\n';
 
-  it('does not take the pause of another JVM on the host for that of the server', () =>
+  it('does not blame the server for the pause of another JVM on its host', () =>
     checkText(
       `// zookeeper: host4/logs/zookeeper.log\n${server}` +
         gc('host4/logs', jdk17Pause('20.000', 3) + jdk17Pause('40.000', 4), 'zookeeper-gc.log') +

@@ -34,7 +34,7 @@ const warnLevelLogs = (lines: Readonly<Record<number, readonly string[]>>): File
     ]),
   );
 
-describe('a leader at level WARN whose followers time out', () => {
+describe('the diagnosis of a leader that logs at level WARN and whose followers time out', () => {
   const noticing = (time: string, error = CLOSED, ...before: readonly string[]): Files =>
     warnLevelLogs({
       1: [losesLeader('10:01:10', TIMED_OUT)],
@@ -42,7 +42,7 @@ describe('a leader at level WARN whose followers time out', () => {
       3: [...before, drops(time, 1, error), drops(`${time.slice(0, -1)}5`, 2, error)],
     });
 
-  it('froze if it finds their connections closed seconds later', () =>
+  it('is a freeze if it finds their connections closed seconds later', () =>
     checkDiagnosis('frozen/process', noticing('10:01:17.000'), {
       certainty: 'likely',
       servers: [3],
@@ -50,7 +50,7 @@ describe('a leader at level WARN whose followers time out', () => {
       evidence: /EOFException/,
     }));
 
-  it('froze also if a plugin logs at level INFO', () => {
+  it('is a freeze even if a plugin logs at level INFO', () => {
     const plugin = '10:00:30 INFO AuditPlugin: Reloaded 12 rules';
     const files = warnLevelLogs({
       1: [plugin, losesLeader('10:01:10', TIMED_OUT)],
@@ -65,7 +65,7 @@ describe('a leader at level WARN whose followers time out', () => {
     });
   });
 
-  it('has one incident, however long it froze', async () => {
+  it('has one incident, however long the freeze lasts', async () => {
     const { incidents } = await diagnose(noticing('10:03:00.000'));
     assert.deepEqual(
       incidents.map(({ cause }) => cause.id),
@@ -83,7 +83,7 @@ describe('a leader at level WARN whose followers time out', () => {
     );
   });
 
-  it('was cut off, or all froze, if it times out at the same time', async () => {
+  it('is a network cut, or a freeze of all servers, if it times out at the same time', async () => {
     await checkDiagnosis('network/leader-cut-off', noticing('10:01:10.500', TIMED_OUT), {
       certainty: 'possible',
       servers: [3],
@@ -93,7 +93,7 @@ describe('a leader at level WARN whose followers time out', () => {
     await checkNoDiagnosis('network/leader-cut-off', noticing('10:01:10.500'));
   });
 
-  it('froze even if the followers have complete logs', () =>
+  it('is a freeze even if the followers log at level INFO', () =>
     checkDiagnosis(
       'frozen/process',
       {
@@ -115,18 +115,18 @@ describe('a leader at level WARN whose followers time out', () => {
       { certainty: 'likely', servers: [3], words: /froze for 17 s/, evidence: /Read timed out/ },
     ));
 
-  it('was running if it notices at once, times out too, or logs meanwhile', async () => {
+  it('is not a freeze if it notices at once, times out too, or logs meanwhile', async () => {
     await checkNoDiagnosis('frozen/process', noticing('10:01:10.400'));
     await checkNoDiagnosis('frozen/process', noticing('10:01:17.000', TIMED_OUT));
     await checkNoDiagnosis('frozen/process', noticing('10:01:17.000', CLOSED, warns('10:01:06')));
   });
 });
 
-describe('a follower at level WARN that its leader times out on', () => {
+describe('the diagnosis of a follower that logs at level WARN and is dropped after a read timeout', () => {
   const noticing = (error: string): Files =>
     warnLevelLogs({ 1: [losesLeader('10:01:15', error)], 3: [drops('10:01:10', 1, TIMED_OUT)] });
 
-  it('froze if it finds the connection closed seconds later', () =>
+  it('is a freeze if it finds the connection closed seconds later', () =>
     checkDiagnosis('frozen/process', noticing(CLOSED), {
       certainty: 'likely',
       servers: [1],
@@ -134,7 +134,7 @@ describe('a follower at level WARN that its leader times out on', () => {
       evidence: /EOFException/,
     }));
 
-  it('was only busy if it was loading a snapshot', () =>
+  it('is not a freeze if it was syncing with the leader', () =>
     checkNoDiagnosis(
       'frozen/process',
       noticing(`${CLOSED}\n\tat org.apache.zookeeper.server.quorum.Learner.syncWithLeader(Learner.java:600)`),
@@ -162,7 +162,7 @@ describe('a connection that times out at both ends, at level WARN', () => {
       timingOut('\tat org.apache.zookeeper.server.quorum.Learner.syncWithLeader(Learner.java:600)'),
     ));
 
-  it('is not a lasting outage if a writing thread dies with the connection', async () => {
+  it('is not a lasting outage if a request processor dies only because the socket was closed', async () => {
     const dies = (error: string): Files =>
       timingOut(
         `10:01:10.350 ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : FollowerRequestProcessor:1\n${error}`,
@@ -178,7 +178,7 @@ describe('a peer that refuses connections, at level WARN', () => {
   const REFUSED =
     '10:00:01 WARN QuorumCnxManager: Cannot open channel to 1 at election address /10.0.0.1:3888\njava.net.ConnectException: Connection refused';
 
-  it('was only starting if it follows a leader later', async () => {
+  it('is not reported if it follows a leader later, since it was only starting', async () => {
     const causes = async (...peerLines: readonly string[]): Promise<string[]> =>
       (await diagnose(warnLevelLogs({ 1: peerLines, 3: [REFUSED] }))).problems.map(({ cause }) => cause.id);
     assert.deepEqual(await causes('10:00:05 WARN Follower: Got zxid 0x100000001 expected 0x1'), []);
@@ -191,7 +191,7 @@ describe('a connection that is reset, at level WARN', () => {
   const lost = (learnerError: string): Files =>
     warnLevelLogs({ 1: [losesLeader('10:01:10.020', learnerError)], 3: [drops('10:01:10', 1, RESET)] });
 
-  it('was reset from outside only if both ends say so', async () => {
+  it('is blamed on the network only if both ends log the reset', async () => {
     await checkDiagnosis('network/reset', lost(RESET), {
       certainty: 'likely',
       servers: [1],

@@ -40,7 +40,7 @@ describe('clocks, measured from one real election', () => {
       assert.notEqual(sent.node, received.node, 'a message has two ends');
   });
 
-  it('include the configured offset in the skew', async () => {
+  it('report the full measured skew even if an offset is configured', async () => {
     const shifts = { node3: { aheadMs: 3_200 } };
     const offsets = [{ pattern: 'node3', value: 3_100 }];
     const answer = await clocksOf(fixture, shifts, { ...withZone('+08:00'), offsets });
@@ -84,7 +84,7 @@ describe('clocks, measured from one real election', () => {
 });
 
 describe('the time zone of a log next to a tcpmon export', () => {
-  /** Lines of server 9. Its learner's socket disappears from the export at 02:32:31 UTC. */
+  /** Returns the leader's record of a read timeout on the learner connection with this port. */
   const readTimeout = (port: number, time: string): string =>
     `2023-10-24T${time} [myid:] - ERROR [LearnerHandler-/10.255.0.141:${port}:LearnerHandler@615] - Unexpected exception causing shutdown while sock still open\n` +
     'java.net.SocketTimeoutException: Read timed out\n' +
@@ -93,6 +93,7 @@ describe('the time zone of a log next to a tcpmon export', () => {
     readTimeout(33556, '07:01:13,084') +
     readTimeout(41168, '10:32:31,666') +
     readTimeout(56950, '10:32:42,971');
+  /** When the socket with port 41168 disappears from the export, in epoch seconds. */
   const SOCKET_GONE_AT = Date.parse('2023-10-24T02:32:31Z') / 1000;
   const tcpmonUntil = (until: number, port: number): string =>
     Array.from({ length: 30 }, (_, index) =>
@@ -112,7 +113,7 @@ describe('the time zone of a log next to a tcpmon export', () => {
       'node-9',
     ).zoneTold;
 
-  it('is inferred from a connection that ends in both', async () => {
+  it('is inferred from a disconnect that both the log and the export show', async () => {
     const exported = tcpmonUntil(SOCKET_GONE_AT, 41168) + tcpmonUntil(SOCKET_GONE_AT + 30, 40000);
     const zone = await measuredZone(exported);
     assert.equal(zone?.name, '+08:00');

@@ -57,7 +57,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 `,
     ));
 
-  it('shows the same in Markdown tables', () =>
+  it('lists each log in Markdown, with a table of its records', () =>
     checkEvidence(
       'markdown',
       `
@@ -93,7 +93,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
       { settings: QUERY.settings! },
     ));
 
-  it('lists only the key lines in Markdown, in time order, if they are known', async () => {
+  it('lists only the key lines in Markdown, in time order, if the correlation has any', async () => {
     const { answer, folder } = await correlateAround(LOGS, QUERY);
     const line = { uri: folder.uri('node8/zookeeper.log'), line: 1, text: '******* GOODBYE ********' };
     const keyLine = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
@@ -135,7 +135,7 @@ a torn<|> line
       { settings: { zones: [{ pattern: '*', value: 'UTC' }] } },
     ));
 
-  it('names the server and role of each log, and escapes control characters', async () => {
+  it('names the server and role of each log, and replaces control characters', async () => {
     const { answer, folder } = await correlateAround(LOGS, QUERY);
     const member = {
       myid: 8,

@@ -189,7 +189,8 @@ describe('the list of servers', () => {
       .line('10:30:00,000', 'NIOWorkerThread-3:Learner', 'Revalidating client: 0x80000af480856bb')
       .peer('10:31:00,000', 'Follower', 'Follower ping() takes 468', 'WARN')
       .start('10:31:40,000', 'zk-8');
-    // A learner may be an observer, and a standalone server also prepares requests.
+    // Neither line proves a role: Learner also logs on observers, and PrepRequestProcessor on a standalone
+    // server.
     const learning = new ServerLog(3, '10.255.0.97:2181')
       .line('10:30:00,000', 'NIOWorkerThread-3:Learner', 'Revalidating client: 0x80000af480856bb')
       .line(

@@ -11,7 +11,7 @@ export async function editor(
   return created;
 }
 
-/** Returns `name:line` for each line on which a plain search finds an address and port in any notation. */
+/** Returns `name:line` (0-based) for each line that contains `host:port`, `host]:port` or `host_port`. */
 export function plainSearch(files: Record<string, string>, host: string, port: number): string[] {
   const wanted = new RegExp(`(?<![\\d.])${host.replaceAll('.', '\\.')}(?:\\]:|:|_)${port}(?!\\d)`);
   return Object.entries(files)

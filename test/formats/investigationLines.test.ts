@@ -33,7 +33,7 @@ function check(format: LogFormat, { name, text, records }: Quote, clock: Clock):
 describe('ZooKeeper lines from a real investigation', () => {
   for (const quote of ZOOKEEPER_QUOTES) check(zookeeper, quote, LOCAL);
 
-  it("the learner's ping lists the four sessions that it touched", () => {
+  it("a learner's ping is decoded into the four sessions that it keeps alive", () => {
     const { text } = ZOOKEEPER_QUOTES.find(({ name }) => name.includes('ping'))!;
     const lines = text.split('\n').slice(0, 2);
     const [token, ...more] = dialectOf(zookeeper, text).tokens(lines, 1);

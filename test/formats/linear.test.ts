@@ -6,22 +6,21 @@ import { dialectOf } from '../support/section.ts';
 import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
 /**
- * A log may contain a line of any length, and the server reads all logs on one thread. A pattern that takes
- * quadratic time on one line would freeze every answer. Doubling a line may double the work, but not
- * quadruple it.
+ * Checks that every log format parses a line in linear time. A line can have any length, and the language
+ * server reads all logs on one thread, so a quadratic pattern would block every request.
  */
 
 const FORMATS: readonly LogFormat[] = formats;
 
 interface FormatInputs {
-  /** One line per dialect of the format, by which it is detected. */
+  /** One sample line for each dialect (variant) of the format, from which that dialect is detected. */
   readonly seeds: Readonly<Record<string, string>>;
   /** Line starts that lead a parser into each of its branches. */
   readonly prefixes: readonly string[];
   /** Line ends that make a parser read the whole line. */
   readonly suffixes: readonly string[];
   /**
-   * The suffixes for the other dialects, if they share their parsers with the first. Defaults to `suffixes`.
+   * The subset of `suffixes` to try on dialects after the first, if they share its parsers. Defaults to all.
    */
   readonly otherDialectSuffixes?: readonly string[];
 }
@@ -213,8 +212,8 @@ const REPEATED_TEXTS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Builds a line whose repeated part has this length. It uses whole repetitions, so that lines of all lengths
- * end in the same state.
+ * Builds a line whose repeated part has up to `length` characters. It uses whole repetitions, so that the
+ * parser reaches the suffix in the same state at every length.
  */
 const lineOf = (prefix: string, repeated: string, suffix: string, length: number): string =>
   prefix + repeated.repeat(Math.floor(length / repeated.length)) + suffix;
@@ -235,8 +234,8 @@ function read(dialect: Dialect, seed: string, line: string): void {
 type LineReader = (length: number) => void;
 
 /**
- * Returns a reader for each worst-case line with this prefix. It detects and parses the line in each dialect
- * of the format.
+ * Returns one function for each pair of repeated text and suffix. Each builds its line with this prefix, then
+ * runs format detection and the dialects' parsers on it.
  */
 function worstCaseReaders(format: LogFormat, prefix: string, ends: readonly string[]): LineReader[] {
   const { seeds, suffixes, otherDialectSuffixes = suffixes } = inputsOf(format);
@@ -255,7 +254,7 @@ function worstCaseReaders(format: LogFormat, prefix: string, ends: readonly stri
   );
 }
 
-describe('quadratic time', () => {
+describe('quadratic time in deliberately slow code', () => {
   it('is detected in regular expressions', () => {
     const work = (): void => {
       /a+b/.exec('a');

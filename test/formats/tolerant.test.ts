@@ -24,7 +24,7 @@ async function causesIn(text: string, name = 'paste.txt'): Promise<string[]> {
   return [...incidents, ...problems].map(({ cause }) => cause.id);
 }
 
-describe('a paste', () => {
+describe('a pasted log excerpt', () => {
   for (const name of Object.keys(DAMAGES) as DamageName[])
     it(`is diagnosed with ${name}`, async () =>
       assert.deepEqual(await causesIn(applyDamage(DISK_FULL, name)), ['disk/full']));
@@ -44,14 +44,14 @@ describe('a paste', () => {
     );
   });
 
-  it('may have the class and the thread after the message, among the lines of a sidecar', async () => {
+  it("is diagnosed if class and thread follow the message, and another program's lines are mixed in", async () => {
     const sidecar = '2026.03.02 10:01:00 LOG5[1]: Connection closed\n'.repeat(5);
     const line =
       '2026-03-02 10:01:01,000 WARN fsync-ing the write ahead log in SyncThread:2 took 4000ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide (org.apache.zookeeper.server.persistence.FileTxnLog) [SyncThread:2]\n';
     assert.deepEqual(await causesIn(sidecar + line), ['disk/slow-fsync']);
   });
 
-  it('is diagnosed without showing a made-up time or text', async () => {
+  it('is diagnosed from a bare stack trace, without showing the placeholder timestamp or header', async () => {
     const trace = DISK_FULL.slice(DISK_FULL.indexOf('\n') + 1);
     const answer = await diagnose({ 'paste.txt': trace });
     assert.deepEqual(
@@ -67,7 +67,7 @@ describe('a paste', () => {
     assert.equal(answer.span, undefined);
   });
 
-  it('gives no all-clear if it covers only a moment', async () => {
+  it('does not get "No incident found" if it covers only a few seconds', async () => {
     const { notes } = await diagnose({
       'paste.log': serverLog(
         1,
@@ -79,7 +79,7 @@ describe('a paste', () => {
   });
 });
 
-describe('a hover in a paste', () => {
+describe('a hover in a pasted log excerpt', () => {
   /** Returns the kind of the token at `target`, or the title of its explanation. */
   function hoverOn(target: string, text: string): string | undefined {
     const lines = text.split('\n');

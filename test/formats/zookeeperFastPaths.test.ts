@@ -128,7 +128,7 @@ describe('the quick check for ids in a message', () => {
   });
 });
 
-describe('the ends of placeholders', () => {
+describe('parsing a placeholder value in a message', () => {
   const finders: [string, FindEnd, RegExp][] = [
     ['digits', endOfDigits, /\d{1,19}/y],
     ['integer', endOfInteger, /-?\d{1,19}/y],
@@ -225,7 +225,7 @@ describe('a list of fields', () => {
     }
   });
 
-  it('holds more names than any log has', () => {
+  it('still works after 12,000 different field names', () => {
     for (let round = 0; round < 12_000; round++) {
       const list = new FieldList();
       list.add(`name${round}`, round);

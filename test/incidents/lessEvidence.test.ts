@@ -15,7 +15,7 @@ function randomFrom(seed: number): Random {
   return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
 }
 
-/** Changes the records of each server log. */
+/** Returns the files with `change` applied to the list of records of each server log. */
 const withRecords = (files: Files, change: (records: string[]) => string[]): Files =>
   Object.fromEntries(
     Object.entries(files).map(([path, text]) => [
@@ -38,13 +38,13 @@ const MUTATIONS: Readonly<Record<string, (files: Files, random: Random) => Files
     withRecords(files, (records) => records.filter((record) => /^.{0,50}\b(?:WARN|ERROR)\b/.test(record))),
 };
 
-/** Ids that say what happened, but not why. */
+/** Cause ids that name only a symptom, such as a failed start, and so contradict no real cause. */
 const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed))/;
 
 const provenCause = ({ cause: { id, certainty } }: Incident): string | undefined =>
   certainty === 'proven' && !SYMPTOM_IDS.test(id) ? id : undefined;
 
-/** Lists the statements of `reduced` that `complete` contradicts. */
+/** Lists the proven causes and "No incident found" periods in `reduced` that `complete` contradicts. */
 function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): string[] {
   const changed = reduced.incidents.flatMap((incident) => {
     const id = provenCause(incident);
@@ -63,7 +63,7 @@ function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): st
   const [from = NaN, to = NaN] = (allClear?.match(/\d{4}-\S+ \S+ (?:UTC|[+-]\d\d:\d\d)/g) ?? []).map(
     Date.parse,
   );
-  // A server notices an outage only after a timeout, and a cut log may end before that.
+  // A server notices an outage only after a timeout, and a truncated log may end before that.
   const hidden = complete.incidents
     .flatMap(({ outages }) => outages)
     .filter((outage) => outage.from >= from && outage.to <= to)

@@ -26,7 +26,7 @@ const joins = (second: number): string =>
     line(second, 'QuorumPeer', 'FOLLOWING') + line(second, 'Learner', 'Learner received UPTODATE message')
   ).replaceAll('WARN', 'INFO');
 
-it('an incident after thousands of routine warnings has its cause and its sessions', async () => {
+it('an incident after thousands of routine warnings keeps its cause and its count of expired sessions', async () => {
   const everyday = Array.from(
     { length: MINUTES },
     (_, minute) => paused(60 * minute + 5, 1_100) + expired(60 * minute + 9),
@@ -48,7 +48,7 @@ it('an incident after thousands of routine warnings has its cause and its sessio
   assert.match(notes.join('\n'), /thousands of times\..* to 2023-10-01 16:40/);
 });
 
-it('an incident before thousands of routine warnings has its cause and its sessions', async () => {
+it('an incident before thousands of routine warnings keeps its cause and its count of expired sessions', async () => {
   const incident = [
     paused(600, 14_000),
     line(600, 'Follower', 'Exception when following the leader'),
@@ -95,7 +95,7 @@ it('repeated warnings are sampled from the newest log, not from a compressed old
   );
 });
 
-it('a large log without the lines of its rejoins shows each dropout, not one outage to its end', async () => {
+it('a large log that never shows the server rejoining yields one incident per dropout, not one long outage', async () => {
   const routine = (from: number): string =>
     Array.from({ length: 15_000 }, (_, index) =>
       line(

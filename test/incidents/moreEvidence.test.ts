@@ -7,7 +7,7 @@ import type { Files } from '../support/diagnosis.ts';
 import { filesOfRun, isServerLog, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 
 /**
- * The number of points, evenly spread, at which each recording is cut. Raise it to search for more failures.
+ * The number of evenly spread points at which each recording is truncated. Set CUTS to try more.
  */
 const CUTS = Number(process.env['CUTS'] ?? 4);
 
@@ -18,7 +18,7 @@ interface TimedRecord {
   readonly at: number;
 }
 
-/** The records of each server log in true time: servers may log in different time zones. */
+/** Splits each server log into records with epoch times, since servers may log in different time zones. */
 async function recordsByPath(files: Files): Promise<Map<string, TimedRecord[]>> {
   const dated = await (await snapshotOf(files)).datedLogs();
   const logs = Object.entries(files).filter(([path]) => isServerLog(path));
@@ -35,7 +35,7 @@ async function recordsByPath(files: Files): Promise<Map<string, TimedRecord[]>> 
   );
 }
 
-/** The files as they were at several moments, and then complete. */
+/** Returns copies of the files with the server logs truncated at ever later times, then the originals. */
 async function cutsOf(files: Files): Promise<Files[]> {
   const logs = await recordsByPath(files);
   const times = [...logs.values()]
@@ -53,7 +53,7 @@ async function cutsOf(files: Files): Promise<Files[]> {
   return [...cuts, files];
 }
 
-/** Ids that say what happened, but not why. */
+/** Cause ids that name only a symptom, such as a crash, and so may be replaced by a real cause. */
 const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed|crashed))/;
 
 const causesOf = ({ incidents: found, problems }: IncidentsAnswer) => [

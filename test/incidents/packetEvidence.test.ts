@@ -9,7 +9,7 @@ import { runCli } from '../support/terminal.ts';
 
 const RECORDED = join(import.meta.dirname, '../fixtures/cutAndFrozen');
 
-/** Who was at fault in each incident, why, and for how many seconds. */
+/** Formats each incident as the myid at fault, the kind of cause and the seconds, such as `1 network 17`. */
 async function causesIn(cwd: string, ...paths: readonly string[]): Promise<string[]> {
   const { incidents } = JSON.parse(
     (await runCli(['incidents', '--json', ...paths], { cwd })).out,
@@ -45,7 +45,7 @@ it('the sample incident is explained by its GC pause, its packets and its transa
   assert.match(session.out, /version-2\/log\.100000001:118/);
 });
 
-it('an answer that is refreshed in an editor names no server twice', async () => {
+it('refreshing the server details of a complete correlation changes nothing', async () => {
   const folder = new LogFolder({});
   cpSync(join(import.meta.dirname, '../../samples/recorded/incident'), folder.path, { recursive: true });
   const client = await connectClient({ folders: [folder] });

@@ -1,7 +1,8 @@
 import { checkPartialLogs } from '../support/partialLogs.ts';
 
-// The faults of a recorded 3.4 ensemble. Each row has the fault, its start (mm:ss), the servers at fault, the
-// seconds until recovery, and the start of the expected description.
+// Checks the diagnosis of faults in a recorded ZooKeeper 3.4 ensemble when parts of the logs are missing.
+// Each row has the fault, its start (mm:ss), the servers at fault, the seconds until recovery, and the start
+// of the description expected from complete logs.
 checkPartialLogs('3.4', [
   ['followers of 3.4 are frozen', '45:56', [2, 4], 20, 'Servers 2 and 4 probably paused or froze'],
   ['a frozen leader of 3.4 is killed', '46:59', [5], 30, 'Server 5 (leader) probably stopped responding for'],

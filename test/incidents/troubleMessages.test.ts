@@ -6,7 +6,7 @@ import { readOnce } from '../../server/src/files/passResults.ts';
 import { rowsOf } from '../../server/src/passes/messageTable.ts';
 import { datedLogOf } from '../support/datedLog.ts';
 
-/** Checks the trouble messages of a log, formatted as `second: kind (server, duration, count)`. */
+/** Checks what `findTroubles` finds in a log, formatted as `second: category (server, duration, count)`. */
 async function checkTroubles(log: string, expected: string): Promise<void> {
   const dated = await datedLogOf(log.trimStart());
   const { table } = await readOnce(dated.log, 'scanLog');
@@ -20,7 +20,7 @@ async function checkTroubles(log: string, expected: string): Promise<void> {
   assert.equal(`\n${rows.join('')}`, expected);
 }
 
-describe('signs of trouble in a log', () => {
+describe('the timeouts, disconnects and stalls found in a log', () => {
   it('name the learner that the leader dropped, by its thread or by the following line', () =>
     checkTroubles(
       `
@@ -36,7 +36,7 @@ java.net.SocketTimeoutException: Read timed out
 `,
     ));
 
-  it('distinguish a repeated record from one that only begins the same way', () =>
+  it('distinguish records that have the same first line by their exception', () =>
     checkTroubles(
       `
 2026-12-18 09:20:01,000 [myid:2] - WARN  [QuorumPeer:Follower@130] - Exception when following the leader

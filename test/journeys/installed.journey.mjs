@@ -32,7 +32,7 @@ export default async (open) => {
     assert.match(hover, /06:17:48\.213 UTC/);
     await workbench.press('Escape');
     await workbench.press('Control+Alt+k');
-    // The pick may open before the incidents are known.
+    // The quick pick may open before the incidents are known.
     await eventually(
       workbench.pickItems,
       ([first]) => first.label.includes('Full GC 12.9 s · server 8'),
@@ -47,7 +47,7 @@ export default async (open) => {
   }
 };
 
-/** Checks that the empty view offers the packaged sample. */
+/** Checks that the empty Incidents view offers the packaged sample, and that the sample opens. */
 async function checkSampleOpens(workbench) {
   await workbench.runCommand('Focus on Incidents View');
   const { page } = workbench;

@@ -12,7 +12,8 @@ export default async (open) => {
   const { page } = workbench;
   await workbench.waitForLanguageMode('ZooKeeper Log');
 
-  // The status bar shows the zone. Its tooltip follows the cursor, and knows the server once the logs have been read.
+  // The status bar shows the time zone. Its tooltip describes the line at the cursor, and names the server
+  // once the logs have been read.
   const atCursor = () => page.locator('.statusbar-item[id$="clockAtCursor"]').getAttribute('aria-label');
   const status = await eventually(atCursor, (text) => /9 · .*leader/.test(text), 'the node at the cursor');
   assert.match(status, /\+08:00 from GC log[^]*previous log entry: \d+\.\d{3} s/);
@@ -21,7 +22,7 @@ export default async (open) => {
   await eventually(atCursor, (text) => /9 · .*leader/.test(text) && text !== status, 'another distance');
   await workbench.goToLine(timeout.line);
 
-  // A badge is drawn after the name.
+  // VS Code draws the myid badge as an `::after` element of the tab's label.
   const badge = () =>
     page
       .locator('.tab.active .monaco-icon-label')
@@ -31,7 +32,7 @@ export default async (open) => {
 
   const labels = async () => (await workbench.tree('Nodes')).map((row) => row.label);
   await eventually(labels, (rows) => rows.includes('Leaders'), 'the Nodes view');
-  // Gives the nodes the height of the view above them.
+  // Collapse the Incidents view to make room for the Nodes view.
   await page.locator('.pane-header[aria-label="Incidents Section"]').click();
   await eventually(labels, (rows) => rows.includes('9 · 10.20.0.143 · leader'), 'the nodes');
   await assertEventually(async () => {
@@ -53,7 +54,7 @@ export default async (open) => {
   await waitForAnimations(workbench);
   await workbench.screenshot('nodes');
 
-  // Collapses the leaders, so that the row below comes into view.
+  // Collapse the Leaders row, so that the row below comes into view.
   await workbench.clickTreeRow('Nodes', 'Leaders');
   await workbench.clickTreeRow('Nodes', '14:17:51 follower');
   await eventually(atCursor, (text) => /8 · .*follower/.test(text), 'the node of the other log');
@@ -88,7 +89,7 @@ export default async (open) => {
   await workbench.press('Control+Alt+k');
   const rows = await eventually(
     workbench.pickItems,
-    // Two servers call themselves 9: the folder distinguishes them.
+    // Two servers have myid 9, so the label includes the folder.
     (items) => items.some(({ label }) => label.includes('server 9 (zk-9-node-143)')),
     'the nodes in the pick',
   );
@@ -102,7 +103,10 @@ export default async (open) => {
   await workbench.screenshot('nodes-beside-correlated-logs');
 };
 
-/** Writes a server with a duplicate id in a folder with a hostile name, and two logs of unknown servers. */
+/**
+ * Writes a log with a duplicate myid, and two logs of unknown servers. The first one's folder name has icon
+ * and Markdown syntax, which must be shown literally.
+ */
 function writeExtraLogs(folder) {
   const write = (file, text) => {
     fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });

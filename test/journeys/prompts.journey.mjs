@@ -41,7 +41,7 @@ export default async (open) => {
     await eventually(title, (text) => text === 'Clock of zk-1/zookeeper.log', 'the clock of a large log');
     await workbench.press('Escape');
 
-    // No setting changes a zone that is written in the log.
+    // This log's timestamps include a UTC offset, so no time zones are offered.
     await workbench.openFile('zk-1/gc.log');
     await workbench.runCommand('Set the Clock of This Log…');
     await eventually(title, (text) => text === 'Clock of zk-1/gc.log', 'the clock of a GC log');

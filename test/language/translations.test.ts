@@ -58,7 +58,7 @@ describe('the Chinese texts', () => {
 });
 
 describe('in Chinese', () => {
-  it('every layout in the fixtures has a name', async () => {
+  it('every log layout in the fixtures has a translated name', async () => {
     const fixtures = join(ROOT, 'test/fixtures');
     const names = readdirSync(fixtures, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())

@@ -156,7 +156,7 @@ describe('the time zone of this machine', () => {
     'Etc/UTC': 'UTC',
     // On UTC since 1968, so it cannot be distinguished from UTC.
     'Atlantic/Reykjavik': 'UTC',
-    // On UTC in winter, and once throughout the year.
+    // These differ from UTC, although London matches it in winter and Casablanca used to match it all year.
     'Europe/London': 'Europe/London',
     'Africa/Casablanca': 'Africa/Casablanca',
     'Asia/Shanghai': 'Asia/Shanghai',

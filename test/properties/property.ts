@@ -16,7 +16,7 @@ export interface CheckResult {
   readonly inputs: number;
   /** The seed, the shrunk input and the error, if the property did not hold. */
   readonly failure: string | undefined;
-  /** An input that took seconds of CPU time. */
+  /** The last input that took at least {@link SLOW_MS} of CPU time, if any. */
   readonly slow: { readonly ms: number; readonly input: unknown } | undefined;
 }
 

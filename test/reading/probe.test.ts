@@ -10,7 +10,7 @@ import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import { oneOf, seeded, randomInt } from '../log/random.ts';
 import { dialect, generateLog, sourceOf, type LogOptions } from './generatedLog.ts';
 
-/** Summarises a result without line numbers, which a probe does not know. */
+/** Summarises a result without line numbers, since a probe bisects the file and never counts its lines. */
 const summarise = ({ before, after, nearest, hits, more }: Neighbourhood) => ({
   before,
   after,
@@ -36,7 +36,7 @@ const logs: Record<string, ProbeCase> = {
     lastLineEnd: false,
   },
   'that begins within a long stack trace': { seed: 45, records: 9_000, disorder: 1_000, orphans: 3_000 },
-  // Each query for this timestamp reads the whole log, and they hardly differ.
+  // All records have one timestamp. Queries for it read the whole log and hardly differ, so fewer are run.
   'of a single moment': { seed: 46, records: 9_000, frozen: true, questions: 25 },
   'of one record': { seed: 47, records: 1 },
 };
@@ -98,7 +98,7 @@ for (const [name, header] of Object.entries(LAYOUTS)) {
   });
 }
 
-describe('a probe', () => {
+describe('probing a log for a time by bisection', () => {
   it('reads little of a file, and hardly more of one four times as large', async () => {
     const bytesRead = async (records: number): Promise<number> => {
       const log = generateLog({ seed: 48, records });
@@ -143,7 +143,7 @@ describe('a probe', () => {
     assert.ok(again < first - 4 && beside < first - 3, `${first} reads, again ${again}, beside ${beside}`);
   });
 
-  it('declines a file that it cannot handle', async () => {
+  it('returns undefined for huge lines, a file without records, or a format that is not in time order', async () => {
     const long = `2023-10-24 10:32:31,666 - INFO  [a:B@1] - ${'x'.repeat(9 << 20)}\n`;
     const around = { from: 0, to: 1 };
     assert.equal(await probe(sourceOf(Buffer.from(long.repeat(2))), dialect, around), undefined);

@@ -4,7 +4,7 @@ import { ensemble, type Files } from './diagnosis.ts';
 export const FIRST_SESSION = '0x100007a1b2c0001';
 export const SECOND_SESSION = '0x200007a1b3d0001';
 
-/** Three servers in UTC that create these sessions. `lines` are what each logs between the two. */
+/** Returns the UTC logs of three servers that commit both sessions, with each myid's `lines` in between. */
 export const serversWithSessions = (
   lines: { readonly [Id in 1 | 2 | 3]?: readonly string[] } = {},
 ): Files => {
@@ -21,8 +21,8 @@ export const serversWithSessions = (
 };
 
 /**
- * Returns a function that writes lines such as `10:00:05.120 text` in the given layout. Other lines are left
- * unchanged.
+ * Returns a function that converts shorthand such as `10:00:05.120 text` to log lines in the given layout.
+ * Lines without a time, such as a stack trace, are left unchanged.
  */
 export const logWriter =
   (layout: (time: string, fraction: string, text: string) => string) =>
@@ -53,7 +53,7 @@ ${time}.000 Opening socket connection to server zk1/10.0.0.1:2181.
 ${time}.000 Socket connection established, initiating session, client: /10.0.5.5:40100, server: zk1/10.0.0.1:2181
 ${time}.040 Session establishment complete on server zk1/10.0.0.1:2181, session id = ${id}, negotiated timeout = 6000`;
 
-/** A GC log with a pause of 20 s that ends at a whole second. */
+/** Returns a GC log with a 20 s Full GC that ends at `time` (`hh:mm:ss`), followed by a short pause. */
 export const gcLogUntil = (time: string, offset = '+0000'): string =>
   `[2026-03-02T${time}.000${offset}][90.000s][info][gc] GC(3) Pause Full (Allocation Failure) 900M->800M(1000M) 20000.000ms
 [2026-03-02T${time}.900${offset}][90.900s][info][gc] GC(4) Pause Young (Allocation Failure) 900M->800M(1000M) 3.000ms

@@ -8,7 +8,7 @@ import path from 'node:path';
 const needBuild = ['unit', 'vscode', 'journeys', 'more-journeys', 'corpus'];
 
 /**
- * Builds, then runs the other stages side by side, as many at a time as there are cores.
+ * Builds if necessary, then runs the other test stages in parallel, one per core.
  * @param {{ stages: string[], files?: Record<string, string[]>, latest: boolean, quick: boolean }} run
  * @returns {Promise<number>} the exit code
  */

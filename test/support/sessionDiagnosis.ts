@@ -26,7 +26,7 @@ interface Expected {
   readonly fix?: RegExp;
 }
 
-/** Checks that the rule `id` gives the cause of a disruption. */
+/** Checks that the session has a disconnect or expiry whose cause is the rule `id`, described as expected. */
 export async function checkDiagnosisOfSession(id: string, files: Files, expected: Expected): Promise<void> {
   const { disruptions = [] } = await explainSession(files);
   const disruption = disruptions.find(({ cause }) => cause.id === id);

@@ -14,7 +14,7 @@ export const double = (value: number): Wire => ({ double: value });
 export const text = (value: string): Wire => ({ bytes: value });
 export const nested = (message: Message): Wire => ({ bytes: encode(message) });
 
-/** The bytes of a message, fields in the order given. */
+/** Encodes a protobuf message, with its fields in the given order. */
 export function encode(message: Message): Uint8Array {
   const writer = new BinaryWriter();
   for (const [field, value] of message) {
@@ -30,7 +30,7 @@ export function encode(message: Message): Uint8Array {
 
 const KINDS = { tcp: 1, nic: 2, net: 3 } as const;
 
-/** The body of a data file's record: a Metric of one kind and second, with fields 3 and up. */
+/** Encodes a record body: tcpmon's `Metric` message. Fields 1 (time) and 2 (type) precede `fields`. */
 export const metric = (kind: keyof typeof KINDS, second: number, fields: Message): Uint8Array =>
   encode([[KINDS[kind], nested([[1, varint(second)], [2, varint(KINDS[kind] - 1)], ...fields])]]);
 
@@ -44,7 +44,7 @@ export function frame(body: Uint8Array, length = body.length): Uint8Array {
   return bytes;
 }
 
-/** A socket as the daemon stores it on a busy host. `round` varies its counters. */
+/** Returns the protobuf fields that tcpmon stores for a busy socket. `round` varies its counters. */
 export function socket(local: string, peer: string, round: number, more: Message = []): Message {
   return [
     [3, varint(0)],
@@ -128,7 +128,7 @@ export const interfaces = (second: number, names: readonly string[], dropped = 0
     ]),
   );
 
-/** The body of a net record: counters by number. */
+/** The body of a net record. `values` has the host's counters by protobuf field number. */
 export const counters = (second: number, values: Readonly<Record<number, number | bigint>>): Uint8Array =>
   metric(
     'net',
@@ -136,7 +136,7 @@ export const counters = (second: number, values: Readonly<Record<number, number 
     Object.entries(values).map(([number, value]) => [Number(number), varint(value)]),
   );
 
-/** The three records of one second on a small host. */
+/** The tcp, nic and net records of one second, on a host with `count` sockets. */
 export const recordsOfSecond = (second: number, count = 2): Uint8Array[] => [
   frame(sockets(second, count)),
   frame(interfaces(second, ['lo', 'port-mgt'], second % 3)),

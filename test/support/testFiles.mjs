@@ -31,7 +31,7 @@ export function unitTestFiles({ quick = false } = {}) {
 }
 
 /**
- * Finds the test files whose path contains one of the texts, grouped by stage.
+ * Finds the test files whose path contains one of the strings, grouped by stage. Throws if one has no match.
  * @param {readonly string[]} texts
  * @returns {Record<string, string[]>}
  */

@@ -7,17 +7,17 @@ import { LogFolder } from '../support/logFolder.ts';
 import { dataFile } from '../support/tcpmonData.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
 
-/** 30 sockets of 54 lines, 2 interfaces of 9, a host of 216. */
+/** The decoded text has 54 lines per socket, 9 per interface and 216 for the host. */
 const LINES_PER_SECOND = 30 * 54 + 2 * 9 + 216;
 const FIRST_SECOND = 1_698_114_690;
 
-describe('logLens.records of raw data', () => {
+describe('the records that logLens.records returns for a tcpmon data file', () => {
   const folder = new LogFolder();
   writeFileSync(folder.at('tcpmon-dataf-1.zst'), zstdFrame(dataFile(FIRST_SECOND, 20, 30)));
   const uri = folder.uri('tcpmon-dataf-1.zst');
   const workspace = new Workspace({ unsaved: () => undefined });
 
-  it('are one per socket, interface and host in each second, starting at any line', async () => {
+  it('are one per socket, interface and host in each second, also from the middle of the file', async () => {
     const fromLine = 7 * LINES_PER_SECOND;
     const { records, next } = await readRecords(await workspace.snapshot(uri), {
       uri,
@@ -36,7 +36,7 @@ describe('logLens.records of raw data', () => {
     );
   });
 
-  it('continue after a limit without a gap', async () => {
+  it('can be read page by page, without gaps or duplicates', async () => {
     const lines: number[] = [];
     let from: number | undefined = 0;
     while (from !== undefined) {

@@ -48,7 +48,7 @@ describe('log-lens clocks', { concurrency: 2 }, () => {
       }
   });
 
-  it('finds no changed clock if a server joins twice at the same zxid', async () => {
+  it('reports no clock change or drift if a server joins twice at the same zxid', async () => {
     const { out, err } = await runCli(['clocks', join(import.meta.dirname, '../fixtures/failedStarts')]);
     assert.doesNotMatch(out + err, /was changed|drifted/);
     assert.equal(out.match(/clock +in sync within \d+ ms/g)?.length, 2);

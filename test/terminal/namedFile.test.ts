@@ -12,7 +12,7 @@ java.net.SocketTimeoutException: Read timed out
 ${minute}:01 INFO QuorumPeer: LOOKING
 ${follows(`${minute}:03`)}`;
 
-describe('a log that is named on its own', () => {
+describe('a single log file given on the command line', () => {
   const folder = new LogFolder({
     'logs/zookeeper.log.1': serverLog(4, starts('10:00:00'), follows('10:00:02'), dropsOut('10:01')),
     'logs/zookeeper.log': serverLog(4, follows('10:20:00'), dropsOut('10:21'), runs('10:25:00')).replaceAll(
@@ -38,13 +38,13 @@ describe('a log that is named on its own', () => {
     assert.match(err, /Other logs beside the named files were not analysed: 3\. Name the folder/);
   });
 
-  it('is the only one in its report', async () => {
+  it('is the only log in its report', async () => {
     const report = new LogFolder().at('report.md');
     await runCli(['report', 'logs/zookeeper.log', '--output', report], { cwd });
     assert.doesNotMatch(readFileSync(report, 'utf8'), /zookeeper\.log\.1|status\.txt/);
   });
 
-  it('is diagnosed with the others if its folder is named', async () => {
+  it('is diagnosed with the other logs if its folder is given instead', async () => {
     const { out, err } = await runCli(['incidents', 'logs', '--json'], { cwd });
     assert.ok((JSON.parse(out) as IncidentsAnswer).incidents.length > 1);
     assert.doesNotMatch(err, /not analysed/);

@@ -44,7 +44,7 @@ async function unprivileged<Result>(run: () => Promise<Result>): Promise<Result>
 
 const NOBODY = 65_534;
 
-describe('an unread file', () => {
+describe('a file that could not be read', () => {
   for (const commandLine of [
     ['nodes'],
     ['sessions'],
@@ -71,7 +71,7 @@ describe('an unread file', () => {
     });
   }
 
-  it('is reported if it was named, whatever it looks like', async () => {
+  it('is reported if it was given as an argument, even if it does not look like a log', async () => {
     for (const command of ['nodes', 'sessions', 'clocks']) {
       const { out, err } = await runCli([command, 'node4/notes.txt'], { cwd: folder.path });
       assert.match(err, /^log-lens: node4\/notes\.txt: not read: the file is not a [^\n]+\n$/);

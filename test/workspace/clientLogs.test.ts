@@ -210,7 +210,7 @@ describe('client log lines', () => {
       'none: established',
     ]);
     const { sessions } = await clientIn({ ...serversWithSessions(), 'worker/app.log': log });
-    // Server 2 created the second session, not server 3.
+    // The second session is not matched: server 2 created it, but this client connected to server 3.
     assert.deepEqual(
       sessions.map(({ id }) => id),
       [BigInt(FIRST_SESSION), undefined],
@@ -242,7 +242,7 @@ describe("a client's clock", () => {
     'app/app.log': kafkaLog(javaConnects('15:31:07')),
   };
 
-  it('gets its time zone and offset from a shared session, and so does its GC log', async () => {
+  it('gets its time zone and offset from a session that the servers logged too, and so does its GC log', async () => {
     const { snapshot, clients } = await open({
       ...filesWithClientAhead,
       'app/gc.log': gcLogUntil('15:32:07', '+0530'),
@@ -259,7 +259,7 @@ describe("a client's clock", () => {
     assert.match(clock.error?.notes[0] ?? '', /^The clock of app is 7.* ahead of the servers \(corrected\)/);
   });
 
-  it('keeps its offset if corrections are turned off', async () => {
+  it('gets a time zone but no offset if clock corrections are turned off', async () => {
     const { clock, isAligned } = await clientIn(filesWithClientAhead, { ...SETTINGS, correctsClocks: false });
     assert.deepEqual([clock.zone.name, clock.offsetMs, isAligned], ['+05:30', 0, false]);
     assert.match(clock.zone.reason, new RegExp(`creation of session ${FIRST_SESSION}`));
@@ -276,7 +276,7 @@ describe("a client's clock", () => {
       assert.equal((await clientIn({ ...serversWithSessions(), 'app/app.log': log })).clock.offsetMs, 0);
   });
 
-  it('that has only whole seconds still selects the incident that began within the second of a line', async () => {
+  it('with whole-second timestamps still matches a line to an incident that began later in that second', async () => {
     const losesLeader = (time: string): string =>
       `${time} WARN Follower: Exception when following the leader\njava.io.EOFException\n${time} INFO QuorumPeer: LOOKING`;
     const folder = new LogFolder({
@@ -347,7 +347,7 @@ describe('a client application', () => {
     assert.doesNotMatch(err, /no logs found/);
   });
 
-  it('that reports its own pause is a problem only without server logs', async () => {
+  it('that logs its own pause is listed as a problem only if there are no server logs', async () => {
     const files = {
       'hbase/hbase.log': hbaseLog(
         `10:01:20 ${timeoutMessage(12_000)}`,
@@ -363,7 +363,7 @@ describe('a client application', () => {
   });
 });
 
-it('ignores session 0x0, which the servers use to remove containers', () => {
+it('the transaction log parser ignores session 0x0, under which servers remove container znodes', () => {
   const line = (id: string): string =>
     `2026-03-02T10:01:00.000Z session ${id} cxid 0x0 zxid 0x100000009 delete /a`;
   assert.deepEqual(transactionSessions.parseLine(line(FIRST_SESSION)), { ids: [BigInt(FIRST_SESSION)] });

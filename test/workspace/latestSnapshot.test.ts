@@ -27,8 +27,8 @@ async function logAt(workspace: Workspace, uri: string): Promise<LogFile> {
   return log;
 }
 
-describe('an urgent answer among a thousand logs', () => {
-  it('does not wait for a scan, and sees a new log once its server is known', async () => {
+describe('quickSnapshot in a workspace with a thousand logs', () => {
+  it('returns the previous snapshot at once, and includes a new log once its server is identified', async () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     const log = await logAt(workspace, folder.uri(TARGET_LOG));
@@ -41,7 +41,7 @@ describe('an urgent answer among a thousand logs', () => {
     assert.ok(latest.ensembleIfBuilt?.memberOf(added));
   });
 
-  it('never uses an outdated state of its own log, or outdated settings', async () => {
+  it('never returns an outdated version of the requested log, or outdated settings', async () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     await (await workspace.snapshot()).ensemble();
@@ -51,7 +51,7 @@ describe('an urgent answer among a thousand logs', () => {
     assert.equal((await workspace.quickSnapshot(grown)).settings, workspace.settings);
   });
 
-  it('does not share a scan that began with earlier settings or an earlier state of its log', async () => {
+  it('does not reuse a running scan if the settings or the requested log have changed since it began', async () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     const targetLog = await logAt(workspace, folder.uri(TARGET_LOG));
@@ -81,7 +81,7 @@ describe('an urgent answer among a thousand logs', () => {
     assert.equal(later.find(grown.uri), grown);
   });
 
-  it('gets the logs in its own folder first, but identifies servers only from all logs', async (context) => {
+  it('returns the logs in the same folder if the scan stalls, but waits for all logs to identify servers', async (context) => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     const { catalogue } = workspace;
@@ -111,7 +111,7 @@ describe('an urgent answer among a thousand logs', () => {
   });
 });
 
-it('an urgent answer on a slow disk uses the servers from the previous scan', async (context) => {
+it('quickSnapshot on a slow disk uses the servers from the previous scan', async (context) => {
   const workspace = createWorkspace(new LogFolder({ [TARGET_LOG]: LINE }));
   const servers = await (await workspace.snapshot()).ensemble();
   context.mock.method(workspace.catalogue, 'find', () => new Promise(() => undefined));

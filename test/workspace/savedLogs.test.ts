@@ -49,7 +49,7 @@ describe('a log in UTF-16', () => {
     });
   }
 
-  it('is reread as it grows, without keeping a copy of each state', async () => {
+  it('is reread as it grows, without keeping earlier decoded copies in memory', async () => {
     const folder = new ArchiveFolder();
     const catalogue = new LogCatalogue();
     const uri = folder.write('zookeeper.log', utf16(`\ufeff${zookeeperLines(0, 10)}`));
@@ -62,7 +62,7 @@ describe('a log in UTF-16', () => {
 });
 
 describe('a log that was truncated while its process kept writing', () => {
-  /** Writes a text after a hole, which uses no disk space. */
+  /** Writes a sparse file: `hole` zero bytes, which use no disk space, followed by `text`. */
   function afterHole(folder: ArchiveFolder, name: string, hole: number, text: Uint8Array): string {
     const uri = folder.write(name, new Uint8Array());
     truncateSync(folder.at(name), hole);
@@ -72,7 +72,7 @@ describe('a log that was truncated while its process kept writing', () => {
     return uri;
   }
 
-  it('is read from the end of the hole, however long that is', async () => {
+  it('is read from the end of its leading zero bytes, however many there are', async () => {
     const folder = new ArchiveFolder();
     for (const hole of [1, 60_000, 65_536, 70_001, 3_000_000_000]) {
       const log = await logAt(new LogCatalogue(), afterHole(folder, `${hole}.out`, hole, Buffer.from(TEXT)));

@@ -4,7 +4,7 @@ import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { createWorkspace } from '../support/workspace.ts';
 
-describe('a snapshot', () => {
+describe('a snapshot of the workspace', () => {
   it('is reused by all requests until a file or setting changes', async () => {
     const folder = new LogFolder(incident);
     const workspace = createWorkspace(folder);

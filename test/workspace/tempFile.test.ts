@@ -19,12 +19,12 @@ const openUnder = (folder: string): string[] =>
       const path = readlinkSync(`${DESCRIPTORS}/${descriptor}`);
       return path.startsWith(folder) ? [path] : [];
     } catch {
-      // The folder of descriptors itself was open while it was listed.
+      // The descriptor that readdirSync used for the listing is already closed.
       return [];
     }
   });
 
-it('an abandoned store closes its files itself', { skip }, async () => {
+it('an UnpackedStore closes its temporary files when it is garbage-collected', { skip }, async () => {
   const folder = new ArchiveFolder();
   const warnings: Error[] = [];
   const warn = (warning: Error): void => void warnings.push(warning);

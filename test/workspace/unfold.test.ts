@@ -10,10 +10,10 @@ import { runCli } from '../support/terminal.ts';
 
 const NEW_YORK = 'America/New_York';
 const MINUTE = 60_000;
-/** When daylight saving time ended there in 2023, so that 01:00 to 02:00 occurred twice. */
+/** When daylight saving time ended in New York in 2023, so that 01:00 to 02:00 occurred twice. */
 const DST_END = Date.parse('2023-11-05T06:00:00Z');
 
-/** Formats a record in the local time of a time zone, with its true time as the message. */
+/** Formats a record in the local time of a time zone, with its UTC time as the message. */
 function line(at: number, zone = NEW_YORK, level = 'INFO'): string {
   const wallTime = new Date(at + offsetMinutes(zone, at) * MINUTE).toISOString();
   return zookeeperLine(
@@ -86,7 +86,7 @@ describe('hours that occur twice in a time zone', () => {
     assert.equal(levels.filter((level) => level === 'ERROR').length, 11, levels.join(' '));
   });
 
-  it('are reported as ambiguous if the order does not resolve them, and the first is assumed', async () => {
+  it('are reported as ambiguous if the record order does not resolve them, and the first is assumed', async () => {
     const before = Array.from({ length: 30 }, (_, index) => line(DST_END - (120 - index) * MINUTE)).join('');
     const within = Array.from({ length: 30 }, (_, index) => line(DST_END + index * MINUTE)).join('');
     const { answer } = await correlateAround(`// zookeeper: node1/zookeeper.log\n${before}${within}`, {

@@ -15,7 +15,7 @@ const SHANGHAI = { zones: [{ pattern: '*', value: '+08:00' }] };
 const serverLine = (time: string, message: string, name = 'main:QuorumPeer'): string =>
   `2023-10-24 ${time} [myid:] - INFO  [${name}@1000] - ${message}`;
 
-/** The first line of a server's run, at a time of day. */
+/** Returns the first line that a starting server logs. */
 const start = (time: string): string =>
   serverLine(time, 'Reading configuration from: /etc/zoo.cfg', 'main:QuorumPeerConfig');
 
@@ -25,10 +25,7 @@ const exitLine = (uptime: string): string =>
   `[${uptime}s][info][gc,heap,exit]  Metaspace       used 9793K, committed 9984K, reserved 1114112K`;
 const text = (...lines: string[]): string => `${lines.join('\n')}\n`;
 
-/**
- * Checks the start time that is found for each uptime-only log with its source, or the reason why there is
- * none.
- */
+/** Checks the date given to each uptime-only log's first record and its source, or why there is none. */
 async function checkDating(
   files: Record<string, string>,
   expected: Record<string, string>,
@@ -65,7 +62,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
           pause('9.500', '400.000', 3),
           exitLine('10.050'),
         ),
-        // Started 10:00:00: pauses from 4 to 5 s, from 7 to 8 s, from 9.1 to 9.5 s.
+        // The JVM started at 10:00:00. These lines surround its pauses at 4–5 s, 7–8 s and 9.1–9.5 s.
         'node8/log/zookeeper.log': text(
           start('10:00:01,000'),
           ...[
@@ -85,7 +82,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
     ));
 
-  it('follows the time zone of that log, and the offset set for the server', () =>
+  it('uses the time zone of the server log, and the offset set for the server', () =>
     checkDating(
       {
         'node8/gc.log': text(pause('5.000', '1000.000'), exitLine('10.000')),
@@ -98,7 +95,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       { ...SHANGHAI, offsets: [{ pattern: 'node8', value: 1000 }] },
     ));
 
-  it('is marked as assumed if the time zone of that log is assumed', () =>
+  it('is marked as assumed if the time zone of the server log is assumed', () =>
     checkDating(
       {
         'node8/gc.log': text(pause('5.000', '1000.000'), exitLine('10.000')),
@@ -161,7 +158,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
     ));
 
-  it('is unknown if two starts fit', () =>
+  it('is unknown if two server starts match equally well', () =>
     checkDating(
       {
         'node8/gc.log.1': text(pause('5.000', '9.000'), pause('6.000', '9.000', 2)),
@@ -177,7 +174,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
     ));
 
-  it('is unknown if the run ended before the server did', () =>
+  it('is unknown if the JVM exited long before the server log ends', () =>
     checkDating(
       {
         'node8/gc.log': text(pause('5.000', '9.000'), exitLine('20.000')),
@@ -189,7 +186,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
     ));
 
-  it('is unknown if lines were written during its pauses', () =>
+  it('is unknown if the server logged during the GC pauses', () =>
     checkDating(
       {
         'node8/gc.log': text(pause('20.000', '10000.000')),
@@ -206,7 +203,7 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
     ));
 
-  it('is unknown if nothing confirms the only start, and the log shows more runs', () =>
+  it('is unknown if nothing confirms the only logged start, and the server was also running before it', () =>
     checkDating(
       {
         'node8/gc.log': text(pause('5.000', '9.000')),
@@ -297,7 +294,7 @@ describe('the start of a JVM according to its own logs', () => {
       },
     ));
 
-  it('is not taken from a heading that is minutes older than the first line', () =>
+  it('is not taken from a "log file created" line that may be minutes older than the first GC', () =>
     checkDating(
       {
         'node8/gc.log': text(
@@ -324,7 +321,7 @@ ${start('10:05:05,000')}
 ${serverLine('10:05:24,000', 'bye')}
 `;
 
-describe('a GC log that was dated', () => {
+describe('a GC log whose uptimes were converted to dates', () => {
   it('appears in a correlation, with the source and uncertainty of its dates', () =>
     checkAround(
       TWO_RUNS,
@@ -340,7 +337,7 @@ node8/zookeeper.log before: 4 s before
       { time: '2023-10-24T10:05:09+08:00', settings: SHANGHAI, zones: true },
     ));
 
-  it('separates its runs although they repeat their uptimes', async () => {
+  it('dates each JVM run separately, although the runs have the same uptimes', async () => {
     const folder = new LogFolder({
       'node8/gc.log': TWO_RUNS.split(/\/\/.*\n/)[1]!,
       'node8/zookeeper.log': TWO_RUNS.split(/\/\/.*\n/)[2]!,

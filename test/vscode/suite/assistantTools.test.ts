@@ -9,7 +9,7 @@ describe('Tools for assistants', function () {
   before(() => openLog(logUri(timeout.file)));
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('answer an assistant in VS Code with the incidents', async () => {
+  it('are registered in VS Code, and logLens_incidents returns the incidents', async () => {
     const names = vscode.lm.tools.map(({ name }) => name).filter((name) => name.startsWith('logLens_'));
     assert.equal(names.length, 6);
     const { content } = await vscode.lm.invokeTool('logLens_incidents', {
