@@ -8,7 +8,8 @@ const LICENCE_FILE = /^(?:licen[cs]e|copying|notice)\b/i;
 /**
  * Finds the packages that contribute code to the bundles.
  * @param {import('esbuild').Metafile[]} metafiles
- * @returns {Promise<{ folder: string, name: string, version: string, license: string, homepage?: string }[]>} by name
+ * @returns {Promise<{ folder: string, name: string, version: string, license: string, homepage?: string }[]>}
+ *   sorted by name
  */
 export async function bundledPackages(metafiles) {
   const outputs = metafiles.flatMap((metafile) => Object.values(metafile.outputs));
@@ -54,7 +55,7 @@ export function billOfMaterials(packages) {
   const bundled = new Set(packages.map(({ name, version }) => `${name}@${version}`));
   const components = all.components
     .filter((component) => bundled.has(component['bom-ref']))
-    // npm treats them as development dependencies, because a bundle needs nothing installed.
+    // Bundled packages are devDependencies, but their code ships, so mark them as required.
     .map((component) => ({ ...component, scope: 'required', properties: [] }));
   if (components.length < bundled.size)
     throw new Error('npm sbom does not name every package that is bundled');
@@ -65,7 +66,7 @@ export function billOfMaterials(packages) {
       ref,
       dependsOn: dependsOn.filter((dependency) => refs.has(dependency)),
     }));
-  // npm names the project after its folder.
+  // npm names the project after its folder. Use the package name instead.
   all.metadata.component.name = all.metadata.component['bom-ref'].replace(/@[^@]+$/, '');
   return `${JSON.stringify({ ...all, components, dependencies }, null, 2)}\n`;
 }

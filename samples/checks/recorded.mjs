@@ -1,4 +1,4 @@
-/** Reads the recorded incident back, and checks that its packets, transactions and logs agree. */
+/** Checks that the packet captures, transaction log and text logs of the recorded incident agree. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,8 +1,8 @@
-/** Checks the tcpmon exports: their exact format, and what the cut connection shows. */
+/** Checks the tcpmon exports: their exact format, and the counters of the connection that is cut. */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 
-/** The number of fields and a digest of their names in order, taken from tcpmon's own schema. */
+/** For each kind of record, the number of fields and a hash of their names in order, from tcpmon's schema. */
 const KINDS = {
   tcp: { count: 53, digest: 'ad4f88bb1ee02a1e' },
   nic: { count: 9, digest: '591aede29f5ca58d' },
@@ -86,7 +86,10 @@ function checkCounters(records) {
   }
 }
 
-/** Checks one end of the cut connection: five retransmissions, a doubling timeout, and a collapsed window. */
+/**
+ * Checks one end of the cut connection: five retransmissions, a doubling timeout, and a collapsed window.
+ * `gaveUp` is the time at which this end's read timed out. Returns the records that show a retransmission.
+ */
 function checkCut(records, port, gaveUp, readTimeoutMs) {
   const connectionRecords = records.filter(({ tags }) => tags.split(',Hostname=')[0].includes(`:${port}`));
   const steps = [];
@@ -132,7 +135,10 @@ function checkCut(records, port, gaveUp, readTimeoutMs) {
   return steps;
 }
 
-/** Checks both exports against the ports and times in the ZooKeeper logs. */
+/**
+ * Checks both exports against the ports and times in the ZooKeeper logs. `ports.between` is the follower's
+ * port on the connection that is cut, and `ports.after` is its port after it rejoins.
+ */
 export function checkTcpmon(
   leader,
   follower,

@@ -72,7 +72,7 @@ export function checkJoins(follower, leader) {
   });
 }
 
-/** Checks the votes: all have the same election round, and the existing quorum votes for server 9. */
+/** Checks the votes: server 8 votes for itself in a new round, and the existing quorum votes for server 9. */
 export function checkVotes(hosts) {
   for (const host of hosts.values()) {
     for (const { message: text, instant, line } of recordsMatching(host, /^Notification: 2/)) {
@@ -96,7 +96,7 @@ export function checkVotes(hosts) {
   }
 }
 
-/** Checks that all zxids follow one rising curve, and that the leader's own never repeat. */
+/** Checks that zxids rise at a steady rate across all servers, and that each failed request has a new one. */
 export function checkZxids(hosts) {
   const zxids = [];
   for (const host of hosts.values()) {

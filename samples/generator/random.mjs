@@ -1,6 +1,6 @@
 /** A small seeded random generator, so that every run writes the same bytes. */
 
-/** Hashes a name to 32 bits (FNV-1a), so that every part of the story has its own stream. */
+/** Hashes a name to 32 bits (FNV-1a), so that each named stream has its own seed. */
 function seedOf(name) {
   let hash = 0x811c9dc5;
   for (const character of name) {
@@ -33,7 +33,7 @@ export function randomStream(name) {
     next,
     between,
     integer,
-    /** True in `share` of all cases. */
+    /** Returns true with the probability `share`. */
     happens: (share) => next() < share,
     /** A random entry of a list. */
     pick: (list) => list[Math.floor(next() * list.length)],

@@ -3,12 +3,13 @@ import path from 'node:path';
 import { filesNamed } from './files.mjs';
 
 /**
- * A fault injected into servers, or on clients if `cause` says so. `to` is set if it had a duration. `interrupts` is
- * whether it stopped service. If that is undefined, reporting an incident is optional.
+ * A fault injected into servers, or into clients if `cause` is `clients`. `to` is set if it had a duration.
+ * `interrupts` is whether it stopped service; if that is undefined, reporting an incident is optional.
+ * `isGradual` means that the incident may begin at any time during the fault, as with packet loss.
  * @typedef {{ from: number, to?: number, servers: number[], cause: string, interrupts?: boolean, isGradual?: boolean }} InjectedFault
  */
 
-/** The cause that each kind of event should be reported as. */
+/** The cause that each kind of event should be reported as. `stood-still` is a frozen process. */
 const CAUSES = [
   [/^sigstop/, 'stood-still'],
   [/^(SIGKILL|kill9)$/, 'crashed'],
@@ -74,7 +75,7 @@ function mustInterrupt(cause, durationMs, timeout) {
 }
 
 /**
- * Returns tickTime × syncLimit from a `zoo.cfg` among the files.
+ * Returns tickTime × syncLimit from a `zoo.cfg` among the files, or 10 s if none has both.
  * @param {string[]} files
  */
 function timeoutIn(files) {

@@ -70,7 +70,7 @@ export async function openPage(runFolder) {
   return context.newPage();
 }
 
-/** Runs in the page. Without a GPU, drawing one spinner or progress bar takes much of a core. */
+/** Stops spinners and progress bars, which take much of a core each without a GPU. Runs in the page. */
 function stopEndlessAnimations() {
   const { document, CSSStyleSheet } = globalThis;
   const sheet = new CSSStyleSheet();

@@ -1,4 +1,5 @@
-// One run: a healthy ensemble, a fault, the advice, and the checks.
+// Tests the advice for one fault: starts an ensemble, injects the fault, follows the advice of log-lens, and
+// checks that the ensemble recovers.
 import { join } from 'node:path';
 import { checkMarkers, checkOutages, checkServing, describeCauseAfterRepair, findGaps } from './checks.mjs';
 import { diagnose, mainCause } from './diagnose.mjs';
@@ -14,8 +15,9 @@ import { Workload } from './workload.mjs';
  * @typedef {{ fault: string, cause?: string, longestGapMs?: number, causeAfterRepair?: string, failures: string[] }} Result
  */
 
+/** The number of znodes that are created before the fault, and must survive the repair. */
 const MARKERS = 50;
-/** Some causes are only named once the fault has lasted a while. */
+/** How long to wait for the expected cause. Some are reported only once the fault has lasted a while. */
 const DIAGNOSIS_SECONDS = 40;
 
 /**

@@ -11,7 +11,7 @@ const describeChanges = (text: string): string[] =>
   );
 
 describe('a change that an operator made', () => {
-  it('gets its day from the nearest output of date, in any format', () => {
+  it('gets its day from the nearest output of `date`, in any format', () => {
     const shell = `
 # Night
 \`\`\`
@@ -27,7 +27,7 @@ Mon 23 Oct 2023 11:50:00 PM UTC
     ]);
   });
 
-  it('is dated the next day if it follows the last output of date after midnight', () => {
+  it('is dated the next day if midnight has passed since the last output of `date`', () => {
     const shell = `
 \`\`\`
 admin@zk-1:~$ date
@@ -74,7 +74,7 @@ systemctl restart zookeeper
     assert.deepEqual(describeChanges(text), []);
   });
 
-  it('uses the written time zone, and that of the logs if it is ambiguous', () => {
+  it("uses its stated time zone, and the logs' zone if that is ambiguous or missing", () => {
     assert.deepEqual(
       [
         resolveOffsetMinutes('CST', 480),

@@ -4,7 +4,7 @@ import { dataPath } from './dataFolder.ts';
 
 const corpus = dataPath('corpus/ensemble-a');
 
-describe('a correlation of real logs matches a naive reading', () => {
-  it('in the logs of five servers with 80 incidents', () =>
+describe('a correlation matches a brute-force search of the logs', () => {
+  it('at 80 lines of a real five-server ensemble', () =>
     checkFolder(corpus, 'node2/log/zookeeper.log', 80, () => 8));
 });

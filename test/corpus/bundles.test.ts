@@ -7,7 +7,7 @@ import { dataPath } from './dataFolder.ts';
 
 const REAL = dataPath('corpus/ensemble-a/zookeeper-log-zk-bj-08.tar.gz');
 
-describe('a real collected archive', () => {
+describe('a real archive of files collected from a server', () => {
   it('gives its logs, its transaction log and its snapshot', async () => {
     const catalogue = new LogCatalogue();
     const uri = `file://${REAL}`;

@@ -2,4 +2,5 @@ import { it } from 'node:test';
 import { checkClassesUnder } from '../formats/zookeeperOwnersHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
-it('finds the owner of every class in real logs', () => checkClassesUnder(dataPath('corpus')));
+it('classifies every class in real logs as server, ambiguous or other', () =>
+  checkClassesUnder(dataPath('corpus')));

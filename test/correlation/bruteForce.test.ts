@@ -4,7 +4,8 @@ import { checkFolder } from './bruteForceHelpers.ts';
 
 const samples = join(import.meta.dirname, '../../samples/incident');
 
-describe('a correlation of real logs matches a naive reading', () => {
+describe('a correlation matches a brute-force search of the logs', () => {
+  /** The UTC offset of each server's ZooKeeper log, in hours. */
   const OFFSETS: Record<string, number> = {
     'zk-2-node-96': 8,
     'zk-3-node-97': 0,

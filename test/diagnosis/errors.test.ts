@@ -80,7 +80,7 @@ describe('a process that exits by itself', () => {
   it('is not reported as a crash if the exit code is 0', () =>
     checkNoDiagnosis('ended/crashed', restarted(exit(0))));
 
-  it('ran out of memory if its crash report says so', async () => {
+  it('is reported as out of memory if the JVM crash report says so', async () => {
     const report = `#
 # A fatal error has been detected by the Java Runtime Environment:
 #
@@ -182,7 +182,7 @@ describe('an unreasonable packet length between servers', () => {
   it('of 3 MB is not a corrupt stream', () => checkNoDiagnosis('network/corrupt-stream', refused(3_000_000)));
 });
 
-describe('the wording of older versions', () => {
+describe('a message in the wording of an older ZooKeeper version', () => {
   const closes = (second: number, session: string, bytes: number): string =>
     `10:01:${second} WARN NIOServerCnxn: Exception causing close of session ${session}: Len error ${bytes}`;
 
@@ -211,7 +211,7 @@ describe('the wording of older versions', () => {
       { certainty: 'proven', words: /could not authenticate/, evidence: /authenticaiton/, fix: /require/ },
     ));
 
-  it('does not make refused clients the proven cause of a dropout', () =>
+  it('shows the open-file limit as only a possible cause of a dropout if it hit client connections', () =>
     checkDiagnosis(
       'file-limit/open-files',
       droppedOut(
@@ -234,7 +234,7 @@ describe('a failed TLS handshake with a client', () => {
     it(`with "${reason}" points to the server's key`, async () =>
       assert.match(await adviceFor(reason), /PrivateKeyEntry/));
 
-  it('with an unknown reason blames no certificate', async () =>
+  it('with an unknown reason advises checking both sides', async () =>
     assert.match(await adviceFor('Received fatal alert: internal_error'), /both sides/));
 });
 
@@ -254,13 +254,14 @@ describe('FIPS mode', () => {
   const waiting = (entity: string): Files =>
     singleLog(starts('10:00:00'), `10:00:01 WARN SecurityUtils: ${warning(entity)}`, runs('10:02:00'));
 
-  it('explains the session of a client', () =>
+  it("explains why a client's session was refused", () =>
     checkDiagnosisOfSession('auth/fips-mode', fipsClient, { ...expected, outcome: 'refused' }));
 
-  it('is a problem of that client', () =>
+  it('is reported as a problem of the refused client', () =>
     checkDiagnosis('auth/fips-mode', fipsClient, { ...expected, fix: /fips-mode=false/ }));
 
-  it('does not explain a wrong password', () => checkNoDiagnosisOfSession('auth/fips-mode', client()));
+  it('is not blamed for a SASL failure without the FIPS warning', () =>
+    checkNoDiagnosisOfSession('auth/fips-mode', client()));
 
   it('prevents a server from joining', () =>
     checkDiagnosis('auth/fips-mode', waiting('QuorumLearner'), { ...expected, servers: [1] }));

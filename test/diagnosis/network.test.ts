@@ -70,7 +70,7 @@ describe('a server and its leader that time out', () => {
     );
   });
 
-  it('lost packets in one direction if only the vote got through', async () => {
+  it('lost packets in one direction if the vote arrived but the reply did not', async () => {
     await checkDiagnosis('network/one-way', cutLink([WAITING], [request]), {
       certainty: 'likely',
       servers: [1],
@@ -114,7 +114,10 @@ describe('a capture of the quorum port', () => {
   const ack = (second: number): string => packet(second, FOLLOWER, '[.] seq 21');
   const SECONDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-  /** Adds the leader's capture, in which the follower last sends data at 10:01:00. */
+  /**
+   * Adds the leader's packet capture to the logs, and moves the logs to the capture's date. The follower last
+   * sends data at 10:01:00.
+   */
   const captured = (logs: Files, packets: readonly string[]) => ({
     ...Object.fromEntries(
       Object.entries(logs).map(([path, text]) => [path, text.replaceAll('2026-03-02', '2026-12-18')]),
@@ -126,6 +129,7 @@ describe('a capture of the quorum port', () => {
   });
   const retransmitted = [1, 1.2, 1.6, 2.4, 4, 7.2, 10].map((second) => ping(second, 20));
   const acknowledged = SECONDS.flatMap((second) => [ping(second, 20 * second), ack(second + 0.04)]);
+  /** The leader drops server 1 at 10:01:10, and server 1 notices only 4 s later. */
   const lateNotice = ensemble({
     1: [timesOut('10:01:14').replace(TIMED_OUT, 'java.io.EOFException'), follows('10:01:15')],
     3: [dropsLearner('10:01:10', 1)],
@@ -156,7 +160,7 @@ describe('a capture of the quorum port', () => {
     await checkNoDiagnosis('frozen/process', captured(running, acknowledged));
   });
 
-  it('shows an unreachable host if nothing shows that it kept running', async () => {
+  it('shows an unreachable host if no log shows that the server kept running', async () => {
     const { 'zk-1/zookeeper.log': _own, ...others } = ensemble({
       3: [dropsLearner('10:01:10', 1), vote('10:01:40', 1, 'LOOKING', 'LEADING')],
     });
@@ -182,7 +186,7 @@ describe('election connections that are reset', () => {
     'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), ...lines, runs('10:01:00')),
   });
 
-  it('point to a proxy, unless the peer received them', async () => {
+  it('point to a proxy, unless the peer logged the connection requests', async () => {
     const expected = {
       words: /by a proxy or service mesh/,
       evidence: /Connection reset/,
@@ -202,7 +206,7 @@ describe('a recording of packet loss, a frozen leader with an observer, and a ki
   const ask = async <Answer>(...args: readonly string[]): Promise<Answer> =>
     JSON.parse((await runCli([...args, RECORDING, '--json'])).out) as Answer;
 
-  it('has one cause for each', async () => {
+  it('has one incident with the right cause for each fault', async () => {
     const { incidents, problems } = await ask<IncidentsAnswer>('incidents');
     assert.deepEqual(
       incidents.map(({ cause }) => [cause.id, ...cause.servers.map(({ myid }) => myid)]),

@@ -30,7 +30,7 @@ describe('one line of a short excerpt', () => {
     await checkNoDiagnosis('disk/slow-fsync', ensemble({ 1: [FSYNC] }));
   });
 
-  it('shows a peer that refuses, unless the server then joins', async () => {
+  it('shows a peer that refuses connections, unless the server then joins', async () => {
     const expected = { certainty: 'possible', words: /server 2/, evidence: /refused/ } as const;
     await checkDiagnosis('unreachable-port/refused', paste(refused('/10.0.0.2:3888')), expected);
     await checkNoDiagnosis('unreachable-port/refused', paste(refused('/10.0.0.2:3888'), follows('10:01:02')));
@@ -133,7 +133,7 @@ Caused by: java.net.BindException: ${reason}`;
   ): string => `${time} INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg
 ${time}.100 INFO ZooKeeperServerMain: Starting server`;
 
-  it('names the extra argument of zkServer.cmd', () =>
+  it('is explained by an extra argument to zkServer.cmd', () =>
     checkDiagnosis(
       'config-mismatch/invalid',
       paste(INVALID, 'java.lang.NumberFormatException: For input string: "C:\\zk\\conf\\zoo.cfg"'),
@@ -145,7 +145,7 @@ ${time}.100 INFO ZooKeeperServerMain: Starting server`;
       },
     ));
 
-  it('finds a port in use in any language, but not one that is forbidden', async () => {
+  it('is explained by a port in use if the error is localised, but not if permission was denied', async () => {
     const expected = { certainty: 'proven', words: /port 8080/, evidence: /AdminServer/ } as const;
     await checkDiagnosis(
       'bind-address/port-in-use',
@@ -212,7 +212,7 @@ java.io.EOFException
   assert.equal((await diagnose(closedAt(656))).incidents.length, 1);
 });
 
-it('explains an expiry by the closed connection of that session only', async () => {
+it('explains a session expiry by a closed connection only if it belonged to that session', async () => {
   const notesOn = async (id: string): Promise<string> =>
     (
       await diagnose(
@@ -234,7 +234,7 @@ it('says that a server found no leader only after a long wait for votes', async 
   assert.doesNotMatch((await causeAfter(400)) ?? '', /found no leader/);
 });
 
-describe('what a script or a four-letter word printed', () => {
+describe('an error printed by a start script or a four-letter command', () => {
   const output = (line: string): Record<string, string> => ({
     'console.txt': `Using config: /conf/zoo.cfg\n${line}\n`,
   });

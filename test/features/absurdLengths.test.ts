@@ -2,7 +2,7 @@ import { describe, it } from 'node:test';
 import { checkHover } from '../support/hover.ts';
 
 describe('a GC pause with an absurd duration', () => {
-  it('shows its end as an invalid date', () =>
+  it('has a hover that shows its end as an invalid date', () =>
     checkHover(
       `
 // gc: n/gc.log

@@ -10,7 +10,10 @@ import { LogFolder } from '../support/logFolder.ts';
 const BEGIN = Date.parse('2023-10-24T10:30:00+08:00');
 const second = (after: number): number => BEGIN / 1000 + after;
 
-/** Two sockets of server 8. One was reopened, so its counter dropped. */
+/**
+ * A tcpmon export with two sockets of server 8. Each row is the second, the local port and `RetransTotal`. One
+ * socket was reopened, so its counter dropped.
+ */
 const sockets = [
   [10, 42652, 5],
   [10, 50000, 7],

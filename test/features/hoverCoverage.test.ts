@@ -77,7 +77,7 @@ function measureCoverage(folder: string): Map<string, Coverage> {
   return counts;
 }
 
-/** The minimum percentage of such tokens that have a hover, over all fixtures of a format. */
+/** The minimum percentage of `EXPLAINABLE` tokens that have a hover, over all fixtures of a format. */
 const MIN_PERCENT: Readonly<Record<string, number>> = { zookeeper: 98, gc: 95, tcpmon: 95, 'tcpmon-log': 95 };
 
 describe('hover coverage of the tokens that need an explanation', () => {

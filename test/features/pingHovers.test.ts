@@ -32,7 +32,7 @@ const pingWriteLine = (ids: readonly bigint[], time = '15:40:54,695', gap = ' ')
   );
 const SLOW_PING_LINE = line('15:40:55,163', 'Follower', 'Follower ping() takes 468');
 
-/** A GC log with pauses that end at these times. */
+/** Builds a GC log from the end time and duration of each pause. */
 const gcLog = (...pauses: readonly (readonly [end: string, ms: number])[]): string =>
   pauses
     .map(
@@ -80,18 +80,18 @@ describe('the hover on the duration of a ping', () => {
   const SESSIONS = '5 sessions, 2 share a Java hash';
   const withGc = (gc: string): Promise<string[]> => hover(LOG, 'Follower ping', { 'zk-8/gc.log': gc });
 
-  it('names the GC pause that covers it', async () => {
+  it('names the GC pause that covers the ping', async () => {
     const [title, pause] = await withGc(gcLog(EARLIER_GC, ['15:40:55.160', 460], LATER_GC));
     assert.equal(title, 'Ping took 468 ms · covered by a GC pause');
     assert.equal(pause, 'GC | Young GC (Allocation Failure) · 0.46 s · zk-8/gc.log:2');
   });
 
-  it('says how much of it a shorter pause explains', async () => {
+  it('says how much of the ping a partly overlapping pause explains', async () => {
     const [title] = await withGc(gcLog(EARLIER_GC, ['15:40:54.795', 900], LATER_GC));
     assert.equal(title, `Ping took 468 ms · only 100 ms of it in a GC pause · ${SESSIONS}`);
   });
 
-  it('counts the sessions if no pause covers it', async () => {
+  it('counts the sessions if no pause covers the ping', async () => {
     const [title] = await withGc(gcLog(EARLIER_GC, ['15:40:54.000', 900], LATER_GC));
     assert.equal(title, `Ping took 468 ms · no GC pause · ${SESSIONS}`);
   });
@@ -102,7 +102,7 @@ describe('the hover on the duration of a ping', () => {
     assert.match(pause ?? '', /cannot be ruled out/);
   });
 
-  it('finds a pause among quoted GC lines, but does not rule one out from them', async () => {
+  it('finds a pause in a GC excerpt in Markdown notes, but does not rule one out from an excerpt', async () => {
     const inNotes = async (gc: string): Promise<string | undefined> => {
       const fence = (lines: string): string => `\`\`\`\n[root@zk-8 ~]$ cat\n${lines}\`\`\`\n`;
       const editor = await openEditor({ 'notes.md': fence(SLOW_PING_LINE) + fence(gc) });
@@ -132,7 +132,7 @@ describe('the hover on the duration of a ping', () => {
     assert.equal(title, 'Ping took 468 ms · no GC data for this time · 4 sessions, none share a Java hash');
   });
 
-  it('reads the payload of a timed write from its own line', async () => {
+  it('reads the payload from the same line when the hover is on writePacket()', async () => {
     const [title] = await hover(LOG, 'writePacket');
     assert.equal(title, `Ping write took 0 ms · ${SESSIONS}`);
   });

@@ -50,7 +50,7 @@ function messages(id: bigint): string[] {
   ];
 }
 
-/** Six megabytes in which ids in every spelling straddle the boundaries of index cells. */
+/** Builds a 6 MB log in which ids in every notation straddle the id index's `CELL_BYTES` boundaries. */
 function boundaryLog(): string {
   const random = seeded(31);
   const lines = [ID, NEGATIVE].flatMap((id) => messages(id));
@@ -116,7 +116,7 @@ describe('the references to an id in a large log', () => {
     await check(longer);
   });
 
-  it('are read only from the blocks that the index names', async () => {
+  it('are found by reading only the parts of the file that the id index points to', async () => {
     const folder = new LogFolder();
     const line = zookeeperLine('10:32:31,666', 'Exception when following the leader');
     const text = [

@@ -10,7 +10,7 @@ import { LogReader } from '../../server/src/files/logReader.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { bundle } from '../support/bundles.ts';
 
-/** Reads in threads, as the language server does. */
+/** A log reader that uses worker threads, as the language server does. */
 export const threadedReader = new LogReader(bundle('indexer.js'));
 
 export async function openLog(uri: string, reader = threadedReader): Promise<LogFile> {
@@ -26,7 +26,7 @@ export const zxidTarget = (zxid: bigint): SearchTarget =>
 export const ranges = (found: Awaited<ReturnType<typeof findReferences>>): string[] =>
   found.map(({ range: { start, end } }) => `${start.line}:${start.character}-${end.character}`);
 
-/** The reference implementation: searches every line for every spelling. */
+/** The reference implementation: searches every line for every notation of the id. */
 export function plainSearch(lines: readonly string[], log: LogFile, target: SearchTarget): string[] {
   return lines.flatMap((line, number) => {
     const columns = target.spellings.flatMap((form) => {

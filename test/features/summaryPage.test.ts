@@ -9,7 +9,7 @@ import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurri
 const NOTES = { 'notes.md': notesWithCommand(2_000, 'Upgrade', 'rpm -Uvh zookeeper.rpm') };
 const RESTART = [runs(timeAt(3_000)), starts(timeAt(3_002)), follows(timeAt(3_004))];
 
-/** The headings of the summary page, with `▸` before what is collapsed. */
+/** The headings of the summary page, with `▸` before each collapsed section. */
 async function headingsFor(lines: readonly string[]): Promise<string[]> {
   const answer = await diagnose({ ...logsWith(lines, 3_600), ...NOTES });
   const layout = outputStyleFor('UTC', (uri) => uri);
@@ -20,7 +20,7 @@ async function headingsFor(lines: readonly string[]): Promise<string[]> {
 }
 
 describe('the summary page', () => {
-  it('has the changes directly below what recurs, and the evidence collapsed', async () =>
+  it("has the operator's changes directly below the recurring incidents, and the evidence collapsed", async () =>
     assert.deepEqual(await headingsFor([...[400, 1_100, 1_400].map(dropsOut), ...RESTART]), [
       'Since 2026-03-02 10:06:40',
       '▸ Evidence of incident 1',
@@ -31,7 +31,7 @@ describe('the summary page', () => {
       'What to record',
     ]));
 
-  it('has the changes after the incidents if nothing recurs', async () =>
+  it("has the operator's changes after the incidents if nothing recurs", async () =>
     assert.deepEqual(await headingsFor([dropsOut(400)]), [
       '1. 2026-03-02 10:06:40',
       '▸ Evidence',

@@ -26,8 +26,8 @@ async function printed(files: Files, ...options: string[]): Promise<string> {
   return (await runCli(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
 }
 
-describe('repeats', () => {
-  it('are folded although their cause is unknown, and --all lists each', async () => {
+describe('recurring incidents', () => {
+  it('are grouped even if their cause is unknown, and --all lists each', async () => {
     const text = await printed(dropouts);
     assert.match(
       text,
@@ -37,13 +37,13 @@ describe('repeats', () => {
     assert.equal((await printed(dropouts, '--all')).match(/^\d\. /gm)?.length, 5);
   });
 
-  it('need three incidents', async () => {
+  it('need at least three occurrences', async () => {
     const { recurrences, summary } = await diagnose(logsWith([410, 1_130].map(dropsOut), 3_600));
     assert.deepEqual(recurrences, []);
     assert.match(summary[0]?.words ?? '', /This happened twice\.$/);
   });
 
-  it('fit on a screen even beyond the limit on incidents, with the true count first', async () => {
+  it('fit on one screen and show their total count, even if there are too many to analyse', async () => {
     const lines = Array.from({ length: 3_000 }, (_, index) => dropsOut((index + 1) * 600));
     const withAdvancingDates = (text: string): string => {
       let [day, last] = [2, ''];
@@ -65,7 +65,7 @@ describe('repeats', () => {
 });
 
 describe('what the occurrences have in common', () => {
-  it('is a message that comes before them, and not one that comes all the time', async () => {
+  it('is a message that precedes them, and not one that is logged all the time', async () => {
     const scans = [...DROPOUT_TIMES, 2_000].map(
       (seconds, index) => [seconds - 2, `backup[${900 + index}]: freezing volume ${index}`] as const,
     );
@@ -155,7 +155,8 @@ describe('what the occurrences have in common', () => {
   });
 });
 
-describe('GC', () => {
+describe('GC as the cause of recurring dropouts', () => {
+  /** Builds a GC log with a 12 ms pause every 5 s up to second `until`, and a 3 s pause at `longAt`. */
   const gcLog = (until: number, longAt = -1): string =>
     Array.from({ length: until / 5 }, (_, index) => {
       const ms = index * 5 === longAt ? '3000.000' : '12.000';

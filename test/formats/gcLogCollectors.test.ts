@@ -4,8 +4,8 @@ import { detect } from '../../server/src/formats/detect.ts';
 import { headOf, sectionOf } from '../support/section.ts';
 
 /**
- * Two pauses (4 and 1310 ms) of a JVM that prints only uptimes. Each line has the second at which it was
- * written.
+ * Two pauses (4 and 1310 ms) of a JVM that prints only uptimes. Each line is paired with the uptime in seconds
+ * at which it was written.
  */
 const UNIFIED: readonly (readonly [second: number, line: string])[] = [
   [0, '[0.015s][info][gc] Using Parallel'],

@@ -94,7 +94,7 @@ const LAYOUTS: Record<string, (event: Event) => string> = {
     `2023-10-24 ${e.at} [myid:8] - ${e.level.padEnd(5)} [${e.thread}:${simpleName(e.class)}@208] - ${e.message}`,
 };
 
-/** The prefixes that collectors put on every line. */
+/** The prefixes that log collectors and other tools put on every line. */
 const PREFIXES: Record<string, (event: Event) => string> = {
   'no collector': () => '',
   'docker compose': () => 'zoo8  | ',
@@ -111,7 +111,7 @@ const PREFIXES: Record<string, (event: Event) => string> = {
   'a mail': () => '> ',
 };
 
-/** Loggers and collectors that write each record, or each line, as an object. */
+/** Loggers and collectors that write each record, or each line, as a JSON object. */
 const OBJECTS: Record<string, (event: Event) => readonly object[]> = {
   'docker, json-file': (e) =>
     linesOf(e).map((line) => ({ log: `${line}\n`, stream: 'stdout', time: `2023-10-24T${iso(e)}123456Z` })),

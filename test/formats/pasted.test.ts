@@ -12,7 +12,7 @@ java.net.SocketTimeoutException: Read timed out
 const GC = `2023-10-25T14:03:10.100+0800: 100.100: [GC (Allocation Failure) [PSYoungGen: 1000K->100K(2000K)] 5000K->4000K(9000K), 0.0100000 secs] [Times: user=0.01 sys=0.00, real=0.01 secs]
 2023-10-25T14:03:12.100+0800: 102.100: [Full GC (Ergonomics) [PSYoungGen: 100K->0K(2000K)] [ParOldGen: 4000K->3000K(7000K)] 4100K->3000K(9000K), 1.5000000 secs] [Times: user=1.50 sys=0.00, real=1.50 secs]`;
 
-/** How a line is altered by being copied and pasted. */
+/** Ways in which copying and pasting alters a line. */
 const CHANGES: Readonly<Record<string, (line: string) => string>> = {
   'no-break spaces of a web page': (line) => line.replaceAll(' ', '\u00a0'),
   'no-break spaces within runs of spaces': (line) => line.replaceAll('  ', ' \u00a0'),

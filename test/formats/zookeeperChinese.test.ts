@@ -41,7 +41,7 @@ describe('Chinese translations of ZooKeeper texts', () => {
     await checkTranslated([...names, ...others, ...auditFields].map(labelOf));
   });
 
-  it('cover the title of every exception, and its meaning on either side', async () => {
+  it('cover the title of every exception, and its meanings on the leader and on a learner', async () => {
     const all = [...EXCEPTION_MEANINGS, ...Object.values(GENERIC_EXCEPTION_MEANINGS)];
     const texts = all.flatMap(({ title, meaning, onLeader, onLearner }) => [
       title,

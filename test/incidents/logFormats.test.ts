@@ -10,13 +10,13 @@ import { runCli, shell } from '../support/terminal.ts';
 const HEADER =
   /^(?<day>\S+) (?<time>\S+),(?<ms>\d+) (?:\S+ )?- (?<level>\w+) +\[(?<thread>.*):(?<class>[\w$]+)@\d+\] - (?<message>.*)$/;
 
-/** The named parts of a line. A line of a stack trace has those of its record's first line. */
+/** The fields of a line, such as `level`. A stack trace line inherits them from its record's first line. */
 type Line = Readonly<Record<string, string>>;
 type Files = Record<string, string | Uint8Array>;
 
 /**
- * The log of a real server. After its first line come a line without a message and the given number of
- * irrelevant lines.
+ * Reads and parses a recorded server log. Inserts a line with an empty message, and `padding` irrelevant
+ * lines, after the first line.
  */
 function logOf(server: number, padding: number): Line[] {
   const path = join(import.meta.dirname, `../fixtures/incidents/quorum-lost/zk-${server}/zookeeper.log`);
@@ -46,8 +46,8 @@ function logOf(server: number, padding: number): Line[] {
 const logs = (padding = 0): Line[][] => [1, 2, 3, 4, 5].map((server) => logOf(server, padding));
 
 /**
- * Formats lines with a prefix, and the first line of each record in a layout. Both use placeholders such as
- * `{level}`.
+ * Puts `prefix` before every line, and rewrites the first line of each record in `layout`. Both use
+ * placeholders such as `{level}`.
  */
 const formatLines = (lines: readonly Line[], prefix: string, layout = '{line}'): string =>
   lines
@@ -121,6 +121,7 @@ const amazonExport = (lines: Line[]): object => ({
   searchedLogStreams: [],
 });
 
+/** The same five logs in different layouts and export formats, by test title. */
 const VARIANTS: Record<string, () => Files> = {
   'one server after the other in a file': () => ({
     'all.log': formatLines(logs(200).flat(), COMPOSE_PREFIX),
@@ -273,7 +274,7 @@ describe('the incident of five servers is the same however their logs were writt
   for (const [name, files] of Object.entries(VARIANTS))
     it(name, async () => assert.deepEqual(summaryOf(await incidentsIn(files())), expectedIncidents));
 
-  it('a short log between long ones, in a file large enough for worker threads', async () => {
+  it('with a short log between long ones, in a file large enough for worker threads', async () => {
     const lines = [4_500, 10, 4_500, 300, 4_500].flatMap((padding, index) => logOf(index + 1, padding));
     const { out } = await shell('log_lens incidents . --zone UTC --json', {
       cwd: folderOf({ 'all.log': formatLines(lines, COMPOSE_PREFIX) }),
@@ -282,7 +283,7 @@ describe('the incident of five servers is the same however their logs were writt
   });
 });
 
-it("another program in the servers' file is listed after them", async () => {
+it('a correlation lists another program after the servers whose file it shares', async () => {
   const folder = folderOf({ 'all.log': BROKER_LOG + formatLines(logs().flat(), COMPOSE_PREFIX) });
   const { out } = await runCli([
     'correlate',
@@ -301,7 +302,7 @@ it("another program in the servers' file is listed after them", async () => {
   );
 });
 
-it('servers that are piped in one after the other are distinguished', async () => {
+it('the logs of several servers on standard input are attributed to the right servers', async () => {
   const { out } = await runCli(['records', '-'], { input: formatLines(logs(200).flat(), COMPOSE_PREFIX) });
   assert.deepEqual(
     [...new Set(out.match(/(?<="node":")[^"]+/g))],
@@ -319,7 +320,7 @@ it('a GC log belongs to its server even if the first GC is long after the start'
   assert.match(out.trimEnd().split('\n').at(-1)!, /"format":"gc".*"durationMs":3881/);
 });
 
-describe('no incident is invented, and the answer says why', () => {
+describe('logs that cannot be read reliably give no incident, and the answer says why', () => {
   const cases: [string, () => Files, RegExp][] = [
     [
       'logs joined by cat',
@@ -355,7 +356,7 @@ describe('no incident is invented, and the answer says why', () => {
     });
 });
 
-it('GELF has numeric levels, and repeats the message before its exception', async () => {
+it('reads the numeric levels of GELF, and the exception that follows the message in full_message', async () => {
   const event = (level: number, message: string, below = ''): string =>
     `${JSON.stringify({
       timestamp: 1698143551.666,

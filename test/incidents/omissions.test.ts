@@ -9,7 +9,9 @@ import { diagnose, ensemble, follows, runs, serverLog, starts } from '../support
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 
-it('merges omissions with the same note, and keeps only those in the requested time', () => {
+// An omission is a note that part of the logs was not analysed. The output shows it as "Incomplete: …".
+
+it('merges omissions with the same note, and returns only those in the requested time range', () => {
   const omissions = new Omissions();
   const seconds = [1, 2, 3, 4].map((second) => ({ from: second * 1_000, to: second * 1_000 }));
   const kept = omissions.keepNewest(
@@ -49,8 +51,9 @@ it('omissions are at the top of every output, and qualify "No incident found"', 
   );
 });
 
-/** `10:00:00.000`, some ms after 10:00. */
+/** Returns the time of day `ms` after 10:00:00, such as `10:00:01.500`. */
 const timeAfter = (ms: number): string => new Date(36_000_000 + ms).toISOString().slice(11, 23);
+/** Spells a number in letters (120 is `bca`), since messages that differ only in numbers are grouped. */
 const lettersOf = (count: number): string =>
   String(count).replaceAll(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit)));
 
@@ -88,7 +91,7 @@ it('a long GC pause is found after megabytes of short ones', async () => {
   assert.equal(omissions, undefined);
 });
 
-it('all sessions that a client lost are counted, from the first on', async () => {
+it('all sessions that a client lost are counted, and the problem starts at the first', async () => {
   const lines = Array.from({ length: 80 }, (_, index) => {
     const id = `0x100007a1b2c1${index.toString(16).padStart(3, '0')}`;
     const start = 600_000 + index * 60_000;
@@ -103,7 +106,7 @@ it('all sessions that a client lost are counted, from the first on', async () =>
   assert.equal(problems[0]?.from, Date.UTC(2026, 2, 2, 10, 10, 14));
 });
 
-it('a session with many disruptions says how many, and numbers the last ones', async () => {
+it('a session with too many disruptions gives their total, and lists the last ones with their true numbers', async () => {
   const lines = Array.from({ length: 70 }, (_, index) => {
     const start = 600_000 + index * 60_000;
     return [
@@ -121,7 +124,7 @@ it('a session with many disruptions says how many, and numbers the last ones', a
   assert.deepEqual(/^\d+\. /m.exec(out)?.[0], '21. ');
 });
 
-it('oversized notes are listed as an omission, and a small log of another program is not', async () => {
+it('an oversized Markdown file is listed as an omission, and a small log of another program is not', async () => {
   const { omissions } = await diagnose({
     ...ensemble(),
     'notes.md': 'Seen again.\n'.repeat(400_000),

@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import { between, type RecordFilter, collectLogs, incidentsIn, instantOf } from '../support/partialLogs.ts';
 import { runCli } from '../support/terminal.ts';
 
-it('a server without a log is not blamed when the leader resumes or is cut off', async () => {
+it('blames the frozen or cut-off leader, not a server whose log is missing', async () => {
   for (const [run, time, leader, missing] of [
     ['second', '31:29', 5, 1],
     ['second', '31:29', 5, 4],
@@ -40,7 +40,7 @@ describe('the history of leaders', () => {
     return out.match(/Leader: server \d|No leader|No quorum/g) ?? [];
   };
 
-  it('shows a quorum while followers wait for a host that is gone', async () => {
+  it('does not report a lost quorum while followers wait for a leader that is gone', async () => {
     assert.deepEqual(await leaderHistory('16:10', '17:40'), [
       'Leader: server 5',
       'No leader',

@@ -23,7 +23,7 @@ export default async (open) => {
     const isSlice = (tab) => /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/.test(tab);
     await workbench.waitForLanguageMode('ZooKeeper Log');
 
-    // The smaller log is the first row, the larger one the second.
+    // The quick pick lists the smaller log first, and the larger one second.
     for (const [row, node] of ['zk-2', 'zk-3'].entries()) {
       const hasLine = (text) => text.includes(`${node} writes entry 119`);
       await workbench.openFile('zk-1/zookeeper.log', 120);

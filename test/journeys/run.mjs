@@ -13,12 +13,12 @@ const journeyLimitMs = 600_000;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
- * Runs test/journeys/*.journey.mjs one after another. Each exports a `name` and a default function, which gets
- * `open` from windows.mjs.
+ * Runs the end-to-end UI tests, test/journeys/*.journey.mjs, one after another. Each exports a `name` and a
+ * default function, which gets `open` from windows.mjs.
  * @param {object} [options]
  * @param {boolean} [options.latest] in the newest VS Code instead of the oldest supported one
  * @param {string[]} [options.files] only these, as paths from the project root
- * @param {string} [options.only] journeys whose file name contains it
+ * @param {string} [options.only] runs only journeys whose file name contains this text
  * @returns {Promise<import('../support/stageResult.mjs').StageResult>}
  */
 export function runJourneys(options = {}) {

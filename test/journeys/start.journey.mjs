@@ -30,7 +30,7 @@ export default async () => {
     await page.keyboard.press('Enter');
     await page.locator('.statusbar-item', { hasText: 'Correlated Logs' }).waitFor();
 
-    // The browser remembers the open editors of this port. A second start must still open the same place.
+    // The browser restores the editors last open on this port, but a restart must still show the timeout.
     const { port } = new URL(server.address);
     await server.stop();
     server = await npmStart([NO_BUILD, '--port', port]);

@@ -62,7 +62,7 @@ export async function openWindow(host, { folder, openFile, line, settings, langu
       ...input,
       ...area,
       ...workbenchParts(page, input),
-      /** For anything that has no helper yet. */
+      /** The Playwright page, for actions that have no function here. */
       page,
       folder: workspaceFolder,
 
@@ -82,7 +82,7 @@ export async function openWindow(host, { folder, openFile, line, settings, langu
       /**
        * Saves a screenshot of the window in test/artefacts/.
        * @param {string} name
-       * @returns {Promise<string>} its file
+       * @returns {Promise<string>} the image's path
        */
       async screenshot(name) {
         const file = path.join(artefacts, `${name}${latest ? '-latest' : ''}.png`);

@@ -13,7 +13,7 @@ export function seeded(seed: number): () => number {
 export const randomInt = (random: () => number, min: number, max: number): number =>
   min + Math.floor(random() * (max - min + 1));
 
-/** One of `choices`. */
+/** Returns a random element of `choices`. */
 export function oneOf<T>(random: () => number, choices: readonly T[]): T {
   return choices[Math.floor(random() * choices.length)]!;
 }

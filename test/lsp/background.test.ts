@@ -13,7 +13,7 @@ async function advance(ms: number): Promise<void> {
 let now = 0;
 
 describe('background work', () => {
-  it('starts a second after the last request, or after some seconds if requests never stop', async (t) => {
+  it('starts a second after the last request, or after 15 seconds if requests never stop', async (t) => {
     mock.timers.enable({ apis: ['setTimeout'] });
     t.mock.method(performance, 'now', () => now);
     t.after(() => mock.timers.reset());

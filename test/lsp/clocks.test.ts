@@ -25,8 +25,8 @@ const election = (): LogFolder =>
 const zones = { '*': '+08:00' };
 
 /**
- * Waits for the notification that a clock is wrong. The same notification may first announce that the servers
- * are known.
+ * Waits for a `logLens/settled` notification that reports a wrong clock. Skips earlier ones, which may report
+ * that the servers were identified.
  */
 function waitForClockNotification({
   connection,
@@ -70,7 +70,7 @@ describe('logLens.clocks', () => {
     const first = await ask();
     assert.ok([first.pivot.reason, ...first.logs.map(({ clockNote }) => clockNote)].every((note) => !note));
     assert.deepEqual(await notified, { uris: [folder.uri('node3/zookeeper.log')], clocks: true });
-    // The full measurement follows the sample.
+    // Wait for the full measurement, since the first one uses only a sample of the logs.
     await client.execute('logLens.clocks', {});
     const second = await ask();
     const [node3Log, ...others] = second.logs.sort((a) => (a.node === 'node3' ? -1 : 1));
@@ -89,7 +89,7 @@ describe('logLens.clocks', () => {
     client.dispose();
   });
 
-  it('returns skews and configured offsets, and a correlation has no note once the offset is right', async () => {
+  it('returns skews and configured offsets, and a correlation has no clock warning if the offset is right', async () => {
     const folder = election();
     const client = await connectClient({
       folders: [folder],

@@ -23,7 +23,7 @@ import { type Client, connectClient } from '../support/lspClient.ts';
 
 const LARGE_LOG = generateLog({ seed: 81, records: 70_000, disorder: 900 });
 
-/** Creates a small log with the starting line, and a large one that has not been read. */
+/** Creates a one-line log to correlate from, and a large log that has not been read. */
 function incident(): LogFolder {
   const { stamp } = LARGE_LOG.records[40_000] ?? assert.fail();
   const time = new Date(stamp).toISOString().slice(11, 23).replace('.', ',');
@@ -36,7 +36,7 @@ function incident(): LogFolder {
 const waitForLogsRead = (client: Client): Promise<{ uris: string[] }> =>
   new Promise((resolve) =>
     client.connection.onNotification('logLens/settled', (notification: { uris: string[] }) => {
-      // The notification that the servers are known has no URIs.
+      // Skip the notification that the servers were identified, which has no URIs.
       if (notification.uris.length > 0) resolve(notification);
     }),
   );
@@ -47,7 +47,7 @@ async function correlate(client: Client, folder: LogFolder, extraParams = {}): P
 }
 
 describe('a large log that was never read', () => {
-  it('answers from samples at first, and gives the same hits with line numbers once it is read', async () => {
+  it('gives provisional hits at first, and the same hits with line numbers once it is read', async () => {
     const folder = incident();
     const client = await connectClient({ folders: [folder] });
     const done = waitForLogsRead(client);
@@ -70,7 +70,7 @@ describe('a large log that was never read', () => {
     client.dispose();
   });
 
-  it('answers from samples if it is a capture, with the same packets before and after it is read', async () => {
+  it('gives the same packets before and after it is read, if it is a packet capture', async () => {
     const folder = new ArchiveFolder();
     const start = Date.UTC(2026, 11, 18);
     const times = Array.from({ length: 120_000 }, (_, at) => start + at * 40);
@@ -100,7 +100,7 @@ describe('a large log that was never read', () => {
     client.dispose();
   });
 
-  it('is read and announced once, however many answers wait for it', async () => {
+  it('causes only one notification, however many answers wait for it to be read', async () => {
     const folder = incident();
     const workspace = new Workspace({ unsaved: () => undefined });
     workspace.folders = [folder.uri('')];
@@ -148,7 +148,7 @@ describe('a large log that was never read', () => {
 });
 
 describe('the incidents of the cluster', () => {
-  it('are announced even if another request found them after the answer was sent', async () => {
+  it('cause exactly one notification, even if another request found them first', async () => {
     const folder = new LogFolder({
       'node9/zookeeper.log': zookeeperLine('10:32:31,666', 'GOODBYE', 'WARN'),
       'node8/zookeeper.log': zookeeperLine('10:32:31,700', 'GOODBYE', 'WARN'),

@@ -25,7 +25,7 @@ async function checkLines(
   options?: CaptureOptions,
 ): Promise<void> {
   const { lines } = await readCapture(captureOf(packets, options));
-  // The two addresses are padded to the same width on every line.
+  // Remove the column padding, and the part of the timestamp that all lines share.
   const compact = lines.map((line) => line.replace(/ {2,}/g, ' ').replace(/^2026-12-18T00:50:/, ''));
   assert.deepEqual(compact, expected);
 }
@@ -75,7 +75,7 @@ describe('a capture as text', () => {
     assert.equal(lines.filter((line) => line.includes('no TCP segment')).length, 3);
   });
 
-  it('joins sections of several byte orders', async () => {
+  it('joins pcapng sections with different byte orders', async () => {
     const parts = [
       captureOf(PINGS, { kind: 'pcapng' }),
       captureOf(PINGS, { kind: 'pcapng', isBigEndian: true }),
@@ -123,7 +123,7 @@ describe('a capture as text', () => {
       ],
     ));
 
-  it('decodes another quorum port from its first ping on', () =>
+  it('decodes a non-default quorum port, starting at its first ping', () =>
     checkLines(
       `
       00:50:09.000001 10.0.0.5:2182 > 10.0.0.3:43002 [P.] seq 1 COMMIT 0x1
@@ -136,7 +136,7 @@ describe('a capture as text', () => {
       ],
     ));
 
-  it('reads the first packet that begins in a segment, and none in the middle of another', () =>
+  it('decodes the first quorum packet of a TCP segment, and nothing in the middle of a quorum packet', () =>
     checkLines(
       `
       00:50:09.000001 10.0.0.5:2888 > 10.0.0.3:43002 [.] seq 1 COMMIT 0x1 + 10 bytes

@@ -108,7 +108,7 @@ for (const [name, traits] of Object.entries(logs)) {
       timeIndex = await buildTimeIndex(sourceOf(log.bytes), dialect.headerFinder());
     });
 
-    it('gives the same neighbourhood as a brute-force search', async () => {
+    it('gives the same records around a timestamp as a brute-force search', async () => {
       const random = seeded(traits.seed + 100);
       const { min: first, max: last } = timeIndex.range!;
       for (let round = 0; round < 120; round++) {
@@ -165,7 +165,7 @@ describe('reading the records around a timestamp', () => {
     assert.ok(source.reads() <= 4, `${source.reads()} blocks of ${timeIndex.count}`);
   });
 
-  it('keeps concurrent queries of several files apart', async () => {
+  it('gives correct results for concurrent queries of several files', async () => {
     const all = Array.from({ length: 5 }, (_, seed) => generateLog({ seed, records: 2_000, disorder: 500 }));
     const indexed = await Promise.all(
       all.map(async ({ bytes, records }) => {
@@ -185,7 +185,7 @@ describe('reading the records around a timestamp', () => {
     }
   });
 
-  it('picks the most severe record of a busy timestamp, anywhere in the file and at any distance', async () => {
+  it('picks the most severe of thousands of records with one timestamp, even outside the window', async () => {
     const line = (level: string): string =>
       `2023-10-24 10:32:31,666 - ${level} [SyncThread:8:FileTxnLog@1] - slow\n`;
     const bytes = Buffer.from(`${line('INFO ').repeat(3_000)}${line('ERROR')}${line('INFO ').repeat(3_000)}`);

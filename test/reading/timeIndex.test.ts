@@ -68,7 +68,7 @@ describe('the time index', () => {
     assert.deepEqual([timeIndex.count, timeIndex.lines[1], timeIndex.range], [1, 20_000, undefined]);
   });
 
-  it('may start a block at an undated record, which does not count for the range', async () => {
+  it('may start a block at an undated record, which does not affect the timestamp range', async () => {
     const finder: HeaderFinder = {
       stampAt: (bytes, start) =>
         bytes[start] === 0x75 ? UNDATED : bytes[start] === 0x31 ? stamp(1) : NO_STAMP,

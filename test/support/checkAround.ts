@@ -14,7 +14,7 @@ import { scopeOf } from './workspace.ts';
 
 /** The options of a test correlation. */
 export interface AroundOptions {
-  /** A time with its UTC offset. By default, the line that `<|>` marks is used. */
+  /** The time to correlate around, with its UTC offset. Defaults to the line that `<|>` marks. */
   readonly time?: string;
   readonly options?: CorrelateOptions;
   readonly settings?: Partial<Settings>;
@@ -22,11 +22,14 @@ export interface AroundOptions {
   readonly beforeQuery?: (folder: LogFolder, logs: readonly LogFile[]) => void | Promise<void>;
   /** The server of each log, by file name. */
   readonly nodes?: Readonly<Record<string, string>>;
-  /** Shows the time zone of each log, with its reason. */
+  /** Adds each log's time zone, and the reason for it, to the text that is compared. */
   readonly zones?: boolean;
 }
 
-/** Writes the logs of a literal into a folder and correlates around its cursor, or around a time. */
+/**
+ * Writes the logs in `text` to a folder, and correlates around the `<|>` mark or `setup.time`. See
+ * {@link logLiteral} for the format of `text`.
+ */
 export async function correlateAround(
   text: string,
   setup: AroundOptions = {},
@@ -52,8 +55,9 @@ export async function correlateAround(
 }
 
 /**
- * Checks the correlation around the `<|>` of a literal. `expected` has the pivot, then each log with its
- * landing and hits: time difference, 1-based line, level and text. A dot marks the nearest hit.
+ * Checks the correlation around the `<|>` mark in `text`. `expected` has the starting line, then each log with
+ * the position of its nearest record (such as `before`) and its hits. A hit has its time difference, 1-based
+ * line, level and text. A dot marks the nearest hit.
  */
 export async function checkAround(text: string, expected: string, setup: AroundOptions = {}): Promise<void> {
   const { answer, folder } = await correlateAround(text, setup);

@@ -5,7 +5,7 @@ import type { DatedLog } from '../../server/src/workspace/clocks/datedLogs.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Snapshot } from '../../server/src/workspace/snapshot.ts';
 
-/** Opens a text as a log, with the clock that it gets without other logs. */
+/** Opens a text as the only log of a workspace, and returns it with the clock that dates its records. */
 export async function datedLogOf(text: string): Promise<DatedLog> {
   const log = await openLogText('untitled:zookeeper.log', 1, text);
   assert.ok(isLog(log));

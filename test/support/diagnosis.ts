@@ -13,8 +13,9 @@ export type Files = Readonly<Record<string, string>>;
 export type AnyFiles = Readonly<Record<string, string | Buffer>>;
 
 /**
- * Writes a server log from short lines, `10:00:05.120 WARN Follower: Exception when following the leader`. The fraction is optional. A line
- * without a time continues the record, as an exception does.
+ * Expands short lines into a ZooKeeper server log dated 2026-03-02. A short line looks like
+ * `10:00:05.120 WARN Follower: Exception when following the leader`, with optional milliseconds. A line
+ * without a time, such as an exception, continues the previous record.
  */
 export const serverLog = (myid: number, ...lines: readonly string[]): string =>
   lines
@@ -47,7 +48,10 @@ ${time}.200 INFO Leader: Have quorum of supporters, sids: [[1, 2, 3]]; starting 
 export const runs = (time: string): string =>
   `${time} INFO NIOServerCnxn: Processing ruok command from /10.0.0.9:40000`;
 
-/** Three servers that start at 10:00:00, elect server 3 and run until 10:05:00. `lines` are what each logs in between. */
+/**
+ * Returns the logs of three servers that start at 10:00:00, elect server 3 and run until 10:05:00. `lines`
+ * has the short lines that each logs in between, by myid.
+ */
 export const ensemble = (lines: { readonly [Id in 1 | 2 | 3]?: readonly string[] } = {}): Files =>
   Object.fromEntries(
     ([1, 2, 3] as const).map((myid) => [
@@ -84,12 +88,16 @@ export interface Expected {
   readonly words: RegExp;
   /** Must match the text of one of the evidence lines. */
   readonly evidence: RegExp;
+  /** Must match the advice. By default, any advice will do. */
   readonly fix?: RegExp;
-  /** Must match the command of a step. */
+  /** Must match the command in one of the steps of the advice. */
   readonly command?: RegExp;
 }
 
-/** Checks that the rule `id` gives the cause of an incident or problem. */
+/**
+ * Checks that an incident or problem has the cause `id`, such as `network/timeout`. Also checks the advice
+ * against old ZooKeeper versions, and repeats some cases with padded or damaged logs.
+ */
 export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expected): Promise<void> {
   const { incidents, problems } = await diagnose(files);
   const all = [...incidents, ...problems];
@@ -124,8 +132,8 @@ export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expe
 const DAMAGE_EVERY = Number(process.env['DAMAGE_EVERY'] ?? 4);
 
 /**
- * For a seeded sample of cases, checks that damaging the only log gives no other cause, and shows no made-up
- * date.
+ * Checks that copy-and-paste damage leads to no cause of another category, and to no made-up date. Applies
+ * to a seeded sample of the cases that have a single log.
  */
 async function checkDamaged(
   files: AnyFiles,
@@ -143,7 +151,7 @@ async function checkDamaged(
   for (const damage of Object.keys(DAMAGES) as DamageName[]) {
     const { incidents, problems, notes } = await diagnose({ [name]: applyDamage(text, damage, seed) });
     const all = [...incidents, ...problems];
-    // Saying that a server ended or failed to start is a description, not a wrong cause.
+    // An unknown cause, a crash or a failed start only describes what happened, so it is not a wrong cause.
     const wrong = all.filter(
       ({ cause: { id } }) =>
         !/^(?:unknown\/|ended\/(?:start-failed|crashed))/.test(id) && !categories.has(id.split('/')[0]),
@@ -157,9 +165,12 @@ async function checkDamaged(
   }
 }
 
-/** One case in this many is repeated in large logs. `PAD_EVERY=1` repeats all of them, and `PAD_SEED` chooses others. */
+/**
+ * One case in this many is repeated with padded logs. `PAD_EVERY=1` repeats all of them, and `PAD_SEED`
+ * chooses others.
+ */
 const PAD_EVERY = Number(process.env['PAD_EVERY'] ?? 12);
-/** More than is parsed at both ends of a log, or read through the block cache for one query. */
+/** The padding per log. It exceeds what is parsed at both ends, and what one query reads through the cache. */
 const PAD_BYTES = 3_000_000;
 
 /** Checks that a seeded sample of cases has the same causes when harmless lines make its logs large. */
@@ -176,19 +187,22 @@ async function checkPadded(
 }
 
 const OLD_VERSIONS = ['3.4.14', '3.5.9'];
-/** Causes and log texts that cannot occur in all of those versions, and the first in which they can. */
+/** Patterns for cause ids and log text that need a newer ZooKeeper, each with the oldest version to check. */
 const FIRST_VERSIONS: readonly (readonly [RegExp, string])[] = [
   [/^tls\/(?!client-wrong-port)|reconfiguration|wildcard|NotSslRecordException|AdminServer/, '3.5.9'],
   [/fips-mode|per-server/, '3.9'],
 ];
 
-/** Checks that advice names nothing that an old version lacks, by running the case again with that version in its logs. */
+/**
+ * Checks that advice for an old ZooKeeper version names no setting, script or metric that the version lacks.
+ * Runs the case again with that version added to its logs.
+ */
 async function checkVersions({ id, steps = [] }: IncidentCause, files: AnyFiles): Promise<void> {
   const text = Object.values(files).join('');
   const first = FIRST_VERSIONS.find(([pattern]) => pattern.test(`${id} ${text}`))?.[1] ?? '';
-  // A case that states its version is about that version. A case that quotes a name cannot be older than the
-  // name.
+  // Logs that state their version test only that version.
   if (text.includes('zookeeper.version=')) return;
+  // Ignore names that occur in the logs, since the version that wrote the logs must have them.
   const unquoted = (names: readonly string[]): string[] => names.filter((name) => !text.includes(name));
   for (const version of OLD_VERSIONS) {
     if (version < first || unquoted(namesMissingIn(version, steps)).length === 0) continue;
@@ -203,7 +217,7 @@ async function checkVersions({ id, steps = [] }: IncidentCause, files: AnyFiles)
   }
 }
 
-/** Adds the version to each start in the server logs, and after their first line. */
+/** Adds a `zookeeper.version` line after each server start, or near the top of a log without a start. */
 const withVersion = (files: AnyFiles, version: string): AnyFiles =>
   Object.fromEntries(
     Object.entries(files).map(([name, content]): [string, string | Buffer] => {
@@ -220,7 +234,7 @@ const withVersion = (files: AnyFiles, version: string): AnyFiles =>
     }),
   );
 
-/** Checks that the rule `id` finds nothing in logs that are read as a server's. */
+/** Checks that no incident or problem has the cause `id`, and that at least one server log was read. */
 export async function checkNoDiagnosis(id: string, files: AnyFiles): Promise<void> {
   const { incidents, problems, servers } = await diagnose(files);
   assert.ok(servers > 0, 'No server log was read.');

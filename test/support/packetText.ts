@@ -9,14 +9,15 @@ import { readAll, MemorySource } from './memorySource.ts';
 export interface DecodedCapture {
   /** Its lines, without trailing spaces. */
   readonly lines: readonly string[];
+  /** Remarks on the file, such as that it is truncated. */
   readonly notes: readonly string[];
   readonly index: PacketIndex;
   readonly layout: PacketLayout;
-  /** Opens the text again. */
+  /** Creates a new reader of the same text. */
   readonly open: () => PacketText;
 }
 
-/** Reads all of a capture. */
+/** Decodes a whole pcap or pcapng file to text. */
 export async function readCapture(bytes: Uint8Array): Promise<DecodedCapture> {
   const first = firstSection(bytes);
   if (!first || 'refusal' in first) throw new Error(first?.refusal ?? 'no capture');

@@ -2,7 +2,7 @@ import { type Files, follows, leads, runs, serverLog, starts } from './diagnosis
 
 const START = Date.parse('2026-03-02T10:00:00Z');
 
-/** The time of day, some seconds after 10:00:00. */
+/** Returns the time of day `seconds` after 10:00:00, such as `10:06:40`. */
 export const timeAt = (seconds: number): string =>
   new Date(START + seconds * 1000).toISOString().slice(11, 19);
 
@@ -13,7 +13,10 @@ java.io.EOFException
 ${timeAt(seconds)}.100 INFO QuorumPeer: LOOKING
 ${follows(timeAt(seconds + 2))}`;
 
-/** Three servers that run from 10:00:00 for `seconds`. Server 1 also logs `lines`, which must be in time order. */
+/**
+ * Returns the logs of three servers that run from 10:00:00 for `seconds`. Server 1 also logs `lines`, which
+ * must be in time order.
+ */
 export const logsWith = (lines: readonly string[], seconds: number): Files =>
   Object.fromEntries(
     [1, 2, 3].map((myid) => [
@@ -28,7 +31,7 @@ export const logsWith = (lines: readonly string[], seconds: number): Files =>
     ]),
   );
 
-/** Notes in which a command was run on a host, under a heading. */
+/** Returns Markdown notes with a heading and the shell transcript of one command. */
 export const notesWithCommand = (seconds: number, heading: string, command: string, host = 'zk-1'): string =>
   `# ${heading}
 
@@ -39,7 +42,7 @@ Mon Mar  2 ${timeAt(seconds)} UTC 2026
 \`\`\`
 `;
 
-/** The system log of a host, from messages with their seconds. */
+/** Builds the syslog of host zk-1 from messages, each with its time in seconds after 10:00:00. */
 export const syslog = (messages: readonly (readonly [seconds: number, text: string])[]): string =>
   messages
     .toSorted(([a], [b]) => a - b)

@@ -2,14 +2,14 @@ import { offsetMinutes } from '../../server/src/log/zone.ts';
 
 /** A server's simulated clock and time zone. */
 export interface SimulatedClock {
-  /** How far it is ahead, in ms. May depend on the true time. */
+  /** How far the clock is ahead, in ms, or a function that computes this from the true time. */
   readonly aheadMs?: number | ((instant: number) => number);
   readonly zone?: string;
 }
 
 /**
- * Rewrites the timestamps of a log, which must be correct at a UTC offset of `offset` hours, for another
- * clock.
+ * Rewrites a log's timestamps as a server with the simulated clock would have written them. The original
+ * timestamps must be correct at a UTC offset of `offset` hours.
  */
 export function shiftTimestamps(text: string, { aheadMs = 0, zone }: SimulatedClock, offset = 8): string {
   return text.replace(

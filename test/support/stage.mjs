@@ -2,7 +2,7 @@
 import { stages } from './stages.mjs';
 
 process.once('message', async ({ name, options }) => {
-  // The parent may be killed. The programs that this stage started must end then too.
+  // If the parent is killed, end this stage and the programs that it started.
   process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));
   const result = await stages[name](options);
   process.send(result, () => process.exit());

@@ -21,7 +21,7 @@ export function expressionsIn(work: () => unknown): RegExp[] {
   return [...new Map([...expressions].map((expression) => [expression.source, expression])).values()];
 }
 
-/** The pattern with which `@vscode/l10n` fills in our own texts, which are short. */
+/** The placeholder pattern of `@vscode/l10n`. It is exempt because it runs only on our own short texts. */
 const L10N_PLACEHOLDER = '{([^}]+)}';
 
 /** Whether the expression takes more than linear time on some input. */
@@ -83,9 +83,9 @@ export function countSteps(work: () => unknown): Map<string, number> {
   return steps;
 }
 
-/** Step counts below this fraction of the squared length are harmless, however they grow. */
+/** A function with fewer than `NEGLIGIBLE * length²` steps is ignored, however fast its count grows. */
 const NEGLIGIBLE = 1 / 160;
-/** Twice the text may cost twice as much, plus a margin for code that is idle at the start. */
+/** The allowed growth in steps when the text doubles: 2, plus a margin for code that skips the start. */
 const MAX_GROWTH = 2.5;
 /**
  * Lists the functions that take far more than twice the steps for twice the text. Empty if `work` is linear.

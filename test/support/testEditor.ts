@@ -4,7 +4,7 @@ import { LogFolder } from './logFolder.ts';
 import { type Client, connectClient } from './lspClient.ts';
 import { visibleLines } from './markdown.ts';
 
-/** A request at the first `word` on a 0-based line of a file. */
+/** Sends a request at the first `word` on a 0-based line of a file. Returns locations as `name:line`. */
 type LocationRequest = (name: string, line: number, word: string) => Promise<string[]>;
 
 /** An editor with all files of a folder open, in the time zone +08:00. */
@@ -13,7 +13,7 @@ export interface TestEditor {
   readonly folder: LogFolder;
   /** The rendered text of the hover, once all logs have been read. */
   readonly hover: (name: string, line: number, word: string) => Promise<string>;
-  /** `name:line` of all references, sorted, each line once. */
+  /** Finds all references, sorted and without duplicate lines. */
   readonly references: LocationRequest;
   readonly definition: LocationRequest;
 }

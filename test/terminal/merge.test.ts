@@ -38,7 +38,7 @@ const messages = (out: string): string[] =>
     .map((line) => (JSON.parse(line) as ProtocolRecord).message);
 
 describe('log-lens merge', { concurrency: 2 }, () => {
-  it('puts the records of all logs in time order, each in its zone', async () => {
+  it('puts the records of all logs in time order, each in the time zone of its log', async () => {
     const { code, out, err } = await runCli(['merge', twoZones.path, ...TIME_RANGE, '--json']);
     assert.deepEqual([code, err], [0, '']);
     const records = out
@@ -143,7 +143,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
     assert.deepEqual(out.trimEnd().split('\n'), expected);
   });
 
-  it('says what it leaves out', async () => {
+  it('reports that it skips a log without dates', async () => {
     const { code, out, err } = await runCli(['merge', folder.at('node7/gc.log'), ...TIME_RANGE]);
     assert.deepEqual([code, out], [1, '']);
     assert.match(err, /gc\.log: skipped: its records have no dates/);

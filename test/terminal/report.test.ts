@@ -7,7 +7,7 @@ import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type CommandResult, runCli, shell } from '../support/terminal.ts';
 
-/** The same cluster, in which server 8 logs why it lost its leader. */
+/** The `incident` logs, plus an exception for server 8's lost leader whose message contains HTML. */
 const logs = {
   ...incident,
   'node8/log/zookeeper.log': incident['node8/log/zookeeper.log'].replace(

@@ -29,7 +29,7 @@ async function read(bytes: Uint8Array): Promise<{ text: string; damage: string |
   const text = Buffer.alloc(source.size);
   for (let at = 0; at < source.size; at += READ_BYTES)
     await source.read(text.subarray(at, Math.min(at + READ_BYTES, source.size)), at);
-  // The block offsets are known before any text is printed.
+  // The time index is computed without printing any text, and must equal one built from the text.
   if (index.damage === undefined)
     assert.deepEqual(index.timeIndex, await buildTimeIndex(bytesSource(text), transactionHeaderFinder));
   return { text: text.toString(), damage: index.damage };
@@ -54,7 +54,7 @@ const TEXT = `2026-12-18T00:49:56.258Z session 0x3000012d2570000 cxid 0x0 zxid 0
 `;
 
 describe('the text of a transaction log', () => {
-  it('has one line per transaction, up to the padding', async () => {
+  it('has one line per transaction, and ignores the zero padding at the end', async () => {
     assert.deepEqual(await read(transactionLog(LOG)), { text: TEXT, damage: undefined });
     assert.deepEqual(await read(transactionLog(LOG, 100_000)), { text: TEXT, damage: undefined });
   });
@@ -79,7 +79,7 @@ describe('the text of a transaction log', () => {
     assert.equal(damage, undefined);
   });
 
-  it('is the same when printed in many blocks', async () => {
+  it('has every transaction of a log that spans many blocks', async () => {
     const lines = Array.from({ length: 3_000 }, (_, at) => {
       const time = new Date(Date.UTC(2026, 11, 18) + ((at * 7_919) % 90_000)).toISOString();
       return `${time} 0x${(at ** 4).toString(16)} 0x${at.toString(16)} 0x${(at * 65_537).toString(16)} setData /é${'x'.repeat(at % 90)}`;
@@ -144,7 +144,7 @@ describe('the text of a snapshot', () => {
     '',
   ];
 
-  it('names its zxid and the sessions that were alive', async () => {
+  it('has the zxid of the snapshot and the sessions that were alive', async () => {
     const { text, damage } = await textOf(snapshotText(bytesSource(bytes), 'snapshot.1000007b7.gz'));
     assert.equal(text, ['snapshot of zxid 0x1000007b7, 2 sessions', ...lines].join('\n'));
     assert.equal(damage, undefined);

@@ -24,18 +24,20 @@ async function ensemblesIn(files: Files): Promise<string[]> {
 }
 
 interface EnsembleOptions {
-  /** `#` is replaced by the myid. */
+  /** The path of each server's log. `#` is replaced by the myid. */
   readonly path: string;
   readonly ids?: readonly number[];
   readonly hour?: number;
-  /** The second in which it starts. */
+  /** The servers start at `hour`:00:`second`. */
   readonly second?: number;
   readonly leader?: number;
   readonly epoch?: number;
   /** The first three octets of the addresses that the servers bind to. */
   readonly net?: string;
+  /** The prefix of the host names: `zk` gives `zk-1`, `zk-2` and so on. */
   readonly host?: string;
   readonly hasConfig?: true;
+  /** Additional log lines, by myid. */
   readonly lines?: Readonly<Record<number, string>>;
 }
 
@@ -208,7 +210,7 @@ describe('an id in one of two ensembles', () => {
     ...ensembleFiles({ path: ORDERS, net: '10.0.1', lines }),
   };
 
-  it('names the server of its own ensemble', async () => {
+  it('is attributed to the server in its own ensemble, if it is a session id', async () => {
     const snapshot = await snapshotOf(new LogFolder(files));
     const answer = explainSessionId(ID, {
       catalogue: await snapshot.sessions.all(),
@@ -219,7 +221,7 @@ describe('an id in one of two ensembles', () => {
     ]);
   });
 
-  it('names the leader of that epoch in its own ensemble', async () => {
+  it("is attributed to the epoch's leader in its own ensemble, if it is a zxid", async () => {
     const editor = await openEditor(files);
     const name = 'orders/zk-2/zookeeper.log';
     const line = (files[name] ?? '').split('\n').findIndex((text) => text.includes('Got zxid'));

@@ -9,7 +9,7 @@ const extension = (): vscode.Extension<unknown> =>
 
 const timeFormat = { offsetMinutes: 480, isOneDay: true };
 
-/** Returns the sample's two incidents, as a command on their rows receives them. */
+/** Returns the sample's two incidents, in the form that the Incidents view passes to commands. */
 async function sampleIncidents(): Promise<Incident[]> {
   const { incidents } = await vscode.commands.executeCommand<IncidentsAnswer>('logLens.incidents', {});
   assert.equal(incidents.length, 2);
@@ -58,7 +58,7 @@ describe('Incidents', function () {
     await until('both again', () => ourDiagnostics().length === 2);
   });
 
-  it('have a page, from which evidence opens in another group', async () => {
+  it('have a page, from which evidence opens in another editor group', async () => {
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
     const [{ from, ensemble, cause } = assert.fail('no incident')] = await sampleIncidents();
     const page = await vscode.commands.executeCommand<EditorPage>('logLens.showSummary', {

@@ -61,7 +61,7 @@ describe('Recognition', () => {
       assert.equal(editor.document.uri.toString(), 'untitled:Untitled-1');
       for (const text of texts) {
         await editor.edit((edit) => edit.replace(new vscode.Range(0, 0, 9, 0), text));
-        // This waits for the paste's recognition request, which is answered first.
+        // The server answers the paste's recognition request before this one, so this waits for both.
         await vscode.commands.executeCommand('logLens.nodes', {});
       }
       await until('the paste to be recognised', () => editor.document.languageId === 'zookeeper-log');
@@ -82,7 +82,7 @@ describe('Recognition', () => {
     for (const [name, text] of Object.entries(foreign)) {
       documents.push(await vscode.workspace.openTextDocument(writeLog(`foreign/${name}`, text.repeat(40))));
     }
-    // This log is recognised only after the server has answered for the files opened before it.
+    // Once this log is recognised, the server has also answered for the files opened before it.
     await openLog(writeLog('foreign/last.txt', zookeeper));
     assert.deepEqual(
       documents.map(({ languageId }) => languageId),

@@ -75,7 +75,7 @@ describe('Sessions', () => {
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
   });
 
-  it('are defined at their first mention, and are found by id', async () => {
+  it('have their first mention as their definition, and are found as workspace symbols', async () => {
     const { uri, position } = await locateId();
     const [found] = await vscode.commands.executeCommand<vscode.Location[]>(
       'vscode.executeDefinitionProvider',
