@@ -12,7 +12,7 @@ export const packedSamples = {
 /** The leader's port for its followers. */
 const quorumPort = ':2888';
 
-/** Packs a sample. The same files give the same bytes. */
+/** Builds a .tar.zst archive of a sample folder. The output is reproducible. */
 export async function packSample(folder) {
   const tar = pack();
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
@@ -30,13 +30,13 @@ export async function packSample(folder) {
   tar.finalize();
   const parts = [];
   for await (const part of tar) parts.push(part);
-  // Server logs are very similar, and gzip's window is too small to exploit that.
+  // zstd, because the servers' logs are very similar, and gzip's window is too small to exploit that.
   return (await Zstd.load()).compress(Buffer.concat(parts), 12);
 }
 
 const isExport = (name) => name.endsWith('/tcpmon-export.txt');
 
-/** Drops client sockets, which make up most of an export and are irrelevant to the incident. */
+/** Drops client sockets, which make up most of a tcpmon export and are irrelevant to the incident. */
 const keepQuorumSockets = (text) =>
   text
     .split('\n')

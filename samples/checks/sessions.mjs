@@ -1,6 +1,10 @@
 /** Checks sessions across the logs: which server created them, where they moved, and the one that expired. */
 import assert from 'node:assert/strict';
 
+/**
+ * Checks that session ids match the uptime of their server's host, and that the same ids appear in several
+ * logs. `mentions` are all occurrences of ids, and `joins` are the two times that server 8 rejoined.
+ */
 export function checkSessions(mentions, joins, truth) {
   const prefixes = new Map();
   for (const { myid, prefix } of mentions) {
@@ -59,7 +63,7 @@ function checkLifecycles(mentions) {
 }
 
 /**
- * Checks that the session expired on a tick of the leader's clock, after its timeout, and was refused later.
+ * Checks that exactly one session expired, on a tick of the leader after its timeout, and was refused later.
  */
 export function checkExpiry(hosts, pings, truth, timing) {
   const leader = hosts.get(9);

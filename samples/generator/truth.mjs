@@ -14,7 +14,7 @@ import {
 } from './story.mjs';
 import { EPOCH, HOUR_START, PORTS, HOUR_END } from './story.mjs';
 
-/** Finds where RetransTotal of the cut connection rose, from the lines of an export. */
+/** Finds each increase of RetransTotal for the connection on `port`, in the lines of a tcpmon export. */
 export function retransmissionSteps(file, lines, port) {
   const steps = [];
   let last;

@@ -3,14 +3,14 @@ import { shortPath } from './files.mjs';
 import { readInjectedFaults } from './injectedFaults.mjs';
 import { formatShare } from './table.mjs';
 
-/** How early or late an incident may begin, in addition to the timeout for a silent server. */
+/** How far an incident's start may be from its fault, in addition to the servers' read timeout. */
 const LEEWAY_MS = 2000;
 
 /** Incidents of these kinds consist of a series of outages. */
 const SERIES_KINDS = ['rolling-restart', 'flapping'];
 
 /**
- * Compares the provoked losses of service with the listed incidents.
+ * Compares the reported incidents with the injected faults that interrupted service (`losses`).
  * @param {string[]} files
  */
 export async function measureIncidents(files) {
@@ -49,7 +49,7 @@ export async function measureIncidents(files) {
   ];
 }
 
-/** Splits a rolling restart, because each of its restarts was provoked separately. */
+/** Splits a rolling restart into one incident per restart, because each is a separate injected fault. */
 const splitRollingRestart = (incident) =>
   incident.kind === 'rolling-restart'
     ? incident.outages
@@ -58,8 +58,8 @@ const splitRollingRestart = (incident) =>
     : incident;
 
 /**
- * Matches each loss with an incident, using each incident once. A missed loss is reported with the nearest
- * remaining incident.
+ * Matches each loss of service with an incident, using each incident once. `wrong` describes the unmatched
+ * losses, each with the nearest remaining incident. `unprovoked` has the incidents that no fault explains.
  */
 function compare(losses, faults, listed, leeway) {
   const unmatched = new Set(listed);

@@ -31,7 +31,7 @@ export function asMarkdown(rows) {
 }
 
 /**
- * Formats `185 of 185 (100 %)`, never rounding up to 100.
+ * Formats a share such as `185 of 185 (100 %)`. Rounds down, so that 100 % means all.
  * @param {number} part
  * @param {number} whole
  */

@@ -5,7 +5,7 @@ import { recordsOf } from './logs.mjs';
 import { formatShare } from './table.mjs';
 
 /**
- * Compares the provoked retransmissions with the reported ones.
+ * Compares the retransmissions in the ground truth with those found in tcpmon exports.
  * @param {string[]} files
  */
 export async function measureRetransmissions(files) {
@@ -53,7 +53,7 @@ const isExportOf = (file, host) =>
   path.basename(file) === `${host}.txt` && /^exports/.test(path.basename(path.dirname(file)));
 
 /**
- * Formats the retransmission steps in records: the connection, the seconds around the step, and the increase.
+ * Formats each increase of a retransmission counter as `LOCAL>PEER FROM → TO +COUNT`, in epoch seconds.
  */
 export const retransmissionSteps = (records) =>
   new Set(

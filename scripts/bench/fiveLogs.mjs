@@ -3,14 +3,14 @@ import { incidentFolder, warmPageCache } from './folders.mjs';
 import { LanguageServer } from './languageServer.mjs';
 import { seededRandom } from './random.mjs';
 
-/** Five ZooKeeper logs of `size` bytes each, in the page cache. */
+/** Generates five ZooKeeper logs of `size` bytes each, and loads them into the page cache. */
 export function fiveLogs({ size, dir }) {
   const generated = incidentFolder(size, dir, ['zookeeper']);
   warmPageCache(generated.logs);
   return generated;
 }
 
-/** Starts a server that has not read the logs yet. */
+/** Starts a language server that has not read the logs yet. */
 export async function startServer(program, { folder }, options) {
   const server = new LanguageServer(program);
   await server.initialize(folder, options);
@@ -40,7 +40,7 @@ export function correlator(server, { span, format = 'zookeeper' }, seed) {
 export async function readAll(server, correlateOnce) {
   const settled = new Promise((resolve) => {
     server.onNotification = (method, params) => {
-      // Notifications about members and clocks are sent independently of this request.
+      // `logLens/settled` is also sent when the servers or their clocks are known. Ignore those.
       const isAboutLogs = method === 'logLens/settled' && !params.members && !params.clocks;
       if (isAboutLogs && params.uris.length > 0) resolve();
     };

@@ -36,9 +36,9 @@ const stopLimitMs = 3_000;
  * @param {number} [options.port] a free port by default
  * @param {boolean} [options.forTests] allow a page to run an extension's tests in the extension host; toasts are
  *   off then
- * @param {string[]} [options.extensions] extensions that are installed: .vsix files, or unpacked ones
+ * @param {string[]} [options.extensions] the extensions to install, as .vsix files or folders
  * @param {string[]} [options.builtIn] folders of extensions that are loaded as built-in
- * @param {Record<string, string>} [options.env] environment that the extension host gets
+ * @param {Record<string, string>} [options.env] environment variables for the extension host
  * @returns {Promise<RunningServer>}
  */
 export async function startServer(options) {
@@ -194,7 +194,7 @@ function writeSettings(dataFolder, settings = {}) {
 }
 
 /**
- * Reads the existing settings. Returns undefined if they cannot be written back, for example with comments.
+ * Reads the existing settings. Undefined if they are not plain JSON: rewriting them would lose comments.
  */
 function readSettings(file) {
   if (!fs.existsSync(file)) return {};

@@ -1,4 +1,5 @@
-// A host: namespaces with their own address, host name, processes and /srv. The paths are the same on all hosts.
+// A simulated host, made of Linux namespaces. Each has its own address, host name, processes and /srv.
+// The paths are the same on all hosts.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -19,9 +20,9 @@ export const hostFile = (name) => fileURLToPath(new URL(`host/${name}`, import.m
 /** @param {string} args */
 const ip = (args) => execFileSync('ip', args.split(' '), { env: { PATH } });
 
-/** Creates the network of the hosts. It has no route to the machine or beyond. */
+/** Creates the bridge that connects the hosts. It has no route to the real machine or beyond. */
 export function createNetwork() {
-  // A bridge without a MAC address of its own changes it when hosts come and go.
+  // The MAC address is fixed, because otherwise it changes when hosts are added or removed.
   ip(`link add name ${BRIDGE} address 02:00:00:00:00:01 type bridge`);
   ip(`address add ${CLIENT_ADDRESS}/24 dev ${BRIDGE}`);
   ip(`link set ${BRIDGE} up`);
@@ -32,7 +33,7 @@ let linkCount = 0;
 export class Host {
   /** @type {import('node:child_process').ChildProcess} */
   #process;
-  /** When the lab last wrote a file of the host. */
+  /** When `write` last changed a file on this host, in epoch ms. */
   changedAt = 0;
   #link = `link${++linkCount}`;
 
@@ -78,7 +79,7 @@ export class Host {
   }
 
   /**
-   * Drops larger packets to and from the host, without telling the sender.
+   * Drops packets larger than `bytes` to and from the host, without notifying the sender.
    * @param {number} bytes
    */
   limitPacketSize(bytes) {

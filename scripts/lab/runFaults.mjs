@@ -1,11 +1,11 @@
-// Process 1 of the lab's namespaces: runs the faults one after the other, and prints the table.
+// Runs each fault in turn and prints a table of the results. This is PID 1 in the lab's namespaces.
 import { enterLab } from './enterLab.mjs';
 import { faults } from './faults/index.mjs';
 import { runFault } from './runFault.mjs';
 
 /**
  * @typedef {object} Plan
- * @property {string[]} names the faults, or the seeds
+ * @property {string[]} names the names of the faults, or the random seeds in chaos mode
  * @property {import('./requirements.mjs').Installation} installation
  * @property {string} folder an empty folder
  * @property {string} [keepFolder] where to keep the logs

@@ -66,7 +66,10 @@ export class Server extends Host {
     this.edit(JAVA_ENV, (text) => `${text}SERVER_JVMFLAGS="$SERVER_JVMFLAGS ${flag}"\n`);
   }
 
-  /** Starts the process, which a fault may end at once. The output shows log-lens what runs the server. */
+  /**
+   * Starts ZooKeeper. Does not throw if that fails, because an injected fault may end the process at once.
+   * The output is saved so that log-lens can see that zkServer.sh launches the server.
+   */
   async start() {
     await this.run(`zkServer.sh start &>>${LOGS}/zookeeper.out`);
   }
@@ -82,7 +85,7 @@ export class Server extends Host {
   }
 
   /**
-   * `leader`, `follower`, `observer` or `standalone`, if it serves.
+   * Returns `leader`, `follower`, `observer` or `standalone`, or undefined if the server is not serving.
    * @returns {Promise<string | undefined>}
    */
   async mode() {

@@ -66,7 +66,7 @@ const failingServers = (ids: readonly number[], error: string, version?: string,
 const OLD_EPOCH_ERROR = 'The current epoch, 1, is older than the last zxid, 8589934597';
 const EPOCH_CAUSE = 'epoch/files-disagree';
 
-describe('a resync', () => {
+describe('advice to resync a server from the leader', () => {
   it('checks the quorum, stops the server, and moves both directories aside', async () =>
     assert.equal(
       await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
@@ -77,7 +77,7 @@ Start server 1. It gets the data from the leader.
 It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 2181`,
     ));
 
-  it('empties no server if too few others are up, and names all that fail', async () => {
+  it('removes no data if too few other servers are up, and names all failing servers', async () => {
     const advice = await adviceFor(EPOCH_CAUSE, failingServers([1, 2, 3], OLD_EPOCH_ERROR, '3.9.5'));
     assert.match(
       advice,
@@ -106,14 +106,14 @@ It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 21
     );
   });
 
-  it('is not advised for a server that is available again', async () => {
+  it('is not given for a server that is available again', async () => {
     const files = ensemble({
       1: [failsToLoad('10:01:10', OLD_EPOCH_ERROR, '3.9.5'), starts('10:02:00'), follows('10:02:02')],
     });
     assert.equal(await adviceFor(EPOCH_CAUSE, files), 'This fault needs no further repair.');
   });
 
-  it('has no command if dataLogDir is unknown, because half of the data does not load', async () => {
+  it('has no move command if dataLogDir is unknown, since half the data would not load', async () => {
     const steps = await stepsOf(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5', config('')));
     assert.deepEqual(
       steps.filter(({ risk }) => risk === 'data').map(({ command }) => command),
@@ -122,7 +122,7 @@ It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 21
   });
 });
 
-describe('a command', () => {
+describe('a suggested command', () => {
   const commandsWith = async (more: Files, cfg?: string): Promise<string[]> =>
     (await stepsOf(EPOCH_CAUSE, { ...failingServers([1], OLD_EPOCH_ERROR, '3.9.5', cfg), ...more })).flatMap(
       ({ command }) => command ?? [],
@@ -151,7 +151,7 @@ describe('a command', () => {
       "Rename-Item 'D:\\zk data\\version-2' ('version-2.old-' + (Get-Date).Ticks)",
     ]));
 
-  it('quotes a path with a space, and leaves out one that a shell would run', async () => {
+  it('quotes a path with a space, and is omitted if the path has a command substitution', async () => {
     assert.match(
       (await commandsWith({}, config('dataDir=/srv/my zk\n'))).join(),
       /^mv '\/srv\/my zk\/version-2' /,
@@ -203,7 +203,7 @@ describe('a command', () => {
   });
 });
 
-describe('a restart', () => {
+describe('a suggested restart', () => {
   const REFUSED = '10:02:00 ERROR ServerCnxnFactory: Too many connections 900 - max is 900';
   const restartIn = async (files: Files): Promise<Step | undefined> =>
     (await stepsOf('connection-limit/per-server', files)).find(({ words }) => words.includes('Restart'));
@@ -214,7 +214,7 @@ describe('a restart', () => {
     assert.match(step?.words ?? '', /for a moment while a new leader is elected/);
   });
 
-  it('handles an unavailable server first, and warns that no other can be spared', async () => {
+  it('handles an unavailable server first, and warns that the quorum needs all the others', async () => {
     const step = await restartIn({
       ...ensemble({ 1: [REFUSED] }),
       'zk-2/zookeeper.log': failingServers([2], OLD_EPOCH_ERROR, '3.9.5')['zk-2/zookeeper.log'] ?? '',
@@ -223,7 +223,7 @@ describe('a restart', () => {
     assert.match(step?.words ?? '', /No voter can be spared/);
   });
 
-  it('is advised only for the server with a different TLS mode, even after a brief outage', async () => {
+  it('applies only to the server with a different TLS mode, even after a brief outage', async () => {
     const handshake =
       'WARN QuorumCnxManager: Cannot open channel to 2 at election address /10.0.0.2:3888\njavax.net.ssl.SSLHandshakeException: Remote host terminated the handshake';
     const advice = await adviceFor('tls/quorum-one-side', {
@@ -292,7 +292,7 @@ describe('advice for a GC pause', () => {
         gcLine('10:02:00.000', `GC(7) ${cpu} Real=3.00s`),
     });
 
-  it('grows a heap that stays full', async () =>
+  it('suggests a larger heap if it stays full', async () =>
     assert.match(
       await adviceAfterGc('1000M->980M(1024M)', 'User=2.90s Sys=0.01s'),
       /^The heap is full: 980 of 1024 MB.* Raise -Xmx/,
@@ -310,7 +310,7 @@ describe('advice for a GC pause', () => {
     assert.doesNotMatch(advice, /Xmx|Restart/);
   });
 
-  it('changes a slow collector to one that the JDK has', async () => {
+  it('suggests a faster collector that the JDK has', async () => {
     const adviceOn = (jdk: string): Promise<string> =>
       adviceAfterGc('900M->400M(1024M)', 'User=2.90s Sys=0.01s', `java.version=${jdk}`);
     assert.match(await adviceOn('1.8.0_472'), /with -XX:\+UseG1GC\.\nRestart server 1/);

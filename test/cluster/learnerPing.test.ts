@@ -13,7 +13,7 @@ const PING = 'AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fRWReIEAAAu4';
 const bytes = (count: number): string => Buffer.alloc(count, 7).toString('base64');
 
 describe("a learner's ping", () => {
-  it('lists the sessions that it touched, in order', () => {
+  it('lists the active sessions with their timeouts, in order', () => {
     assert.deepEqual(decode(PING), [
       '0x3008ee1681708b1 2000',
       '0x80000a2fea824c4 2000',

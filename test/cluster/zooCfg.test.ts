@@ -50,7 +50,7 @@ describe('a server.N line', () => {
 });
 
 describe('a zoo.cfg', () => {
-  it('gives each value with its line, and the last of a repeated key', () => {
+  it('gives each value with its line number, and the last value of a repeated key', () => {
     const { values, servers } = parseZooCfg(
       '# The number of milliseconds of each tick\r\ntickTime=2000\r\nsyncLimit=5\r\nserver.3=a:2888:3888\r\ntickTime=400\r\n',
     );

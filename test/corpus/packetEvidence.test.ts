@@ -7,7 +7,7 @@ import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/capture');
 
-/** Who was at fault in each incident, why, and for how many seconds. */
+/** Summarises each incident as `MYID CAUSE SECONDS`, with the id of the server that failed first. */
 async function causesIn(cwd: string, ...paths: readonly string[]): Promise<string[]> {
   const { incidents } = JSON.parse(
     (await runCli(['incidents', '--json', ...paths], { cwd })).out,
@@ -18,7 +18,7 @@ async function causesIn(cwd: string, ...paths: readonly string[]): Promise<strin
 }
 
 describe('injected faults', () => {
-  it("are found in the peers' logs, up to the server's return", async () => {
+  it('are found in the logs of two of the servers, with their cause and duration', async () => {
     assert.deepEqual(await causesIn(join(CORPUS, 'run1b'), 'zk-1', 'zk-2'), [
       '3 stood-still 12',
       '1 network 9',

@@ -14,7 +14,7 @@ const ensemble = dataPath('corpus/ensemble-a');
 
 const withoutDates = (logText: string): string => logText.replace(/^\[\d{4}-[^\]]*\]/gm, '');
 
-describe('real servers', () => {
+describe('dating the GC logs of real servers from their uptimes', () => {
   /**
    * For each GC log, returns its true first timestamp (NaN if it has only uptimes), and the one that is
    * inferred once its dates are removed.
@@ -83,7 +83,7 @@ describe('real servers', () => {
     assert.deepEqual(wrong, []);
   });
 
-  it('node8, which prints no dates, agrees with the ground truth', async () => {
+  it('node8, whose GC logs have no dates, gets the start times of the ground truth', async () => {
     const events = readFileSync(join(ensemble, 'ground-truth.jsonl'), 'utf8')
       .trim()
       .split('\n')

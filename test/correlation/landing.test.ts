@@ -13,7 +13,10 @@ interface Distances {
   pivot?: string;
 }
 
-/** The landing and explanation for a log with records at these distances, in a window of ±5 s. */
+/**
+ * Checks how a log's nearest record is described, in a window of ±5 s. `before` and `after` are the distances
+ * in ms from the correlated time (`pivot`) to the previous and the next record.
+ */
 function checkLanding(
   { before, after, resolution = 1, pivot = '2023-10-24T10:32:14+08:00' }: Distances,
   expected: string,
@@ -28,7 +31,7 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 
 describe("the description of a log's nearest record", () => {
-  it('is "exact" within the resolution of the log', () => {
+  it('is "exact" if the distance is below the resolution of the timestamps', () => {
     checkLanding({ before: 0, after: 700 }, 'exact: same millisecond');
     checkLanding({ before: 0.4, after: 700 }, 'exact: same millisecond');
     checkLanding({ before: 999, after: 1, resolution: 1000 }, 'exact: same second');

@@ -27,8 +27,9 @@ const LEADER_LOG =
   readTimeout('10:39:17,733', 41480);
 
 /**
- * The usual timing, 2000 × 5 = 10 s. It fits the log, in which two timeouts are 11.3 s apart. The first
- * retransmission is 42 s before the timeout, and is in the window only because it is on the same connection.
+ * A zoo.cfg with the usual read timeout: tickTime × syncLimit = 10 s. That fits the log, in which two
+ * timeouts are 11.3 s apart. The first retransmission is 42 s before the second timeout, and is in the
+ * correlation window only because it is on the same connection.
  */
 export const CONFIG = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\n';
 
@@ -36,7 +37,7 @@ export function incidentFolder(): LogFolder {
   return new LogFolder({ [`${LEADER}/zookeeper.log`]: LEADER_LOG, [`${LEADER}/zoo.cfg`]: CONFIG });
 }
 
-/** Correlates from the incident's second timeout. */
+/** Correlates from the log's second timeout, and checks that the window includes the retransmissions. */
 export async function correlateSecondTimeout(folder: LogFolder): Promise<Correlation> {
   const answer = await correlateAt(folder, `${LEADER}/zookeeper.log`, 3);
   assert.equal(answer.pivot.instant, Date.parse('2023-10-24T02:32:31.666Z'));

@@ -58,7 +58,7 @@ describe('configuration', () => {
     await checkNoDiagnosis('config-mismatch/invalid', missing);
   });
 
-  it('finds a myid that is not listed', async () => {
+  it('finds a myid that has no server.N line', async () => {
     const fails = (message: string): Files =>
       failsToStart('Unexpected exception', `java.lang.RuntimeException: ${message}`);
     await checkDiagnosis('config-mismatch/myid-not-listed', fails('My id 1 not in the peer list'), {
@@ -69,7 +69,7 @@ describe('configuration', () => {
     await checkNoDiagnosis('config-mismatch/myid-not-listed', fails('Unable to run quorum server'));
   });
 
-  it('finds the client port in a server line', async () => {
+  it('finds a server.N line that reuses the client port', async () => {
     const taken = (port: number): Files => ({
       ...restarted(cannotListen('java.net.BindException: Address already in use', `/10.0.0.1:${port}`)),
       ...configs(zooCfg([2, 3], `server.1=10.0.0.1:2888:${port}\n`)),
@@ -126,7 +126,7 @@ describe('configuration', () => {
     await checkNoDiagnosis('config-mismatch/server-lists', { ...ensemble(), ...configs(observer) });
   });
 
-  it('finds timings that differ', async () => {
+  it('finds a syncLimit that differs between servers', async () => {
     await checkDiagnosis(
       'config-mismatch/timings',
       { ...ensemble(), ...configs(zooCfg([1, 2, 3], 'syncLimit=2\n')) },

@@ -67,7 +67,7 @@ describe('TLS and SASL between servers', () => {
     await checkNoDiagnosis('tls/quorum-certificate-rejected', restarted(repeated(scanner)));
   });
 
-  it('finds a certificate that is rejected under TLS 1.3, where the peer logs no protocol', async () => {
+  it('finds a certificate rejected under TLS 1.3, where the peer logs the protocol NONE', async () => {
     const accepts = (protocol: string): Files => ({
       ...restarted(repeated(dropsConnection(2), dropsConnection(3)), {
         3: repeated(
@@ -85,7 +85,7 @@ describe('TLS and SASL between servers', () => {
     await checkNoDiagnosis('tls/quorum-certificate-rejected', accepts('TLSv1.3'));
   });
 
-  it('finds a host name that the certificate lacks', async () => {
+  it('finds a host name that is missing from the certificate', async () => {
     const line =
       "ERROR ZKTrustManager: Failed to verify hostname: pod-7.test\njavax.net.ssl.SSLPeerUnverifiedException: Certificate for <pod-7.test> doesn't match any of the subject alternative names: [zk2.test]";
     await checkDiagnosis('tls/quorum-host-name', restarted(repeated(line)), {
@@ -120,7 +120,7 @@ describe('TLS and SASL between servers', () => {
     await checkNoDiagnosis('tls/quorum-handshake', restarted(cannotReachPeers(REFUSED)));
   });
 
-  it('finds a store that cannot be loaded', async () => {
+  it('finds a key store that cannot be loaded', async () => {
     const exception =
       'org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager\nCaused by: java.io.IOException: keystore password was incorrect';
     await checkDiagnosis('tls/keystore', restarted(cannotReachPeers(exception)), {

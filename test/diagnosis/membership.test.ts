@@ -27,7 +27,10 @@ const serverLines = (...ids: readonly (number | string)[]): string =>
     .map(([id, role = 'participant']) => `server.${id}=10.0.0.${id}:2888:3888:${role}\n`)
     .join('');
 
-/** Servers that start at 10:00:00 and elect server 2. Each has `otherFiles` in its folder. */
+/**
+ * Builds the files of `size` servers that start at 10:00:00 and elect server 2. `lines` continues the logs,
+ * by server id. Each server has `otherFiles` in its folder.
+ */
 const servers = (size: number, lines: Lines, otherFiles: Files = {}): Files =>
   Object.fromEntries(
     Array.from({ length: size }, (_, index) => index + 1).flatMap((id): [string, string][] => [
@@ -44,7 +47,7 @@ const servers = (size: number, lines: Lines, otherFiles: Files = {}): Files =>
     ]),
   );
 
-/** A follower is killed at 10:02:00 and started again. */
+/** The log lines of a follower that is killed at 10:02:00 and started again. */
 const killed = (restartsAt = '10:03:00', rejoinsAt = '10:03:02'): string[] => [
   runs('10:02:00'),
   starts(restartsAt),
@@ -64,7 +67,7 @@ async function nodesOf(files: Files): Promise<NodesAnswer> {
   return JSON.parse(out) as NodesAnswer;
 }
 
-/** Checks that Incidents and Nodes agree on whether the quorum was lost in the only incident. */
+/** Checks that the `incidents` and `nodes` commands agree on whether the only incident lost the quorum. */
 async function checkQuorum(expected: 'kept' | 'lost', files: Files): Promise<void> {
   const { incidents } = await diagnose(files);
   assert.deepEqual(
@@ -81,7 +84,7 @@ describe('the quorum', () => {
   const WEIGHTS = { 'zoo.cfg': `${serverLines(1, 2, 3, 4, 5)}group.1=1:2:3:4:5\nweight.4=0\nweight.5=0\n` };
   const briefly = killed('10:02:04', '10:02:06');
 
-  it('counts weights', async () => {
+  it('takes the weights of the servers into account', async () => {
     await checkQuorum('kept', servers(5, { 1: briefly, 4: briefly, 5: briefly }, WEIGHTS));
     const losesLeaderAndRejoins = [losesLeader('10:02:02'), follows('10:03:02'), runs('10:05:00')];
     await checkQuorum(
@@ -122,7 +125,7 @@ describe('the quorum', () => {
     await checkQuorum('lost', servers(3, { 1: killed(), 3: killed(), 2: late }));
   });
 
-  /** Servers 1 and 3 are killed. Leader 2 has no log, and that of server 4 is silent from then on. */
+  /** Servers 1 and 3 are killed. The leader (server 2) has no log, and the log of server 4 ends then. */
   const { 'zk-2/zookeeper.log': _leader, ...followers } = servers(4, {
     1: killed(),
     3: killed(),
@@ -179,7 +182,7 @@ describe('the quorum', () => {
     assert.deepEqual((await nodesOf(files)).nodes.at(-1)?.addresses, ['10.0.0.4']);
   });
 
-  it("ignores servers that exist only in a follower's wrong list", async () => {
+  it("ignores servers that only a follower's zoo.cfg lists, but trusts the leader's", async () => {
     const three = servers(3, { 1: killed() }, { 'zoo.cfg': serverLines(1, 2, 3) });
     const wrong = { ...three, 'zk-1/zoo.cfg': serverLines(1, 2, 3, 4, 5) };
     assert.doesNotMatch((await diagnose(wrong)).notes.join(), /No log found/);
@@ -225,7 +228,7 @@ describe('a reconfiguration', () => {
     await checkQuorum('lost', servers(5, { ...removal, 1: killed(), 3: killed(), 2: leader }, SHRUNK));
   });
 
-  it('is a possible cause of a stop if its files are missing', () =>
+  it('is a possible reason why a server stopped, if the dynamic config files are missing', () =>
     checkDiagnosis(
       'config-mismatch/reconfiguration',
       servers(3, {
@@ -273,7 +276,7 @@ describe('a reconfiguration', () => {
     assert.match(details.join('\n'), /3 of 3 available · until a reconfiguration\n.*4 of 4 available/);
   });
 
-  it('is the cause if a server stays out for long', () =>
+  it('is the cause of an incident if a server takes long to rejoin', () =>
     checkDiagnosis('config-mismatch/reconfiguration', promoted('10:01:40'), {
       certainty: 'proven',
       servers: [4],
@@ -308,27 +311,27 @@ ${runs('10:05:00')}`;
   };
   const alone = { 'zk-1/zookeeper.log': serverLog(1, STANDALONE) };
 
-  it('that runs next to its ensemble has not rejoined', async () => {
+  it('that runs while its ensemble does is a split brain, and its incident stays open', async () => {
     await checkDiagnosis('config-mismatch/standalone', splitBrain, { ...expected, certainty: 'proven' });
     const [incident] = (await diagnose(splitBrain)).incidents;
     assert.equal(incident?.open, true);
     assert.match(incident.words, /still runs standalone when the logs end\. The quorum was kept/);
   });
 
-  it('is found in its own log alone', () =>
+  it('is a possible split brain if only its own log is available', () =>
     checkDiagnosis(
       'config-mismatch/standalone',
       { 'zookeeper.log': splitBrain['zk-1/zookeeper.log'] ?? '' },
       { ...expected, certainty: 'possible' },
     ));
 
-  it('is found from its last start if the others list it', async () => {
+  it("whose log shows only the standalone run is a split brain if a peer's zoo.cfg lists it", async () => {
     const listed = { ...splitBrain, ...alone, 'zk-2/zoo.cfg': serverLines(1, 2, 3) };
     await checkDiagnosis('config-mismatch/standalone', listed, { ...expected, certainty: 'proven' });
     await checkNoDiagnosis('config-mismatch/standalone', { ...listed, 'zk-2/zoo.cfg': serverLines(2, 3) });
   });
 
-  it('is not a fault by itself, after a restart, or before it joins an ensemble', async () => {
+  it('is not a fault if it is alone, was always standalone, or joins an ensemble later', async () => {
     await checkNoDiagnosis('config-mismatch/standalone', { ...alone, 'zk-1/zoo.cfg': serverLines(1) });
     const earlier = STANDALONE.replaceAll('10:02:10', '09:50:00').replace('10:05:00', '09:55:00');
     await checkNoDiagnosis('config-mismatch/standalone', {

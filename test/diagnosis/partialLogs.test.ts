@@ -26,7 +26,7 @@ const READ_TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const HANDSHAKE = 'io.netty.handler.codec.DecoderException: javax.net.ssl.SSLHandshakeException:';
 
 describe('a few pasted lines', () => {
-  it('name a host that does not resolve', async () => {
+  it('are enough to find a host name that does not resolve', async () => {
     const expected = {
       certainty: 'possible',
       words: /could not resolve zk2\.test, possibly/,
@@ -39,7 +39,7 @@ describe('a few pasted lines', () => {
     await checkNoDiagnosis('dns/peer-unresolved', pasted(follows('09:59:00'), lookup));
   });
 
-  it('name a peer that cannot be reached, but not one that refuses', async () => {
+  it('are enough to find an unreachable peer, but a refused connection does not count', async () => {
     const failing = (exception: string): Files => pasted(cannotDial('10:00:00', exception, '/10.0.0.2:3888'));
     await checkDiagnosis('unreachable-port/election', failing('java.net.NoRouteToHostException: No route'), {
       certainty: 'possible',
@@ -49,7 +49,7 @@ describe('a few pasted lines', () => {
     await checkNoDiagnosis('unreachable-port/election', failing('java.net.ConnectException: refused'));
   });
 
-  it('name one rejected certificate, but not an old protocol', async () => {
+  it('are enough to find one rejected certificate, but an old TLS version does not count', async () => {
     const failing = (reason: string): Files =>
       pasted(`10:00:00 WARN NettyServerCnxnFactory: Exception caught\n${HANDSHAKE} ${reason}`);
     await checkDiagnosis('tls/client-handshake', failing('Received fatal alert: unknown_ca'), {
@@ -127,7 +127,7 @@ describe('logs that begin late', () => {
     });
   });
 
-  it('show a series of pauses although they show no role', async () => {
+  it("show a series of pauses even if the server's role is unknown", async () => {
     const pauses = [10, 12, 14, 16, 18, 20].map(
       (second) =>
         `10:00:${second} INFO JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 1200 ms, total pause: info level: 1, warn level: 0\nNo GCs detected`,
@@ -192,7 +192,7 @@ describe('an outage that lasts until the logs end', () => {
     '10:04:00.100 INFO QuorumPeer: LOOKING',
   ];
 
-  it('has no upper bound for its time without writes', async () => {
+  it('gives its time without writes as "at least"', async () => {
     const [words = ''] = await descriptionsOf(
       ensemble({ 1: lostLeader, 2: lostLeader, 3: [runs('10:03:59'), starts('10:04:00')] }),
     );

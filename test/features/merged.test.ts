@@ -43,7 +43,7 @@ describe('merged logs', () => {
     ]);
     const [, start = 0, length = 0] = answer.tokens;
     assert.equal(lines[answer.tokens[0] ?? 0]?.slice(start, start + length), 'ERROR');
-    // Each message's column in its own log, which hovers need.
+    // `columns` says where each message starts in its original log line. Hovers need that.
     const logLines = answer.uris.map((uri) => readFileSync(fileURLToPath(uri), 'utf8').split('\n'));
     for (const [index, [log, line]] of answer.places.entries())
       assert.equal(
@@ -56,7 +56,7 @@ describe('merged logs', () => {
     );
   });
 
-  it('show a transaction once, and use only ASCII in our own text', async () => {
+  it('show a transaction once for all servers, and use only ASCII in generated text', async () => {
     const { snapshot } = await openPaths([SAMPLE], DEFAULT_SETTINGS);
     const around = Date.parse('2026-12-25T17:49:45.795+08:00');
     const { text, notes } = await mergeLogs(snapshot, { from: around - 15_000, to: around + 15_000, around });

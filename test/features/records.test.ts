@@ -6,7 +6,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { logLiteral, LogFolder } from '../support/logFolder.ts';
 
-/** Reads the records of the first log in a literal, with all its logs in the workspace. */
+/** Writes the logs in `text` (see `logLiteral`) to a workspace, and reads the records of the first one. */
 async function recordsIn(
   text: string,
   params: Omit<RecordsParams, 'uri'> = {},

@@ -20,7 +20,7 @@ import { createWorkspace } from '../support/workspace.ts';
 const snapshotOf = (folder: Pick<LogFolder, 'uri'>): Promise<Snapshot> =>
   createWorkspace(folder, { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot();
 
-describe('two recordings in one folder', () => {
+describe('two ensembles in one folder', () => {
   const NAMES = ['failedStarts', 'lateJoin'];
   const folder = new LogFolder();
   for (const name of NAMES)
@@ -107,7 +107,7 @@ describe('two recordings in one folder', () => {
     }
   });
 
-  it('have distinct names for their servers around a time', async () => {
+  it('have distinct server names in a correlation around a time', async () => {
     const snapshot = await snapshotOf(folder);
     const answer = await correlate(snapshot, { time: '2026-12-25T05:32:28Z', provisional: false });
     assert.equal(new Set(answer.logs.map(({ node }) => node)).size, 6);

@@ -6,7 +6,10 @@ import { dialectOf, sectionOf } from '../support/section.ts';
 
 const read = (text: string): LogRecord[] => dialectOf(gc, text).read(sectionOf(text));
 
-/** Summarises each record: whether it is a detail, and its kind, name, cause, duration and memory. */
+/**
+ * Summarises each record: its kind, name, cause, duration and heap sizes. The prefix is `-` if the record
+ * only adds detail to another, such as a phase, and `+` otherwise.
+ */
 const summarise = (text: string): string[] =>
   read(text).map(({ kind, detail, message, fields }) => {
     const { collection, cause, durationMs, beforeKb, afterKb, capacityKb } = fields;

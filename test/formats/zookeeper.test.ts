@@ -171,7 +171,7 @@ describe('threads', () => {
     });
   }
 
-  it('take precedence over [myid:] in identifying the server', () => {
+  it('identify the server if they have its own id, and otherwise [myid:] does', () => {
     const withMyid = (thread: string, myid: string): unknown =>
       fields(headerLine(thread).replace(' - ', ` [myid:${myid}] - `))['myid'];
     assert.equal(withMyid('SendWorker:9', '1'), 1);
@@ -321,7 +321,7 @@ describe('fixtures of log4j 1.2, log4j 2 and logback', () => {
   });
 });
 
-describe('records read for a list', () => {
+describe('records that are read only as rows of a result list', () => {
   for (const name of readdirSync(FIXTURES)) {
     it(`${name}: have the same level, message and exception, but no kind or other fields`, () => {
       const section = sectionOf(readFileSync(new URL(name, FIXTURES), 'utf8'));

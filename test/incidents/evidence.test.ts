@@ -17,7 +17,7 @@ async function evidenceIn(folder: string, files = ['.']): Promise<string[][]> {
   );
 }
 
-it('a session that expires before a cut link times out counts for that incident', async () => {
+it('a session that expires between a link cut and the read timeout counts for that incident', async () => {
   const { out } = await runCli(['incidents', join(ROOT, 'samples/recorded/incident'), '--json']);
   assert.deepEqual(
     (JSON.parse(out) as IncidentsAnswer).incidents.map(({ sessionsExpired }) => sessionsExpired),

@@ -18,7 +18,7 @@ const fsync = (time: string, ms: number): string =>
 const FULL_GC =
   '[2023-10-24T10:05:30.000+0000][330.000s][info][gc] GC(1) Pause Full (Allocation Failure) 900M->800M(999M) 20000.000ms\n';
 
-/** The descriptions of the incidents of a standalone server that logged these lines after its start. */
+/** Returns the incident descriptions for a standalone server that logs `lines` after its start. */
 async function descriptionsOf(
   lines: readonly string[],
   otherFiles: Record<string, string> = {},
@@ -46,7 +46,7 @@ describe('a standalone server keeps its role but is unavailable', () => {
     ]);
   });
 
-  it('during a long GC pause, which is one incident with the fsync that it interrupts', async () => {
+  it('during a long GC pause, and the fsync that the pause delays is not a second incident', async () => {
     assert.deepEqual(await descriptionsOf([fsync('05:30', 20_010)], { 'solo/gc.log': FULL_GC }), [
       'The server paused for 20 s (Full GC). The incident was over after 20 s. No writes were possible for 20 s.',
     ]);

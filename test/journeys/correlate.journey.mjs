@@ -32,7 +32,7 @@ export default async (open) => {
   );
   await waitForAnimations(workbench);
   await workbench.screenshot('pick');
-  // The first key line is the pause again.
+  // Move down twice, because the second row is the same GC pause.
   await workbench.press('ArrowDown');
   await workbench.press('ArrowDown');
   await eventually(
@@ -54,7 +54,7 @@ export default async (open) => {
     const tree = await workbench.tree('Correlated Logs');
     assert.match(tree[1]?.label ?? '', /^Full GC 12\.9 s · server 8/);
   });
-  // The rows further down come into view.
+  // Scroll to bring the GC row into view.
   await workbench.page.locator('[role="tree"][aria-label="Correlated Logs"]').hover();
   await workbench.page.mouse.wheel(0, 100);
   const [verdict] = await eventually(

@@ -54,10 +54,10 @@ export async function startEditorHost({ latest = false, extension = projectRoot 
       return context.newPage();
     },
 
-    /** Closes a window, and deletes all that VS Code and the extension stored. Only compiled code stays cached. */
+    /** Closes a window, and deletes VS Code's and the extension's state. Only compiled code stays cached. */
     async reset(page) {
       const { origin } = new URL(page.url());
-      // Unlike closing the page, this lets VS Code shut down its extension host.
+      // Unlike closing the page, navigating away lets VS Code shut down its extension host.
       await page.goto('about:blank');
       await eventually(
         () => countInLog('Launched Extension Host Process') - countInLog('Extension Host Process exited'),

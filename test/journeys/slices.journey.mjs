@@ -14,7 +14,7 @@ export default async (open) => {
     const workbench = await open({ folder, settings: { 'logLens.correlate.scope': 'open' } });
     const tabName = () => workbench.activeTab().then((tab) => tab?.name ?? '');
 
-    // Opening the small log first activates the extension, so that the menu has its items for the large one.
+    // Open the small log first: it activates the extension, which adds the menu items for the large log.
     await workbench.openFile('zk-2/zookeeper.log', 3);
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await assertEventually(async () => {
@@ -45,7 +45,7 @@ export default async (open) => {
       'the way back to the large log',
     );
 
-    // From the line numbers of the whole file to a slice around one of them.
+    // The line number menu of the large log opens a slice: an editor with only the lines around that one.
     await workbench.goToLine(300_000);
     await openMenu(workbench, 300_000, 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
@@ -64,7 +64,7 @@ export default async (open) => {
     await workbench.screenshot('slice-hover');
     await workbench.press('Escape');
 
-    // Correlating from it marks its line, and the answer uses the line number of the whole log.
+    // Correlating from the slice starts at the cursor's line, which has another number in the whole log.
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
       const [landing] = await workbench.pickItems();
@@ -84,7 +84,7 @@ export default async (open) => {
     await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'the way back to the slice');
     await workbench.press('Control+j');
 
-    // A lens at each end opens the next slice.
+    // A code lens at each end of a slice opens the adjacent slice.
     const first = await tabName();
     await workbench.goToLine(1);
     await eventually(
@@ -103,7 +103,7 @@ export default async (open) => {
     await workbench.runCommand('Show in the Whole Log');
     await eventually(tabName, (tab) => tab === 'zookeeper.log', 'the whole log');
 
-    // A search in the past hour, without opening the whole log.
+    // Searching the past hour from a slice also finds lines outside it.
     await openMenu(workbench, await lineInView(workbench), 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
     await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'a slice again');
@@ -123,7 +123,7 @@ export default async (open) => {
     await workbench.screenshot('slice-search');
     await workbench.press('Escape');
 
-    // Raw data opens as text, without a page that calls it binary.
+    // A tcpmon data file opens as decoded text, and VS Code's placeholder for binary files never appears.
     const watcher = watchForBinaryPage(workbench);
     await workbench.chooseFile(path.join(folder, 'zk-3/tcpmon-dataf-1'));
     await eventually(
@@ -145,7 +145,10 @@ export default async (open) => {
 /** Waits for animations to end before a screenshot. */
 const waitForAnimations = (workbench) => workbench.page.waitForTimeout(700);
 
-/** Opens the menu of a line number until it has an item. An open menu does not follow changes of context keys. */
+/**
+ * Reopens the context menu of a line number until it has the item `label`. An open menu does not update when
+ * context keys change.
+ */
 const openMenu = (workbench, line, label) =>
   eventually(
     async () => {
@@ -157,7 +160,7 @@ const openMenu = (workbench, line, label) =>
     `${label} in the menu`,
   );
 
-/** Waits before the click, because a menu ignores clicks just after it has opened. */
+/** Clicks a context menu item. Waits first, because a menu ignores clicks just after it has opened. */
 async function chooseFromMenu(workbench, label) {
   await waitForAnimations(workbench);
   await workbench.chooseContextMenuItem(label);

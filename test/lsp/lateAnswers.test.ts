@@ -27,7 +27,7 @@ it('work that is always too slow gives its partial answer first, and its result 
   assert.deepEqual(await answers.within(0, ['b'], work), ['partial']);
 });
 
-it('a fresh result wins over a late one', async () => {
+it('a result that arrives in time replaces the late result of an earlier request', async () => {
   const [answers, { runs, work }] = [new LateAnswers<Answer>(), slowWork()];
   await answers.within(0, ['a'], work);
   runs[0]?.resolve(['late']);

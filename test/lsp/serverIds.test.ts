@@ -49,7 +49,7 @@ describe('a server is named by its id', () => {
     const { client, folder } = await openEditor({ ...incident, [LEADER]: text });
     const correlate = { uri: folder.uri(LEADER), line: at + 2, provisional: false, scope: 'workspace' };
     const answer = (await client.execute('logLens.correlate', correlate)) as Correlation;
-    // The timeout is the line of the cause, so it is not repeated among the highlights.
+    // The timeout shows the cause, so it is in the incident's lines and not in `highlights`.
     const evidence = answer.incident?.lines ?? [];
     assert.ok(
       evidence.some(({ title }) => title === 'server 9 (leader) timed out waiting for server 8'),

@@ -26,7 +26,7 @@ async function verdictsIn(notes: string): Promise<string[]> {
   return gc.map(({ node, verdict, words }) => `${node} ${verdict}: ${words}`);
 }
 
-describe('quoted GC lines', () => {
+describe('GC lines that are pasted into notes', () => {
   it('do not rule out a pause between them', async () =>
     assert.deepEqual(
       await verdictsIn(block('ops@zk-b:~$', LOST_LEADER) + block('ops@zk-b:~$', ...SURROUNDING_GCS)),
@@ -56,7 +56,7 @@ describe('excerpts that identify no server', () => {
     assert.match(await runOnNotes(notes, 'nodes'), /unidentified servers\n {2}notes\.md:7\n/);
   });
 
-  it('get a GC verdict only if they have a pause', async () =>
+  it('are listed in the GC results of a correlation only if they show a pause', async () =>
     assert.deepEqual(
       (await verdictsIn(notes)).map((verdict) => verdict.split(':')[0]),
       ['excerpt at line 17 paused', 'zk-b unknown'],
@@ -66,7 +66,7 @@ describe('excerpts that identify no server', () => {
     assert.match(await correlate(notes), /^excerpt at line 7 · notes\.md:7 .*the last quoted entry$/m));
 });
 
-it('the report on a quoted dropout gives no end and no duration, and says so once', async () => {
+it('the report on a pasted dropout has no end or duration, and mentions the quorum once', async () => {
   const folder = new LogFolder();
   folder.write('notes.md', block(LOST_LEADER));
   await runCli(['report', 'notes.md', '--output', 'report.md'], { cwd: folder.path });

@@ -32,7 +32,7 @@ async function check(packets: readonly (readonly string[])[], expected: readonly
   );
 }
 
-describe('silence on the wire', () => {
+describe('silence on a quorum connection in a packet capture', () => {
   const leader = sent(LEADER, FOLLOWER, upTo(30));
 
   it('is attributed to the side that does not answer, until it sends again', () =>
@@ -41,7 +41,7 @@ describe('silence on the wire', () => {
       [`${FOLLOWER} 9 to 20`],
     ));
 
-  it('lasts as long as the other side sends, or the connection is open', async () => {
+  it("ends at the other side's last packet, or when the connection is closed", async () => {
     const follower = sent(FOLLOWER, LEADER, upTo(10));
     await check([leader, follower], [`${FOLLOWER} 9 to 29`]);
     const closed = [`00:50:14.500000 ${LEADER} > ${FOLLOWER} [R] seq 1450`];
@@ -54,7 +54,7 @@ describe('silence on the wire', () => {
       [`${LEADER} 3 to 20`],
     ));
 
-  it('is not reported if a side usually sends this rarely, or faces a zero window', async () => {
+  it('is not reported if such gaps are usual, or if the receiver has a zero window', async () => {
     await check([sent(LEADER, FOLLOWER, upTo(60, 5)), sent(FOLLOWER, LEADER, upTo(60, 5))], []);
     await check([sent(LEADER, FOLLOWER, [0, 1, 2, 20]), sent(FOLLOWER, LEADER, upTo(21), ' win 0')], []);
   });

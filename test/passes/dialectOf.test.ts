@@ -4,7 +4,7 @@ import { dialectOf } from '../../server/src/passes/dialectOf.ts';
 import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
-it('a thread that alternates between several logs detects the dialect of each only once', async () => {
+it('the dialect of a log stays cached while another log is read', async () => {
   const [one, other] = ['10:00:00,000', '11:00:00,000'].map((time) =>
     textSource(zookeeperLine(time, 'GOODBYE')),
   );

@@ -88,7 +88,7 @@ describe('the sessions mentioned in a log', () => {
   });
 });
 
-it('if there are too many sessions, the most recently mentioned are kept with their steps', async () => {
+it('if there are too many sessions, the most recently mentioned are kept with their events', async () => {
   const builder = new SessionTableBuilder();
   const add = (id: bigint, line: number): void =>
     builder.add({ ids: [id], step: 'established' }, { line, byteOffset: line * 100, stamp: stamp(line) });

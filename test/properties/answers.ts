@@ -13,8 +13,8 @@ const START = Date.UTC(2023, 9, 24, 10, 32);
 const timeOf = (ms: number): string => new Date(START + ms).toISOString().slice(11, 23).replace('.', ',');
 
 /**
- * The records of a log in line order: each one's offset from {@link START} in ms, and its number of
- * continuation lines.
+ * Generates the records of a log in line order. Each is a pair: its time in ms after {@link START}, and its
+ * number of continuation lines.
  */
 const moments = fc.array(fc.tuple(fc.nat(40_000), fc.nat(2)), { minLength: 1, maxLength: 25 });
 

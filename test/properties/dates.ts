@@ -28,7 +28,7 @@ const dates: fc.Arbitrary<DateFields> = fc.record({
 
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
-/** Returns a date in ms as if it were UTC, or undefined if the day or time does not exist. */
+/** Converts the fields to epoch ms as if they were UTC. Undefined if the day or time does not exist. */
 function momentOf({ year, month, day, hour, minute, second, ms }: DateFields): number | undefined {
   const date = new Date(Date.UTC(year, month - 1, day, hour, minute, second, ms));
   const isSame =
@@ -37,8 +37,8 @@ function momentOf({ year, month, day, hour, minute, second, ms }: DateFields): n
 }
 
 /**
- * Log lines with `@` in place of the date, the character between day and time, the one before the fraction,
- * and the offset.
+ * Log lines with `@` in place of the timestamp. Each comes with its separator between date and time, its
+ * decimal mark, and its UTC offset.
  */
 const LINES: readonly (readonly [line: string, between: string, point: string, offsetMinutes: number])[] = [
   ['@ [myid:8] - INFO  [main:QuorumPeer@1400] - LOOKING', ' ', ',', 0],

@@ -39,7 +39,7 @@ for (const [name, write] of Object.entries(LOGS)) {
     const random = seeded(7);
     const lines: string[] = [];
     for (let at = 0; at < 4_000; at++) {
-      // Some records are late, and some messages contain a time.
+      // Some records are out of order, and some messages contain a time.
       const second = Math.max(0, 3 * at - (at % 9 === 0 ? randomInt(random, 0, 90) : 0));
       const time = [second / 3600, (second / 60) % 60, second % 60].map((part) =>
         twoDigits(Math.floor(part)),

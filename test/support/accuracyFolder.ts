@@ -63,7 +63,7 @@ const retransmissionSteps = (): object[] =>
     by: 1,
   }));
 
-/** Builds the text files that NOTES.json may name, from an export. */
+/** Builds damaged and unusual variants of a text export. The accuracy script knows them by file name. */
 function textFiles(text: string): Record<string, string> {
   const lines = text.trimEnd().split('\n');
   const joinLines = (selected: readonly string[]): string => `${selected.join('\n')}\n`;
@@ -104,7 +104,7 @@ function textFiles(text: string): Record<string, string> {
   };
 }
 
-/** Builds the raw data files that NOTES.json may name. */
+/** Builds damaged and unusual raw data files. The accuracy script knows them by file name. */
 async function rawFiles(): Promise<Record<string, Uint8Array>> {
   const [first, last] = [Buffer.concat(records.slice(0, 9)), Buffer.concat(records.slice(9))];
   const wrongMagic = Buffer.from(intact);

@@ -16,7 +16,8 @@ const DAY = Date.UTC(2026, 11, 18);
 const TCP_FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.': 16 };
 
 /**
- * Writes a capture of 2026-12-18. Each line is a packet, optionally followed by its messages:
+ * Encodes a packet capture dated 2026-12-18. Each line is a packet, optionally followed by the ZooKeeper
+ * messages in it, joined by ` + `:
  *
  *     00:50:09.109123 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 win 501 PING 0x1000000a5 + ACK 0x1
  *     00:50:09.109200 arp
@@ -99,8 +100,11 @@ const MESSAGE_TYPES: Readonly<Record<string, number>> = {
 };
 
 /**
- * Encodes `PING 0x1`, `PROPOSAL 0x2 session 0x3`, `HELLO 3`, `VOTE LOOKING for 3 at 0x1 in 1`, or `500 bytes`
- * of filler.
+ * Encodes one message between servers, given in one of these forms:
+ * - `PING 0x1`, `PROPOSAL 0x2 session 0x3`: a quorum packet with its zxid
+ * - `HELLO 3`: the server id that opens an election connection
+ * - `VOTE LOOKING for 3 at 0x1 in 1`: a vote for server 3 with zxid 0x1 in round 1
+ * - `500 bytes`: filler
  */
 function encodeMessage(text: string): Buffer {
   const filler = /^(\d+) bytes$/.exec(text);

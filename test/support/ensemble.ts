@@ -44,7 +44,7 @@ export class ServerLog {
   }
 }
 
-/** Servers 8 and 9. Server 9 leads from 10:30:05, and loses server 8 at 10:32:31. */
+/** The files of servers 8 and 9. Server 9 leads from 10:30:05, and loses server 8 at 10:32:31. */
 export const incident = {
   'node8/log/zookeeper.log': new ServerLog(8, '10.255.0.141:2181')
     .start('10:30:00,000', 'zk-8')

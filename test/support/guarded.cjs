@@ -1,7 +1,7 @@
 /* global __filename */
 /**
- * Loaded before a program of ours (`node --require`): ends it as soon as it reaches for the network or starts another program, and
- * writes the path of everything that it makes, changes or removes on disk to standard error.
+ * Preloaded with `node --require` to watch the program under test. Exits with code 97 if the program uses the
+ * network or starts a child process. Reports each file system write to standard error as `wrote: PATH`.
  */
 const fs = require('node:fs');
 const threads = require('node:worker_threads');
@@ -46,7 +46,7 @@ forbid(tls, ['connect', 'createServer']);
 forbid(programs, ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spawn', 'spawnSync']);
 forbid(globalThis, ['fetch', 'WebSocket', 'EventSource']);
 
-/** Functions that always change what their first argument names. */
+/** The `fs` functions that always write. Their first argument is reported, which for a copy is the source. */
 const CHANGING =
   /^(?:appendFile|chmod|chown|copyFile|cp|createWriteStream|lchmod|lchown|link|lutimes|mkdir|mkdtemp|rename|rm|rmdir|symlink|truncate|unlink|utimes|writeFile)(?:Sync)?$/;
 for (const module of [fs, fs.promises])

@@ -6,8 +6,8 @@ const MIN_VERSION = [0, 11] as const;
 const INSTALL_FOLDER = join(import.meta.dirname, '../../.vscode-test/neovim');
 
 /**
- * Finds Neovim, or installs conda-forge's if micromamba is available, which takes a few seconds. Undefined if
- * neither works.
+ * Returns the command for a recent Neovim, or undefined. If there is none, tries to install it from
+ * conda-forge with micromamba, which takes a few seconds.
  */
 export function findNeovim(): string | undefined {
   const installed = join(INSTALL_FOLDER, 'bin/nvim');

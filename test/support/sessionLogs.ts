@@ -17,7 +17,7 @@ export const ids = {
   expired: sessionId(8, BOOT_8, '10:30:05.230', 1),
   /** Created on server 9, which logs it as expired after its pause, when it no longer leads. */
   falselyExpired: sessionId(9, BOOT_9, '10:30:05.305'),
-  /** Created in the second role of server 8. */
+  /** Created on server 8 after it became the leader, so the id has a later timestamp. */
   second: sessionId(8, BOOT_8, '10:40:04.010'),
   /** Created on server 7, which has no log. */
   foreign: '0x7000001e8480005',
@@ -28,8 +28,8 @@ const COMMIT = 'CommitProcessor:8:LearnerSessionTracker';
 const THROTTLE = 'RequestThrottler:QuorumZooKeeperServer';
 
 /**
- * Servers 8 and 9, in +08:00. Server 9 leads epoch 0x111 from 10:30:05 and is paused from 10:40:00 to
- * 10:40:10. Meanwhile, server 8 becomes the leader of epoch 0x112.
+ * The logs of servers 8 and 9, in +08:00. Server 9 leads epoch 0x111 from 10:30:05 and is paused from
+ * 10:40:00 to 10:40:10. Meanwhile, server 8 becomes the leader of epoch 0x112.
  */
 export const sessionLogs = {
   'node8/zookeeper.log': new ServerLog(8, '10.255.0.141:2181')

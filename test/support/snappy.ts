@@ -1,4 +1,4 @@
-/** Fewer than 128, so that their count takes one byte. */
+/** The longest literal whose length fits into snappy's tag byte. */
 const MAX_BYTES = 60;
 
 /** Encodes bytes in snappy-java's format, as one block of literals. */

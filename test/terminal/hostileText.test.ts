@@ -38,7 +38,7 @@ const exported = HOSTILE_LINES.map(
 const notes = HOSTILE_LINES.map((text) => `[root@node-43 10:31:36 ~]$ systemctl restart ${text}\n`).join('');
 
 /**
- * Two servers, one of which loses the other, with hostile text wherever their logs, names and notes allow it.
+ * An incident in which the leader loses its follower, with hostile text in the logs, folder names and notes.
  */
 const files = {
   ...incident,
@@ -59,7 +59,7 @@ function assertVisible(text: string, what: string): void {
   assert.equal(line, '', `${what}: ${JSON.stringify(line)}`);
 }
 
-/** The elements of our own pages. None of them is active content. */
+/** The HTML elements that our own pages use. None of them can run code or load anything. */
 const ALLOWED_ELEMENTS = new Set(
   'html head meta title style body h1 h2 h3 p ul ol li pre details summary figure table thead tbody tr th td code svg defs pattern g rect line path circle polygon text tspan'.split(
     ' ',
@@ -170,7 +170,7 @@ describe('hostile log text stays harmless in an editor', () => {
     assert.deepEqual(Object.values(REQUESTS_BY_DISPLAY).flat().sort(), Object.keys(requests).sort());
   });
 
-  it('as Markdown, as a page, in names, and for assistants', async () => {
+  it('in Markdown, pages, symbol names and answers to assistants', async () => {
     const client = await connectClient({
       folders: [folder],
       settings: { zones: { '*': '+08:00' } },

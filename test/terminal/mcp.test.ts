@@ -14,7 +14,7 @@ describe('log-lens mcp on the sample incident', () => {
   before(async () => (assistant = await Assistant.start(['samples/incident'])));
   after(() => assistant.close());
 
-  it('offers six read-only tools, each with a schema and when to use it', async () => {
+  it('offers six read-only tools, each with a schema and a description of when to use it', async () => {
     const offered = await assistant.client.listTools();
     assert.deepEqual(
       offered.tools.map(({ name }) => name),
@@ -94,7 +94,7 @@ describe('log-lens mcp on the sample incident', () => {
         ['session', { id: 'me' }, /^"me" is not a session id$/],
         ['incidents', { from: '2023-10-26', to: '2023-10-25' }, /^"from" must not be after "to"\.$/],
         ['nodes', { server: '12' }, /^Unknown server 12\. Servers in the logs: 2, 3, 7, 8, 9\.$/],
-        // A session id of this size is rounded as a number.
+        // A JSON number cannot hold a session id of this size exactly.
         ['session', { id: 2 ** 57 }, /^The argument id must be a string\.$/],
       ];
     for (const [name, input, message] of invalidCalls) {
@@ -110,7 +110,7 @@ describe('log-lens mcp on the sample incident', () => {
 
   it('reports progress on request, and stops when it is cancelled', async () => {
     const notifications: unknown[] = [];
-    // The client's own `onprogress` misses what arrives together with the answer.
+    // The client's own `onprogress` misses notifications that arrive together with the answer.
     assistant.client.setNotificationHandler(
       ProgressNotificationSchema,
       ({ params }) => void notifications.push(params),
@@ -143,7 +143,7 @@ describe('log-lens mcp on other folders', () => {
     }
   });
 
-  it('follows no link out of the folder', async () => {
+  it('follows no symbolic link out of the folder', async () => {
     const outside = new LogFolder(incident);
     const folder = new LogFolder({ 'zookeeper.log': incident['node9/zookeeper.log'] });
     mkdirSync(join(folder.path, 'more'));

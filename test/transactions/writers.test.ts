@@ -11,7 +11,7 @@ import { transactionLog } from '../support/transactionLog.ts';
 
 const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
 
-/** Builds transactions of a session, a few ms apart, that end at `to`. */
+/** Builds `count` transactions of a session, 5 ms apart, that end just before `to`. */
 const writes = (session: string, count: number, to: number): string[] =>
   Array.from(
     { length: count },
@@ -20,7 +20,7 @@ const writes = (session: string, count: number, to: number): string[] =>
   );
 
 describe('the busiest writer before an incident', () => {
-  it("is named in the incident's sentence if one session made most of the writes", async () => {
+  it("is named in the incident's description if one session made most of the writes", async () => {
     const folder = new LogFolder(incident);
     const findIncidents = async (): ReturnType<typeof incidents> =>
       incidents((await openPaths([folder.path], settings)).snapshot);
@@ -64,7 +64,7 @@ describe('a burst of writes', () => {
   const run = async (...args: readonly string[]): Promise<string> =>
     (await runCli([...args, folder.path, '--zone', 'UTC'])).out;
 
-  it('is reported around its time, with its client and its paths', async () => {
+  it('is reported by a correlation at that time, with its client and its paths', async () => {
     assert.match(
       await run('correlate', '--at', '2023-10-24T10:32:30.500Z', '--window', '500ms'),
       /session 0x2001776d0d90000 \(10\.9\.0\.7\) wrote 150 of 170 transactions \(6 KB\): \/app\n.*log\.100000001:41/,

@@ -24,7 +24,7 @@ import { LogFolder } from '../support/logFolder.ts';
 
 /** About 11 MB, which is too large to be read on the calling thread. */
 const LARGE = Buffer.from(generateLog({ seed: 91, records: 60_000, disorder: 900 }).bytes);
-/** How much may be read when a log has grown: its beginning, for recognition, and its last blocks. */
+/** How much of a grown log may be reread: its start, to detect the format, and its last blocks. */
 const MAX_REREAD_BYTES = 600_000;
 
 const newCatalogue = (script?: string): LogCatalogue => new LogCatalogue(undefined, new LogReader(script));
@@ -124,7 +124,7 @@ describe('a log that is being written', () => {
     },
   );
 
-  it('is reread only at its end while it is small, too', { skip: cannotCountBytes }, async () => {
+  it('is reread only at its end even if it is small', { skip: cannotCountBytes }, async () => {
     const folder = new LogFolder();
     const [path, uri] = [folder.at('zookeeper.log'), folder.uri('zookeeper.log')];
     writeFileSync(path, LARGE.subarray(0, 3_500_000));
@@ -201,7 +201,7 @@ describe('a log that was truncated or replaced', () => {
 
 describe('a log that was rotated', () => {
   it(
-    'keeps its index under its new name, including the lines appended before',
+    'keeps its index under its new name, and adds the lines appended just before the rotation',
     { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder();
@@ -263,7 +263,7 @@ describe('a log that was rotated', () => {
 });
 
 describe('a log that changes while it is read', () => {
-  /** Changes the file after the first MiB of it has been read, and waits for the pass to end. */
+  /** Changes the file after the first MiB of it has been read, and waits for the indexing to end. */
   async function changeDuringRead(
     change: (folder: LogFolder) => void,
   ): Promise<{ folder: LogFolder; catalogue: LogCatalogue }> {

@@ -9,7 +9,7 @@ import { LogFolder } from '../support/logFolder.ts';
 import { countSteps } from '../support/steps.ts';
 
 describe('thousands of logs', () => {
-  it('yield to other work while their clocks are found', async () => {
+  it('do not block the event loop while their time zones are determined', async () => {
     const log = await openLogText('untitled:log', 1, zookeeperLine('10:00:00,000', 'LOOKING'));
     assert.ok(isLog(log));
     const logs = Array.from({ length: 10_000 }, (_, index) => ({
@@ -25,7 +25,7 @@ describe('thousands of logs', () => {
     assert.ok(turns > 0);
   });
 
-  it('are not queried one by one to find where a session is named', async () => {
+  it('are not searched one by one to find the logs that mention a session', async () => {
     const idOf = (index: number): bigint => 0xf8000001e8480000n + BigInt(index);
     const lineWithSession = (index: number): string =>
       zookeeperLine('10:00:00,000', `Committing global session 0x${idOf(index).toString(16)}`);
@@ -44,7 +44,7 @@ describe('thousands of logs', () => {
       assert.equal(catalogue.mentionsOf(idOf(-1)), undefined);
       return [...countSteps(logsOfEach).values()].reduce((sum, steps) => sum + steps);
     };
-    // Only code that first runs from now on is counted.
+    // Start V8's coverage now, because it counts only code that first runs afterwards.
     countSteps(() => undefined);
     const [few, many] = [await stepsAmong(50), await stepsAmong(200)];
     assert.ok(many > 2 * few && many < 6 * few, `${few} steps, then ${many}`);

@@ -10,8 +10,8 @@ import { LogFolder } from '../support/logFolder.ts';
 import { complete, type FoundSet, rotationsIn } from './rotationPartsHelpers.ts';
 
 /**
- * Writes logs that each span two times of day, and checks which rotated logs are found. `readModes` says
- * whether the logs are read in full first. By default, both ways are checked.
+ * Writes logs and checks how they are grouped into rotated logs. `times` has each file's first and last time.
+ * `readModes` is true to read the logs in full, or false to read only their beginnings. The default is both.
  */
 async function check(
   times: Readonly<Record<string, readonly [string, string]>>,
@@ -49,7 +49,7 @@ describe('a rotated log', () => {
       ],
     ));
 
-  it('from log4j 2 may have its newest part under the highest number, which shows only once all are read', async () => {
+  it('from log4j 2 may have its newest part under the highest number, as a full read shows', async () => {
     const times = {
       'zookeeper.log': ['12:00', '13:00'],
       'zookeeper.log.1': ['10:00', '11:00'],
@@ -99,7 +99,7 @@ describe('a rotated log', () => {
 
 describe('a rotated log is not formed from', () => {
   it('the logs of several servers that cover the same hours', async () => {
-    // Only their ends show the overlap.
+    // The first two overlaps show only in the last timestamps, so they need a full read.
     await check({ 'zookeeper.log.8': ['10:05', '13:00'], 'zookeeper.log.9': ['10:00', '13:00'] }, [], true);
     await check({ 'zk.1': ['12:59', '15:00'], 'zk.2': ['10:00', '13:00'] }, [], true);
     await check({ 'zookeeper.log.8': ['10:00', '13:00'], 'zookeeper.log.9': ['10:05', '13:00'] }, []);
@@ -148,7 +148,7 @@ describe('the name of a rotated log', () => {
     'gc.log.0.current': 'gc.log',
     'gc-2023-10-24_10-00-00.log': 'gc.log',
     'tcpmon-2023-10-17T14-50-48.123.log': 'tcpmon.log',
-    // These are not dates, but a host and a number.
+    // These digits are not dates, so they stay in the name.
     'zk-10255096.log': 'zk-10255096.log',
     'zk-20239999.log': 'zk-20239999.log',
     'node-202310245.log': 'node-202310245.log',

@@ -24,7 +24,7 @@ describe('the sessions for a hover', () => {
     assert.notEqual(await answer, undefined);
   });
 
-  it('are found in the background if that takes longer', async (test) => {
+  it('are found in the background if identifying the servers takes more than a second', async (test) => {
     test.mock.timers.enable({ apis: ['setTimeout'] });
     let provide: (ensemble: Ensemble) => void = () => undefined;
     const servers = new Promise<Ensemble>((resolve) => (provide = resolve));

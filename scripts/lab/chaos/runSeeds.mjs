@@ -1,4 +1,4 @@
-// Process 1 of the lab's namespaces in chaos mode: runs the seeds one after the other.
+// Runs the lab's chaos mode for each random seed in turn. This is PID 1 in the lab's namespaces.
 import { enterLab } from '../enterLab.mjs';
 import { runSeed } from './runSeed.mjs';
 

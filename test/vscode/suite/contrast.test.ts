@@ -31,9 +31,10 @@ interface Manifest {
   };
 }
 
-/** The minimum that WCAG requires for text. */
+/** The minimum contrast ratio that WCAG requires for text. */
 const MIN_CONTRAST = 4.5;
 
+/** The default editor background of each base theme. */
 const BACKGROUNDS: Readonly<Record<string, string>> = {
   vs: '#ffffff',
   'vs-dark': '#1e1e1e',

@@ -66,7 +66,7 @@ describe("Slices of tcpmon's raw data", function () {
     assert.equal(vscode.Uri.parse(answer.pivot.uri ?? '').fsPath, raw.fsPath);
     assert.equal(answer.pivot.instant, second * 1000);
     await openLog(logUri(pivot.file));
-    // Among the open tabs, the raw data is the only target.
+    // Limit the correlation to open tabs, so that the raw data is its only target.
     const settings = vscode.workspace.getConfiguration('logLens.correlate');
     await settings.update('scope', 'open', vscode.ConfigurationTarget.Workspace);
     const done = run('correlateAroundThisLine', { uri: logUri(pivot.file).toString(), line: pivot.line - 1 });
