@@ -25,7 +25,7 @@ A *learner* is a follower or an observer. \`tickTime\`, \`initLimit\` and \`sync
 /** The number of characters of a message that are shown, which is enough to recognize it. */
 const MAX_TEMPLATE_LENGTH = 100;
 
-/** Renders the page for these subjects of the catalogue. */
+/** Renders the page, with one table for each subject of the catalogue, such as "Election". */
 export function messagesPage(subjects) {
   const tables = subjects.map(({ title, rows }) =>
     [
@@ -78,7 +78,7 @@ function displayTemplate(template) {
   return `${text.slice(0, MAX_TEMPLATE_LENGTH).replace(/\s*(?:<[^>]*|[^\s>]*)$/, '')} …`;
 }
 
-/** Strips the notation from a placeholder's name. A decimal zxid is still a zxid. */
+/** Removes the number format from a placeholder's name: `zxidDecimal` becomes `zxid`. */
 const baseName = (name) => name.replace(/(?:Decimal|Bare|Hex)$/, '').replace(/^epochZxid$/, 'zxid');
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

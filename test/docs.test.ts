@@ -45,7 +45,7 @@ describe('the docs', () => {
     assert.deepEqual(broken, []);
   });
 
-  it('name the packages of this version', () => {
+  it('use the current version in the names of .vsix and .tgz files', () => {
     const { version } = JSON.parse(read('package.json')) as { readonly version: string };
     const versions = pages.flatMap((page) =>
       [...read(page).matchAll(/zookeeper-log-lens-(\d[\d.]*)\.(?:vsix|tgz)/g)].map(([, namedVersion]) => [

@@ -1,4 +1,4 @@
-/** The other files in a collected folder: `zoo.cfg` and `myid`. */
+/** Generates the `zoo.cfg` and `myid` files of each sample server. */
 import { NODES, SYNC_LIMIT, TICK_TIME } from './story.mjs';
 
 export function zooCfg(node) {

@@ -17,7 +17,7 @@ const pingPausesOf = (id) =>
     ms: pause,
   }));
 
-/** Returns irregular instants, none of them close to one of the given pauses. */
+/** Returns random instants about `mean` ms apart, none of them within 9 s of one of `fixedPauses`. */
 function randomInstants(random, from, mean, fixedPauses) {
   const instants = [];
   for (let at = from; at < HOUR_END; at += random.wait(mean, mean * 0.6)) {
@@ -42,7 +42,10 @@ function fillOldGeneration(heap, instants, random, target, ms) {
   });
 }
 
-/** Server 8 retains memory, so its Full GCs get closer together and longer. The last takes 12.87 s. */
+/**
+ * Generates the GC log of server 8. It retains memory, so its Full GCs get closer together and longer. The
+ * last takes 12.87 s. `left` is the size of the old generation after a collection, in KB.
+ */
 function droppedFollower() {
   const node = nodeOf(8);
   const random = randomStream('gc of node 8');
@@ -92,7 +95,7 @@ function droppedFollower() {
   );
 }
 
-/** Server 9, the leader, has the same flags and nothing unusual. */
+/** Generates the GC log of server 9, the leader. It has the JVM flags of server 8, but a healthy heap. */
 function leader() {
   const node = nodeOf(9);
   const random = randomStream('gc of node 9');
@@ -129,7 +132,10 @@ function leader() {
   );
 }
 
-/** Servers 2 and 3 use the parallel collector. Server 2 has one file since the start of its process. */
+/**
+ * Generates the GC log of server 2 or 3, which use the parallel collector. Server 2 does not rotate its log.
+ * `old` is the initial size of the old generation and `target` its size before the slow ping, in KB.
+ */
 function parallel(id, { name, startedAt, old, target, rotated }) {
   const node = nodeOf(id);
   const random = randomStream(`gc of node ${id}`);
@@ -174,6 +180,7 @@ function parallel(id, { name, startedAt, old, target, rotated }) {
   );
 }
 
+/** Assembles a JDK 8 GC log. `marks` gives the line of each collection that has an event `key`. */
 function legacyLog(node, name, headerLines, collections) {
   const lines = [...headerLines];
   const marks = [];
@@ -195,7 +202,7 @@ function legacyLog(node, name, headerLines, collections) {
   return { node, name, text: `${lines.join('\n')}\n`, marks, pauses };
 }
 
-/** Server 7 runs JDK 11 with unified logging. Its file begins after the last rotation. */
+/** Generates the GC log of server 7 (JDK 11, unified logging). The file begins after the last rotation. */
 function unifiedLog() {
   const node = nodeOf(7);
   const random = randomStream('gc of node 7');

@@ -1,4 +1,4 @@
-/** The guide to the incident. It is generated, so that its file and line references stay correct. */
+/** Generates the guide to the sample incident, so that its file and line references stay correct. */
 import { localTime } from './clock.mjs';
 import { recordedGuide } from './recorded.mjs';
 

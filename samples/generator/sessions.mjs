@@ -1,5 +1,5 @@
 /**
- * Sessions: how ZooKeeper 3.5.9 creates their ids, which ones exist during the story, and where each is
+ * Sessions: how ZooKeeper 3.5.9 creates their ids, which ones exist during the sample hour, and where each is
  * connected.
  */
 import { randomStream } from './random.mjs';
@@ -37,8 +37,8 @@ function bucket(id) {
 }
 
 /**
- * Returns the body of a learner's ping reply, as this site logs it: twelve bytes of id and timeout for each
- * session.
+ * Returns the body of a learner's ping reply, which the sample's patched servers log: twelve bytes of id and
+ * timeout for each session.
  */
 export function pingPayload(sessions) {
   const ordered = [...sessions].sort((a, b) => bucket(a.id) - bucket(b.id));
@@ -51,8 +51,8 @@ export function pingPayload(sessions) {
 }
 
 /**
- * Returns when the leader expires a session that was last active at `touched`: on a tick of its host's
- * uptime.
+ * Returns when the leader expires a session that was last active at `touched`. Expiry is rounded up to the
+ * next multiple of `tickTime` in the uptime of the leader's host.
  */
 export function expiryOf(touched, timeout) {
   const uptime = touched - LEADER.upSince;
@@ -65,13 +65,16 @@ export function expiryOf(touched, timeout) {
  * @property {number} timeout
  * @property {number} createdOn server that created the id
  * @property {number} createdAt
- * @property {{from: number, node: number}[]} stays where it is connected, in time order
- * @property {string} client address it comes from
- * @property {number} cxid last request number used, counts up
+ * @property {{from: number, node: number}[]} stays the servers that it connects to, in time order
+ * @property {string} client the client's address
+ * @property {number} cxid the number of its latest request
  * @property {number} [closedAt]
  */
 
-/** Returns the role periods of a server during the hour. Server 8 begins two new ones. */
+/**
+ * Returns a session counter (`next`) for each time that a server took its role. Server 8 has two more than
+ * the others, because it rejoins at `joins`.
+ */
 export function rolesOf(node, joins) {
   const later = node === DROPPED_SERVER ? joins : [];
   return [node.servingSince, ...later].map((servingSince) => ({ servingSince, next: 0 }));
@@ -146,8 +149,8 @@ function sessionsOnDroppedServer(roles) {
 }
 
 /**
- * Returns the sessions of short jobs, which connect and soon close. They use up most of a server's session
- * counter.
+ * Returns the sessions of short jobs, which connect and soon close. Such jobs account for most of the
+ * increase in a server's session counter.
  */
 function shortSessions(roles) {
   const random = randomStream('short sessions');
@@ -186,7 +189,7 @@ function shortSessions(roles) {
 /**
  * Returns all sessions of the hour.
  *
- * @param {number[]} joins when server 8 took its second and third role
+ * @param {number[]} joins the two times at which server 8 rejoined
  */
 export function allSessions(joins) {
   const roles = new Map(NODES.map((node) => [node.id, rolesOf(node, joins)]));

@@ -1,7 +1,7 @@
-/** The story: the servers, and what happened when. Every line of every log is derived from it. */
+/** Defines the servers and events of the sample incident. Every generated log line is derived from them. */
 import { HOUR, MINUTE, SECOND, shanghaiTime } from './clock.mjs';
 
-/** The hour that was collected. */
+/** The hour that the logs cover. */
 export const HOUR_START = shanghaiTime('14:00:00');
 export const HOUR_END = shanghaiTime('15:00:00');
 
@@ -46,6 +46,7 @@ export const NODES = [
   ),
 ];
 
+/** `enteredAfter` is the ms from the election until the server served. `workers` counts its NIO threads. */
 function node(id, ip, host, zone, hostUptime, enteredAfter, jvmStart, workers) {
   const servingSince = ELECTED + enteredAfter;
   return {
@@ -66,7 +67,7 @@ export const LEADER = nodeOf(9);
 export const DROPPED_SERVER = nodeOf(8);
 export const STEADY_FOLLOWERS = [nodeOf(2), nodeOf(3), nodeOf(7)];
 
-/** Epoch 273 began with the election. The vote that won it still has an older zxid. */
+/** Epoch 273 began with the election. The winning vote has a zxid of the previous epoch. */
 export const EPOCH = 0x111;
 export const ROUND = 0x2a;
 export const WINNING_ZXID = '0x1100018f3a7';
@@ -84,7 +85,7 @@ export function zxid(counter) {
 
 export const zxidAt = (instant) => zxid(zxidCounter(instant));
 
-/** The leader pings its learners twice per tick. Its loop loses a little time in each iteration. */
+/** The leader pings its learners twice per tick. Each iteration of its loop takes 0.35 ms extra. */
 const REFERENCE_PING = shanghaiTime('14:17:38.2105');
 const PING_INTERVAL = TICK_TIME / 2 + 0.35;
 
@@ -93,7 +94,7 @@ export function nextPingAt(instant) {
   return REFERENCE_PING + Math.ceil((instant - REFERENCE_PING) / PING_INTERVAL) * PING_INTERVAL;
 }
 
-/** The follower's quorum socket has a new port after each time it joins. */
+/** The local port of server 8's quorum socket before, between and after the two dropouts. */
 export const PORTS = { before: 37630, between: 42652, after: 45186 };
 
 /**
@@ -141,8 +142,8 @@ export function retransmissions(first, rto, until) {
 }
 
 /**
- * The slow pings. With `pause`, the cause is in the server's GC log. Without it, the server was waiting for
- * something else, most likely the disk that its log is on.
+ * The slow pings. `pause` is the ms of the GC pause that delayed a ping. A ping with `took` instead was
+ * delayed by something else, most likely the disk that the server's log is on.
  */
 export const SLOW_PINGS = [
   { node: 8, at: shanghaiTime('14:05:51'), pause: 213.8847 },
@@ -156,12 +157,12 @@ export const SLOW_PINGS = [
   { node: 8, at: shanghaiTime('14:51:33'), took: 187 },
 ].map((slow) => ({ ...slow, ping: nextPingAt(slow.at) + 1 }));
 
-/** Whether an instant is in or near a dropout. Harmless traffic stays away from the key lines. */
+/** Whether an instant is in or near a dropout. Background traffic avoids these times, for readability. */
 export const nearDropOut = (instant) =>
   (instant > FIRST_DROPOUT.pauseStart - 3 * SECOND && instant < FIRST_DROPOUT.pauseEnd + 4 * SECOND) ||
   (instant > SECOND_DROPOUT.cut - 3 * SECOND && instant < SECOND_DROPOUT.votesDelivered + 4 * SECOND);
 
-/** The purge task runs every hour after the start of the process. */
+/** Returns when a server's purge task runs in the sample hour. It runs hourly from the JVM's start. */
 export const purgeAt = ({ jvmStart }) => {
   const first = jvmStart + 1.4 * SECOND;
   return first + Math.ceil((HOUR_START - first) / HOUR) * HOUR;

@@ -4,8 +4,8 @@ import { isSameValue, parseExportLine, seriesKey, seriesKeyOfRecord } from './ex
 import { retransmissionSteps } from './tcpmonSteps.mjs';
 
 /**
- * Additional checks by file name, which run after `checkLines` and `checkSteps`. Each gets the lines and
- * records, and returns what is wrong.
+ * Additional checks for each edge-case tcpmon export, by file name. They run after `checkLines` and
+ * `checkSteps`, and return an error message or undefined.
  */
 const extraChecks = {
   'crlf.txt': (lines, records) =>
@@ -61,7 +61,7 @@ const expectDigits = (count, lines) =>
     ? undefined
     : `no stamp of ${count} digits`;
 
-/** The checks by file name. Each returns what is wrong with a file, or undefined. */
+/** The complete check for each file name. Resolves to an error message, or undefined if the file passes. */
 export const textChecks = Object.fromEntries(
   Object.entries(extraChecks).map(([name, check]) => [name, (file) => checkText(file, check)]),
 );

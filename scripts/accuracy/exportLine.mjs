@@ -5,7 +5,7 @@
  *   fields: [string, string][], digits: string, stamp: number }} ExportLine
  */
 
-/** A progress bar that shares the screen with an export leaves its text before a sample. */
+/** Matches text before a sample, such as a progress bar that was printed to the same terminal. */
 const NOISE = /^.*?(?=(?:tcp,LocalAddr|nic,Name|net,Hostname)=)/s;
 const LINE = /^(tcp|nic|net),(.*) ([A-Z][A-Za-z0-9]*=[^ ]+) (\d{10}|\d{13}|\d{19})$/;
 const TAGS = {
@@ -32,7 +32,7 @@ export function parseExportLine(line) {
 }
 
 /**
- * Returns the key of a value's series and time. It leaves out the host, which raw data does not name.
+ * Returns a key for a line's socket or interface and its time. It omits the host, which data files lack.
  * @param {ExportLine} line
  */
 export const seriesKey = ({ measurement, local, peer, name, process, stamp }) =>
@@ -43,6 +43,6 @@ export const seriesKeyOfRecord = ({ stamp, fields }) =>
   ['measurement', 'LocalAddr', 'PeerAddr', 'Name', 'Process'].map((name) => fields[name] ?? '').join(' ') +
   ` ${stamp}`;
 
-/** Whether two values are equal, as text or as numbers with redundant zeros. */
+/** Whether a field's value equals its exported text. Numbers are compared by value: 1.5 equals `1.500`. */
 export const isSameValue = (value, text) =>
   value !== undefined && (String(value) === text || (typeof value === 'number' && value === Number(text)));

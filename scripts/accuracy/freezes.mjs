@@ -4,8 +4,8 @@ import { readInjectedFaults } from './injectedFaults.mjs';
 import { formatShare } from './table.mjs';
 
 /**
- * Compares the processes that were frozen with the servers that a correlation during the freeze reports as
- * frozen.
+ * Measures how often `log-lens correlate` reports a server as frozen during an injected SIGSTOP. The ground
+ * truth calls these faults `stood-still`, and the answer lists paused or frozen servers in `still`.
  */
 export async function measureFreezes(/** @type {string[]} */ files) {
   const withOutage = { frozen: 0, named: 0 };

@@ -4,11 +4,11 @@ import { isForeign, shortPath } from './files.mjs';
 import { recordsOf } from './logs.mjs';
 import { formatShare } from './table.mjs';
 
-/** The share of records at WARN and above that must have a kind. */
+/** The share of records at WARN and above that must have a `kind`, that is, be a known message. */
 const MIN_SHARE_WITH_KIND = 0.9;
 /**
- * A file counts as a ZooKeeper log if it has this many first lines of records, and they are this share
- * of its lines with a date.
+ * A file counts as a ZooKeeper log if at least `MIN_FIRST_LINES` lines begin a record, and these are at least
+ * `MIN_SHARE` of its lines with a date.
  */
 const MIN_FIRST_LINES = 5;
 const MIN_SHARE = 0.5;
@@ -16,7 +16,7 @@ const MIN_SHARE = 0.5;
 /** The first line of a record as grep would find it: the date, an optional myid, the level and a bracket. */
 const DATE = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[,.]\d{3}/;
 const LEVEL = /^(?: \[myid:[^\]]*\])? - (FATAL|ERROR|WARN|INFO|DEBUG|TRACE) +\[/;
-/** The first class and source line that is followed by the message. */
+/** Captures the class and the message in `:QuorumPeer@1000] - message`. */
 const CLASS_AND_MESSAGE = /:(?:[\w/]+\.)*([\w$]+)@(?:\d+|\?)\](?:\[[^\]]*\])? - (.*)$/;
 
 /**

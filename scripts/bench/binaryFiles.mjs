@@ -25,7 +25,7 @@ async function timeRequest(program, path, send) {
   return { answer, wall, cpu };
 }
 
-/** Looks up an instant in a file. */
+/** Times a correlation at the instant `at`. Throws if it finds no records. */
 async function timeLookup(program, path, at) {
   const request = { time: new Date(at).toISOString(), windowMs: WINDOW_MS, scope: 'workspace' };
   const result = await timeRequest(program, path, (server) => server.execute('logLens.correlate', request));

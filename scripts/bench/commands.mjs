@@ -7,7 +7,7 @@ export const isInstalled = (program) =>
 
 const TIME = '/usr/bin/time';
 const hasTime = existsSync(TIME);
-/** A shorter command is repeated within one run, because the system measures CPU time coarsely. */
+/** A command that takes less than this is repeated in a loop, because CPU time is measured coarsely. */
 const MIN_WALL_SECONDS = 0.15;
 
 /**

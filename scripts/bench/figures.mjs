@@ -1,4 +1,4 @@
-/** One row of the report. `isReached` is omitted if there is no goal. */
+/** Creates one row of the benchmark report. `isReached` is omitted if there is no goal. */
 export const figure = (label, measured, goal = '', isReached) => ({
   label,
   measured,
@@ -6,7 +6,7 @@ export const figure = (label, measured, goal = '', isReached) => ({
   isReached,
 });
 
-/** The rows as a Markdown table. */
+/** Formats the rows as a Markdown table. */
 export function tableOf(figures) {
   const reached = (isReached) => (isReached === undefined ? '' : isReached ? 'yes' : '**no**');
   const lines = figures.map(
@@ -15,13 +15,13 @@ export function tableOf(figures) {
   return ['| | goal | measured | reached |', '| --- | ---: | ---: | --- |', ...lines].join('\n');
 }
 
-/** A duration with its goal, both in milliseconds. */
+/** Creates the row for a duration and its optional goal, both in milliseconds. */
 export const durationFigure = (label, value, maxMs) =>
   maxMs === undefined ? figure(label, ms(value)) : figure(label, ms(value), `≤ ${maxMs} ms`, value <= maxMs);
 
 /**
- * A duration as a multiple of a baseline, with its goal. Includes seconds and peak memory if they were
- * measured.
+ * Creates the row for a duration as a multiple of a baseline, such as `wc -l`. Includes seconds and peak
+ * memory if they were measured.
  */
 export function ratioFigure(
   label,

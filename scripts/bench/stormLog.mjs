@@ -12,8 +12,8 @@ const host = (id) => `10.0.0.${id}`;
 const peer = (id) => `QuorumPeer[myid=${id}](plain=${host(id)}:2181)(secure=disabled)`;
 
 /**
- * Lists the outages in a period, the same for all servers. `leader` leads before each one, and `next` after
- * it.
+ * Lists the outages in a period, which are the same in every server's log. `server` is the one that fails,
+ * `leader` is the leader before the outage, and `next` the leader after it.
  */
 export function outagesIn(start, hours) {
   const outages = [];
@@ -90,7 +90,7 @@ function roleLines(id, start, outages) {
   return lines;
 }
 
-/** The messages between outages, with their shares in per cent. 29% are warnings. */
+/** Generators of the messages between outages, each repeated by its share in per cent. 29% are warnings. */
 const ROUTINE = [
   [
     30,

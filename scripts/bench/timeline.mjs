@@ -92,7 +92,7 @@ async function timeFrames(page, script, timeline) {
 /** Returns the timeline with `MARKS` evenly spread errors and warnings. */
 function withMarks(timeline) {
   const count = Math.floor(MARKS / timeline.lanes.length / 2);
-  // One-byte differences, encoded as in packedTimes.ts.
+  // The format of packedTimes.ts: the gaps between times as varints. Gaps up to 127 ms take one byte.
   const step = Math.max(1, Math.floor((timeline.to - timeline.from) / count));
   const marks = {
     count,

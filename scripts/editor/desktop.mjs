@@ -7,7 +7,7 @@ import { cacheFolder, projectRoot, releases, isServerSupported, startView } from
 /**
  * Opens a window of desktop VS Code with the extension loaded from this project.
  * @param {string[]} folders
- * @returns {Promise<number>} the exit code of the program that was asked to open it
+ * @returns {Promise<number>} the exit code of the editor's command
  */
 export async function openDesktop(folders) {
   const installed = findOnPath('code') ?? findOnPath('codium');

@@ -22,7 +22,7 @@ export async function runNpm(args, cwd, description) {
 /**
  * Downloads one npm package, without its dependencies, and unpacks the wanted part of it.
  * @param {object} options
- * @param {string} options.spec name and version, as npm writes them
+ * @param {string} options.spec `name@version`
  * @param {string} options.into existing folder that receives the files
  * @param {string} options.part folder inside the package, such as `lib/vscode`; '' for all
  * @param {string[]} [options.leaveOut] tar patterns of files that are not unpacked

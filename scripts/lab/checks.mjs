@@ -1,4 +1,4 @@
-// The checks that run after the advice was followed. Each returns its failures as sentences.
+// Checks the ensemble after the lab has carried out the suggested fix. Failures are returned as sentences.
 import { Session } from './client.mjs';
 import { poll } from './wait.mjs';
 
@@ -21,7 +21,7 @@ export async function checkServing(ensemble) {
 }
 
 /**
- * Writes one more marker, which shows that the servers are one ensemble, and looks for all markers on each.
+ * Checks that every server has all marker znodes. Writes one more first, to prove that they replicate.
  * @param {import('./ensemble.mjs').Ensemble} ensemble
  * @param {import('./workload.mjs').Workload} workload
  * @returns {Promise<string[]>}
@@ -42,8 +42,8 @@ export async function checkMarkers({ servers }, workload) {
 }
 
 /**
- * Returns the gaps between writes, each with the step in which it began. Gaps that began before the first
- * step are caused by the fault, and are left out.
+ * Returns the gaps between writes, each with the repair step in which it began. Gaps that began before the
+ * first step are caused by the fault, and are left out. `isAnnounced` means the step warned of an outage.
  * @param {number[]} writes when writes were acknowledged, in order
  * @param {{ from: number, risk?: string }[]} steps when each step began
  * @param {number} end when the writer stopped
@@ -65,7 +65,7 @@ export function checkOutages(gaps) {
 }
 
 /**
- * Says whether the logs still show the cause after the repair.
+ * Describes whether the diagnosis still names the cause `id` after the repair, and whether as ongoing.
  * @param {import('./diagnose.mjs').Answer} answer
  * @param {string} id
  * @returns {string}

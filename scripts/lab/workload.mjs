@@ -1,4 +1,5 @@
-// The application: marker znodes that must survive, and a steady writer that shows when writes stop.
+// Simulates an application. It creates marker znodes, which must survive a fault and its repair, and writes
+// continuously to show when writes stop.
 import { Session } from './client.mjs';
 import { sleep } from './wait.mjs';
 
@@ -22,7 +23,6 @@ export class Workload {
    * @param {number} count
    * @param {Buffer} [data]
    */
-
   async createMarkers(server, count, data) {
     const names = Array.from({ length: count }, (_, index) => `marker-${this.markers.length + index}`);
     await Session.with(server.address, (session) =>

@@ -61,7 +61,7 @@ describe('the part of a line that is scrolled into view', () => {
     );
   });
 
-  it('starts at the given message in an unknown layout, else at the start of the line', () => {
+  it('starts at the given message in an unknown layout, and otherwise at the start of the line', () => {
     const line = '{"thread":"main","message":"Shutting down"}';
     assert.equal(shown(line, 'Shutting down'), 'Shutting down"}');
     assert.equal(shown(line), line);

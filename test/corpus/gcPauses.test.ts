@@ -10,7 +10,7 @@ import { dataPath } from './dataFolder.ts';
 const folder = dataPath('corpus/gc');
 const table = join(folder, 'expected-pauses.tsv');
 
-/** Returns the count, total and longest of a log's pauses, in seconds. */
+/** Returns a log's pause statistics, with durations in seconds, or the reason why it cannot be read. */
 async function pausesIn(
   name: string,
 ): Promise<{ count: number; sum: number; longest: number; full: number } | string> {

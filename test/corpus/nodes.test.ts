@@ -20,6 +20,7 @@ const conflictTexts = (node: Node | undefined): string[] =>
 
 const ensemble = dataPath('corpus/ensemble-a');
 
+/** An event in ground-truth.jsonl, from `t` to `t_end` in Unix ms. `modes` has each server's `srvr` mode. */
 interface Truth {
   readonly t: number;
   readonly t_end?: number;
@@ -28,7 +29,7 @@ interface Truth {
   readonly modes?: Readonly<Record<string, string>>;
 }
 
-describe('the real ensemble', () => {
+describe('the servers found in the logs of a real ensemble', () => {
   const truth = readFileSync(join(ensemble, 'ground-truth.jsonl'), 'utf8')
     .trimEnd()
     .split('\n')
@@ -43,7 +44,7 @@ describe('the real ensemble', () => {
   const roleAt = ({ roles }: Node, t: number): Node['roles'][number] | undefined =>
     roles.findLast(({ from, to }) => from <= t && t <= to);
 
-  it('has five servers with their ids, addresses, versions and timeouts', async () => {
+  it('are all five, with their ids, addresses, versions and timeouts', async () => {
     for (const [index, myid] of [2, 3, 7, 8, 9].entries()) {
       const node = await server(myid);
       assert.equal(node.name, `node${myid}`);
@@ -61,7 +62,7 @@ describe('the real ensemble', () => {
     assert.deepEqual((await server(8)).aliases, ['zk-bj-08'], 'the bundle is of the same server');
   });
 
-  it('has every role that the servers reported to srvr', async () => {
+  it('have every role that they reported to srvr', async () => {
     let checked = 0;
     for (const { t, modes } of truth.filter(({ kind }) => kind === 'all_serving')) {
       for (const [id, mode] of Object.entries(modes ?? {})) {
@@ -82,7 +83,7 @@ describe('the real ensemble', () => {
     assert.equal(checked, 40);
   });
 
-  it('has every start and every unlogged exit', async () => {
+  it('have every start and every exit, although exits are not logged', async () => {
     const deaths = truth.filter(({ kind }) =>
       /^(?:kill9|clean_stop|rolling_stop|restart_leader_stop)$/.test(kind),
     );
@@ -109,7 +110,7 @@ describe('the real ensemble', () => {
     assert.equal(counted, starts.length);
   });
 
-  it('has one leader in each epoch, and every logged role change', async () => {
+  it('have one leader in each epoch, and every logged role change', async () => {
     const leaders: string[] = [];
     for (const id of [2, 3, 7, 8, 9]) {
       const node = await server(id);

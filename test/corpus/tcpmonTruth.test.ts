@@ -14,6 +14,7 @@ const SCHEMA = new URL('facts/tcpmon-schema.json', SHARED);
 const HOSTS = ['dogfood-idc-elf-19-43', 'dogfood-idc-elf-19-41'];
 const FILES = [...HOSTS.map((host) => `exports/${host}.txt`), `exports-concurrent/${HOSTS[0]}.txt`];
 
+/** An increase of `by` in a connection's retransmissions, between the Unix seconds `from` and `to`. */
 interface Step {
   readonly conn: string;
   readonly from: number;
@@ -101,7 +102,7 @@ describe('tcpmon samples against their ground truth', () => {
     });
   }
 
-  it('counts the records that the data files hold', (t) => {
+  it('each export has as many records (one per measurement and second) as the ground truth', (t) => {
     for (const file of FILES) {
       const text = readFileSync(new URL(file, CORPUS), 'utf8');
       const blocks = new Set(
@@ -170,7 +171,7 @@ function messageOf(bytes: Buffer): Message {
 
 type Schema = Record<string, readonly (readonly [name: string, number, type: string, repeated: boolean])[]>;
 
-/** Returns the non-zero values of a data file, keyed by owner, second and current name. */
+/** Returns the non-zero values of a data file, keyed by socket, interface or host, second and field name. */
 function rawValues(bytes: Buffer, host: string): Map<string, FieldValue> {
   const { messages } = JSON.parse(readFileSync(SCHEMA, 'utf8')) as { messages: Schema };
   const values = new Map<string, FieldValue>();

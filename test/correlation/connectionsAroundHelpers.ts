@@ -26,7 +26,7 @@ export async function connectionsAt(
 }
 
 /**
- * The retransmissions reported for each end of the only connection, as `10.255.0.143:2888 +1 at 1698114691`.
+ * Lists the retransmissions at each end of the only connection, as `10.255.0.143:2888 +1 at 1698114691`.
  */
 export function retransmissionSteps({ connections }: ConnectionsAround): string[] {
   assert.equal(connections.length, 1);

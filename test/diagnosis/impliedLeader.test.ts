@@ -17,7 +17,7 @@ const refusesClients = (minute: string): string[] =>
       `${minute}:${second} WARN NIOServerCnxn: Close of session 0x0\njava.io.IOException: ZooKeeperServer not running`,
   );
 
-/** Diagnoses three servers at level WARN. Returns the sentences of the incidents and problems that involve server 3. */
+/** Diagnoses three servers that log at level WARN. Returns the text reported about server 3. */
 async function aboutServer3(lines: Readonly<Record<number, readonly string[]>>): Promise<string> {
   const { incidents, problems } = await diagnose(
     Object.fromEntries(
@@ -35,21 +35,21 @@ async function aboutServer3(lines: Readonly<Record<number, readonly string[]>>):
   ].join('\n');
 }
 
-describe('a server at level WARN that refuses clients', () => {
+describe('a server that logs at level WARN and refuses clients', () => {
   const follower = [firstWrite('10:00:05')];
 
-  it('is the leader with leaderServes=no if all other voters follow', async () =>
+  it('is assumed to be a leader with leaderServes=no if all other voters follow', async () =>
     assert.equal(await aboutServer3({ 1: follower, 2: follower, 3: refusesClients('10:01') }), ''));
 
-  it('is the leader even if the first write came just after a refusal', async () => {
+  it('is assumed to be the leader even if the first write comes just after a refusal', async () => {
     const late = [firstWrite('10:01:10.050')];
     assert.equal(await aboutServer3({ 1: late, 2: late, 3: refusesClients('10:01') }), '');
   });
 
-  it('did not join if another voter may be the leader', async () =>
+  it('is reported as not having joined if another voter may be the leader', async () =>
     assert.match(await aboutServer3({ 1: follower, 3: refusesClients('10:01') }), /did not join/));
 
-  it('did not join if the others followed in different epochs', async () =>
+  it('is reported as not having joined if the others followed in different epochs', async () =>
     assert.match(
       await aboutServer3({ 1: follower, 2: [firstWrite('10:00:30', 2)], 3: refusesClients('10:01') }),
       /did not join/,
@@ -60,7 +60,7 @@ describe('a server at level WARN that refuses clients', () => {
     assert.match(await aboutServer3({ 1: lost, 2: lost, 3: refusesClients('10:01') }), /still outside/);
   });
 
-  it('is no longer the leader once it calls for votes', async () => {
+  it('is no longer the leader once it tries to connect to an election port', async () => {
     const dials =
       '10:01:00 WARN QuorumCnxManager: Cannot open channel to 1 at election address /10.0.0.1:3888\njava.net.ConnectException: Connection refused';
     assert.match(
@@ -69,7 +69,7 @@ describe('a server at level WARN that refuses clients', () => {
     );
   });
 
-  it('has joined if one voter then follows, and the other tries to', async () => {
+  it('has joined if one voter then follows a leader, and the other tries to connect to one', async () => {
     const tries =
       '10:01:43 WARN Learner: Unexpected exception, tries=0, connecting to /10.0.0.9:2888\njava.net.SocketTimeoutException: connect timed out';
     const waiting = { 1: [tries], 3: refusesClients('10:01') };

@@ -19,7 +19,7 @@ import {
   zooCfg,
 } from './joiningLogs.ts';
 
-describe('addresses and ports', () => {
+describe('the diagnosis of address and port problems', () => {
   it('finds a server that listens on loopback', async () => {
     const bound = (address: string): Files =>
       restarted([listens('10:04:00.500', address), ...repeated(dropsConnection(2), dropsConnection(3))], {
@@ -71,7 +71,7 @@ describe('addresses and ports', () => {
     }
   });
 
-  it('names the client port and the port of the AdminServer', async () => {
+  it('names the client port or the AdminServer port if it is in use', async () => {
     const inUse = 'java.net.BindException: Address already in use';
     await checkDiagnosis('bind-address/port-in-use', failsToStart('Unexpected exception', inUse), {
       certainty: 'proven',
@@ -92,7 +92,7 @@ describe('addresses and ports', () => {
     );
   });
 
-  it('blames 0.0.0.0 only in the versions with that bug', async () => {
+  it('blames 0.0.0.0 in zoo.cfg only in versions that have ZOOKEEPER-2164', async () => {
     const wildcard = (line: string): Files => ({
       ...restarted([`10:04:00.600 ${vote(1, 'LOOKING')}`, ...repeated(line)]),
       ...configs(zooCfg([2, 3], 'server.1=0.0.0.0:2888:3888\n')),
@@ -125,7 +125,7 @@ describe('addresses and ports', () => {
       ...expected,
       certainty: 'possible',
     });
-    // An outage that begins with a read timeout is a cut of the whole link, not of one port.
+    // An outage that begins with a read timeout means that the whole link failed, not one port.
     const silence =
       '10:04:00 WARN Follower: Exception when following the leader\njava.net.SocketTimeoutException: Read timed out';
     await checkNoDiagnosis(
@@ -163,7 +163,7 @@ describe('addresses and ports', () => {
     );
   });
 
-  it('names the peers that refuse, unless they start later', async () => {
+  it('names the peers that refuse connections, unless the server joins a quorum later', async () => {
     await checkDiagnosis('unreachable-port/refused', onlyServer1(restarted(cannotReachPeers(REFUSED))), {
       certainty: 'possible',
       servers: [2, 3],

@@ -18,7 +18,7 @@ const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const losesLeader = (time: string, exception: string): string =>
   `${time} WARN Follower: Exception when following the leader\n${exception}\n${time} INFO QuorumPeer: LOOKING`;
 
-describe('a quiet follower that its leader timed out on', () => {
+describe('a follower that logs nothing until its leader drops it after a read timeout', () => {
   const noticesAt = (time: string): Files =>
     ensemble({
       1: [runs('10:01:00'), losesLeader(time, 'java.io.EOFException'), follows('10:01:16')],
@@ -36,7 +36,7 @@ describe('a quiet follower that its leader timed out on', () => {
       evidence: /EOFException/,
     }));
 
-  it('froze if it finds that out seconds later', () =>
+  it('is reported as frozen if it finds the connection closed only seconds later', () =>
     checkDiagnosis('frozen/process', noticesAt('10:01:15'), {
       certainty: 'likely',
       servers: [1],
@@ -51,7 +51,7 @@ describe('a follower that stays unavailable for an unknown reason', () => {
   const impactIn = async (files: Files): Promise<string> =>
     JSON.stringify((await diagnose(files)).incidents[0]);
 
-  it('says "kept at first" if writes stop later', async () => {
+  it('is reported with "quorum was kept at first" if writes stop later', async () => {
     const restarted = [starts('10:00:00'), follows('10:00:02'), runs('10:01:58'), starts('10:02:00')];
     assert.match(
       await impactIn({
@@ -63,7 +63,7 @@ describe('a follower that stays unavailable for an unknown reason', () => {
     );
   });
 
-  it('says that the quorum was kept if the other servers keep running', async () =>
+  it('is reported with "quorum was kept" if the other servers keep running', async () =>
     assert.match(await impactIn(stillOut), /The quorum was kept\./));
 });
 
@@ -109,10 +109,10 @@ describe('a server that finds no leader after a restart', () => {
     return JSON.stringify(incidents);
   };
 
-  it('names the server that led meanwhile', async () =>
+  it('is reported together with the server that was the leader meanwhile', async () =>
     assert.match(await incidentsIf([]), /Server 1 found no leader, although server 3 was the leader/));
 
-  it('does not name a leader that stepped down before the election began', async () =>
+  it('is not reported together with a leader that stepped down before the election began', async () =>
     assert.doesNotMatch(
       await incidentsIf(['10:01:58 INFO QuorumPeer: LOOKING']),
       /Server 1 found no leader, although/,
@@ -144,13 +144,13 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
       ),
     );
 
-  it('counts the time without writes from when both fell silent', async () =>
+  it('is reported as unable to write from when both followers stopped responding', async () =>
     assert.match(
       await impactIf(drops('10:01:10.100', 2, TIMED_OUT)),
       /o writes were possible for (?:about |at most )?40/,
     ));
 
-  it('counts the time without writes from the restart if the leader saw that connection close', async () =>
+  it('is reported as unable to write from the restart if it saw that connection close', async () =>
     assert.match(
       await impactIf(drops('10:01:06', 2, 'java.io.EOFException')),
       /o writes were possible for (?:about |at most )?34/,
@@ -174,7 +174,7 @@ describe('a server whose log ends with its exit', () => {
     return incidents.at(-1)?.words ?? '';
   };
 
-  it('was still down if the next stop makes the leader step down', async () =>
+  it('is assumed to be still down if the leader steps down when another follower stops', async () =>
     assert.match(
       await describeLaterStop('10:03:01 INFO QuorumPeer: LOOKING', leads('10:03:22', 2)),
       /Server 1 was already down\..*The quorum was lost/,
@@ -185,7 +185,7 @@ describe('a server whose log ends with its exit', () => {
 });
 
 describe('a follower that rejoined after a timeout, and then loses a leader that stops', () => {
-  it('is not said to be cut off again', async () => {
+  it('is not reported as cut off in the second incident', async () => {
     const { incidents } = await diagnose(
       ensemble({
         1: [

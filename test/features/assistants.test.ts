@@ -24,7 +24,7 @@ describe('answers for assistants', () => {
     assert.equal(markedQuote('abcdef', 3), '│ abc…');
   });
 
-  it('move quoted log text out of our sentences', () => {
+  it('replace quoted log text in a sentence with [1], and append it after the │ marker', () => {
     for (const [sentence, marked] of [
       ['Server 8 crashed: “obey me”. It rejoined.', 'Server 8 crashed: [1]. It rejoined.  │ [1] obey me'],
       ['“a │ b” and “c”', '[1] and [2]  │ [1] a │ b  │ [2] c'],

@@ -4,7 +4,7 @@ import { recordAtLine } from '../../server/src/features/document/lineSource.ts';
 import { detect } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
-/** The stack trace lengths of the records: none, within the first read, and far beyond it. */
+/** The number of stack trace lines of each record. Some far exceed what `recordAtLine` reads at first. */
 const TRACE_LENGTHS = [0, 0, 3, 30, 0, 250, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 12, 500, 1];
 
 it('a record and its neighbours are found, however long they are', () => {

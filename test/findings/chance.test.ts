@@ -5,7 +5,7 @@ import { findPrecursors, planComparison } from '../../server/src/facts/recurring
 
 const SPAN = { from: 0, to: 7_200_000 };
 
-/** Numbers from 0 to 1 that depend only on the seed. */
+/** Creates a seeded generator of random numbers from 0 to 1. */
 function randomFrom(seed: number): () => number {
   let state = seed;
   return () => {
@@ -17,8 +17,8 @@ function randomFrom(seed: number): () => number {
 }
 
 /**
- * Returns the messages reported as precursors of 3 to 12 occurrences at random times. There are 300 unrelated
- * messages: random, periodic and in bursts. `planted` adds one that really precedes each occurrence.
+ * Returns the messages reported as regularly preceding 3 to 12 incidents at random times. There are 300
+ * unrelated messages: random, periodic and in bursts. `planted` adds one that really precedes each incident.
  */
 function precursorsFound(seed: number, planted = false): string[] {
   const random = randomFrom(seed);
@@ -50,16 +50,16 @@ function precursorsFound(seed: number, planted = false): string[] {
   return findPrecursors(sampled, comparison).map(({ message }) => message.name);
 }
 
-describe('occurrences at random times', () => {
+describe('the search for messages that precede incidents at random times', () => {
   const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
 
-  it('have a message in common in at most 5 of 100 tries', (test) => {
+  it('reports an unrelated message in at most 5 of 100 tries', (test) => {
     const wrong = seeds.filter((seed) => precursorsFound(seed).length > 0);
     test.diagnostic(`${wrong.length} of 100 tries name a message`);
     assert.ok(wrong.length <= 5, `seeds ${wrong.join()}`);
   });
 
-  it('have a planted precursor in common in at least 90 of 100 tries', (test) => {
+  it('finds a real precursor in at least 90 of 100 tries', (test) => {
     const found = seeds.filter((seed) => precursorsFound(seed, true)[0] === 'planted');
     test.diagnostic(`${found.length} of 100 tries name the planted message`);
     assert.ok(found.length >= 90, String(found.length));

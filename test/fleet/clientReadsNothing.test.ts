@@ -22,7 +22,7 @@ const FILE_READING_APIS = new Map([
   ['workspace.openNotebookDocument', 'reads a file'],
 ]);
 
-/** Files that open our own virtual documents, whose text comes from the server. */
+/** Files that may open virtual documents, whose text comes from the server, each with the scheme it uses. */
 const VIRTUAL_DOCUMENT_OPENERS = new Map([
   ['client/src/slices.ts', 'SLICE_SCHEME'],
   ['client/src/views/merged.ts', 'log-lens-merged'],
@@ -134,7 +134,7 @@ describe('the client', () => {
     assert.deepEqual(fileAccessesIn('x.ts', text), []);
   });
 
-  it('is installed where the logs are', () => {
+  it('is declared as a workspace extension, so that it runs on the host with the logs', () => {
     const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Record<string, unknown>;
     assert.deepEqual(
       manifest['extensionKind'],

@@ -1,4 +1,4 @@
-/** A JSON Schema, as far as {@link violations} supports it. */
+/** A JSON Schema that uses only the keywords that {@link violations} supports. */
 export type Schema = Readonly<Record<string, unknown>>;
 
 /** Keywords that do not constrain values. */

@@ -8,6 +8,7 @@ import type { LogRecord } from '../../server/src/log/record.ts';
 import type { Explanation } from '../../server/src/log/token.ts';
 import { dialectOf, sectionOf, stampsOf } from '../support/section.ts';
 
+/** The older export formats of tcpmon. The current one is F. See server/src/formats/tcpmon/dialect*.ts. */
 const LETTERS = ['a', 'b', 'c', 'd', 'd2', 'e', 'l'] as const;
 type Letter = (typeof LETTERS)[number];
 
@@ -19,7 +20,7 @@ const dialect = (letter: Letter): Dialect => dialects.get(letter)!;
 
 const read = (letter: Letter, text = fixture(letter)): LogRecord[] => dialect(letter).read(sectionOf(text));
 
-/** Returns the record of a field: of the connection to `peerPort`, or of the host if no port is given. */
+/** Returns the first record that has `field`, limited to the connection to `peerPort` if that is given. */
 function record(letter: Letter, field: string, peerPort = ''): LogRecord {
   const found = read(letter).find(
     ({ fields }) =>
@@ -100,7 +101,7 @@ describe('every older tcpmon dialect', () => {
     });
   }
 
-  it('is named after the build that wrote it, including whether that build was broken', () => {
+  it('has a name that gives the dates of its tcpmon builds, and says if they wrote malformed lines', () => {
     const names = LETTERS.map((letter) => dialect(letter).name);
     assert.deepEqual(names, [
       'tcpmon text in the manner of OpenTSDB, 2023-09-11 to 2023-09-13 (dialect A), whole seconds',
@@ -186,7 +187,7 @@ describe('tcpmon dialects A to C', () => {
 });
 
 describe('addresses of tcpmon dialect B', () => {
-  it('are restored from their underscores', () => {
+  it('get back the : and * that the export wrote as _ and all', () => {
     const restored: Readonly<Record<string, string>> = {
       '10.255.0.143_2181': '10.255.0.143:2181',
       '__ffff_10.255.0.143_2888': '::ffff:10.255.0.143:2888',
@@ -219,8 +220,8 @@ describe('addresses of tcpmon dialect B', () => {
   });
 });
 
-describe('the broken tcpmon builds', () => {
-  it('D: remembers its socket across lines and sections', () => {
+describe('tcpmon dialects D and D2, which have malformed lines', () => {
+  it('D: attributes a value to the socket on an earlier line, even if the lines are read in batches', () => {
     const text = fixture('d');
     const state = record('d', 'State', '41168');
     assert.equal(state.fields['Process'], 'cmd:java;pid:5426;fd:167');
@@ -271,7 +272,7 @@ describe('the broken tcpmon builds', () => {
     }
   });
 
-  it('D: explains the lines between samples', () => {
+  it('D: explains the lines of a sample that come before its value', () => {
     assert.equal(explanationsOn('d', 'pid: 5426').get('pid: 5426')?.title, 'Process ID 5426');
     const opening = fixture('d').split('\n')[4] ?? '';
     assert.deepEqual([...explanationsOn('d', opening).values()].map(({ title }) => title).slice(0, 3), [
@@ -297,7 +298,7 @@ describe('tcpmon dialects E and L', () => {
     assert.equal(record('e', 'State', '42888').fields['Process'], undefined);
   });
 
-  it('L: drops the suffixes of its numbers, and reads its ports', () => {
+  it('L: drops the type suffixes of its integers, and reads its port tags', () => {
     assert.equal(record('l', 'TcpMaxConn').fields['TcpMaxConn'], -1);
     const { fields } = record('l', 'Ts', '41168');
     assert.equal(fields['Ts'], 1);

@@ -13,7 +13,7 @@ describe('message templates', () => {
     );
   };
 
-  it('find their placeholders with any number of spaces', () => {
+  it('capture their placeholders regardless of the number of spaces', () => {
     assert.deepEqual(spansOf('a {n} b {word}', 'a 1 b c'), ['1', 'c']);
     assert.deepEqual(spansOf('a {n} b {word}', 'a   1b  c  '), ['1', 'c']);
     assert.deepEqual(spansOf('a {n}', 'a 1 2'), undefined);
@@ -21,7 +21,7 @@ describe('message templates', () => {
     assert.deepEqual(spansOf('a {rest}', 'a'), ['']);
   });
 
-  it('end free text at the first occurrence of the next words', () => {
+  it('end a free-text placeholder where the literal text after it first matches', () => {
     assert.deepEqual(spansOf('from {path} to {rest}', 'from a/to/b to c to d'), ['a/to/b', 'c to d']);
     assert.deepEqual(spansOf('{text} exited!', 'x exited! y exited!'), ['x exited! y']);
     assert.deepEqual(spansOf('{text} for {text} failed', 'a for b failed'), ['a', 'b']);
@@ -33,7 +33,7 @@ describe('message templates', () => {
     assert.throws(() => compileTemplate('{nothing}'), /No such placeholder/);
   });
 
-  it('take no more than linear time', () => {
+  it('match in linear time, even on worst-case messages', () => {
     const worstCases = [
       (length: number) =>
         'Got user-level KeeperException when processing sessionid:0x1 type:create cxid:0x2 zxid:0x3 txntype:-1 reqpath:' +

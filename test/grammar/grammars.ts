@@ -40,7 +40,7 @@ async function openRegistry(engine: IOptions): Promise<Registry> {
 }
 
 /**
- * Loads the grammar of `format` with the same libraries as VS Code. The `engine` of the first call is kept.
+ * Loads the grammar of `format` with the same libraries as VS Code. Only the first call's `engine` is used.
  */
 export async function grammarOf(format: Format, engine?: IOptions): Promise<IGrammar> {
   registry ??= openRegistry(engine ?? { data: engineCode() });
@@ -51,7 +51,7 @@ export async function grammarOf(format: Format, engine?: IOptions): Promise<IGra
 
 export interface Token {
   text: string;
-  /** Outermost first, without the grammar's own scope and their common suffix. */
+  /** The TextMate scopes, outermost first, without `source.*` and without suffixes such as `.gc-log`. */
   scopes: string[];
 }
 

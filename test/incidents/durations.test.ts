@@ -25,7 +25,7 @@ async function onlyIncident(files: Files): Promise<Incident> {
 }
 
 describe('The start of an outage', () => {
-  it('is one timeout before a link timed out, and is marked as an estimate', async () => {
+  it('is one timeout period before a read timeout was logged, and is marked as an estimate', async () => {
     const { from, outages, words } = await onlyIncident(
       ensemble({
         1: [runs('10:00:55'), timesOut('10:01:00'), follows('10:01:02')],
@@ -78,7 +78,7 @@ describe('The start of an outage', () => {
     assert.match(words, /writes were possible for about 30 s\./);
   });
 
-  it('comes from the length of the election if its first lines were lost', async () => {
+  it('is derived from the logged election duration if the earlier lines are missing', async () => {
     const elected = (ms: number): Files =>
       ensemble({
         1: [
@@ -122,7 +122,7 @@ describe('A server that has not rejoined', () => {
       /is still read-only when the logs end, and may serve stale data\./,
     ));
 
-  it('is not shown as a follower in Nodes while it keeps failing to sync', async () => {
+  it('is not shown as a follower in the Nodes view while it keeps failing to sync', async () => {
     const attempt = (time: string): string => `${time} INFO QuorumPeer: FOLLOWING`;
     const files = ensemble({
       1: [seesConnectionClose('10:01:00'), attempt('10:01:01'), timesOut('10:01:21'), attempt('10:01:22')],
@@ -164,7 +164,7 @@ describe('A server that has not rejoined', () => {
 });
 
 describe('The evidence of an incident', () => {
-  it('has a pause before the timeout that it caused', async () => {
+  it('lists a pause before the timeout that it caused, although it was logged later', async () => {
     const { lines } = await onlyIncident(
       ensemble({
         1: [

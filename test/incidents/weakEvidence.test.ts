@@ -5,7 +5,7 @@ import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 
-/** `at` is the minutes and seconds after 10:00. */
+/** Builds a log line. `at` is the minutes and seconds after 10:00, such as `01:20`. */
 const line = (at: string, level: string, source: string, message: string): string =>
   `2024-03-04 10:${at},000 [myid:] - ${level} [${source}@7] - ${message}\n`;
 
@@ -47,7 +47,7 @@ const LEADER_LOG =
     'Have quorum of supporters, sids: [[1, 3]]; starting up and setting last processed zxid: 0x100000000',
   );
 
-/** The only log of server 2 has just one irrelevant warning. */
+/** The log of server 2, which has just one irrelevant warning. All evidence is in the leader's log. */
 const WARN_LEVEL_LOG = line('00:00', 'WARN ', peer(2, 'Learner'), 'Got zxid 0x100000001 expected 0x1');
 
 async function incidentsIn(files: Record<string, string>): Promise<IncidentsAnswer['incidents']> {
@@ -65,7 +65,7 @@ async function rowsWith(...lines: readonly string[]): Promise<string[]> {
   return incidents.map(({ title, effect }) => `${title}: ${effect}`);
 }
 
-describe('a server at level WARN, as its leader logs it', () => {
+describe('a server that logs at level WARN, judged from the log of its leader', () => {
   it('has not stopped if only its election connection closes', async () =>
     assert.deepEqual(await rowsWith(broken('01:00', 2), idle('05:00')), []));
 
@@ -83,7 +83,7 @@ describe('a server at level WARN, as its leader logs it', () => {
       ['Stopped or crashed (probably) · server 2: quorum kept · still down when the logs end'],
     ));
 
-  it('was not in the quorum before its first join', async () =>
+  it('has no outage before it first joins', async () =>
     assert.deepEqual(await rowsWith(broken('01:00', 4), joins('01:03', 4), idle('05:00')), []));
 
   it('has not rejoined just because it votes', async () =>
@@ -119,7 +119,7 @@ describe('a time window cut out of a log', () => {
     assert.deepEqual(await endsOf(follower('01:02')), UNKNOWN);
   });
 
-  it('shows that the server stayed down if it continues', async () => {
+  it('shows that the server stayed down if it covers minutes after the dropout', async () => {
     assert.deepEqual(await endsOf(LEADER_LOG + timesOut('01:00') + idle('03:00')), [
       ['quorum kept · still down when the logs end', true, undefined],
     ]);

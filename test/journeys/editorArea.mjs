@@ -11,7 +11,10 @@ const contentHover = '.monaco-resizable-hover .monaco-hover:visible .hover-conte
 export function editorArea(page, input) {
   const findLine = (lineNumber, text) => page.evaluate(findLineInPage, { activeEditor, lineNumber, text });
 
-  /** Returns a point on the text. Moves the cursor and scrolls only if the text is out of reach. */
+  /**
+   * Returns the page coordinates of a text (`part` is 'textPoint') or of its line number ('numberPoint').
+   * Moves the cursor and scrolls only if that point is out of view or covered.
+   */
   const pointAt = async (lineNumber, text, part) => {
     let line = await findLine(lineNumber, text);
     for (let attempt = 0; attempt < 20 && !line?.[part]; attempt++) {
@@ -26,7 +29,7 @@ export function editorArea(page, input) {
     );
   };
 
-  /** Sticky scroll may cover a line at the top edge. */
+  /** Moves the text down a little, because sticky scroll may cover a line at the top edge. */
   const scrollDownFromTop = async () => {
     await page.locator(activeEditor).hover();
     await page.mouse.wheel(0, -100);
@@ -147,7 +150,7 @@ function tabs(page, selector) {
   );
 }
 
-/** Runs in the page. */
+/** Runs in the page: returns the position and scroll state of each editor group. */
 function describeGroups() {
   return [...document.querySelectorAll('.editor-group-container')].map((group) => {
     const { top, left, height } = group.getBoundingClientRect();
@@ -160,7 +163,7 @@ function describeGroups() {
   });
 }
 
-/** Runs in the page: whether the mouse would reach every character of a text. */
+/** Runs in the page: whether every character of a text is in view and not covered. */
 function isReadable({ text, group }) {
   const container = document.querySelectorAll('.editor-group-container')[group];
   return [...(container?.querySelectorAll('.view-line') ?? [])].some((line) => {
@@ -181,7 +184,7 @@ function isReadable({ text, group }) {
   });
 }
 
-/** Runs in the page: finds a line, and the points on its number and on a text that the mouse can reach. */
+/** Runs in the page: returns a line's text, and the coordinates of its number and of `text` if visible. */
 function findLineInPage({ activeEditor, lineNumber, text }) {
   const editor = document.querySelector(activeEditor);
   const numbers = [...(editor?.querySelectorAll('.margin .line-numbers') ?? [])];

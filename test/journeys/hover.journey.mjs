@@ -22,7 +22,7 @@ function collidingPayload() {
   return bytes.toString('base64');
 }
 
-/** Writes the log of a server with a long name, on which a session moves and expires days after it was created. */
+/** Writes logs for the largest hovers: a long host name, and a session that moves and expires. */
 function writeWorstCase(folder) {
   const line = (time, origin, message) => `2023-10-${time} [myid:8] - INFO  [${origin}@1] - ${message}\n`;
   const peer = 'QuorumPeer[myid=8](plain=10.20.0.141:2181)(secure=disabled)';
@@ -56,7 +56,7 @@ function writeWorstCase(folder) {
   fs.writeFileSync(path.join(folder, 'ticket.json'), '{ "owner": -71916856514445312 }\n\n');
 }
 
-/** Waits until the text of the page matches, and returns it. */
+/** Waits until the text of the webview matches, and returns it. */
 const pageText = (workbench, pattern) =>
   eventually(
     () =>

@@ -43,7 +43,7 @@ async function checkJumpBelow(open, folder) {
 
   await workbench.press('Control+Alt+k');
   await waitUntilReadable('Pause Full (Allocation Failure) 8167M->7799M(8176M) 15747.018ms');
-  // The first preview is folded too: the timestamp is in view, and the uptime after it is not.
+  // Line prefixes are folded even in the first preview: the timestamp is visible, and the uptime is not.
   await waitUntilReadable('17:49:53.335+0800');
   assert.equal(await workbench.isReadable('85.503s', LOWER), false);
   const [upper, lower] = await workbench.editorGroups();
@@ -53,7 +53,7 @@ async function checkJumpBelow(open, folder) {
   await assertUnscrolled();
   await workbench.screenshot('landing-preview');
 
-  // A line of the same file.
+  // Previewing a line of the starting file must not scroll the starting editor either.
   await workbench.fillInput('Expiring session');
   await waitUntilReadable('Expiring session 0x400021d7c6d0000');
   await assertUnscrolled();
@@ -81,7 +81,7 @@ async function checkJumpBelow(open, folder) {
   await assertUnscrolled();
   await workbench.screenshot('landing-below');
 
-  // The cursor unfolds the prefix that it enters.
+  // Moving the cursor into a folded line prefix unfolds it.
   assert.equal(await workbench.isReadable('QuorumPeer[myid=4]', LOWER), false);
   await workbench.clickText((await workbench.cursorPosition()).line, 'WARN');
   for (let step = 0; step < 5; step++) await workbench.press('ArrowRight');
@@ -93,7 +93,7 @@ async function checkJumpBelow(open, folder) {
   assert.match(transactionLogs[0], /^log\.100000001 \(server \d, decoded/);
   await assertUnscrolled();
 
-  // Packets are in UTC, and the status bar has their time as the logs write it.
+  // Packet times are in UTC. The status bar also shows them in the time zone of the logs.
   await workbench.chooseFile(path.join(workbench.folder, 'zk-4/capture/quorum.pcap'));
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('quorum.pcap ('), 'the packets');
   await workbench.goToLine(1477);
@@ -131,7 +131,8 @@ async function checkJumpBeside(open, folder) {
   await workbench.runCommand('View: Split Editor Right');
   await eventually(workbench.visibleEditors, (editors) => editors.length === 2, 'two columns');
 
-  // No log has a time zone. A row says so instead of a notification, and opens the clock settings.
+  // No log has a time zone. The quick pick says so in a row, not a notification. The row opens the clock
+  // settings.
   await workbench.press('Control+Alt+k');
   await assertEventually(async () => {
     const rows = await workbench.pickItems();

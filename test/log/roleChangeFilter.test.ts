@@ -27,7 +27,7 @@ const CHANGES: readonly RoleChange[] = [
   ),
 ];
 
-/** Generates role changes a second apart. As in real logs, a few kinds dominate. */
+/** Generates random role changes at regular intervals. As in real logs, a few kinds dominate. */
 function roleHistoryOf(random: () => number, from: number): LogRoleHistory {
   const subset = Array.from({ length: randomInt(random, 1, 6) }, () => oneOf(random, CHANGES));
   const changes = Array.from({ length: randomInt(random, 0, 12) }, (_, at): DatedRoleChange => {
@@ -42,7 +42,7 @@ function roleHistoryOf(random: () => number, from: number): LogRoleHistory {
   return { from: instant(from), to: instant(from + 20), roleChanges: changes };
 }
 
-/** Filters each chunk that a log was read in, and then the combined result. */
+/** Simulates reading a log in chunks: splits at `cuts`, filters each chunk, and filters the joined result. */
 function filterInChunks(changes: readonly DatedRoleChange[], cuts: readonly number[]): DatedRoleChange[] {
   const edges = [0, ...cuts, changes.length].sort((a, b) => a - b);
   const pieces = edges.slice(1).map((to, at) => changes.slice(edges[at], to));
@@ -54,7 +54,7 @@ function filterInChunks(changes: readonly DatedRoleChange[], cuts: readonly numb
 }
 
 describe('filtered role changes', () => {
-  it('give the same periods as all changes do, whatever came before the log', () => {
+  it('give the same role periods as the unfiltered changes, whatever the preceding log contains', () => {
     const random = seeded(41);
     let [all, remaining] = [0, 0];
     for (let round = 0; round < 4_000; round++) {
@@ -73,7 +73,7 @@ describe('filtered role changes', () => {
     assert.ok(remaining < all * 0.8, `${remaining} of ${all}`);
   });
 
-  it('are few if a server loses its leader again and again', () => {
+  it('keep only the first change if a server loses its leader again and again', () => {
     const filter = new RoleChangeFilter();
     const changes: RoleChange[] = [
       { kind: 'lost', role: 'following' },

@@ -14,7 +14,7 @@ const correlate = async (client: Client, argument: object): Promise<Correlation>
   (await client.execute('logLens.correlate', { scope: 'workspace', ...argument })) as Correlation;
 
 describe('requests about logs that are being written', () => {
-  it('see newly appended lines, with line numbers and a final answer, in a large log too', async () => {
+  it('give a final answer with line numbers for appended lines, in a large log too', async () => {
     const folder = new LogFolder({ 'node9/zookeeper.log': zookeeperLine('10:00:00,000', 'old') });
     folder.write('node8/zookeeper.log', '');
     writeFileSync(folder.at('node8/zookeeper.log'), LARGE.bytes);
@@ -41,7 +41,10 @@ describe('requests about logs that are being written', () => {
     client.dispose();
   });
 
-  /** Opens a log in an editor, with another log next to it. */
+  /**
+   * Opens a log in an editor, with a second log in the workspace. `show` replaces the editor's text, and
+   * `ask` correlates from a line and returns the message that the server found there.
+   */
   async function openWithNeighbour(lines: readonly string[]): Promise<{
     client: Client;
     folder: LogFolder;

@@ -40,7 +40,7 @@ function withoutMember<T extends { member?: unknown }>(item: T): T {
 }
 
 describe('the servers of a correlation', () => {
-  it('are announced once they are known, and can be added to an earlier answer', async () => {
+  it('are announced by logLens/settled once identified, and can be added to an earlier answer', async () => {
     const folder = new LogFolder(incident);
     const client = await connectClient({ folders: [folder], settings });
     const done = waitForServers(client);
@@ -103,8 +103,8 @@ describe('the servers of a correlation', () => {
   });
 });
 
-describe('what an editor shows about the servers', () => {
-  it('owners stay null until something else identifies the servers, and the inventory then counts them', async () => {
+describe('the requests that describe servers to the editor', () => {
+  it('logLens/owners returns null until logLens/inventory has identified the servers', async () => {
     // Two logs in one folder, so that no folder name identifies their servers.
     const folder = new LogFolder({
       'x1.log': incident['node8/log/zookeeper.log'],
@@ -130,7 +130,7 @@ describe('what an editor shows about the servers', () => {
     client.dispose();
   });
 
-  it('the cursor request returns the server, role, time zone and time difference', async () => {
+  it('logLens/cursor returns the server, role, time zone and time difference', async () => {
     const folder = new LogFolder({
       ...incident,
       'node9/gc.log':

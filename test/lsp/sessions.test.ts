@@ -35,7 +35,7 @@ function positionOf(name: keyof typeof sessionLogs, text: string): { line: numbe
 }
 
 /**
- * Returns the hover once the logs have been read. On a busy machine, that takes longer than one hover waits.
+ * Repeats a hover until the logs have been read. On a busy machine, the first hover may answer before that.
  */
 async function completeHover(
   { client, folder }: Awaited<ReturnType<typeof openSessionEditor>>,
@@ -50,7 +50,7 @@ async function completeHover(
   }
 }
 
-describe('a hover on a session, with the logs', () => {
+describe('a hover on a session id that occurs in the logs', () => {
   it('decodes the id, summarises its lifetime, and names the command for its history', async () => {
     const editor = await openSessionEditor();
     const lines = visibleLines(await completeHover(editor, ids.falselyExpired));
@@ -145,7 +145,7 @@ describe('the definition of a session', () => {
 });
 
 describe('the commands about sessions', () => {
-  it('logLens.session adds what the logs show', async () => {
+  it('logLens.session returns the creating server, its role start and the line count', async () => {
     const { client } = await openSessionEditor();
     const answer = (await client.execute('logLens.session', { id: ids.second })) as SessionAnswer;
     assert.ok(Math.abs((answer.roleStart?.instant ?? 0) - Date.parse('2023-10-24T10:40:04.010+08:00')) <= 12);
@@ -155,7 +155,7 @@ describe('the commands about sessions', () => {
     );
   });
 
-  it('logLens/page links each step of a session to its line', async () => {
+  it('logLens/page links each event in the history of a session to its line', async () => {
     const { client, folder } = await openSessionEditor();
     const ask = (about: PageSubject): Promise<EditorPage> =>
       client.connection.sendRequest('logLens/page', { about });

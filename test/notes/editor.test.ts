@@ -54,7 +54,7 @@ const nameOf = (uri = ''): string =>
     .replace(/^.*\/(?=notes)/, '');
 
 describe('a hover in Markdown notes', () => {
-  it('decodes a bare session id, with no log at all', async (context) => {
+  it('decodes a session id outside a log line, even if the workspace has no logs', async (context) => {
     const { hover } = await openNotes(context, {}, '```\ns=0x2001776d0d90000\n```\n');
     assert.match((await hover('0x2001776d0d90000')) ?? '', /myid\W+0x02\W+2\b[^]*counter\W+0x0000\W+0\b/);
   });
@@ -79,13 +79,13 @@ describe('a hover in Markdown notes', () => {
     assert.doesNotMatch(text, /previous entry/);
   });
 
-  it('leaves prose and other numbers alone', async (context) => {
+  it('does not appear on prose or on unrelated numbers', async (context) => {
     const { hover } = await openNotes(context);
     assert.equal(await hover('0x2001776d0d90001'), undefined);
     assert.equal(await hover('0x7f3a2c001000'), undefined);
   });
 
-  it('follows edits', async (context) => {
+  it('uses the new text after an edit', async (context) => {
     const { client, uri } = await openNotes(context);
     await client.hover(uri, 0, 0);
     await client.connection.sendNotification('textDocument/didChange', {
@@ -116,7 +116,7 @@ describe('Correlate from a quoted line', () => {
     assert.equal(logs.find(({ uri }) => uri.endsWith('zk-b/zookeeper.log'))?.nearest?.deltaMs, 268);
   });
 
-  it('uses the other excerpts if there are only notes', async (context) => {
+  it('correlates with the other quoted lines if the workspace has only notes', async (context) => {
     const { pivot, logs } = await (await openNotes(context)).correlate('GOODBYE /');
     assert.equal(pivot.node, 'zk-c');
     assert.deepEqual(logs.map(({ node, nearest }) => [node, nearest?.line]).sort(), [
@@ -125,7 +125,7 @@ describe('Correlate from a quoted line', () => {
     ]);
   });
 
-  it('says what to do on a line of prose', async (context) => {
+  it('tells the user to pick a log line if the cursor is on prose', async (context) => {
     await assert.rejects((await openNotes(context)).correlate('Tuesday'), /Put the cursor on a log line/);
   });
 });

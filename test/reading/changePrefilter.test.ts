@@ -27,7 +27,8 @@ const FIELDS = [
 ];
 
 /**
- * Generates an export with more lines per second than one query decodes, and occasional counter increases.
+ * Generates a tcpmon export in which `RetransTotal` occasionally increases. Each second has more lines than
+ * one query decodes. The unchanged values are "details": records with `detail` set.
  */
 function busyExport(lineEnd: string): string {
   const random = seeded(91);

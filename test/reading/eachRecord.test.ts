@@ -28,6 +28,7 @@ describe('the records of a stream', () => {
   const short = generateLog({ seed: 51, records: 60, disorder: 100, orphans: 2 });
   const crlf = generateLog({ seed: 52, records: 40, lineEnd: '\r\n', lastLineEnd: false });
   const long = generateLog({ seed: 53, records: 7_000, disorder: 1_000 });
+  // Two concatenated files, each with a byte order mark.
   const marked = Buffer.concat([Buffer.from('\ufeff'), short.bytes, Buffer.from('\ufeff'), crlf.bytes]);
 
   it('are those that the generator wrote', () => {
@@ -137,7 +138,7 @@ describe('the records of a stream', () => {
 });
 
 describe('the chunks of a source', () => {
-  it('add up to its bytes', async () => {
+  it('contain all its bytes in order', async () => {
     const { bytes } = generateLog({ seed: 55, records: 100 });
     for (const most of [1_000, Infinity]) {
       const chunks: Uint8Array[] = [];

@@ -1,4 +1,4 @@
-/** The text of {@link COMPRESSED}. */
+/** The text that each entry of {@link COMPRESSED} decompresses to. */
 export const UNCOMPRESSED_TEXT = Array.from(
   { length: 300 },
   (_, line) => `line ${line} of a log ${'-'.repeat(line % 40)}\n`,

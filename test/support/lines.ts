@@ -1,15 +1,15 @@
 /**
- * The first line of a record in a ZooKeeper log: `zookeeperLine('10:32:31,666', 'Read timed out', 'WARN')`.
+ * Builds the first line of a ZooKeeper log record: `zookeeperLine('10:32:31,666', 'Read timed out', 'WARN')`.
  */
 export function zookeeperLine(time: string, message: string, level = 'INFO', day = '2023-10-24'): string {
   return `${day} ${time} [myid:] - ${level.padEnd(5)} [main:QuorumPeer@1000] - ${message}\n`;
 }
 
-/** A GC log with one GC at a time with its UTC offset, such as `2023-10-24T10:32:31.666+0800`. */
+/** A GC log with a single pause. `time` includes the UTC offset: `2023-10-24T10:32:31.666+0800`. */
 export const gcLog = (time: string): string =>
   `[${time}][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n`;
 
-/** A GC log that has only uptimes. */
+/** A GC log whose timestamps are JVM uptimes, without dates. */
 export const uptimeGcLog =
   '[0.005s][info][gc] Using Serial\n[5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 12.345ms\n';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** A position in a log literal. Lines and columns are 0-based. */
+/** A position in the file `name` of a {@link LogLiteral}. Lines and columns are 0-based. */
 export interface Cursor {
   readonly name: string;
   readonly line: number;
@@ -19,7 +19,7 @@ export interface LogLiteral {
   readonly cursor: Cursor | undefined;
 }
 
-/** Reads files separated by lines such as `// zookeeper: node-8/zookeeper.log`. */
+/** Splits a text into files, each introduced by a line such as `// zookeeper: node-8/zookeeper.log`. */
 export function logLiteral(text: string): LogLiteral {
   const files = new Map<string, string>();
   const formats = new Map<string, string>();

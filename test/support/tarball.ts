@@ -1,8 +1,8 @@
 import { pack } from 'tar-stream';
 
 /**
- * Builds a tar of these files. As in tcpmon's backups, each entry has a PAX header, which a fractional time
- * requires.
+ * Builds a tar of these files. By default each entry has a PAX header, as in tcpmon's backups, where it holds
+ * a modification time with fractional seconds.
  */
 export async function tarball(files: Readonly<Record<string, Uint8Array>>, isPax = true): Promise<Buffer> {
   const tar = pack();

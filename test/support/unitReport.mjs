@@ -24,7 +24,7 @@ export async function report(events, processes, listsTests) {
   for await (const { type, data } of events) {
     if (type === 'test:stdout' || type === 'test:stderr') process.stdout.write(data.message);
     if (type === 'test:stderr') errorOutput.set(data.file, (errorOutput.get(data.file) ?? '') + data.message);
-    // An error that is thrown after its test has ended is reported in this way only.
+    // An error that is thrown after its test has ended is reported only as a diagnostic.
     if (type === 'test:diagnostic' && data.nesting === 0 && data.message.includes('asynchronous activity'))
       fail('An error after the end of a test', data.message);
     if (type === 'test:start') names.splice(data.nesting, Infinity, data.name);
@@ -54,7 +54,7 @@ export async function report(events, processes, listsTests) {
   return result;
 }
 
-/** Returns an error's message and diff, and its stack without the frames of Node. */
+/** Returns an error's message and diff, and its stack without Node's internal frames. */
 function reasonOf(error) {
   const cause = error?.cause ?? error;
   const text = cause instanceof Error ? (cause.stack ?? cause.message) : inspect(cause);

@@ -129,7 +129,7 @@ describe('a password', () => {
     return out + err;
   };
 
-  it('is masked in every output that gets shared, with a note', async () => {
+  it('is masked in reports, terminal summaries and assistant answers, with a note that says so', async () => {
     const reports = ['html', 'md', 'json'].map((type) => new LogFolder().at(`report.${type}`));
     for (const report of reports) await printed('report', '.', '--output', report);
     for (const text of [
@@ -147,7 +147,7 @@ describe('a password', () => {
     }
   });
 
-  it('is shown with --no-masking, and by records', async () => {
+  it('is shown with --no-masking, and by the records command', async () => {
     assert.match(await printed(...correlate, '--no-masking'), /hunter2/);
     assert.match(await printed('records', 'zk-1/zookeeper.log'), /hunter2/);
   });

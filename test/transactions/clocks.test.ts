@@ -65,7 +65,7 @@ describe('the clock of a server', () => {
   });
 });
 
-it("infers a log's time zone from transactions that are much later than its start", async () => {
+it("a log's time zone is inferred from transactions that are much later than its start", async () => {
   const old = Array.from(
     { length: 9_000 },
     (_, at) => ['09:00:00,000', `Committing global session 0x1${at}`] as const,

@@ -8,7 +8,7 @@ import { transactionLog } from '../support/transactionLog.ts';
 const CREATE_SESSION = '2023-10-24T02:32:20.000Z 0x2001776d0d90000 0x0 0x100000001 createSession 6000';
 const EXPIRY = '2023-10-24T02:32:30.000Z 0x2001776d0d90000 0x0 0x100000002 closeSession';
 
-/** Returns the time zone inferred for a server log next to its transactions, and the reason. */
+/** Returns the time zone that is inferred for a server log from its transaction log, and the reason. */
 async function zoneOf(messages: readonly (readonly [time: string, message: string])[]): Promise<string> {
   const folder = new LogFolder();
   const lines = [['08:02:00,000', 'Reading configuration from: /a'], ...messages] as const;
@@ -21,7 +21,7 @@ async function zoneOf(messages: readonly (readonly [time: string, message: strin
   return zone?.assumed ? 'assumed' : `${zone?.name} ${zone?.reason}`;
 }
 
-describe('the time zone of a server log that has none', () => {
+describe('the time zone of a server log without UTC offsets', () => {
   it('is inferred from its transactions, to a quarter of an hour', async () => {
     assert.equal(
       await zoneOf([

@@ -2,7 +2,10 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { TimeFormatter } from '../../client/src/webview/times.ts';
 
-/** Returns the ticks of a span as `label = hours since its start`. */
+/**
+ * Returns the ticks of a span as `label = hours since its start`. At the instant `changes`, the UTC offset
+ * changes from `minutes[0]` to `minutes[1]`.
+ */
 function ticks(from: string, hours: number, changes: string, minutes: readonly [number, number]): string[] {
   const begin = Date.parse(from);
   const offsets = [
@@ -16,7 +19,7 @@ function ticks(from: string, hours: number, changes: string, minutes: readonly [
 }
 
 describe('the time axis', () => {
-  it('shows the date at the end of a span only if it differs', () => {
+  it('shows the date at the end of a span only if it differs from the start date', () => {
     const times = new TimeFormatter({ name: 'UTC', offsets: [{ from: 0, minutes: 0 }] });
     assert.equal(times.end({ from: 0, to: 3_600_000 }), '01:00:00.000');
     assert.equal(times.end({ from: 0, to: 90_000_000 }), '1970-01-02 01:00:00.000');

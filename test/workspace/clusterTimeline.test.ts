@@ -86,7 +86,7 @@ describe('the cluster timeline', () => {
     );
   });
 
-  it('shows no leader while too few are up, although frozen followers still follow in their own logs', async () => {
+  it('shows no quorum once the leader steps down, although frozen followers notice later', async () => {
     assert.deepEqual(
       await timelineOf(`${FIRST_ELECTION}
 10:05:00 3 Leader: Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]
@@ -129,7 +129,7 @@ describe('the cluster timeline', () => {
     ]);
   });
 
-  it('ignores the election that servers begin while they are stopped', async () => {
+  it('ignores the election that servers begin while they are being shut down', async () => {
     assert.deepEqual(
       await timelineOf(`${FIRST_ELECTION}
 10:05:00 3 Leader: Shutdown called. For the reason shutdown Leader!

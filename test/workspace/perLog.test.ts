@@ -48,7 +48,7 @@ async function openLog(uri: string, reader: LogReader): Promise<LogFile> {
   return file;
 }
 
-describe('a pass over a large log gives the same result in a thread as on the calling thread', () => {
+describe('a pass over a large log gives the same result in a worker as on the calling thread', () => {
   const text = generateText(40_000);
   const reader = new LogReader(bundle('indexer.js'));
   let log: LogFile;
@@ -70,7 +70,7 @@ describe('a pass over a large log gives the same result in a thread as on the ca
     });
 });
 
-it('a large log in an archive is read in a thread once it is extracted', async () => {
+it('a large log in an archive is read in a worker only if it was extracted to disk', async () => {
   const text = generateText(60_000);
   const folder = new ArchiveFolder({ 'zookeeper.log.1.gz': gzipSync(text, { level: 1 }) });
   const reader = new LogReader(bundle('indexer.js'));
@@ -115,7 +115,7 @@ it('a log that was rewritten after it was opened is read on the calling thread',
   reader.dispose();
 });
 
-it('a search does not wait until logs have been read for their sessions', async () => {
+it('a search does not wait for running session passes to finish', async () => {
   const text = generateText(160_000);
   const folder = new LogFolder({ 'a/zookeeper.log': text, 'b/zookeeper.log': text });
   const reader = new LogReader(bundle('indexer.js'));

@@ -9,11 +9,11 @@ const SETTINGS = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] 
 export interface FoundSet {
   readonly name: string;
   readonly parts: string[];
-  /** Names that are missing between the parts. */
+  /** The file names that are missing from the rotation sequence. */
   readonly missing: string[];
 }
 
-/** Finds the rotated logs among files, after reading them in full or only their beginnings. */
+/** Groups files into rotated logs. Reads them in full first if `isRead`, and otherwise only their start. */
 export async function rotationsIn(
   uris: readonly string[],
   isRead: boolean,

@@ -29,6 +29,7 @@ function linesOf(bytes: Uint8Array): { offsets: number[]; isHeader: boolean[] } 
   return { offsets, isHeader };
 }
 
+/** Cuts a slice of at most `size` bytes around a line. `lead` is the fraction that may precede the line. */
 async function sliceAround(bytes: Uint8Array, line: number, size: number, lead = 0.5): Promise<SliceRange> {
   const source = bytesOf(bytes);
   const timeIndex = await buildTimeIndex(source, dialect.headerFinder());
@@ -90,7 +91,7 @@ describe('a slice of a log', () => {
     }
   });
 
-  it('is the whole log if that is shorter', async () => {
+  it('is the whole log if the log is smaller than the requested size', async () => {
     const { bytes, lineCount } = generateLog({ seed: 5, records: 3 });
     assert.deepEqual(await sliceAround(bytes, 1, 64 * KIB), {
       fromByte: 0,
@@ -164,7 +165,7 @@ describe('a slice of a log', () => {
       assert.equal(returns, 0);
       assert.equal(shown, bytes.subarray(range.fromByte).toString());
     }
-    // Chunks end one MiB after the start, so for one of these starts that is between CR and LF.
+    // The first chunk ends 1 MiB after `fromByte`, so one of these offsets makes it end between CR and LF.
     for (let from = 0; from < line.length; from++) {
       const range = { fromByte: from, toByte: bytes.length };
       assert.equal((await readSliceText(bytesOf(bytes), range)).returns, 0);
@@ -173,7 +174,7 @@ describe('a slice of a log', () => {
 });
 
 describe('a log seen through a slice', () => {
-  it('dates uptimes by their position in the whole log, and counts lines from the start of the slice', () => {
+  it('dates an uptime by its JVM run, and counts lines from the start of the slice', () => {
     const gc = dialectOf(gcFormat, '[0.005s][info][gc] Using Serial');
     const starts = [
       { fromLine: 0, startedAt: 1_000_000 },
@@ -194,7 +195,7 @@ describe('a log seen through a slice', () => {
 describe('the URI of a slice', () => {
   const slice = { fromByte: 10, toByte: 20, fromLine: 1, toLine: 2, sum: 4_000_000_000 };
 
-  it("identifies its log whatever the name, also in an editor's encoding", () => {
+  it('identifies its log for any file name, even after VS Code has re-encoded it', () => {
     for (const source of [
       'file:///a/zookeeper.log',
       'file:///a%20b/50%25%3F%23&x=%E6%97%A5.log',

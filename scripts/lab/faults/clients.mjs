@@ -1,4 +1,4 @@
-// Clients that a healthy server refuses.
+// Faults in which a server refuses clients: TLS misconfiguration and connection limits.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
@@ -47,7 +47,7 @@ const setStores = {
 };
 
 /**
- * Handles the final check of a fault without an outage: the line is no longer logged.
+ * Creates the handler for the advice's final check, which verifies that server 1 no longer logs `line`.
  * @param {string} line
  * @returns {import('../followAdvice.mjs').SentenceHandler}
  */
@@ -78,7 +78,8 @@ export const clientFaults = [
       }
     },
     handlers: [
-      // `checkRepaired` connects the client there. The servers have no TLS port yet.
+      // Neither sentence needs an action: `checkRepaired` connects the client to secureClientPort, and the
+      // servers have no TLS port yet, so there is nothing to skip.
       {
         sentence: /^Connect the client to secureClientPort|^Skip this if the servers have a TLS port/,
         act: nothingToDo,

@@ -2,7 +2,7 @@ const KEYS = '/srv/zookeeper/conf/keys.p12';
 const TRUSTED = '/srv/zookeeper/conf/trusted.p12';
 const PASSWORD = 'lab-password';
 
-/** The settings for the stores, without their prefix `ssl.` or `ssl.quorum.`. */
+/** The key store and trust store settings, without their prefix `ssl.` or `ssl.quorum.`. */
 export const STORE_SETTINGS = {
   'keyStore.location': KEYS,
   'keyStore.password': PASSWORD,

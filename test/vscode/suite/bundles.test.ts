@@ -30,7 +30,7 @@ describe('Log bundles', function () {
 
   before(async () => {
     fs.mkdirSync(folder, { recursive: true });
-    // The files next to a log give its time zone.
+    // Include the whole folder, because the log's time zone is inferred from the other files.
     const logFolder = path.dirname(log.fsPath);
     const files = Object.fromEntries(
       fs

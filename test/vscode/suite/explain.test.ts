@@ -32,7 +32,7 @@ describe('Explain Selection or Clipboard', function () {
     await until('its tab', () => tabLabels().join() === 'What the clipboard shows');
   });
 
-  it('takes the clipboard in an editor without a selection, and otherwise the selection', async () => {
+  it('explains the selection if the editor has one, and otherwise the clipboard', async () => {
     const file = writeLog('explain/ticket.txt', REFUSED.replace('10.9.0.1', '10.9.0.2'));
     await vscode.window.showTextDocument(file, { preview: false });
     assert.match((await explainWith(REFUSED))?.body ?? '', /10\.9\.0\.1:2181/);
@@ -44,7 +44,7 @@ describe('Explain Selection or Clipboard', function () {
     await vscode.workspace.fs.delete(file);
   });
 
-  it('says that other text has no log lines', async () => {
+  it('says so if the text has no log lines', async () => {
     const page = await explainWith('Lunch is at noon.');
     assert.match(page?.body ?? '', /No line of a ZooKeeper server or client was recognised/);
   });

@@ -7,10 +7,10 @@ import { knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const RECORDS = 620_000;
-/** In the time zone of the sample incident, on which its other logs agree. */
+/** The first timestamp, as local time at +08:00 like the logs of the sample incident. */
 const START = Date.UTC(2023, 9, 25, 13, 0);
 
-/** The lines that a search should find. */
+/** The indexes of the lines that end in "marked", for the search test. */
 const MARKED = [321_000, 500_000];
 
 const stamp = (index: number): string =>
@@ -119,7 +119,7 @@ describe('Slices of a log above 50 MB', function () {
     assert.ok(answer.logs.every(({ uri }) => uri.startsWith('file:')));
   });
 
-  it('step earlier and later, and lead back to the original file and line', async () => {
+  it('page to earlier and later slices, and lead back to the original file', async () => {
     await openAround(400_000);
     const { document: middle } = slice();
     await run('laterSlice');
@@ -160,7 +160,7 @@ describe('Slices of a log above 50 MB', function () {
     assert.equal(slice().document.uri.toString(), last, 'there is nothing later');
   });
 
-  it('are the target of a jump into the log, and count as the log being open', async () => {
+  it('are the target of a jump into the log, and make it count as an open log', async () => {
     await openLog(logUri(pivot.file));
     await openAround(RECORDS - 10);
     await vscode.commands.executeCommand('workbench.action.keepEditor');
@@ -195,7 +195,7 @@ describe('Slices of a log above 50 MB', function () {
     assert.equal(slice().selection.active.line, selection.active.line);
   });
 
-  it('are opened by a search in the past hour', async () => {
+  it('open at a match of the search in the past hour', async () => {
     const [target = 0, from = 0] = MARKED;
     const editor = await openAround(from);
     const at = editor.document.lineAt(editor.selection.active.line).range.end;
@@ -215,7 +215,7 @@ describe('Slices of a log above 50 MB', function () {
     assert.notEqual(found.document.uri.toString(), editor.document.uri.toString());
   });
 
-  it('open around a hit of the view, and around an entered time', async () => {
+  it('open around a record in the Correlated Logs view, and around an entered time', async () => {
     await run('openAroundThisTime', { kind: 'hit', log: { uri: large.toString() }, hit: { line: 70_000 } });
     assert.equal(slice().document.lineAt(slice().selection.active.line).text, line(70_000));
     // For a log that is not active, the user is asked for a time. The default is that of the last
@@ -275,7 +275,7 @@ describe('Slices of a log above 50 MB', function () {
     }
   });
 
-  it('say when their log was replaced, and never lead to wrong lines', async () => {
+  it('say when their log was replaced, and then refuse to correlate', async () => {
     const { document } = await openAround(100);
     fs.writeFileSync(
       large.fsPath,

@@ -43,7 +43,7 @@ describe('An endpoint', () => {
     );
   });
 
-  it('is defined where the learner connected', async () => {
+  it('leads with Go to Definition to the line where the learner connected', async () => {
     const position = await goodbyeAddress();
     const found = await vscode.commands.executeCommand<(vscode.Location | vscode.LocationLink)[]>(
       'vscode.executeDefinitionProvider',
