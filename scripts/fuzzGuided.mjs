@@ -5,14 +5,15 @@ import { pathToFileURL } from 'node:url';
 import { bundleTests } from '../test/support/bundleTests.mjs';
 import { root } from '../test/support/testFiles.mjs';
 
-/** Fetched on first use, because it is 30 MB and no test needs it. */
+/** The fuzzer's package. It is fetched on first use, because it is 30 MB and no test needs it. */
 const JAZZER = '@jazzer.js/core@4.0.0';
-/** Keeps inputs that reached new code for the next run, and failing inputs next to them. */
+/** Holds the inputs that reached new code, for reuse in the next run, and the inputs that failed. */
 const CORPUS_FOLDER = path.join(root, 'node_modules', '.cache', 'fuzz');
 
 /**
  * Runs Jazzer.js on the targets of test/properties/guided.ts, each until its time is up or it fails.
- * @param {{ minutes: number, only: string, folder: string }} options `folder` takes the bundle
+ * @param {{ minutes: number, only: string, folder: string }} options `minutes` is the total for all targets.
+ * Only targets whose name contains `only` are run. The bundled code is written to `folder`.
  * @returns {Promise<number>} the exit code
  */
 export async function fuzzGuided({ minutes, only, folder }) {

@@ -1,4 +1,4 @@
-// The "Procedures" section of docs/causes.md: the steps that advice gives for one example ensemble.
+// Generates the "Procedures" section of docs/causes.md: the recommended steps for an example ensemble.
 import { enableGcLog, enablePauseMonitor, recordNextTime } from '../server/src/advice/collect.ts';
 import { moveLogs, purge, resync } from '../server/src/advice/data.ts';
 import { queryServer } from '../server/src/advice/inspect.ts';
@@ -11,7 +11,7 @@ import { stepText } from '../server/src/protocol/steps.ts';
 const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, gcLogs: [] }));
 const server1 = servers.slice(0, 1);
 
-/** Describes a deployment of three servers in these states. */
+/** Builds a deployment of three servers. Each state is `leader`, `up`, or `out` for unavailable. */
 function exampleDeployment(states, version = [3, 8, 4]) {
   const members = servers.map((server, index) => ({
     server,

@@ -1,5 +1,5 @@
 /**
- * The harmless lines of an ordinary hour.
+ * Generates the routine log lines of the sample's hour, which are unrelated to its incidents.
  *
  * Log levels are those of 3.5.9: connections are not logged at INFO, and sessions only when they close, move
  * or break.
@@ -179,7 +179,7 @@ export function slowDisk(node, log, truth) {
   }
 }
 
-/** Logs the two lines that this site's patch adds for each slow learner ping. */
+/** Logs two lines for each slow learner ping. They imitate a patched ZooKeeper; stock builds lack them. */
 export function slowPings(nodes, sessions, serverLogs, truth) {
   const random = randomStream('slow pings');
   for (const slowPing of SLOW_PINGS) {
@@ -202,7 +202,7 @@ export function slowPings(nodes, sessions, serverLogs, truth) {
   }
 }
 
-/** Logs one pair of ping lines. The timestamps differ by the stated duration. */
+/** Logs one slow ping as a line at `begin` and one at `end`. `touched` are the sessions in its payload. */
 export function logSlowPing(node, log, begin, end, touched, key, truth) {
   const took = Math.floor(end) - Math.floor(begin);
   const payload = pingPayload(touched);
@@ -255,7 +255,7 @@ function logDisconnect(session, at, serverLogs) {
   log.warn(at, log.worker(), 'NIOServerCnxn@366', text);
 }
 
-/** Moves a session to a server. A learner logs its revalidation, but the leader logs nothing. */
+/** Moves a session to server `id`. A learner logs that it revalidates the session; the leader does not. */
 export function moveSession(session, id, at, serverLogs, truth, key) {
   session.stays.push({ from: at, node: id });
   if (id !== LEADER.id) {

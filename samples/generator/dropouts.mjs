@@ -19,7 +19,7 @@ import * as traces from './traces.mjs';
 const NOT_RUNNING = 'ZooKeeperServer not running';
 const goodbye = (port) => `******* GOODBYE /${DROPPED_SERVER.ip}:${port} ********`;
 
-/** Logs the leader's read timeout for the learner on this port. */
+/** Logs the leader's read timeout for the learner on this port. `key` names the lines in the truth file. */
 function logLeaderTimeout(log, at, port, key) {
   const handler = `LearnerHandler-/${DROPPED_SERVER.ip}:${port}`;
   const text = 'Unexpected exception causing shutdown while sock still open';
@@ -111,7 +111,8 @@ export function firstDropOut(serverLogs, sessions, truth) {
     truth,
   );
 
-  // Data that the kernel buffered is read first: the proposals up to the second ping, whose reply fails.
+  // After the pause, server 8 reads the proposals that the kernel buffered, up to the second ping. Its reply
+  // to that ping fails.
   const lastCounter = zxidCounter(nextPingAt(nextPingAt(FIRST_DROPOUT.pauseStart) + 1) + 0.3);
   const logExtraLines = (at) => {
     const text = 'Closing connection to leader, exception during packet send';
@@ -163,7 +164,7 @@ export function firstDropOut(serverLogs, sessions, truth) {
   return { ...joined, lastCounter, lookingAt };
 }
 
-/** Logs the votes that are queued on the election connection to the leader until the link is back. */
+/** Logs the `sent` votes that were queued for the leader and arrive at `delivered`, when the link is back. */
 function logQueuedVotes(serverLogs, lastZxid, delivered, sent) {
   const followerLog = serverLogs.get(DROPPED_SERVER.id);
   const leader = serverLogs.get(LEADER.id);

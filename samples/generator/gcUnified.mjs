@@ -1,5 +1,5 @@
 /**
- * A GC log of JDK 11: `-Xlog:gc*:file=…:time,uptime,level,tags`.
+ * Generates the lines of a JDK 11 GC log: `-Xlog:gc*:file=…:time,uptime,level,tags`.
  *
  * The summary line of a pause has the time of its end, and the line tagged `gc,start` that of its start.
  */
@@ -7,7 +7,7 @@ import { gcTimestamp } from './clock.mjs';
 import { randomStream } from './random.mjs';
 import { SECOND } from './story.mjs';
 
-/** Tags are padded to the longest ones seen so far. */
+/** The width of the tag column. The JVM pads tags to the longest that it has printed so far. */
 const TAG_WIDTH = 13;
 
 /** Simulates a G1 heap of 512 regions of one megabyte each. */

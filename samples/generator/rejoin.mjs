@@ -1,6 +1,6 @@
 /**
- * How a 3.5.9 follower loses its role, looks for a leader and rejoins. Both dropouts use these steps, with
- * the lines of every server involved.
+ * Logs how a 3.5.9 follower loses its role, looks for a leader and rejoins, on every server involved. Both
+ * dropouts use these steps. A `key` parameter names the logged lines in the truth file.
  */
 import { DROPPED_SERVER, EPOCH, LEADER, ROUND, WINNING_ZXID, zxid, zxidCounter } from './story.mjs';
 import { FOLLOWER_SHUT_DOWN } from './traces.mjs';
@@ -104,8 +104,9 @@ export function exchangeVotes(serverLogs, at, lastZxid, reachable, random, key) 
 /**
  * Logs the steps from the deciding vote until server 8 is available again.
  *
- * @param {number} at when the quorum was recognised
- * @returns {{rejoinedAt: number, servingSince: number, leaderCounter: number}} `rejoinedAt` is when server 8 rejoined
+ * @param {number} at when server 8 has seen a quorum of votes for the leader
+ * @returns {{rejoinedAt: number, servingSince: number, leaderCounter: number}} when server 8 got UPTODATE,
+ * when it took its role (for its session ids), and the leader's zxid counter when it connected
  */
 export function joinLeader(serverLogs, at, { lookingAt, lastCounter, port, key, delays }) {
   const followerLog = serverLogs.get(ID);

@@ -1,4 +1,4 @@
-/** The ZooKeeper logs of all servers. */
+/** Generates the ZooKeeper logs of all servers in the sample incident. */
 import * as background from './background.mjs';
 import { firstDropOut, secondDropOut } from './dropouts.mjs';
 import { LogBuilder } from './logBuilder.mjs';
@@ -17,9 +17,9 @@ function dryRun() {
 const emptyTruth = () => ({ pings: [], moves: [], fsyncs: [], expiry: undefined });
 
 /**
- * Writes the logs.
+ * Returns the text of each server's log, with the sessions and the ground truth of the hour.
  *
- * @param {{node: object, pauses: object[]}[]} gcFiles the GC logs, whose pauses silence the servers
+ * @param {{node: object, pauses: object[]}[]} gcFiles the GC logs; a server logs nothing during its pauses
  */
 export function zookeeperLogs(gcFiles) {
   const joins = dryRun();

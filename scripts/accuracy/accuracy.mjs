@@ -1,5 +1,5 @@
-// `npm run accuracy`: compares the results on some folders with their ground truth. Without a folder, it runs
-// the corpus tests.
+// `npm run accuracy`: compares Log Lens's results for the given folders with their ground truth. Without a
+// folder, it runs the corpus tests if the corpus is present.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';

@@ -8,7 +8,7 @@ import { openLogFile } from '../../server/src/files/openLogFile.ts';
 import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 
 /**
- * Opens a file as the server does. Returns a log, or why it is not one.
+ * Opens a file as the language server does. Returns a log, or the reason why the file is not one.
  * @param {string} file
  */
 export const openFile = (file) => openLogFile(pathToFileURL(file).href);

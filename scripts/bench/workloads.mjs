@@ -10,10 +10,10 @@ import { stormFolder, warmPageCache } from './folders.mjs';
 const shellWords = (paths) => paths.map(shellQuote).join(' ');
 const cliCommand = (cli, ...args) => shellWords([process.execPath, cli, ...args]);
 
-/** The memory limit of a command, in bytes. */
+/** The goal for a command's peak memory, in bytes. */
 const MAX_PEAK = 350e6;
 
-/** `log-lens incidents` and `session` on a folder of typical size, compared with another build. */
+/** Times `log-lens incidents` and `session` on a folder of typical size, against another build. */
 export async function small(run) {
   if (run.against === undefined) return [];
   const [{ id }] = runJson(run, 'sessions', run.folder).sessions;
@@ -32,7 +32,7 @@ export async function small(run) {
   ];
 }
 
-/** `log-lens incidents` on five large logs, and `correlate --at` during one of their incidents right after it. */
+/** Times `log-lens incidents` on five large logs, and then `correlate --at` with the cache that it filled. */
 export function large(run) {
   const { folder, logs, outages } = run.large ? filesIn(run.large) : stormFolder(run.size, run.dir);
   warmPageCache(logs);
@@ -54,7 +54,7 @@ function filesIn(folder) {
   return { folder, logs: paths.filter((path) => statSync(path).isFile()) };
 }
 
-/** Measures how soon the editor gets the newest incidents of the same logs, and all of them. */
+/** Measures how soon the editor gets the newest incidents of five large logs, and then all incidents. */
 export async function newest({ size, dir, server: program, rounds }) {
   const logs = stormFolder(size, dir);
   warmPageCache(logs.logs);
@@ -76,7 +76,10 @@ export async function newest({ size, dir, server: program, rounds }) {
   return [figure('Editor: newest incidents, five storm logs', `${first} s; all after ${all} s`)];
 }
 
-/** `log-lens incidents` on storm logs of 40% the size, of which three quarters are in rotated `.gz` files. */
+/**
+ * Times `log-lens incidents` on logs of which three quarters are in rotated `.gz` files. They are storm logs
+ * (generated logs of a troubled ensemble), each 40% of `run.size`.
+ */
 export function rotated(run) {
   const { folder, logs, outages } = stormFolder(0.4 * run.size, run.dir, 3);
   warmPageCache(logs);
@@ -128,7 +131,7 @@ function runJson({ cli }, ...args) {
   return JSON.parse(execFileSync(process.execPath, [cli, ...args, '--json', '--no-cache'], options));
 }
 
-/** A wrong answer is not worth timing. */
+/** Throws unless there is one incident per generated outage, because a wrong answer is not worth timing. */
 function checkCount(incidents, outages) {
   if (outages && incidents.length !== outages.length)
     throw new Error(`log-lens found ${incidents.length} incidents in logs with ${outages.length} outages`);
@@ -136,8 +139,8 @@ function checkCount(incidents, outages) {
 
 /**
  * Runs a baseline and some commands alternately, so that a temporary slowdown of the machine affects them
- * all. The commands of a round share a cache, which starts empty. `rows` has the label and the goal of each
- * command.
+ * all. The commands of a round share a cache, which starts empty. `name` labels the baseline. `rows` has
+ * each command's label and its goal, the highest allowed ratio to the baseline's time.
  */
 async function compare({ rounds }, name, { baseline, commands }, rows) {
   const runs = [];

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 
-// The server works without these two native modules, but logs an error on every start. JavaScript stubs avoid
-// both the compiler and the noise.
+// JavaScript stubs for two native modules of the VS Code server. It works without them, but logs an error on
+// every start. The stubs avoid that error without a C++ compiler.
 
 const spdlog = `'use strict';
 const fs = require('fs');

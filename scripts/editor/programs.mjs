@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** A failure that one line explains. Callers print the message without a stack. */
+/** A setup failure with a one-line message. Callers print the message without a stack. */
 export class SetupError extends Error {}
 
 /**
@@ -28,6 +28,7 @@ export function runProgram(command, args, options = {}) {
 }
 
 /**
+ * Finds a program on the PATH, like `which`.
  * @param {string} program its name, or the path of its file
  * @returns {string | undefined} the executable file
  */

@@ -38,7 +38,7 @@ export class Session {
   #socket;
   #received = Buffer.alloc(0);
   /**
-   * Answers come in the order of the requests.
+   * The pending requests, oldest first. The server answers in the same order.
    * @type {{ resolve(answer: Buffer): void, reject(error: Error): void }[]}
    */
   #waiting = [];
@@ -98,7 +98,7 @@ export class Session {
   }
 
   /**
-   * The children, once the server has caught up with its leader.
+   * Returns the children of a znode, after a `sync` that lets the server catch up with its leader.
    * @param {string} path
    * @returns {Promise<string[]>}
    */

@@ -7,18 +7,18 @@ import { poll } from './wait.mjs';
 
 /**
  * @typedef {import('./server.mjs').Server} Server
- * @typedef {object} Task One step, while it is carried out.
+ * @typedef {object} Task The context that handlers get for one step of the advice.
  * @property {import('./runFault.mjs').Lab} lab
  * @property {string} words the text of the step
  * @property {number} since when the first step of the advice began
- * @property {Server[]} servers where to do it, in order
- * @property {(ownCommand?: string) => string | undefined} takeCommand the printed command, which the caller then has
- *   to run, or else `ownCommand`
+ * @property {Server[]} servers the servers that the step applies to, in order
+ * @property {(ownCommand?: string) => string | undefined} takeCommand returns the step's command once,
+ *   and the caller must run it. Returns `ownCommand` if there is none or it was already taken.
  * @property {(action: () => unknown) => void} defer defers an action until the last step is done
  *
  * @typedef {object} SentenceHandler How to carry out one kind of sentence.
  * @property {RegExp} sentence
- * @property {(task: Task, ...groups: string[]) => unknown} act throws if it cannot be done
+ * @property {(task: Task, ...groups: string[]) => unknown} act gets the regex groups; throws if it fails
  */
 
 /** A sentence that begins like this only explains something, unless it also matches REQUIREMENT. */
@@ -29,6 +29,7 @@ const REQUIREMENT = /^It worked if|\b(?:must|needs?|should|has to|have to)\b/;
 const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=\S)/);
 
 /**
+ * Carries out the steps of a cause in order, and stops at the first that fails.
  * @param {import('./diagnose.mjs').Cause} cause
  * @param {import('./runFault.mjs').Lab} lab
  * @param {SentenceHandler[]} faultHandlers for sentences that need knowledge of this fault
@@ -60,7 +61,7 @@ export async function followAdvice(cause, lab, faultHandlers) {
 }
 
 /**
- * Waits for the next write unless writes have stopped, so that a gap is blamed on the right step.
+ * Waits for the next write unless writes have stopped, so that a gap in writes is blamed on the right step.
  * @param {import('./workload.mjs').Workload} workload
  */
 async function awaitNextWrite({ writes }) {

@@ -9,12 +9,12 @@ const SESSION = '0x400021d7c6d0000';
 /** Line numbers in the leader's log. */
 const EXPIRY_LINE = 284;
 const TIMEOUT_LINE = 286;
-/** The line of the notes with the session id. */
+/** The line of notes.md that has the session id (see `writeNotes`). */
 const NOTES_SESSION_LINE = 12;
 
 /**
- * Takes the pictures of the main actions on the sample incident, in a window of 1366 × 768.
- * @param {string} targetFolder folder of the pictures
+ * Takes screenshots of the main actions on the sample incident, in a window of 1366 × 768.
+ * @param {string} targetFolder where to save them
  * @param {{ theme?: string, extension?: string }} options
  */
 export async function captureActions(targetFolder, { theme, extension }) {

@@ -25,7 +25,7 @@ function copies(logs: LogHits[], uri = 'zk-9/zookeeper.log', text = 'Read timed 
   return Object.fromEntries(findCopies({ pivot, logs }));
 }
 
-describe('logs that Next and Previous skip', () => {
+describe('duplicate logs, which Next and Previous skip,', () => {
   const transactions = ['zk-1', 'zk-2', 'zk-3'].map((node) =>
     log(`${node}/log.1`, 'transaction-log', 'create /a'),
   );

@@ -114,7 +114,7 @@ describe('captures of a real cluster', () => {
       assert.deepEqual(differences, []);
     });
 
-  it('give the same fields from the first 96 bytes as from whole packets', async () => {
+  it('give the same fields for packets truncated to 96 bytes as for whole packets', async () => {
     const truncated = await recordsOf('run1/zk-sh-05/capture/tcpdump-trace-261218-084930.pcap0');
     const truncatedByStamp = new Map(truncated.map((record) => [record.stamp, record.fields]));
     let compared = 0;

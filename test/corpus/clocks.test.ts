@@ -9,7 +9,7 @@ import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/ensemble-a');
 
-describe('clocks of five servers through 80 incidents', () => {
+describe('the clocks of five real servers, in logs with 80 incidents,', () => {
   const nodes = ['node2', 'node3', 'node7', 'node8', 'node9'];
   const files = Object.fromEntries(
     nodes.flatMap((node) =>

@@ -41,8 +41,8 @@ function workspaceOf(nodes: readonly number[], change = (text: string): string =
 const MAX_ERROR_MS = 200;
 
 /**
- * Five real servers on one host. The ground truth records when `System.nanoTime` was 0, which is the same for
- * all.
+ * The logs are from five real servers on one host. A session id holds `System.nanoTime`, in ms, from when its
+ * server took its role (the role start). The ground truth records when that shared clock was 0.
  */
 describe('sessions of real servers', () => {
   let sessions: readonly CreatedSession[] = [];
@@ -130,7 +130,7 @@ describe('sessions of real servers', () => {
     assert.ok(expiries.every((step) => isByFrozenLeader(step) || !step.doubt?.isCertain));
   });
 
-  it('do not have an expiry marked as uncommitted because a clock is wrong', async () => {
+  it("have the same uncommitted expiries if another server's clock is 47.5 s ahead", async () => {
     const ahead = (text: string): string =>
       text.replace(/^2026-11-23 (\d\d:\d\d:\d\d),(\d{3})/gm, (_, time: string, ms: string) => {
         const shown = new Date(Date.parse(`2026-11-23T${time}.${ms}Z`) + 47_500).toISOString();
@@ -144,7 +144,7 @@ describe('sessions of real servers', () => {
     assert.ok(certain.every(({ member }) => member?.node.myid === 7));
   });
 
-  it('have the same line count in the catalogue, the references and a plain search', async () => {
+  it('have equally many mentions in the catalogue, the references and a plain search', async () => {
     const catalogue = await (await workspace.snapshot()).sessions.all();
     const { logs } = await workspace.snapshot();
     const texts = logs.map((log) => readFileSync(log.path ?? '', 'utf8').split('\n'));
@@ -179,5 +179,5 @@ describe('sessions of real servers', () => {
   });
 });
 
-/** Whether a line has these hex digits as a whole number. */
+/** Whether a line has `0x` and these hex digits, with no further digit after them. */
 const hasHex = (line: string, hex: string): boolean => new RegExp(`0x${hex}(?![0-9a-f])`).test(line);

@@ -39,7 +39,7 @@ function readNaively(path: string, offset: number): NaiveLog {
   return { path, instants, lines, isZookeeper };
 }
 
-/** Returns `count` lines of a log to use as pivots, spread evenly over it. */
+/** Returns `count` lines, spread evenly over a log, to start correlations from (pivots). */
 function samplePivots(log: NaiveLog, count: number): { line: number; instant: number }[] {
   return Array.from({ length: count }, (_, i) => {
     const at = Math.floor((i * (log.lines.length - 1)) / (count - 1));
@@ -52,7 +52,7 @@ const WINDOW_MS = 5000;
 /** Checks a log's nearest record, and its explanation, against a naive reading. */
 function checkAgainst(log: NaiveLog, pivot: number, answer: LogHits): void {
   if (log.instants.length === 0) {
-    // This log has no dates. The answer says how it was dated, and never lands on the same millisecond.
+    // This log has no dates. The answer must say how they were estimated, and never claim an exact match.
     assert.match(answer.explanation, /dated from .*, ± /);
     assert.notEqual(answer.landing, 'exact');
     return;
@@ -89,6 +89,7 @@ function checkAgainst(log: NaiveLog, pivot: number, answer: LogHits): void {
   }
 }
 
+/** `past` (≤ 0) and `future` (> 0) are the ms from the pivot to the nearest record on each side. */
 function expectedLanding(past: number, future: number): string {
   if (past === 0) return 'exact';
   if (future === Infinity) return -past > WINDOW_MS ? 'ends-before' : 'before';
@@ -138,7 +139,7 @@ const logsUnder = (folder: string): string[] =>
     .filter((path) => statSync(path).isFile())
     .sort();
 
-/** An explicit width, since the default window of a timeout reaches further back. */
+/** Sets the window explicitly, because by default it extends further back from a line about a timeout. */
 const FIXED_WINDOW = { windowMs: DEFAULT_SETTINGS.windowMs };
 
 /**

@@ -46,11 +46,11 @@ const otherLogNames = (answer: Correlation, unfolded: string[] = []): string[] =
     'parts' in log ? log.words : nameOf(log.uri),
   );
 
-/** A GC pause that ends at a time. */
+/** Returns the GC log line of a pause of `ms` that ends at the time `end`. */
 const pause = (end: string, ms: number): string =>
   `[2023-10-24T${end}+0000][5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) ${ms}.000ms\n`;
 
-describe('the key lines of a read timeout', () => {
+describe('the key lines (the most important lines) around a read timeout', () => {
   const request = correlateFrom(RECORDED, 'zk-5/zookeeper.log', 286);
 
   it('are five lines in time order, each with time difference, server, location and message', async () => {
@@ -80,7 +80,7 @@ describe('the key lines of a read timeout', () => {
     );
   });
 
-  it('are followed by each other log once, with copies and silent logs folded', async () => {
+  it('are followed by a row per other log, hiding duplicates and logs with no nearby line', async () => {
     const answer = await request;
     assert.deepEqual(otherLogNames(answer), [
       'capture/quorum.pcap',
@@ -94,7 +94,7 @@ describe('the key lines of a read timeout', () => {
   });
 });
 
-describe('the message in a row', () => {
+describe('the message in a row of the quick pick', () => {
   it('starts with the exception where a long message would hide it', () => {
     const text =
       'Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out';
@@ -104,7 +104,7 @@ describe('the message in a row', () => {
     );
   });
 
-  it('names the ends of a packet by their servers, and leaves host names alone', () => {
+  it("replaces a packet's addresses with server names, and leaves host names alone", () => {
     const named = '10.0.0.5:2888 (server 5) > 10.0.0.4:35690 (server 4) [F.] length 0';
     assert.equal(shortMessage({ text: '', named }), 'server 5 > server 4 [F.] length 0');
     const text = 'Cannot open channel to 2 at election address zk2.example.internal:3888';
@@ -112,7 +112,7 @@ describe('the message in a row', () => {
   });
 });
 
-describe('ranking', () => {
+describe('the ranking of correlated lines', () => {
   const pivot = { 'zk-1/zookeeper.log': zookeeperLine('10:00:10,000', 'something odd', 'WARN') };
 
   it('puts an ERROR above nearer lines, and a DEBUG line last', async () => {
@@ -142,7 +142,7 @@ describe('ranking', () => {
     assert.deepEqual(otherLogNames(answer), ['zk-2/zookeeper.log', 'zk-2/gc.log']);
   });
 
-  it('folds GC logs that have only short pauses if the list is long', async () => {
+  it('collapses GC logs with only short pauses into one row if the list is long', async () => {
     const servers = (count: number): Record<string, string> =>
       Object.fromEntries(
         Array.from({ length: count }, (_, index): [string, string][] => [
@@ -165,7 +165,7 @@ describe('ranking', () => {
   });
 });
 
-describe('a line that reports a duration', () => {
+describe('correlating from a line that reports a duration', () => {
   const FSYNC =
     'fsync-ing the write ahead log in SyncThread:1 took 400ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide';
   const logs = (message: string, source = 'FileTxnLog'): Record<string, string> => ({
@@ -209,7 +209,7 @@ describe('a line that reports a duration', () => {
     assert.deepEqual(causeLinesOf(answer), []);
   });
 
-  it('does not rank a pause monitor line against itself', async () => {
+  it('does not report the pause in a JvmPauseMonitor line as overlapping that same line', async () => {
     const answer = await correlateFiles(
       logs('Detected pause in JVM or host machine (eg GC): pause of approximately 2000ms', 'JvmPauseMonitor'),
     );
@@ -217,7 +217,7 @@ describe('a line that reports a duration', () => {
     assert.equal(answer.overlappingPauses, undefined);
   });
 
-  it('promotes nothing for a line without a duration', async () => {
+  it('does not promote a nearby pause if the line has no duration', async () => {
     const answer = await correlateFiles({
       ...logs('something odd'),
       'zk-1/gc.log': pause('10:00:09.900', 250),

@@ -23,7 +23,7 @@ const restarted = (files: Files = {}, last = runs('10:01:00')): Files => ({
 const dies = (time: string, exception: string): string =>
   `${time} ERROR ZooKeeperCriticalThread: Severe unrecoverable error, from thread : SyncThread:1\n${exception}`;
 
-/** A GC log from short lines, `10:00:05 gc Using G1`. */
+/** Builds a GC log from lines of the form `time tags message`, such as `10:00:05 gc Using G1`. */
 const gcLog = (...lines: readonly string[]): string =>
   lines.map((line) => line.replace(/^(\S+) (\S+) /, '[2026-03-02T$1.000+0000][info][$2] ') + '\n').join('');
 
@@ -117,7 +117,7 @@ describe('the end of a process', () => {
     await checkNoDiagnosis('ended/unclear', restarted({ 'describe.txt': podDescription('Error', 143) }));
   });
 
-  it('is a stop if its own JVM shut down cleanly', () =>
+  it('is a stop if the GC log shows that its JVM shut down cleanly', () =>
     checkDiagnosis(
       'ended/stopped',
       restarted({ 'gc.log': gcLog(...jvmStarts('10:00:00'), ...jvmEnds('10:01:02')) }),
@@ -158,7 +158,7 @@ describe('the end of a process', () => {
     await checkNoDiagnosis('ended/killed', journal('kafka'));
   });
 
-  it('follows a hang if the leader timed out waiting for it', async () => {
+  it('is reported as a hang if the leader timed out waiting for the server', async () => {
     const lost = (exception: string): Files =>
       ensemble({
         1: [runs('10:01:00'), starts('10:02:00'), follows('10:02:02')],
@@ -175,7 +175,7 @@ describe('the end of a process', () => {
     await checkNoDiagnosis('ended/unresponsive', lost('java.io.EOFException'));
   });
 
-  it("is a crash of the JVM if the report is ZooKeeper's", async () => {
+  it("is a crash of the JVM if the hs_err report is ZooKeeper's", async () => {
     const header =
       '#  SIGSEGV (0xb) at pc=0x7f00, pid=812, tid=813\n# Problematic frame:\n# V  [libjvm.so+0x1]';
     await checkDiagnosis('ended/jvm-crash', restarted({ 'hs_err_pid812.log': crashReport(header) }), {
@@ -250,7 +250,7 @@ describe('a start', () => {
   });
 });
 
-describe('memory', () => {
+describe('the diagnosis of memory problems', () => {
   const OOM_OUTPUT =
     '#\n# java.lang.OutOfMemoryError: Java heap space\n# -XX:OnOutOfMemoryError="kill -9 %p"';
 
@@ -326,7 +326,7 @@ describe('memory', () => {
     await checkNoDiagnosis('memory/oom-killed', messages('10:03:30', 'java'));
   });
 
-  it('finds a failed native allocation, but does not mistake a forbidden thread for one', async () => {
+  it('finds a failed native allocation, but does not mistake EPERM from pthread_create for one', async () => {
     const header = '# There is insufficient memory for the Java Runtime Environment to continue.';
     const report = crashReport(
       `${header}\n# Native memory allocation (mmap) failed to map 65536 bytes for committing reserved memory.`,
@@ -379,10 +379,11 @@ describe('files collected with the logs', () => {
     );
   });
 
-  it('do not hide a server log that cannot be read', async () => {
+  it('are listed as unread if they contain server log lines that cannot be parsed', async () => {
     const log = 'Using config: /conf/zoo.cfg\nINFO Reading configuration from: /conf/zoo.cfg\nINFO LOOKING\n';
     assert.equal((await diagnose(restarted({ 'zookeeper.out': log }))).unread.length, 1);
   });
 
-  it('are not listed as unread', async () => assert.deepEqual((await diagnose(restarted(files))).unread, []));
+  it('are otherwise not listed as unread', async () =>
+    assert.deepEqual((await diagnose(restarted(files))).unread, []));
 });

@@ -27,7 +27,7 @@ describe('explaining a text', () => {
       /10\.0\.0\.1:2181.* refused the connection[^]*selection:2[^]*What to do/,
     ));
 
-  it('reads fenced lines, and keeps their numbers', async () =>
+  it('reads the lines of a Markdown code block, and keeps their line numbers', async () =>
     assert.match(await explained(FENCED), /refused the connection[^]*selection:5/));
 
   it('reads exceptions without a log around them, also in other languages', async () => {
@@ -39,7 +39,7 @@ describe('explaining a text', () => {
       assert.match(await explained(text), /had no connection[^]*lines of clients alone/);
   });
 
-  it('reads a bare stack trace by its frames', async () =>
+  it("recognises a bare stack trace by ZooKeeper's frames in it", async () =>
     assert.match(
       await explained(
         'java.net.ConnectException: Connection refused\n\tat sun.nio.ch.Net.pollConnect(Native Method)\n\tat org.apache.zookeeper.ClientCnxn$SendThread.run(ClientCnxn.java:1290)\n',
@@ -68,7 +68,7 @@ describe('explaining a text', () => {
     assert.match(readFileSync(join(path, 'report.md'), 'utf8'), /refused the connection/);
   });
 
-  it('works for an assistant that has no logs', async () => {
+  it('works through the tool for AI assistants, in a folder without logs', async () => {
     const assistant = await Assistant.start([new LogFolder().path]);
     const { text } = await assistant.call('incidents', { text: REFUSED });
     await assistant.close();
@@ -90,7 +90,7 @@ describe('pasted lines of a server', () => {
   it('need no myid and no file name', async () =>
     assert.match(await explained(PORT_IN_USE), /The server could not listen on port 2181/));
 
-  it('are found in one of several fenced blocks, below a prompt', async () =>
+  it('are found in one of several fenced blocks, below a shell prompt', async () =>
     assert.match(
       await explained(`~~~\ntickTime=2000\n~~~\nIt fails:\n~~~\n$ docker logs zk\n${PORT_IN_USE}~~~\n`),
       /could not listen on port 2181[^]*selection:8/,
@@ -131,7 +131,7 @@ describe('pasted lines of a server', () => {
     assert.match(await explained(`We also saw the text "${OLD_CLIENT.trim()}"`), /No line of/);
   });
 
-  it('may end inside the name of the class', async () =>
+  it('may be cut off inside the class name at the end of the line', async () =>
     assert.match(
       await explained(
         kafkaLog('10:01:00 Starting').slice(0, 26) +
@@ -155,7 +155,7 @@ describe('pasted lines of a server', () => {
       /update Docker/,
     ));
 
-  it('may follow a fence on the same line', async () =>
+  it('may start on the same line as the opening code fence', async () =>
     assert.match(await explained(`\`\`\`${PORT_IN_USE}\`\`\`\n`), /could not listen on port 2181/));
 
   it('may have lost their line breaks', async () => {
@@ -180,10 +180,10 @@ describe('pasted lines of a server', () => {
         );
     });
 
-    it('are split below a sentence too', async () =>
+    it('are also split into records if a sentence precedes them', async () =>
       assert.match(await explained(`The leader logs this:\n${joined}\n`), /dropped out 4 times/));
 
-    it("are not split after a collector's prefix", async () => {
+    it('are not split between a container prefix such as "zk-1 |" and the timestamp', async () => {
       const tooMany = line(
         'WARN ',
         'NIOServerCnxnFactory',
@@ -194,7 +194,7 @@ describe('pasted lines of a server', () => {
     });
   });
 
-  it('get a "not read" warning only if it adds a reason', async () => {
+  it('get a "not read" warning only for a specific reason, such as an unsupported format', async () => {
     const unknown = await runCli(['incidents', '-'], { input: 'Dear diary\n' });
     assert.match(unknown.out, /^No line of a ZooKeeper server or client/);
     assert.equal(unknown.err, '');
@@ -204,7 +204,7 @@ describe('pasted lines of a server', () => {
     assert.match(err, /not read: OpenJ9/);
   });
 
-  it('suspect the port of the AdminServer only if its reason was cut off', async () => {
+  it('suggest that the AdminServer port was in use only if the "Caused by" line is missing', async () => {
     const failure =
       line('ERROR', 'ZooKeeperServerMain', 'Unable to start AdminServer, exiting abnormally') +
       'org.apache.zookeeper.server.admin.AdminServer$AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands\n';
@@ -226,13 +226,13 @@ describe('pasted lines of a server', () => {
     );
   });
 
-  it('name a warning that is not known', async () =>
+  it('are quoted if they are an unknown warning', async () =>
     assert.match(
       await explained(line('WARN ', 'QuorumPeer', 'Something new')),
       /Something new.*is not known/,
     ));
 
-  it('show TLS on the plain text port if the length is that of a TLS handshake, but not otherwise', async () => {
+  it('show TLS on the plain text port only if the "Len error" value starts a handshake', async () => {
     const error = (length: number): Promise<string> =>
       explained(
         line('WARN ', 'NIOServerCnxn', `Exception causing close of session 0x0: Len error ${length}`),
@@ -247,7 +247,7 @@ describe('pasted lines of a server', () => {
       /^“Connection request.* is harmless/,
     ));
 
-  it('get no time if they are console output', async () => {
+  it('are marked as undated if they are console output without timestamps', async () => {
     const { out } = await runCli(['incidents', '-', '--json'], {
       input:
         'Fehler: Hauptklasse org.apache.zookeeper.server.quorum.QuorumPeerMain konnte nicht gefunden werden\n',
@@ -334,7 +334,7 @@ Code: 210. DB::NetException: Connection refused (10.0.0.2:2181)\n`),
     assert.doesNotMatch(await explained(kafkaLog(opening) + REFUSED), /harmless/);
   });
 
-  it('do not call a missing JAAS section harmless if the application gives up on it', async () => {
+  it('do not call a missing JAAS section harmless if authentication then fails', async () => {
     const missing =
       '10:01:00 SASL configuration failed. Will continue connection to Zookeeper server without SASL authentication, if Zookeeper server allows it.';
     const gaveUp =

@@ -34,7 +34,7 @@ const fullGc =
   '2023-10-25T09:34:55.761+0000: 3181.004: [Full GC (Ergonomics) [PSYoungGen: 232448K->147728K(412160K)] [ParOldGen: 1228786K->1228665K(1228800K)] 1461234K->1376394K(1640960K), [Metaspace: 16501K->16501K(1064960K)], 1.1882767 secs] [Times: user=3.84 sys=0.30, real=1.19 secs]';
 
 describe('the outline of a log', () => {
-  it('lists Full GCs and long pauses with their own lines', async () => {
+  it('lists Full GCs, each covering only its own line, and omits short pauses', async () => {
     const text = [
       youngGc('50'),
       fullGc,
@@ -49,7 +49,7 @@ describe('the outline of a log', () => {
     ]);
   });
 
-  it('does not depend on batch boundaries', async () => {
+  it('has the right line numbers in a log that is read in several batches', async () => {
     const quiet = Array.from({ length: 1_234 }, (_, index) => youngGc(String(10 + (index % 40))));
     const text = [...quiet, fullGc, ...quiet, fullGc, ...quiet].join('\n');
     assert.deepEqual(await outline(gc, text), [
@@ -58,7 +58,7 @@ describe('the outline of a log', () => {
     ]);
   });
 
-  it('nests events in roles, and roles in process runs', async () => {
+  it('nests events under roles, and roles under process starts', async () => {
     const line = (className: string, message: string, level = 'INFO '): string =>
       `2023-10-24 10:32:31,666 [myid:9] - ${level} [main:${className}@1] - ${message}`;
     const text = [

@@ -25,6 +25,7 @@ const fullGc = (end: string, ms: number): string =>
 describe('the outcome of a session in its hover', () => {
   const MOVED = 'Created 10:30:11 · moved to server 9 · expired 10:35:00';
   const STAYED = 'Created 10:30:11 · expired 10:35:00';
+  /** The same logs, except that the client does not move to server 9. */
   const staying = {
     ...sessionLogs,
     [SERVER_9_LOG]: sessionLogs[SERVER_9_LOG].replace(/.*Revalidating client.*\n/, ''),
@@ -34,7 +35,7 @@ describe('the outcome of a session in its hover', () => {
     assert.equal(await outcomeOf(ids.expired, sessionLogs), MOVED);
   });
 
-  it('names a pause of its server that covers its timeout', async () => {
+  it("names a pause of the session's server that covers the session timeout", async () => {
     const files = { ...staying, 'node8/gc.log': fullGc('10:35:01.000', 5200) };
     assert.equal(await outcomeOf(ids.expired, files), `${STAYED}: server 8 paused for 5.2 s (Full GC)`);
   });

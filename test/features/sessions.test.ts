@@ -118,7 +118,7 @@ describe('a session in the logs', () => {
     );
   });
 
-  it('reports a host reboot between two roles', async () => {
+  it('has a note if the host rebooted between two role changes of its server', async () => {
     const log = sessionLogs['node8/zookeeper.log'].replaceAll(
       ids.second,
       sessionId(8, Date.parse('2023-10-24T10:35:00.000+08:00'), '10:40:04.010'),

@@ -41,7 +41,10 @@ const established = (retransmitted: number, more: Readonly<Record<string, number
 const leader = '::ffff:10.255.0.143:2888';
 const follower = '::ffff:10.255.0.141:42652';
 
-/** Two servers and one connection. The leader's export has a gap from 17:55:35 to 17:55:39. */
+/**
+ * Returns the logs and tcpmon exports of two servers with one connection. The leader's export has a gap from
+ * 17:55:35 to 17:55:39.
+ */
 function twoServers(): Record<string, string> {
   let server9Samples = '';
   for (let at = unixSeconds('17:55:20'); at <= unixSeconds('17:55:44'); at++) {
@@ -82,7 +85,7 @@ function twoServers(): Record<string, string> {
   };
 }
 
-describe('an endpoint', () => {
+describe('an endpoint (address and port) in a log', () => {
   it('has a hover with the state and retransmissions of both ends', async () => {
     const { hover } = await editor(twoServers());
     const text = await hover('node9/zookeeper.log', 4, '10.255.0.141');
@@ -99,7 +102,7 @@ describe('an endpoint', () => {
     assert.doesNotMatch(text, /no (?:TCP )?retransmissions/i);
   });
 
-  it('has the same hover in the other export', async () => {
+  it("has a hover with the leader's end in the follower's tcpmon export too", async () => {
     const { hover } = await editor(twoServers());
     const text = await hover('node8/tcpmon.txt', 0, 'LocalAddr');
     assert.match(text, /Local address 10\.255\.0\.141:42652/);
@@ -124,7 +127,7 @@ describe('an endpoint', () => {
     );
   });
 
-  it('has a Wireshark filter in true time, as a link if the editor has the command', async () => {
+  it('has a Wireshark filter with Unix times, as a link if the editor has the command', async () => {
     const filter =
       'tcp.port == 2888 && tcp.port == 42652 && ip.addr == 10.255.0.143 && ip.addr == 10.255.0.141 && ' +
       'frame.time_epoch >= 1698314084.304 && frame.time_epoch <= 1698314154.304';
@@ -172,7 +175,7 @@ describe('an endpoint', () => {
     );
   });
 
-  it('is defined at the start of its connection, not at an earlier use of its ports', async () => {
+  it('has its definition at the start of its connection, not at an earlier use of its ports', async () => {
     const { definition } = await editor(twoServers());
     assert.deepEqual(await definition('node9/zookeeper.log', 4, LEARNER_END), ['node9/zookeeper.log:2']);
     assert.deepEqual(await definition('node8/tcpmon.txt', 5, 'LocalAddr'), ['node9/zookeeper.log:2']);

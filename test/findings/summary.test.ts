@@ -118,7 +118,7 @@ describe('the summary', () => {
     ]);
   });
 
-  it('says that a lock was held twice', async () => {
+  it('says that two clients held the same lock at once', async () => {
     const { out } = await runCli(['incidents', 'samples/recorded/incident', '--json']);
     const [first] = (JSON.parse(out) as IncidentsAnswer).summary;
     assert.match(
@@ -128,7 +128,7 @@ describe('the summary', () => {
   });
 });
 
-describe('a machine in notes', () => {
+describe('a host that is known only from commands pasted into notes', () => {
   const notes = (host: string): string => `\`\`\`
 172.16.4.21  10.9.0.1:2181  leader    0x100000007
 172.16.4.22  10.9.0.2:2181  follower  0x100000007
@@ -157,7 +157,7 @@ describe('a machine in notes', () => {
     );
   });
 
-  it('has one name, if its host is named after an address in the table of servers', async () => {
+  it("is matched to a server in the notes' table if its name ends like that address", async () => {
     assert.deepEqual(await namesIn(notes('rack-4-22')), ['rack-4-22', 'rack-4-21']);
     assert.deepEqual(await namesIn(notes('rack-14-22')), ['10.9.0.2', 'rack-4-21']);
   });

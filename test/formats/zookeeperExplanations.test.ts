@@ -21,7 +21,7 @@ function tokensOn(lines: readonly string[], index = 0): Token[] {
   return tokens;
 }
 
-/** The kinds of the tokens of one line with the text that each covers. */
+/** Returns `kind text` for each token of a line. A `fact` token is text that has an explanation. */
 const tokenTexts = (lines: readonly string[], index = 0): string[] =>
   tokensOn(lines, index).map(({ kind, start, end }) => `${kind} ${(lines[index] ?? '').slice(start, end)}`);
 
@@ -36,7 +36,7 @@ function explanationAt(lines: readonly string[], text: string, index = 0): Expla
 const rowOf = (explanation: Explanation | undefined, label: string): string | undefined =>
   explanation?.rows.find(([name]) => name === label)?.[1];
 
-describe('explanations on a header line', () => {
+describe('explanations on the first line of a record', () => {
   it('cover thread, class and the words of the message between its ids', () => {
     const line = headerLine(
       'SessionTracker',
@@ -119,7 +119,7 @@ describe('explanations on a header line', () => {
     assert.match(explanation.notes?.[0] ?? '', /^Line numbers differ between versions/);
   });
 
-  it('skip the words of a truncated header, because the last may be incomplete', () => {
+  it('omit the thread name of a truncated line, because it may be incomplete', () => {
     assert.deepEqual(tokenTexts([`${STAMP} [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48`]), [
       `timestamp ${STAMP}`,
       'fact [myid:2]',
@@ -127,7 +127,7 @@ describe('explanations on a header line', () => {
     ]);
   });
 
-  it('include ids that only the catalogue can identify', () => {
+  it('include plain numbers that are recognisable as ids only from the known message around them', () => {
     assert.deepEqual(
       tokenTexts([headerLine('main', 'Learner', 'Not able to truncate the log 12')]).slice(4),
       ['fact Not able to truncate the log', 'zxid 12'],
@@ -229,7 +229,7 @@ describe('explanations of exceptions', () => {
     });
   }
 
-  it('leave the ids after them as separate tokens', () => {
+  it("leave the address and session id in an exception's message as separate tokens", () => {
     const line =
       'org.apache.zookeeper.server.ServerCnxn$EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /127.0.1.23:46901, session = 0x2001776d0d90000';
     assert.deepEqual(tokenTexts([headerLine('main', 'NIOServerCnxn', 'Unexpected exception'), line], 1), [

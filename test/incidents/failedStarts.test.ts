@@ -14,7 +14,7 @@ const outputOf = async (command: string): Promise<string> =>
       : runCli([command, LOGS, '--zone', 'UTC']))
   ).out;
 
-it('a second process that finds its port taken is not an outage', async () => {
+it('does not report an outage for a second process that finds its port in use', async () => {
   assert.match(await outputOf('incidents'), /^5 incidents/);
   assert.match(
     await outputOf('nodes'),
@@ -28,7 +28,7 @@ it('counts failed starts, and shows their reason and log line', async () => {
   assert.match(incidents, /zk1.zookeeper.log:\d+ +ERROR Unable to load database on disk/);
 });
 
-it('a fault while another server is down loses the quorum', async () => {
+it('reports a lost quorum if a server freezes while another is already down', async () => {
   const incidents = await outputOf('incidents');
   assert.match(incidents, /05:24:44.* The quorum was kept at first/);
   assert.match(
@@ -37,14 +37,14 @@ it('a fault while another server is down loses the quorum', async () => {
   );
 });
 
-it('a leader that never resumes counts as leader until it lost its followers', async () => {
+it('counts a leader that never resumes as the leader until it lost its followers', async () => {
   assert.match(
     await outputOf('nodes'),
     /epoch 2 .* until it lost its followers.*\n.* No leader .* server 3 was out/,
   );
 });
 
-it('a standalone server is unavailable during a failed start', async () => {
+it('reports an outage of a standalone server whose starts fail, unless the port was in use', async () => {
   const line = (time: string, level: string, source: string, message: string): string =>
     `2023-10-24 10:${time},000 [myid:] - ${level} [main:${source}@7] - ${message}\n`;
   const start = (minute: number): string =>

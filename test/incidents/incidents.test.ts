@@ -11,7 +11,8 @@ const FIXTURES = join(import.meta.dirname, '..', 'fixtures', 'incidents');
 const SAMPLE = join(import.meta.dirname, '..', '..', 'samples', 'incident');
 
 /**
- * Compares the incidents in a folder with the expected text: kind, cause, server at fault and description.
+ * Compares a folder's incidents and clock notes with the expected text. Each incident is one line:
+ * `<kind>, <cause>, first <myid of the server at fault>: <description>`.
  */
 async function checkIncidents(folder: string, expected: string): Promise<void> {
   const { snapshot } = await openPaths([folder], DEFAULT_SETTINGS);
@@ -137,7 +138,7 @@ The clock of server 4 is 47.5 s behind server 3 (corrected).
 });
 
 describe('a frozen leader', () => {
-  it('is also the cause for the follower that stays with it', async () => {
+  it('is also the cause for a follower that stays connected until the leader resumes', async () => {
     const log = (myid: number, ...lines: readonly string[]): string =>
       lines
         .map((line) => {
@@ -162,7 +163,7 @@ describe('a frozen leader', () => {
       'zk-1/zookeeper.log': log(
         1,
         ...joins('09:59'),
-        // If it logged nothing meanwhile, it would count as frozen together with the leader.
+        // Without this line during the freeze, server 1 would count as frozen together with the leader.
         '10:01:15 Still here',
         loses('10:01:21', 'io.EOFException'),
         ...joins('10:01').map((line) =>

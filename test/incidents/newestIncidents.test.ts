@@ -58,7 +58,7 @@ async function newestMinutes(snapshot: Snapshot, fromMinute: number): Promise<nu
 }
 
 describe('the newest incidents', () => {
-  it('have the same texts as in the complete answer, and do not change that answer', async () => {
+  it('have the same texts as in the full analysis, and do not affect its result', async () => {
     const snapshot = await snapshotOf({ 'zk-2/zookeeper.log': logOfMinutes(0, 3_000) });
     const newest = await newestIncidents(snapshot, {}, logOfMinutes(1_000, 3_000).length);
     const all = (await incidents(snapshot)).incidents;
@@ -86,12 +86,12 @@ describe('the newest incidents', () => {
     assert.equal(snapshot.logs.find(({ compressed }) => compressed)?.compressed?.isUnpacked(), false);
   });
 
-  it('are not guessed if the newest log of a server is compressed', async () => {
+  it('are unavailable if the newest log of a server is compressed', async () => {
     const snapshot = await snapshotOf({ 'zk-2/zookeeper.log.gz': gzipSync(logOfMinutes(0, 3_000)) });
     assert.equal(await newestMinutes(snapshot, 0), undefined);
   });
 
-  it('are not searched for first if the logs are small', async () => {
+  it('are not previewed if the logs are small enough to analyse quickly', async () => {
     assert.equal(isSlowToAnalyse(await snapshotOf({ 'zk-2/zookeeper.log': logOfMinutes(0, 3_000) })), false);
   });
 });

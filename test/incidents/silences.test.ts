@@ -27,7 +27,7 @@ async function logWithSilences(): Promise<ReturnType<typeof countedLog>> {
   return countedLog(log);
 }
 
-describe('the silences of a log', () => {
+describe('silences (periods in which a log has no record)', () => {
   it('are listed longest first, and the surrounding blocks are read only once', async () => {
     const { log, read } = await logWithSilences();
     const silences = await silencesIn(
@@ -44,7 +44,7 @@ describe('the silences of a log', () => {
     assert.ok(read() < 1.5 * log.size, `${read()} of ${log.size} bytes`);
   });
 
-  it('are found anywhere in a span of many megabytes, and an unread part does not count as one', async () => {
+  it('are found anywhere in many megabytes of log, and a skipped part is not mistaken for one', async () => {
     const filler = 'x'.repeat(400);
     const lines = Array.from({ length: 30_000 }, (_, index) => {
       const time = new Date(at('10:00:00') + 20 * index).toISOString().slice(11, 23).replace('.', ',');
@@ -59,7 +59,7 @@ describe('the silences of a log', () => {
     );
   });
 
-  it('are named as incomplete only if an unread part is long enough to hide one', async () => {
+  it('are reported as possibly missing only if a skipped part is long enough to hide one', async () => {
     const notesFor = async (stepMs: number): Promise<string[]> => {
       const lines = Array.from({ length: 12_000 }, (_, index) => {
         const time = new Date(at('10:00:00') + stepMs * index).toISOString().slice(11, 23).replace('.', ',');

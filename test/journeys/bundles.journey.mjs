@@ -30,7 +30,7 @@ export default async (open) => {
     );
     await workbench.chooseContextMenuItem('Open Log Bundle…');
     await page.locator('.pane-header[aria-label="Log Bundles Section"]').waitFor();
-    // Gives the bundle the height of the Incidents view.
+    // Collapse the Incidents view to make room for the bundle's tree.
     await page.locator('.pane-header[aria-label="Incidents Section"]').click();
     const labels = async () => (await workbench.tree('Log Bundles')).map(({ label }) => label);
     await eventually(labels, (rows) => rows.includes('var'), 'the content of the bundle');
@@ -53,7 +53,7 @@ export default async (open) => {
     await page.waitForTimeout(500);
     await workbench.screenshot('bundle');
 
-    // The view still has the focus.
+    // The Log Bundles view still has the focus, so click into the editor first.
     await page.locator('.monaco-editor .view-line').nth(5).click();
     await workbench.press('Control+Alt+k');
     await eventually(

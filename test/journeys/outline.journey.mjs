@@ -26,7 +26,7 @@ export default async (open) => {
   await waitForAnimations(page);
   await workbench.screenshot('outline');
 
-  // The breadcrumbs name the role that a line is in, so no log line needs to stick to the top.
+  // The breadcrumbs name the role that a line is in, so sticky scroll need not show any line.
   await eventually(
     () => page.locator('.editor-group-container.active .monaco-breadcrumbs').innerText(),
     (text) => text.includes('Became follower'),

@@ -12,7 +12,7 @@ const rows = `${widget} .quick-input-list .monaco-list-row`;
  */
 
 /**
- * Operates the quick input: command palette, picks, file names, line numbers.
+ * Drives VS Code's quick input: the command palette, quick picks, the file dialog and Go to Line.
  * @param {import('playwright-core').Page} page
  */
 export function quickInput(page) {
@@ -33,6 +33,7 @@ export function quickInput(page) {
     );
 
   /**
+   * Clicks the first row whose label matches.
    * @param {RegExp} label
    * @param {number} [timeout]
    */
@@ -84,29 +85,32 @@ export function quickInput(page) {
     },
 
     /**
-     * Returns the visible items of the open pick. Waits until there is one.
+     * Returns the visible items of the open quick pick, once it has at least one.
      * @returns {Promise<PickItem[]>}
      */
     pickItems: () => eventually(visibleItems, (items) => items.length > 0, 'the items of a pick'),
 
-    /** @param {string} label of the item to choose in the pick that is open */
+    /** @param {string} label the exact label of the item to click in the open quick pick */
     choosePickItem: (label) => choose(new RegExp(`^${escapeRegExp(label)}$`)),
 
     /** @param {string} text replaces the value of the open input */
     fillInput: (text) => input.fill(text),
 
-    /** @param {string} file its absolute path */
+    /**
+     * Opens a file through the Open File dialog.
+     * @param {string} file its absolute path
+     */
     async chooseFile(file) {
       await page.keyboard.press('Control+o');
       await eventually(
         () => input.inputValue().catch(() => ''),
-        // It starts with the folder of the last file, which has no trailing slash if it was deleted.
+        // The input is prefilled with the last file's folder, without a trailing slash if that was deleted.
         (value) => value.startsWith('/'),
         'the dialog that asks for a file',
       );
       // The dialog overwrites what is typed while it is still listing its first folder.
       for (let attempt = 0; attempt < 10; attempt++) {
-        // A busy machine closes it late.
+        // On a busy machine, the dialog may still be closing after the previous attempt.
         if (attempt > 0 && (await closesWithin(100))) return;
         await input.fill(file, { timeout: 3_000 }).catch(() => undefined);
         await page.waitForTimeout(300);

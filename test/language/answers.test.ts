@@ -19,7 +19,7 @@ async function runInChinese(...args: readonly string[]): Promise<string> {
   return answer.out;
 }
 
-/** Compares a hover in Chinese with the lines that a reader sees. `<|>` is the pointer. */
+/** Checks the rendered text of a hover in Chinese. `<|>` in `text` marks the hovered position. */
 async function checkHover(text: string, expected: string): Promise<void> {
   const { files, cursor } = logLiteral(text);
   const { answer, missing } = await inChinese(async () => {
@@ -79,7 +79,7 @@ describe('the sample incident in Chinese', () => {
     assert.match(text, /^ {3}影响 {6}它在 13\.1 s 后重新加入。保持了 quorum。其间有 1 个客户端会话过期。$/m);
   });
 
-  it('shows what all logs have around a line', async () => {
+  it('correlates all logs around a line', async () => {
     const text = await runInChinese('correlate', '.', '--at', 'zk-8-node-141/zookeeper.log:373');
     assert.equal(
       text.replace(/(?<=处理建议 {2})1\. .*网络.*(?:\n {12}.*)*/, '…'),
@@ -129,7 +129,7 @@ describe('the sample incident in Chinese', () => {
   });
 });
 
-describe('any incident in Chinese', () => {
+describe('the incident fixtures are fully translated into Chinese', () => {
   for (const name of readdirSync(INCIDENTS))
     it(name, async () => {
       const text = await runInChinese('incidents', join(INCIDENTS, name));

@@ -15,6 +15,8 @@ const toIso = (clock: Clock, local: string): string => shown(clock.toInstant(sta
 
 const DAY = 86_400_000;
 
+// At a daylight saving change, a "gap" is a range of local times that is skipped, and a "fold" is one that
+// occurs twice.
 describe('a clock for local times', () => {
   const readings: [zone: string, local: string, moment: string, why?: string][] = [
     ['+08:00', '2023-10-24T10:32:31.666', '2023-10-24T02:32:31.666Z'],
@@ -100,7 +102,7 @@ describe('a clock for local times', () => {
     assert.equal(toIso(behind, '2023-10-24T10:00:00.000'), '2023-10-24T12:00:00.000Z');
   });
 
-  it('applies the time zone before the offset, so that a fold stays where the host saw it', () => {
+  it("applies the time zone before the clock offset, so that a fold is at the host's own local time", () => {
     const ahead = localClock(zone('America/New_York'), 3_600_000);
     assert.equal(toIso(ahead, '2023-11-05T02:00:00.000'), '2023-11-05T06:00:00.000Z');
     for (const skew of [3_600_000, 7_200_000, -1_800_000, -5_400_000]) {
@@ -132,7 +134,7 @@ describe('a clock for local times', () => {
   });
 });
 
-describe('a clock for true time', () => {
+describe('a clock for UTC timestamps', () => {
   it('only subtracts the offset, whatever time zone it is shown in', () => {
     const clock = utcClock(zone('Asia/Shanghai'));
     assert.equal(clock.toInstant(stamp(1_698_114_751_666)), 1_698_114_751_666);

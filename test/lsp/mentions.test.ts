@@ -8,7 +8,7 @@ import { type Client, connectClient } from '../support/lspClient.ts';
 const clients: Client[] = [];
 after(() => clients.forEach((client) => client.dispose()));
 
-/** Messages that name the session, each with the form that it has there. */
+/** Messages that mention one session, each with the spelling of the id in that message. */
 const MENTIONS: readonly (readonly [message: string, name: string])[] = [
   ['Expiring session 0x2001776d0d90000, timeout of 4000ms exceeded', '0x2001776d0d90000'],
   ['Closed session 0X2001776D0D90000', '0X2001776D0D90000'],
@@ -104,7 +104,7 @@ describe('references to a session', () => {
     );
   });
 
-  it('are not confused with a timestamp, where only that timestamp is highlighted', async () => {
+  it('are not highlighted if the cursor is on a timestamp, which highlights only itself', async () => {
     const { client, folder } = await openLogs(sessionLogs);
     const found = await client.connection.sendRequest<DocumentHighlight[]>('textDocument/documentHighlight', {
       textDocument: { uri: folder.uri('node8/zookeeper.log') },
@@ -117,7 +117,7 @@ describe('references to a session', () => {
   });
 });
 
-it('a session is found inside the payloads of learner pings', async () => {
+it('finds a session inside the Base64 payloads of learner pings', async () => {
   const ping = (payload: string): string =>
     `Learner ping writePacket() takes 0ms, data len: 48, view: 0ms, data: ${payload}`;
   const { client, folder } = await openLogs({

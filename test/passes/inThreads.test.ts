@@ -66,7 +66,7 @@ describe('a large file that several threads read in parts', () => {
     }
   });
 
-  it("is indexed with its dialect's finder if its headers have no fixed shape", async () => {
+  it("is indexed with its format's own timestamp finder if its lines have no fixed layout", async () => {
     const exported = readFileSync(new URL('../fixtures/tcpmon/block-disorder.txt', import.meta.url), 'utf8');
     const folder = new LogFolder({ 'metrics.txt': exported });
     const path = folder.at('metrics.txt');
@@ -95,7 +95,7 @@ describe('a large file that several threads read in parts', () => {
     },
   );
 
-  it('is indexed from where the previous index ended', async () => {
+  it('is indexed from where the previous index ended after it has grown', async () => {
     const cut = 700_001;
     const folder = new LogFolder({ 'zookeeper.log': long.slice(0, cut) });
     const path = folder.at('zookeeper.log');
@@ -141,7 +141,7 @@ describe('a large file that several threads read in parts', () => {
     assert.equal(calls, 2);
   });
 
-  it('fails if a shorter file replaces it during the read', async () => {
+  it('fails to be indexed if it is truncated during the read', async () => {
     const folder = new LogFolder({ 'zookeeper.log': long.repeat(4) });
     const path = folder.at('zookeeper.log');
     const cut = (): void => truncateSync(path, 300_000);

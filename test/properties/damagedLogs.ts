@@ -47,6 +47,7 @@ const ODD_FRAGMENTS = [
   ],
 ];
 
+/** Replaces `drop` characters at offset `at` with the text `put`. */
 interface Edit {
   readonly at: number;
   readonly drop: number;
@@ -73,7 +74,7 @@ const kinds = Object.keys(SAMPLE_LINES);
 const samplesOf = (kind: string): readonly string[] => SAMPLE_LINES[kind] ?? [];
 const all = kinds.flatMap(samplesOf);
 
-/** A line of any log, intact or damaged. */
+/** A sample line of any log format, intact or damaged. */
 export const damagedLines: fc.Arbitrary<string> = fc
   .tuple(fc.nat(all.length - 1), edits)
   .map(([position, changes]) => applyEdit(lineAt(all, position), changes));
@@ -91,7 +92,7 @@ export const endlessLines: fc.Arbitrary<string> = fc
     return line.slice(0, at) + piece.repeat(Math.ceil(length / piece.length)) + line.slice(at);
   });
 
-/** A log of one kind, parts of which are cut, changed, or come from another log. */
+/** A log in one format. Lines may be damaged or come from another format, and the end may be truncated. */
 export const damagedLogs: fc.Arbitrary<string> = fc
   .record({
     kind: fc.constantFrom(...kinds),

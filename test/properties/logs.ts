@@ -15,8 +15,8 @@ import { type Property, property } from './property.ts';
 import { SAMPLE_LINES } from './sampleLines.ts';
 
 /**
- * Returns the dialect of each log in a text. `onDisk` leaves out the formats that we decode from binary
- * files.
+ * Returns the dialect of each log in a text. With `onDisk`, it leaves out binary formats such as packet
+ * captures, whose text exists only after decoding.
  */
 function dialectsOf(text: string, onDisk = false): Dialect[] {
   const head = headOf(text);
@@ -27,7 +27,7 @@ function dialectsOf(text: string, onDisk = false): Dialect[] {
   return (parts.length > 0 ? parts.map((part) => part.recognition) : [found]).map(({ dialect }) => dialect);
 }
 
-/** Reads all records from bytes that arrive in pieces of one size and are parsed in batches of another. */
+/** Reads all records, supplying `piece` bytes at a time and parsing in batches of size `batch`. */
 async function recordsOf(
   bytes: Uint8Array,
   dialect: Dialect,
@@ -55,7 +55,7 @@ function assertSpansInOrder(
   }
 }
 
-/** Text that appears when a value is used without being checked. */
+/** Matches text that shows that a missing or invalid value was formatted without a check. */
 const LEAKED_VALUE = /Infinity|\bNaN\b|Invalid Date|\bundefined\b|\[object /;
 
 /** Runs everything that an editor needs on a line, both alone and after intact lines of its log. */
@@ -85,6 +85,7 @@ const exports = fc.array(fc.tuple(fc.nat(9), fc.nat(4)), { minLength: 1, maxLeng
     .join(''),
 );
 
+/** Asserts that a block and the header finder agree on the dated lines, and that each begins a record. */
 export async function checkRecords(text: string): Promise<void> {
   const bytes = Buffer.from(text);
   for (const dialect of dialectsOf(text, true)) {

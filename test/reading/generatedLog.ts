@@ -25,11 +25,12 @@ export interface LogOptions {
   readonly records: number;
   /** How many milliseconds a timestamp may precede the previous one. */
   readonly disorder?: number;
-  /** Clock steps: after this share of the records, the clock jumps by this many milliseconds. */
+  /** Clock steps: `[0.5, -2000]` sets the clock back by 2 s after half of the records. */
   readonly steps?: readonly (readonly [share: number, ms: number])[];
   readonly lineEnd?: '\n' | '\r\n';
+  /** Whether the last line ends with a line break. */
   readonly lastLineEnd?: boolean;
-  /** The number of stack trace lines before the first header, as in a rotated log. */
+  /** The number of stack trace lines before the first record, as in a rotated log. */
   readonly orphans?: number;
   /** Whether all timestamps are equal. */
   readonly frozen?: boolean;

@@ -1,6 +1,9 @@
 import { CELL_BYTES } from '../../server/src/reading/indexing/idFilters.ts';
 
-/** Naively finds every id in a single-byte text, with the offset that assigns it to a cell. */
+/**
+ * Naively finds every id in a single-byte text. The offset `at` decides which cell (a range of `CELL_BYTES`
+ * with its own Bloom filter) the id belongs to.
+ */
 export function idsIn(text: string): { id: bigint; at: number }[] {
   const found: { id: bigint; at: number }[] = [];
   const file = (id: bigint, at: number): void => {
@@ -8,7 +11,7 @@ export function idsIn(text: string): { id: bigint; at: number }[] {
     if (unsigned >> 32n !== 0n) found.push({ id: unsigned, at });
   };
   for (const { 0: run, index } of text.matchAll(/[0-9a-f]{9,}/gi)) {
-    // The ninth digit is what makes it an id.
+    // An id has at least nine digits, and belongs to the cell of the ninth.
     const at = index + 8;
     const isPrefixed = /x/i.test(text[index - 1] ?? '');
     for (const digits of [run.slice(0, 16), /^[0-9a-f]*/.exec(run.slice(0, 16))?.[0] ?? '']) {
@@ -33,7 +36,7 @@ export function idsIn(text: string): { id: bigint; at: number }[] {
   return found;
 }
 
-/** A naive reference implementation of the kernel's filters. */
+/** Builds the Bloom filters of ids naively, as a reference for the WebAssembly code in kernel/ids.ts. */
 export function plainFilters(text: string): Uint8Array {
   const cells = Math.max(1, Math.ceil(text.length / CELL_BYTES));
   const filters = Array.from({ length: cells }, () => new Set<number>());
@@ -50,6 +53,10 @@ function bitPositionsOf(id: bigint): number[] {
   return [51n, 38n, 25n, 12n].map((shift) => Number((mixed >> shift) % 8192n));
 }
 
+/**
+ * Encodes a filter as its byte length and its bits, halved while at most 3/16 of the bits would be set. A
+ * filter that is over 75% full gets length 0, which matches every id.
+ */
 function folded(places: ReadonlySet<number>): Buffer {
   let bits = 8192;
   let kept = places;

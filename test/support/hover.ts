@@ -14,7 +14,7 @@ export function lineSource(text: string): LineSource {
   return { lineCount: lines.length, lines: (from, to) => lines.slice(from, to) };
 }
 
-/** A placeholder for the link to correlate that an editor with our commands gets. */
+/** A placeholder for the target of a hover's "Correlate" link. */
 export const LINK = 'command:correlate';
 
 /**
@@ -45,7 +45,10 @@ export async function hoverProvider(
   };
 }
 
-/** Checks the rendered text of the hover at the `<|>` of a literal. `…` matches any text. */
+/**
+ * Checks the rendered text of the hover at the `<|>` in `text`, which holds logs in the format of
+ * `logLiteral`. In `expected`, `…` matches any text, and undefined means no hover.
+ */
 export async function checkHover(
   text: string,
   expected: string | undefined,

@@ -5,8 +5,8 @@ const FILLER =
 
 /**
  * Grows each server log by about `bytes` of harmless lines. They repeat the timestamp of the previous record,
- * so silences are preserved. A log of only warnings is left unchanged, because other lines would change what
- * it proves.
+ * so silences are preserved. A log without INFO lines is left unchanged, because adding some would change
+ * what can be concluded from it.
  */
 export function padLogs<Content extends string | Buffer>(
   files: Readonly<Record<string, Content>>,

@@ -1,6 +1,6 @@
 import type { Dialect, FileHead, LogFormat, Section } from '../../server/src/log/format.ts';
 
-/** Returns the lines of `text` as a section at the start of a file. */
+/** Returns the lines of `text` as a section at byte 0, numbered from `firstLine`. */
 export function sectionOf(text: string, firstLine = 0): Section {
   const lines = text.replace(/\n$/, '').split('\n');
   const offsets: number[] = [];
@@ -12,7 +12,7 @@ export function sectionOf(text: string, firstLine = 0): Section {
   return { firstLine, lines, offsets };
 }
 
-/** The head of a file called `name` that begins with `text`. */
+/** Returns the input for format detection: the name of a file, and `text` as its first lines. */
 export const headOf = (text: string, name = ''): FileHead => ({ name, lines: text.split('\n') });
 
 /** Returns the dialect in which `format` reads `text`. Throws if the format does not recognise it. */
@@ -22,7 +22,7 @@ export function dialectOf(format: LogFormat, text: string, name = ''): Dialect {
   return dialect;
 }
 
-/** Returns the head finder's result for each line of `text`: a stamp, or NaN for a continuation line. */
+/** Returns the timestamp that the header finder reads on each line, or NaN for a continuation line. */
 export function stampsOf(dialect: Dialect, text: string): number[] {
   const finder = dialect.headerFinder();
   return text

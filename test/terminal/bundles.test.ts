@@ -102,7 +102,7 @@ describe('archives in the terminal', () => {
     assert.match(out, /zk-1 · zookeeper-log-zk-1\.tar\.gz!\/var\/log\/zookeeper\/zookeeper\.log:61/);
   });
 
-  it('detect: lists every possible log inside', async () => {
+  it('detect: lists each file in an archive that may be a log, with its format', async () => {
     const folder = await incident();
     const { code, out } = await run(folder, 'detect', 'zookeeper-log-zk-1.tar.gz', '--zone', 'UTC', '--json');
     assert.equal(code, 0);

@@ -11,7 +11,7 @@ const run = (command: string, ...more: string[]): ReturnType<typeof runCli> =>
 
 const AT = ['--at', 'zk-2/zookeeper.log:17'];
 
-/** Returns server 4's correction and its remaining offset, in tenths of a second. */
+/** Returns the correction applied to server 4's clock and the error that remains, in tenths of a second. */
 async function offsetsOfServer4(...flags: string[]): Promise<number[]> {
   const { logs } = JSON.parse((await run('correlate', ...AT, '--json', ...flags)).out) as Correlation;
   const { offsetMs = NaN, clockAheadMs = 0 } =
@@ -19,7 +19,7 @@ async function offsetsOfServer4(...flags: string[]): Promise<number[]> {
   return [offsetMs, clockAheadMs].map((ms) => Math.round(ms / 100));
 }
 
-describe('a proven clock offset', () => {
+describe('a clock offset that was measured from the logs', () => {
   it('is reported once by every command, as corrected or not', async () => {
     const commands = [
       ['incidents'],

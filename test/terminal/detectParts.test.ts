@@ -4,7 +4,7 @@ import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 
-it('log-lens detect names the logs that share a file', async () => {
+it('log-lens detect lists the separate logs that are interleaved in one file', async () => {
   const first = zookeeperLine('10:32:31,666', 'Read timed out', 'WARN');
   const second = zookeeperLine('10:32:31,700', 'Shutting down');
   const pause = '[7.885s][info][gc] GC(0) Pause Young (Allocation Failure) 17M->4M(61M) 10.881ms\n';

@@ -41,7 +41,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
     ]);
   });
 
-  it('--json has 1-based lines', async () => {
+  it('prints 1-based line numbers with --json', async () => {
     const { code, out } = await runCli(['nodes', folder.path, '--zone', '+08:00', '--json']);
     assert.equal(code, 0);
     const { cluster, nodes } = JSON.parse(out) as NodesAnswer;
@@ -52,7 +52,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
     assert.deepEqual(nodes[1]?.evidence.find(({ what }) => what === 'quorum')?.at.line, 7);
   });
 
-  it('gives correlate the server and role of each log', async () => {
+  it('also supplies the server and role of each log to the correlate command', async () => {
     const args = [
       'correlate',
       folder.path,

@@ -36,7 +36,7 @@ async function recordsIn(
   return { source: { file: 'a "b"\\c', log: { dialect, recognition }, clock, node: 'näme' }, records };
 }
 
-/** The reference implementation of the command's output, checked against JSON.stringify. */
+/** Returns the line that `log-lens records` should print for a record, checked against JSON.stringify. */
 function referenceJson(source: Parameters<typeof createRecordSerialiser>[0], record: LogRecord): string {
   const protocolRecord = toProtocolRecord(source, record);
   const printed = { ...protocolRecord, line: protocolRecord.line + 1, endLine: protocolRecord.endLine + 1 };
@@ -59,7 +59,7 @@ describe('a record as JSON', () => {
     }
   }
 
-  it('escapes like JSON, and writes null for numbers that JSON lacks', async () => {
+  it('has special characters escaped, and null for NaN and Infinity', async () => {
     const { source, records } = await recordsIn(readFileSync(join(FIXTURES, 'zookeeper/logback.log')));
     const json = createRecordSerialiser(source);
     const [first] = records;
@@ -211,7 +211,7 @@ describe('log-lens records -', { concurrency: 2 }, () => {
       assert.deepEqual(await timesOf(['-', ...zone, `--offset=${offset}`]), file, offset);
   });
 
-  it("applies a server's offset only to its files if files are read too", async () => {
+  it("does not apply a server's offset to standard input if files are read too", async () => {
     const args = ['-', 'node9/zookeeper.log', '--zone', '+08:00', '--offset=node9=+2s'];
     assert.deepEqual(await timesOf(args), ['2023-10-24T10:32:31.666+08:00', '2023-10-24T10:32:29.666+08:00']);
     assert.deepEqual(await timesOf([...args, '--offset=-=-1s']), [

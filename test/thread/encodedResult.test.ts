@@ -5,7 +5,7 @@ import { EncodedResult, encodeMessage, encodeResult } from '../../server/src/thr
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
 const list = (length: number): unknown[] => Array.from({ length }, (_, at) => ({ at, text: '"服务器" 🦓' }));
 
-describe('a result that a thread encodes', () => {
+describe('encoding a JSON-RPC result in a worker thread', () => {
   const results = {
     nothing: null,
     'a text': 'a "line"\n',

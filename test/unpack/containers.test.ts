@@ -72,7 +72,7 @@ describe('tar', () => {
     }
   });
 
-  it('lists files in V7 format, after a label, and after the folder listing of tar -g', async () => {
+  it('lists files in V7 format, after a volume label, and after the folder listing of tar -g', async () => {
     const archives = [
       [gnuHeader('a.log', 3, '\0', ''), blocks('one')],
       [gnuHeader('backup', 0, 'V', ''), gnuHeader('a.log', 3, '0'), blocks('one')],
@@ -261,7 +261,7 @@ describe('the cache of decompressed files', () => {
     assert.deepEqual(unpackings, ['a', 'b', 'c', 'b']);
   });
 
-  it('keeps the last file however large it is', async () => {
+  it('keeps the most recent file even if it exceeds the limit', async () => {
     const cache = new UnpackedCache(1);
     const unpack = () => unpackFile(new MemorySource(zstdFrame(Buffer.from('x'))), 'zstd');
     const file = await cache.get('a', unpack);

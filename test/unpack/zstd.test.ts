@@ -11,8 +11,8 @@ const TEXT =
   'zstd is told by its first four bytes; zstd is told by its first four bytes, and by nothing else; the rest of this ' +
   'text is here so that there is something to match: zstd zstd zstd zstd.\n';
 /**
- * {@link TEXT} compressed by zstd 1.5: from a file, whose size it knows, and from a pipe, whose size it does
- * not.
+ * {@link TEXT} compressed by zstd 1.5 from a file and from a pipe. Only the frame from the file states the
+ * uncompressed size.
  */
 const FROM_FILE = Buffer.from(
   'KLUv/SS5PQMA4sYTFrAnHYhtml5uxkTanaS9oaRrC8gOGQQAwYAILwntTcy9FzrN7JXo4g89XXQa491j6SxqpCycots5hQEW7hEGz2CG95WhX0QYPBA7XTzuRAcAKAkCho8QhuQMPEkDGuEinkj1BHeZkhc=',
@@ -71,7 +71,7 @@ describe('zstd', () => {
     }
   });
 
-  it('detects a changed byte by the checksum, or fails before it', async () => {
+  it('reports a problem whenever a changed byte alters the output', async () => {
     for (let at = 4; at < FROM_PIPE.length; at++) {
       const changed = Buffer.from(FROM_PIPE);
       changed[at]! ^= 0x10;
@@ -97,7 +97,7 @@ describe('zstd', () => {
     assert.match((await unpack(many, { entries: 4 })).problem ?? '', /more than 4 zstd frames/);
   });
 
-  it('does not allocate the window that a header claims to need', async () => {
+  it('rejects a frame whose header asks for a window above the limit', async () => {
     const { problem } = await unpack(zstdFrame(Buffer.from('abc'), { exponent: 20 }));
     assert.equal(problem, 'the compression window of 1024 MiB exceeds the limit of 128 MiB');
   });
@@ -135,7 +135,7 @@ describe('XXH64', () => {
     return sum.low.toString(16);
   };
 
-  it('gives the known values', () => {
+  it('matches the low 32 bits of the reference hashes', () => {
     assert.deepEqual([low(''), low('a'), low('abc')], ['51d8e999', 'a98c6e5b', 'ad770999']);
   });
 

@@ -4,14 +4,17 @@ import { type Instant, instant } from '../../server/src/log/instant.ts';
 import { hostBoots, type RoleEntry, type Tenure } from '../../server/src/workspace/sessions/hostBoots.ts';
 import { seeded, randomInt } from '../log/random.ts';
 
-/** The start of a role, between two records. The last argument identifies it in the results. */
+/** A role that began between the instants `after` and `before`. `records` is its label in the results. */
 const entry = (after: number, before: number | undefined, records: number): RoleEntry<number> => ({
   after: instant(after),
   before: before === undefined ? undefined : instant(before),
   records,
 });
 
-/** The sessions of one role: their timestamp bits, and when the log first mentions one. */
+/**
+ * The sessions that a server created in one role. `stampMs` is the host uptime in their ids, and
+ * `firstSeenAt` the first mention of one in the log. `isCreation` says whether that line logs its creation.
+ */
 const tenure = (stampMs: number, firstSeenAt?: number, isCreation = false): Tenure => ({
   stampMs,
   firstSeenAt: firstSeenAt as Instant | undefined,
@@ -31,7 +34,7 @@ const DAY = 86_400_000;
 const BOOT = 1_700_000_000_000;
 
 describe('the boot time of a host', () => {
-  it('is the time that all roles of its server agree on', () => {
+  it("is the range that is consistent with the session ids of all of its server's roles", () => {
     const boots = hostBoots(
       [
         entry(BOOT + 1_000, BOOT + 1_100, 1),
@@ -90,14 +93,14 @@ describe('the boot time of a host', () => {
     );
   });
 
-  it('is unknown if several fit equally well, as for a follower that rejoins every ten seconds', () => {
+  it('is unknown if several times fit equally well, as for a follower that rejoins every ten seconds', () => {
     const roles = Array.from({ length: 12 }, (_, at) =>
       entry(BOOT + at * 10_000, BOOT + at * 10_000 + 50, at),
     );
     assert.deepEqual(hostBoots(roles, [tenure(30_020), tenure(40_020), tenure(50_020)]), []);
   });
 
-  it('is unknown if only a few of many tenures fit', () => {
+  it('is unknown if only a few of many session timestamps match the start of a role', () => {
     const random = seeded(3);
     const at = (): number => BOOT + randomInt(random, 0, DAY);
     const roles = Array.from({ length: 40 }, (_, place) => {
@@ -123,7 +126,7 @@ describe('the boot time of a host', () => {
         now += randomInt(random, 2_000, 6 * 3_600_000);
         if (random() < 0.1) boot = now - randomInt(random, 1_000, 60_000);
         const width = randomInt(random, 1, random() < 0.2 ? 8_000 : 300);
-        // The log may begin later.
+        // The log covers only the roles from `first` on.
         const isPresent = place >= first;
         if (isPresent) roles.push(entry(now, now + width, place));
         const stamp = now + randomInt(random, 0, width) - boot;

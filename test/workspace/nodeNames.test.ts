@@ -4,8 +4,8 @@ import type { Dialect } from '../../server/src/log/format.ts';
 import { nodeNames, rotationStem } from '../../server/src/workspace/nodes/nodeNames.ts';
 
 /**
- * Checks the server names of the logs at these paths. GC logs and tcpmon exports, recognised by name here,
- * are in true time.
+ * Checks the server name that each log path gets. A file with `gc` or `tcpmon` in its name is given UTC
+ * timestamps, and any other file local ones.
  */
 function checkNames(expected: Record<string, string | undefined>): void {
   const logs = Object.keys(expected).map((path) => ({
@@ -67,13 +67,13 @@ describe('server names', () => {
     });
   });
 
-  it('are absent at the root, and without a path', () => {
+  it('are absent if all folders up to the root are generic, or if the log has no path', () => {
     checkNames({ '/var/log/zookeeper/zookeeper.log': undefined });
     assert.equal(nodeNames([{ path: undefined, dialect: { timeBase: 'local' } as Dialect }]).size, 0);
   });
 });
 
-describe('stems of rotated logs', () => {
+describe('the stem of a log name, without its rotation number or date', () => {
   const stems: Record<string, string> = {
     'zookeeper.log': 'zookeeper.log',
     'zookeeper.log.3': 'zookeeper.log',

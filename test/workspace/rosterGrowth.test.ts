@@ -70,7 +70,7 @@ describe('grouping many logs by server', () => {
       assert.deepEqual(superlinear, []);
     });
 
-  it('gives the same result in a thread', async () => {
+  it('gives the same result in a worker thread', async () => {
     const many = ungrouped(generateLogs(4_000, { traits: ['myid', 'host', 'client'] }));
     const reader = new LogReader(bundle('indexer.js'));
     let hasYielded = false;
@@ -82,7 +82,7 @@ describe('grouping many logs by server', () => {
     assert.deepEqual(grouped, groupByServer(many));
   });
 
-  it('handles more facts than a call can take as arguments', () => {
+  it('handles more facts than can be spread into the arguments of a function call', () => {
     const groups = groupLogs(generateLogs(2, { traits: ['host'] }));
     const [first, second] = groups;
     const fact = first?.ownFacts[0];

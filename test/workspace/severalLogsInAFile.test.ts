@@ -72,8 +72,8 @@ describe('the output of several servers in one file', () => {
   });
 });
 
-describe("the JVM's lines in the output of its server", () => {
-  it('become its GC log, and provide the time zone of the other lines', async () => {
+describe("GC lines in a server's console output", () => {
+  it('become a separate GC log, and provide the time zone of the other lines', async () => {
     const folder = new LogFolder({ 'zk-8/zookeeper.out': OUTPUT });
     const { snapshot } = await openPaths([folder.path], DEFAULT_SETTINGS);
     const uri = folder.uri('zk-8/zookeeper.out');
@@ -91,7 +91,7 @@ describe("the JVM's lines in the output of its server", () => {
   });
 });
 
-describe('a JVM that writes its uptimes between the lines of its server', () => {
+describe("a GC log that has only uptimes and is interleaved with its server's lines", () => {
   const server = (time: string, message: string): string =>
     line(time, 5, 'INFO ', 'QuorumPeer[myid=5](plain=0.0.0.0:2181):QuorumPeer@1384', message);
   const MIXED = [
@@ -118,7 +118,7 @@ describe('a JVM that writes its uptimes between the lines of its server', () => 
     assert.ok(Math.abs(start - Date.UTC(2023, 9, 24, 7, 0, 0, 100)) <= 200, new Date(start).toISOString());
   });
 
-  it('is dated by the timestamps that a collector put in front of both', async () => {
+  it('is dated by the timestamps that a container runtime put in front of every line', async () => {
     const collectedAt = ['00.020', '01.001', '01.100', '01.301', '35.000', '35.101'];
     const collected = MIXED.map(
       (text, index) =>
@@ -156,7 +156,7 @@ it('gives each of several containers its GC log', async () => {
   );
 });
 
-it("GC lines without timestamps do not absorb the server's lines", async () => {
+it("does not treat a server's line as the continuation of a GC line without a timestamp", async () => {
   const [first = '', , last = ''] = OUTPUT.split('\n');
   const collection = 'GC(0) Pause Full (System.gc()) 17M->4M(61M) 10.881ms';
   const folder = new LogFolder({ 'zookeeper.out': [first, `[info][gc] ${collection}`, last].join('\n') });

@@ -1,21 +1,24 @@
-// The ground truth of a chaos run, as data and as text.
+// The ground truth of a chaos run: which faults were injected, and when writes stopped.
 
 /**
- * @typedef {{ from: number, to: number, isOpen: boolean }} Gap
+ * @typedef {{ from: number, to: number, isOpen: boolean }} Gap `isOpen` if it lasts until the end of the run
  * @typedef {{ at: number, fault: string, server: string, text: string }} Action
  * @typedef {object} Truth
  * @property {string} seed
  * @property {Action[]} actions
- * @property {Record<string, Gap[]>} gaps in the writes through each server, and through `any`
+ * @property {Record<string, Gap[]>} gaps periods without a write, by server name; `any` is for all servers
  * @property {Gap[]} stalls when the lab's own process did not run, so that the servers may have frozen too
- * @property {Record<string, string>} modes of the servers at the end
+ * @property {Record<string, string>} modes each server's mode at the end, such as `leader`
  * @property {number} end when the logs were collected
  */
 
 /** Shorter gaps are normal: a client writes five times a second, and retries after 0.4 s. */
 const MIN_GAP_MS = 1000;
 
-/** @param {number[]} times in order @param {number} start @param {number} end @returns {Gap[]} */
+/**
+ * Finds the periods of at least `MIN_GAP_MS` between `start` and `end` that contain none of the times.
+ * @param {number[]} times in ascending order @param {number} start @param {number} end @returns {Gap[]}
+ */
 export function gapsIn(times, start, end) {
   return [start, ...times.filter((at) => at > start && at < end)]
     .map((from, index, all) => ({ from, to: all[index + 1] ?? end, isOpen: index === all.length - 1 }))

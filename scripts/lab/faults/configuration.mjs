@@ -1,4 +1,4 @@
-// Mistakes in zoo.cfg and myid.
+// Faults for the lab: mistakes in zoo.cfg and myid.
 import { memberAddress } from '../ensemble.mjs';
 import { DATA } from '../server.mjs';
 import { waitUntil } from '../wait.mjs';
@@ -16,7 +16,10 @@ function writeOwnIds({ servers }) {
   for (const server of servers) server.write(`${DATA}/myid`, `${server.id}\n`);
 }
 
-/** The operator keeps the data of server 1. @type {import('../followAdvice.mjs').SentenceHandler[]} */
+/**
+ * Follows the advice for merging standalone servers into one ensemble, keeping the data of server 1.
+ * @type {import('../followAdvice.mjs').SentenceHandler[]}
+ */
 const joinStandaloneServers = [
   { sentence: /^If they should be one ensemble, choose the server whose data you keep\.$/, act: nothingToDo },
   { sentence: /^Stop them all\.$/, act: (task) => runOnEach(task, 'zkServer.sh stop') },

@@ -1,4 +1,4 @@
-// Damaged and missing files in version-2.
+// Faults for the lab: damaged and missing files in ZooKeeper's version-2 folder.
 import { DATA, SPARE_DISK } from '../server.mjs';
 import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
 import { waitUntil } from '../wait.mjs';
@@ -9,7 +9,8 @@ const BACKUP = `${SPARE_DISK}/backup`;
 const LOAD_FAILURE = 'Unable to load database on disk';
 
 /**
- * Returns a `provoke` function that runs a shell command in version-2 of the stopped server 1.
+ * Returns a `provoke` function that stops server 1, runs a shell command in its version-2, and starts it
+ * again. `symptom` is the log text to wait for.
  * @param {string} command
  */
 const damage =

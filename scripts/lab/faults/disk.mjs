@@ -1,4 +1,4 @@
-// Disks that are slow or full.
+// Faults for the lab: disks that are slow or full.
 import { execFileSync } from 'node:child_process';
 import { Session } from '../client.mjs';
 import { hostFile } from '../host.mjs';
@@ -22,7 +22,7 @@ const slowFsync = {
     ensemble.server(1).write('/srv/slow-disk', '');
     await ensemble.server(1).waitForLog(SLOW_FSYNC, 5);
   },
-  // The disk does stay slow. The following steps move the logs.
+  // This sentence needs no action of its own: the advice's following steps move the logs.
   handlers: [
     {
       sentence: /^If the disk stays slow, give the transaction logs a disk of their own\.$/,

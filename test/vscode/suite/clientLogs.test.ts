@@ -9,7 +9,7 @@ describe("An application's log", () => {
     fs.rmSync(logUri('../apps [1]').fsPath, { recursive: true, force: true });
   });
 
-  it('keeps its language, and has hover and references on a session id', async () => {
+  it('keeps its language mode, and has hover and references on a session id', async () => {
     const [id = ''] = /0x[0-9a-f]{15}\b/.exec(readLog('zk-9-node-143/zookeeper.log')) ?? [];
     const expiryLine = `[2023-10-24 10:32:31,000] WARN Unable to reconnect to ZooKeeper service, session ${id} has expired (org.apache.zookeeper.ClientCnxn)`;
     const uri = writeLog(
