@@ -54,7 +54,7 @@ describe('connection limits', () => {
     await checkNoDiagnosis('connection-limit/per-host', files);
   });
 
-  it('are found in the middle of a log that is too long to be parsed whole', async () => {
+  it('are found in the middle of a log that is too long to be parsed in full', async () => {
     const routine = (time: string): string[] => Array.from({ length: 25_000 }, () => runs(time));
     const { problems } = await diagnose(
       ensemble({ 1: [...routine('10:00:30'), ...repeated(3, PER_HOST), ...routine('10:03:00')] }),
@@ -127,7 +127,7 @@ describe('oversized packets', () => {
   const lenError = (session: string, length: number): string =>
     `WARN NIOServerCnxn: Exception causing close of session ${session} due to java.io.IOException: Len error ${length}`;
 
-  it('of a session are a problem', () =>
+  it('from a client session are reported as a problem', () =>
     checkDiagnosis(
       'packet-too-large/request',
       ensemble({ 1: repeated(2, lenError('0x1000a0000010001', 2_000_100)) }),
@@ -138,7 +138,7 @@ describe('oversized packets', () => {
       },
     ));
 
-  it('name the client if the exception has its address', () =>
+  it('are attributed to a client if the exception has its address', () =>
     checkDiagnosis(
       'packet-too-large/request',
       ensemble({
@@ -219,7 +219,7 @@ describe('oversized packets', () => {
   });
 });
 
-describe('TLS with clients', () => {
+describe('the diagnosis of TLS on client connections', () => {
   const caught = (...exception: string[]): string =>
     ['WARN NettyServerCnxnFactory: Exception caught', ...exception].join('\n');
   const plainTextError = (bytes: string): string =>
@@ -305,7 +305,7 @@ describe('expired sessions', () => {
         `10:01:00 INFO ZooKeeperServer: Expiring session 0x1000a00000100${10 + index}, timeout of 6000ms exceeded`,
     );
 
-  it('point to the clients if they are many', () =>
+  it('are blamed on the clients if there are many', () =>
     checkDiagnosis('client-silent/many-sessions', ensemble({ 3: expiryLines(12) }), {
       certainty: 'likely',
       servers: [],
@@ -313,7 +313,7 @@ describe('expired sessions', () => {
       evidence: /Expiring session/,
     }));
 
-  it('are routine if they are few', () =>
+  it('are not reported if there are few', () =>
     checkNoDiagnosis('client-silent/many-sessions', ensemble({ 3: expiryLines(3) })));
 
   /** One session expires each second from 10:01:00 on, and `burst` more at 10:08:00. */
@@ -334,10 +334,10 @@ describe('expired sessions', () => {
     await checkNoDiagnosis('client-silent/many-sessions', steadyExpiries(15));
   });
 
-  it('are not steady if they stop after a few minutes', () =>
+  it('are not reported as steady expiries if they stop after a few minutes', () =>
     checkNoDiagnosis('session-churn/steady-expiries', steadyExpiries(3)));
 
-  it('are an incident where they rise far above the background', async () => {
+  it('are an incident when they rise far above their usual rate', async () => {
     const { incidents, problems } = await diagnose(steadyExpiries(15, 60));
     assert.deepEqual(
       incidents.map(({ from, sessionsExpired }) => [new Date(from).toISOString(), sessionsExpired]),
@@ -460,7 +460,7 @@ ${ending}`;
   it('from another time is ignored', () =>
     checkNoDiagnosis('disk/hung', { ...droppedOut, 'zk-1/jstack.txt': dump('10:03:00', FSYNC) }));
 
-  it('shows what the key threads did where the cause is unknown', async () => {
+  it('shows what the key threads were doing if the cause is unknown', async () => {
     const { incidents } = await diagnose({ ...droppedOut, 'zk-1/jstack.txt': dump('10:01:05', IDLE) });
     assert.match(
       incidents[0]?.lines.map(({ title, text }) => `${title}: ${text}`).join('\n') ?? '',

@@ -185,7 +185,7 @@ const manyWatches = client(
   }),
 );
 
-/** For each bug: logs with its signature, one affected version, and some unaffected ones. */
+/** By ZOOKEEPER issue number: logs that show the bug, one affected version, and some unaffected ones. */
 const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...unaffected: string[]]>> = {
   3056: [purged(), '3.5.5', '3.5.9'],
   3644: [trustsEmptySnapshot, '3.5.6', '3.5.7'],
@@ -355,22 +355,22 @@ describe('a known bug', () => {
       else assert.match(unknown?.words ?? '', new RegExp(`possibly ${id}`));
     });
 
-  it('has its workaround first, and the upgrade last', async () =>
+  it('has a fix text that gives the workaround first and the upgrade last', async () =>
     assert.match(
       (await findNamedBug(syncFails(SYNC_NPE)('3.8.4')))?.fix ?? '',
       /^The follower retries.*latest release of 3\.9 or a later branch\.$/,
     ));
 
-  it('is named for the session of a client', async () => {
+  it('is reported as the cause of a client session disruption', async () => {
     const { disruptions = [] } = await explainSession(manyWatches('3.4.6'));
     assert.equal(disruptions[0]?.cause.knownBug?.id, 'ZOOKEEPER-706');
   });
 
-  it('takes the version from the jar in a stack trace', () =>
+  it('is not reported if the jar in a stack trace shows a fixed version', () =>
     checkNoBug(syncFails(`${SYNC_NPE} ~[zookeeper-3.9.4.jar:3.9.4]`)(undefined)));
 });
 
-describe('across an upgrade, the version is that of the run with the signature', () => {
+describe('across an upgrade, the diagnosis uses the version of the run that failed', () => {
   const upgraded = (before: string, after: string | undefined, ...rest: readonly string[]): Files =>
     following(
       readsConfig('10:01:00'),
@@ -452,7 +452,7 @@ describe('ordinary trouble on an affected version is not reported as a bug', () 
   it('a healthy 3.9.3', () => checkNoBug(following()('3.9.3')));
 });
 
-describe('the faults that known bugs explain', () => {
+describe('the diagnosis of faults that known bugs cause', () => {
   it('reports an internal error during a sync in any version', async () => {
     const files = syncFails(SYNC_NPE)('3.9.4');
     await checkDiagnosis('internal-error/following', files, {

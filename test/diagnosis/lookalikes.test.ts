@@ -52,7 +52,7 @@ const listening = (myid: 2 | 3, address: string): Files => ({
   ),
 });
 
-/** Rounds in which server 1 logs the `before` lines, and then cannot connect to the leader. */
+/** Election rounds in which server 1 logs the `before` lines, and then cannot connect to the leader. */
 const cannotFollow = (address: string, exception: string, ...before: readonly string[]): string[] =>
   TIMES.flatMap((time) => [
     ...before.map((line) => `${time} ${line}`),
@@ -114,7 +114,7 @@ describe('an old address in DNS', () => {
       ...listening(2, 'zk2.test/10.0.0.2:3888'),
     }));
 
-  it('is only possible if NAT may be in between', () =>
+  it('is rated as only possible if NAT could explain the address', () =>
     checkDiagnosis(
       'dns/stale-address',
       {
@@ -129,7 +129,7 @@ describe('an old address in DNS', () => {
       },
     ));
 
-  it('is mentioned together with a firewall if nothing shows where the leader is', () =>
+  it('is mentioned together with a firewall if no log shows the real address of the leader', () =>
     checkDiagnosis(
       'unreachable-port/quorum',
       restarted(...cannotFollow(SERVER_3_QUORUM_ADDRESS, NO_ANSWER, vote(3, 'LEADING'))),
@@ -178,7 +178,7 @@ describe('a wrong address in a server.N line', () => {
       restarted(`10:04:01 ${vote(2, 'LEADING')}`, ...repeated(vote(2, 'LEADING', 2))),
     ));
 
-  it('is only possible if NAT may be in between, unless a third server has the inner address', async () => {
+  it('is only possible if NAT could explain it, but likely if a third server uses the bind address', async () => {
     const files = {
       ...restarted(...repeated(cannotOpenChannel(3, '/10.0.0.3:3888', NO_ANSWER))),
       ...listening(3, '/172.17.0.2:3888'),
@@ -239,7 +239,7 @@ describe('a server that cannot join', () => {
     });
   });
 
-  it('rates a rejected certificate as possible if no peer logs the handshake', () =>
+  it('is only possibly due to a rejected certificate if no peer logs the handshake', () =>
     checkDiagnosis('tls/quorum-certificate-rejected', handshakes('Broken pipe'), {
       certainty: 'possible',
       words: /proxy/,
@@ -268,7 +268,7 @@ describe('a server that cannot join', () => {
       restarted(...repeated('WARN QuorumCnxManager: Invalid server id: 5135603447292250196')),
     ));
 
-  it('did not exceed initLimit if a NullPointerException ends each sync that late', async () => {
+  it('is not blamed on initLimit if a NullPointerException ends each sync, even after that long', async () => {
     const attempt = (from: string, to: string): string => `${from} INFO QuorumPeer: FOLLOWING
 ${from}.100 INFO Learner: Getting a snapshot from leader 0x100000005
 ${to} WARN Follower: Exception when following the leader
@@ -284,7 +284,7 @@ ${to}.100 INFO QuorumPeer: LOOKING`;
     });
   });
 
-  it('does not blame a dead thread while the other servers are down', async () => {
+  it('is not blamed on a dead thread while the other servers are down', async () => {
     const dies =
       '10:01:00 ERROR NIOServerCnxnFactory: Thread Thread[WorkerReceiver[myid=1],5,main] died\njava.nio.BufferUnderflowException';
     const exits = '10:03:00 ERROR ServiceUtils: Exiting JVM with code 1';
@@ -297,7 +297,7 @@ ${to}.100 INFO QuorumPeer: LOOKING`;
     assert.doesNotMatch(JSON.stringify(incidents), /found no leader because/);
   });
 
-  it('is blamed on a lack of threads only if the leader has it, not a follower', async () => {
+  it('is blamed on a failure to create threads on the leader, but not on a follower', async () => {
     const error =
       '10:04:05 ERROR NIOServerCnxnFactory: Thread Thread[main,5,main] died\njava.lang.OutOfMemoryError: unable to create new native thread';
     const outputWith = async (myid: 2 | 3): Promise<string> =>
@@ -332,7 +332,7 @@ describe('a long GC in a small heap', () => {
       },
     ));
 
-  it('is not blamed on the collector without CPU times', () =>
+  it('is not blamed on the collector if the log has no CPU times', () =>
     checkDiagnosis('jvm-pause/gc', withYoungGc(), {
       certainty: 'proven',
       words: /paused for 15 s/,
@@ -361,7 +361,7 @@ describe('a slow server', () => {
       },
     ));
 
-  it('probably has a slow disk if a paste shows several slow fsyncs', () =>
+  it('probably has a slow disk if a pasted excerpt shows several slow fsyncs', () =>
     checkDiagnosis(
       'disk/slow-fsync',
       { 'paste.log': serverLog(1, ...['10:01:00', '10:01:10', '10:01:20'].map(fsync)) },
@@ -383,7 +383,7 @@ describe('a slow server', () => {
     });
   });
 
-  it('had no clock step if its virtual machine was suspended', () =>
+  it('is not diagnosed with a clock step if its virtual machine was suspended', () =>
     checkNoDiagnosis('clock/step', {
       ...dropped,
       'zk-1/gc.log': (
@@ -401,10 +401,10 @@ describe('a slow server', () => {
         .join(''),
     }));
 
-  it('has not ended if the leader only timed out waiting for it', () =>
+  it('is not reported as ended if the leader only timed out waiting for it', () =>
     checkNoDiagnosis('ended/unclear', onlyServers(dropped, 3)));
 
-  it('rates a GC pause as only possible if an application logs "We slept"', async () => {
+  it('is not blamed if an application logs "We slept", which suggests a pause of the application', async () => {
     const { problems } = await diagnose({
       'hbase.log': hbaseLog(
         '10:01:00 We slept 43000ms instead of 3000ms',
@@ -443,7 +443,7 @@ describe('a session', () => {
   const HANGS_UP = `10:02:00 WARN NIOServerCnxn: Unexpected exception
 EndOfStreamException: Unable to read additional data from client, it probably closed the socket: address = /10.0.5.5:40100, session = ${FIRST_SESSION}`;
 
-  it("rates a client exit as possible if a server's log is missing", () =>
+  it("is only possibly attributed to a client exit if a server's log is missing", () =>
     checkDiagnosisOfSession(
       'client-ended/not-closed',
       onlyServers(serversWithSessions({ 1: [HANGS_UP], 3: [EXPIRES] }), 1, 3),
@@ -456,7 +456,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
       },
     ));
 
-  /** A client whose log does not show its own address. */
+  /** A connection attempt that the server closes. The client's log does not show its own address. */
   const closed = (time: string): string => `${time} Opening socket connection to server zk2/10.0.0.2:2181.
 ${time} Socket connection established to zk2/10.0.0.2:2181, initiating session
 ${time}.010 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket, closing socket connection and attempting reconnect`;
@@ -492,7 +492,7 @@ ${time}.010 Unable to read additional data from server sessionid ${FIRST_SESSION
         },
       ));
 
-  it('was not cut off if the servers had no quorum', () => {
+  it('is not reported as cut off if the servers had no quorum', () => {
     const startsElection = '10:02:00 INFO QuorumPeer: LOOKING';
     return checkNoDiagnosisOfSession('client-link/cut', {
       ...serversWithSessions({

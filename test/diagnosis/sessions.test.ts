@@ -60,7 +60,7 @@ describe('a client that paused or froze', () => {
   const paused = { ...wokeLate, 'app/gc.log': gcLogUntil('10:02:20') };
   const idle = { ...wokeLate, 'app/gc.log': gcLogUntil('10:01:30') };
 
-  it('is diagnosed with a GC pause, and with a timeout that the servers shortened', () =>
+  it('is diagnosed with a GC pause, and with a session timeout that the servers shortened', () =>
     checkDiagnosisOfSession('client-gc/pause', paused, {
       certainty: 'proven',
       outcome: 'expired',
@@ -85,9 +85,10 @@ describe('a client that paused or froze', () => {
       },
     ));
 
-  it('is not blamed on an earlier pause', () => checkNoDiagnosisOfSession('client-gc/pause', idle));
+  it('is not diagnosed with a GC pause that ended earlier', () =>
+    checkNoDiagnosisOfSession('client-gc/pause', idle));
 
-  it('froze if its GC log has no such pause', () =>
+  it('is reported as frozen if its GC log has no pause at that time', () =>
     checkDiagnosisOfSession('client-frozen/late', idle, {
       certainty: 'proven',
       outcome: 'expired',
@@ -104,10 +105,10 @@ describe('a client that paused or froze', () => {
       fix: /Add the client's GC log/,
     }));
 
-  it('did not freeze if it noticed the silence on time', () =>
+  it('is not reported as frozen if it logged its timeout on time', () =>
     checkNoDiagnosisOfSession('client-frozen/late', { ...expired, ...cutOff }));
 
-  it('is a problem, grouped by cause and client', async () => {
+  it('is listed as a problem, grouped by cause and client', async () => {
     const { problems } = await diagnose(paused);
     assert.deepEqual(
       problems.map(({ title, count }) => [title, count]),
@@ -115,12 +116,12 @@ describe('a client that paused or froze', () => {
     );
   });
 
-  it("is not a problem if only the servers' logs are available", async () =>
+  it("is not listed as a problem if only the servers' logs are available", async () =>
     assert.deepEqual((await diagnose(expired)).problems, []));
 });
 
 describe('a client that was cut off', () => {
-  it('times out on other servers too', () =>
+  it('is recognised because it times out on other servers too', () =>
     checkDiagnosisOfSession(
       'client-link/cut',
       { ...expired, ...cutOff },
@@ -151,13 +152,13 @@ describe("in the servers' logs alone", () => {
       evidence: /closed the socket/,
     }));
 
-  it('a client that comes back has not ended', () =>
+  it('a client that comes back has not exited', () =>
     checkNoDiagnosisOfSession(
       'client-ended/not-closed',
       serversWithSessions({ 1: [HANGS_UP], 2: [REFUSES], 3: [EXPIRES] }),
     ));
 
-  it('a pause looks like a cut link', () =>
+  it('a paused client cannot be distinguished from one that was cut off', () =>
     checkDiagnosisOfSession('client-silent/session', expired, {
       certainty: 'likely',
       outcome: 'expired',
@@ -228,14 +229,14 @@ describe('trouble on the servers', () => {
     resumes('10:02:21', 2),
   );
 
-  it('a lost quorum closes the connection', () =>
+  it('a lost quorum explains why the server closed the connection', () =>
     checkDiagnosisOfSession(
       'quorum-lost/session',
       { ...noQuorum, ...waitingClient },
       { certainty: 'proven', outcome: 'survived', words: /no quorum for 20/, evidence: /closed socket/ },
     ));
 
-  it("a lost quorum is possible in the client's log alone", () =>
+  it("a lost quorum is a possible cause if only the client's log is available", () =>
     checkDiagnosisOfSession('quorum-lost/session', waitingClient, {
       certainty: 'possible',
       outcome: 'survived',
@@ -304,7 +305,7 @@ describe('a rejected client', () => {
       evidence: /Packet len/,
     }));
 
-  it('did not receive an oversized response if it read HTTP', () =>
+  it('did not receive an oversized response if the length is the text "HTTP" read as a number', () =>
     checkNoDiagnosisOfSession('packet-too-large/session-response', receives(1_213_486_160)));
 
   const retries = client(
@@ -326,7 +327,7 @@ describe('a rejected client', () => {
   const tooMany = (ip: string): Files =>
     refusing(() => `WARN NIOServerCnxnFactory: Too many connections from /${ip} - max is 60`);
 
-  it('is ahead of the servers', () =>
+  it('has seen a newer zxid than the servers', () =>
     checkDiagnosisOfSession('newer-zxid/session', ahead('10.0.5.5'), {
       certainty: 'proven',
       outcome: 'refused',
@@ -386,7 +387,7 @@ describe('the recorded samples', () => {
       ).out,
     );
 
-  it('reports that two backup jobs held the same lock', async () => {
+  it('show that two backup jobs held the same lock', async () => {
     const { disruptions = [], logs } = (await ask(
       'incident',
       'session',
@@ -400,7 +401,7 @@ describe('the recorded samples', () => {
     );
   });
 
-  it('does not report two owners if the same client recreates its znode', async () => {
+  it('do not show two owners of a znode if the same client recreates it', async () => {
     const { disruptions = [] } = (await ask('client-pause', 'session', '0x200004141900000')) as SessionAnswer;
     assert.deepEqual(
       disruptions.map(({ outcome, cause }) => [outcome, cause.id]),
@@ -414,7 +415,7 @@ describe('the recorded samples', () => {
     assert.doesNotMatch(disruptions[2].words, /two clients/);
   });
 
-  it('Correlate from the client\'s "expired" line starts with the cause, and reaches back to it', async () => {
+  it('include the cause when correlating from the client\'s "expired" line', async () => {
     const {
       incident,
       window,

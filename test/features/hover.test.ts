@@ -49,7 +49,7 @@ counter | 0x0000 | 0`;
 timestamp | 0x541f8b6bd0 | 2016-04-16 22:48:31.440 +08:00, when the server took its role…`,
     ));
 
-  it('does not name the server for ZooKeeper 3.4.5 ids since 2022', () =>
+  it('does not name the server if ZooKeeper 3.4.5 or earlier wrote ff over the myid, as since 2022', () =>
     checkHover(
       message('Expiring session <|>0xff8b608bbc040003, timeout of 4000ms exceeded'),
       `Session 0xff8b608bbc040003 = 0xff 8b608bbc04 0003
@@ -225,7 +225,7 @@ tcp,LocalAddr=10.255.0.143:2888,PeerAddr=10.255.0.141:41168,Hostname=node-9,Proc
       'RetransTotal: 1 segment…Total TCP retransmissions on this connection…',
     ));
 
-  it("shows an export's timestamp in UTC and in the time zones of the other logs", () =>
+  it("shows a tcpmon export's timestamp in UTC and in the time zones of the other logs", () =>
     checkHover(
       `
 // tcpmon: node9/metrics.txt
@@ -436,7 +436,7 @@ ${frames.map((frame) => `\tat ${frame}\n`).join('')}`;
     await checkHover(trace(exception, FROM_LEADER), 'Invalid packet length…');
   });
 
-  it('gives the same explanation on the message above it', () =>
+  it('is also part of the hover on the log message above the exception', () =>
     checkHover(
       trace('java.io.EOFException', FROM_FILE).replace('<|>', '').replace('Unable to', 'Unable <|>to'),
       'Cannot load the database from disk…Exception | A transaction log or snapshot is empty or truncated…',

@@ -85,7 +85,7 @@ async function openSlice(client: Client, params: SliceParams): Promise<SliceAnsw
 
 const linesOf = ({ text }: SliceAnswer): string[] => text.split('\n').slice(0, -1);
 
-describe('a slice', () => {
+describe('a slice of a large log', () => {
   it("has the lines around a given line, and the log's language", async () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
@@ -201,7 +201,7 @@ describe('a slice', () => {
     }
   });
 
-  it('can be cancelled while the log is read', async () => {
+  it('can be cancelled while the log is being read', async () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
     const cancel = new CancellationTokenSource();
@@ -352,7 +352,7 @@ describe('in a slice', () => {
     );
   });
 
-  it('an open slice counts as its log being open, once', async () => {
+  it('the scope "open" includes the original log, once even if that is open too', async () => {
     const { client, folder, source, answer, at } = await inSlice();
     const other = folder.uri('node2/zookeeper.log');
     const correlate = async (uris: string[], uri: string, line: number): Promise<Correlation> => {
@@ -503,7 +503,7 @@ describe('a search back in time', () => {
     );
   });
 
-  it('is case-sensitive only if the text has capital letters', async () => {
+  it('is case-sensitive only if the search text has capital letters', async () => {
     const folder = logs();
     const client = await editorWith({ folders: [folder] });
     const uri = folder.uri('node1/zookeeper.log');

@@ -148,7 +148,7 @@ describe('tcpmon records', () => {
     assert.equal(records[4]?.fields['IpInUnknownProtos'], 0);
   });
 
-  it('names no connection if noise damaged the tags', () => {
+  it('omits the connection if other output, such as a progress bar, damaged the tags', () => {
     const good = `tcp,${CONNECTION},Hostname=a RetransTotal=1 1698114720\n`.repeat(9);
     const record = read(`${good}tcp,${CONNECTION},Hos 45% |## | tname=a RetransTotal=5 1698114721`).at(-1);
     assert.ok(record);
@@ -189,7 +189,7 @@ describe('tcpmon retransmissions', () => {
     );
   });
 
-  it('subtracts beyond 2^53', () => {
+  it('computes the exact increase of a counter above 2^53', () => {
     const records = read(
       'net,Hostname=a TcpRetransSegs=18446744073709551610 1698114720\n' +
         'net,Hostname=a TcpRetransSegs=18446744073709551613 1698114721',
@@ -313,7 +313,7 @@ describe('tcpmon explanations', () => {
     assert.equal(value('RecvQ=1460')?.title, 'RecvQ: 1,460 bytes (1.43 KiB)');
   });
 
-  it('corrects expiry times of 1 to 10 seconds only', () => {
+  it('corrects only those expiry times that tcpmon wrote 1000 times too small', () => {
     const expiry = (us: number): string | undefined => {
       const line = `tcp,${CONNECTION},Hostname=a Timer="on",ExpireTimeUs=${us},Retrans=2 1698114720`;
       return explanationsOn(line).get(`ExpireTimeUs=${us}`)?.title;
@@ -337,7 +337,7 @@ describe('tcpmon explanations', () => {
     assert.equal(value('State="17"')?.title, 'State: 17');
   });
 
-  it('knows every field of the last version, each with a meaning', () => {
+  it('has a unit and a meaning for every field of the latest tcpmon version', () => {
     for (const [measurement, count] of [
       ['tcp', 53 + 3],
       ['nic', 9],
@@ -421,6 +421,7 @@ describe('tcpmon recognition', () => {
       assert.match(refusal(`${text}\n`.repeat(3)), /^(?:no tcpmon samples found|the file is empty)$/));
   }
 
+  /** Sample exports from other tcpmon builds, by dialect id (see `BUILDS` in formats/tcpmon/clues.ts). */
   const others: Readonly<Record<string, string>> = {
     A: 'RetransTotal type=tcp,hostname=h,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.2:2 1698114690 488',
     B: 'RetransTotal 1698114690 488 type=tcp hostname=h LocalAddr=10.0.0.1_1 PeerAddr=10.0.0.2_2',

@@ -1,6 +1,6 @@
 /**
- * A sample of every wording of every catalogue row, one per line. Each has the row's id, the class and level
- * that print it, the message as built from ZooKeeper's sources, and after the arrow the expected fields.
+ * Sample messages for every template in the catalogue of known ZooKeeper messages, based on ZooKeeper's
+ * sources. Each line is `<catalogue row id> <logging class> <level> <message> ⇒ <expected fields>`.
  */
 export const SAMPLES = `
 S01 QuorumPeerConfig INFO Reading configuration from: /etc/zookeeper/zoo.cfg ⇒ path=/etc/zookeeper/zoo.cfg

@@ -48,7 +48,7 @@ for (const format of formats) {
 
 /**
  * Asserts that `line` has the given tokens in this order, ignoring others. A scope may be given by its
- * prefix.
+ * prefix, and '' expects no scope.
  */
 function expectTokens(grammar: IGrammar, line: string, expected: [text: string, scope: string][]): void {
   const tokens = tokenise(grammar, line)[0]!.tokens;
@@ -99,7 +99,7 @@ function describeTokens(format: Format, run: (expectations: Expectations) => voi
 describeTokens('zookeeper-log', ({ tokens, none }) => {
   const header = (level: string) => `2026-11-23 08:15:12,277 [myid:] - ${level}[main:Foo@1] - text`;
 
-  it('levels use scopes that every theme colours', () => {
+  it('gives levels scopes that every theme colours', () => {
     tokens(header('FATAL '), [['FATAL', 'token.error-token']]);
     tokens(header('ERROR '), [['ERROR', 'token.error-token']]);
     tokens(header('WARN  '), [['WARN', 'token.warn-token']]);
@@ -108,7 +108,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     tokens(header('TRACE '), [['TRACE', 'comment.level.debug']]);
   });
 
-  it('timestamps: T or space, comma or point', () => {
+  it('recognises timestamps with T or a space, and with a comma or a point', () => {
     for (const stamp of ['2026-11-23 08:15:12,277', '2026-11-23T08:15:12,277', '2018-05-01 10:00:00.123']) {
       tokens(`${stamp} [myid:] - INFO  [main:Foo@1] - text`, [
         [stamp, 'comment.timestamp'],
@@ -121,7 +121,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     }
   });
 
-  it('[myid:] filled, empty, a client’s host, or missing', () => {
+  it('recognises headers whose [myid:] has an id, has a host, is empty or is missing', () => {
     tokens('2026-11-23 08:15:12,277 [myid:200] - INFO  [main:Foo@1] - x', [
       ['200', 'constant.numeric.server-id'],
     ]);
@@ -136,7 +136,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('thread names with brackets, colons, parentheses and slashes', () => {
+  it('recognises thread names with brackets, colons, parentheses and slashes', () => {
     tokens(
       '2023-10-26T17:55:44,888 [myid:] - WARN  [QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled):Follower@100] - Exception when following the leader',
       [
@@ -183,7 +183,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('inner classes, and packages whole or abbreviated', () => {
+  it('recognises inner classes, and full or abbreviated package names', () => {
     tokens('2026-11-23 08:15:12,277 [myid:] - INFO  [x:o.a.z.s.q.Learner$LeaderConnector@448] - x', [
       ['o.a.z.s.q.', 'entity.name.namespace'],
       ['Learner$LeaderConnector', 'entity.name.type.class'],
@@ -194,7 +194,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('session ids and zxids', () => {
+  it('distinguishes session ids from zxids', () => {
     tokens(
       '2026-11-23 08:17:08,459 - INFO  [S:ZooKeeperServer@632] - Expiring session 0x200001e94ed0005, timeout of 2000ms exceeded',
       [
@@ -232,7 +232,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     none('session 0x0123456789abcdef0', 'constant.numeric');
   });
 
-  it('addresses', () => {
+  it('recognises addresses, but not in a time or a version number', () => {
     for (const address of [
       '/10.255.0.141:42652',
       '10.255.0.141:42652',
@@ -248,7 +248,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     none('at 09:48:39,123 or 1.8.0_131', 'variable.other.constant.address');
   });
 
-  it('stack frames are dimmed, but their exceptions are not', () => {
+  it('dims stack frames, but not their exceptions', () => {
     for (const frame of [
       '\tat java.base/sun.nio.ch.Net.pollConnect(Native Method)',
       '        at java.net.SocketInputStream.socketRead0(Native Method) ~[?:1.8.0_131]',
@@ -277,7 +277,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('continuation lines are read like the message', () => {
+  it('highlights continuation lines like messages', () => {
     tokens("GC pool 'G1 Young Generation' had collection(s): count=1 time=301ms", [
       ["'G1 Young Generation'", 'string.quoted.single'],
       ['count', 'variable.parameter.key'],
@@ -287,7 +287,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     none('data', 'constant', 'comment');
   });
 
-  it('a truncated header still shows its timestamp and level', () => {
+  it('highlights the timestamp and level of a truncated header', () => {
     tokens('2026-11-23 08:16:31,415 [myid:2] - WARN  [LearnerHandler-/127.0.0.1:48', [
       ['2026-11-23 08:16:31,415', 'comment.timestamp'],
       ['2', 'constant.numeric.server-id'],
@@ -295,7 +295,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('a line of the JVM’s own GC log, and one that quotes it', () => {
+  it('highlights a line of the JVM’s GC log, but not a message that quotes one', () => {
     tokens(
       '2023-10-25T08:41:51.730+0000: 3.113: [Full GC (Ergonomics) [PSYoungGen: 1K->0K(2K)] 1K->0K(2K), 1.2 secs]',
       [
@@ -317,7 +317,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
     none(quoting, 'token.error-token');
   });
 
-  it('the audit log', () => {
+  it('highlights a line of the audit log', () => {
     tokens(
       '2018-05-01 10:00:08,222 INFO audit.Log4jAuditLogger: session=0x2001776d0d90000\tznode=/zbs/meta',
       [
@@ -332,7 +332,7 @@ describeTokens('zookeeper-log', ({ tokens, none }) => {
 });
 
 describeTokens('gc-log', ({ tokens, none }) => {
-  it('legacy: the pause, its cause, sizes, the duration of the whole pause, the times', () => {
+  it('highlights the cause, sizes, total duration and CPU times of a pause in the legacy format', () => {
     tokens(
       '2023-10-29T21:08:07.590+0800: 181251.642: [GC (Allocation Failure) 2023-10-29T21:08:07.590+0800: 181251.642: [DefNew: 144922K->4957K(157376K), 0.0059715 secs] 243454K->103767K(506944K), 0.0060672 secs] [Times: user=0.01 sys=0.00, real=0.00 secs]',
       [
@@ -354,11 +354,11 @@ describeTokens('gc-log', ({ tokens, none }) => {
         ['real', 'variable.parameter.key'],
       ],
     );
-    // The generation's own time is not the pause's.
+    // The time spent on one generation is not the duration of the whole pause.
     none('[DefNew: 144922K->4957K(157376K), 0.0059715 secs] 243454K->103767K(506944K)', 'markup.bold');
   });
 
-  it('legacy: an event wrapped over several lines', () => {
+  it('highlights a legacy event that is wrapped over several lines', () => {
     tokens(
       'taspace: 15997K->15997K(1064960K)], 0.2079389 secs] [Times: user=0.14 sys=0.06, real=0.21 secs]',
       [
@@ -374,7 +374,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     tokens(', 0.3349320 secs]', [['0.3349320', 'constant.numeric.duration.pause']]);
   });
 
-  it('Full GC is highlighted, even with a timestamp directly after it', () => {
+  it('highlights Full GC, even with a timestamp directly after it', () => {
     for (const line of [
       '5.1: [Full GC (System.gc()) 9728K->4096K(18432K), 0.0210987 secs]',
       '0.855: [Full GC0.855: [SoftReference, 0 refs, 0.0000123 secs]',
@@ -394,7 +394,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('concurrent phases are dimmed, and not coloured as pauses', () => {
+  it('does not colour concurrent phases as pauses', () => {
     for (const line of [
       '20.006: [CMS-concurrent-mark-start]',
       '20.15: [CMS-concurrent-preclean: 0.010/0.012 secs]',
@@ -408,7 +408,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     none('6.901: [GC ref-proc, 0.0001000 secs] 6.901', 'keyword.control.pause');
   });
 
-  it('comma locales', () => {
+  it('recognises numbers with a decimal comma', () => {
     tokens(
       '7,125: [GC 7,125: [DefNew: 4416K->512K(4928K), 0,0080398 secs] 4416K->1024K(15872K), 0,0081234 secs]',
       [
@@ -424,7 +424,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('unified: decorators in any number', () => {
+  it('accepts any number of decorators in unified logging', () => {
     const message = 'GC(25) Pause Full (Diagnostic Command) 27M->17M(64M) 88.916ms';
     for (const decorators of [
       '[2026-11-23T08:16:41.179+0800][71.626s][info][gc             ] ',
@@ -454,7 +454,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('unified: a phase after a colon is not the pause', () => {
+  it('does not take a duration after a colon for that of the pause in unified logging', () => {
     tokens('[7885ms][6965][info][gc,phases   ] GC(5)   Evacuate Collection Set: 25.7ms', [
       ['25.7', 'constant.numeric.duration'],
     ]);
@@ -465,7 +465,7 @@ describeTokens('gc-log', ({ tokens, none }) => {
     ]);
   });
 
-  it('safepoints and stalls', () => {
+  it('highlights safepoints and allocation stalls', () => {
     tokens(
       '30.150: Total time for which application threads were stopped: 0.0216789 seconds, Stopping threads took: 0.0000456 seconds',
       [
@@ -494,7 +494,7 @@ describeTokens('tcpmon-export', ({ tokens }) => {
   const socket =
     'tcp,LocalAddr=::ffff:10.255.0.143:2888,PeerAddr=::ffff:10.255.0.141:41168,Hostname=elf-43,Process=cmd:java;pid:5283;fd:167';
 
-  it('dialect F: measurement, tags, field, value, timestamp', () => {
+  it('highlights the measurement, tags, fields and timestamp in the latest syntax (dialect F)', () => {
     tokens(`${socket} RetransTotal=488 1698114751`, [
       ['tcp', 'keyword.control.measurement'],
       ['LocalAddr', 'variable.parameter.tag-key'],
@@ -536,7 +536,7 @@ describeTokens('tcpmon-export', ({ tokens }) => {
     ]);
   });
 
-  it('a host name may contain separators, or be empty', () => {
+  it('accepts a host name that contains separators or is empty', () => {
     tokens('net,Hostname=my host,eu=1 TcpRetransSegs=5 1698114751', [
       ['my host,eu=1', 'string.unquoted.tag-value'],
       ['TcpRetransSegs', 'entity.name.function.field'],
@@ -549,7 +549,7 @@ describeTokens('tcpmon-export', ({ tokens }) => {
     tokens('net,Hostname= TcpRetransSegs=5 1698114751', [['TcpRetransSegs', 'entity.name.function.field']]);
   });
 
-  it('older dialects', () => {
+  it('highlights the syntaxes of other tcpmon versions', () => {
     tokens('RetransTotal type=tcp,hostname=elf-43,LocalAddr=10.0.0.1:2888,PeerAddr=*:* 1698114690 488', [
       ['RetransTotal', 'entity.name.function.field'],
       ['tcp', 'keyword.control.measurement'],
@@ -597,7 +597,7 @@ describeTokens('tcpmon-export', ({ tokens }) => {
     );
   });
 
-  it('truncated lines', () => {
+  it('highlights lines whose start or end is cut off', () => {
     tokens('10.255.0.141:41168,Hostname=elf-43,Process=cmd:java;pid:5283;fd:167 SegsOut=12 1698114690', [
       ['elf-43', 'string.unquoted.tag-value'],
       ['SegsOut', 'entity.name.function.field'],

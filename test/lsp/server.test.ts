@@ -136,7 +136,7 @@ describe('a hover', () => {
     assert.equal(await client.hover(folder.uri('node8/zookeeper.log'), 0, 0), undefined);
   });
 
-  it('works in an unsaved text, and forgets it when it is closed', async () => {
+  it('works in an unsaved text, and does not use that text after it is closed', async () => {
     const client = await connectEditor();
     const uri = 'untitled:Untitled-1';
     await client.open(uri, zookeeperLine('10:00:00,000', 'first'));
@@ -306,7 +306,7 @@ describe('logLens.correlate', () => {
     assert.deepEqual([answer.scope.name, answer.logs], ['open', []]);
   });
 
-  it('counts tabs that the editor does not synchronise', async () => {
+  it('includes open tabs for which the editor sent no didOpen', async () => {
     const folder = incident();
     const client = await connectEditor({ folders: [folder], settings });
     await client.open(folder.uri(PIVOT), text(PIVOT));

@@ -71,7 +71,7 @@ describe('log-lens', { concurrency: 2 }, () => {
     assert.match(outputOfSuccess(await shell('log_lens --version')), /^\d+\.\d+\.\d+\n$/);
   });
 
-  it('takes a missing time zone and date from the logs', async () => {
+  it('takes the time zone and date from the logs if --at omits them', async () => {
     const folder = new LogFolder({
       'zookeeper.log': zookeeperLine('10:32:31,666', 'GOODBYE', 'WARN'),
       'gc.log': gcLog('2023-10-24T10:00:00.000+0800'),
@@ -238,7 +238,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
     assert.match(out, /^Around 2023-10-24 10:32:31\.000 \+08:00 \(±5 s\)\n/);
   });
 
-  it('parses a time on the day of a daylight saving change as logs do', async () => {
+  it('uses the new UTC offset for a time just after a daylight saving change', async () => {
     const { pivot } = await correlation([
       incident.path,
       '--at',
@@ -509,7 +509,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
     assert.equal(found.lines, 2);
   });
 
-  it('gives the same as JSON', async () => {
+  it('prints the format, the confidence and the rejected formats with --json', async () => {
     const out = outputOfSuccess(
       await runCli(['detect', 'node9/gc.log', 'notes.md', '--json'], { cwd: incident.path }),
     );
@@ -529,7 +529,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
     assert.ok(found[0]!.confidence > 0.5 && found[1]!.confidence < 0.5);
   });
 
-  it('exits with 1 when nothing is recognised, and quotes no control character', async () => {
+  it('exits with 1 when nothing is recognised, and prints no control characters from the file', async () => {
     const folder = new LogFolder({ 'odd.log': '\u001b[31mred\u0007\u202e\n' });
     const { code, out } = await runCli(['detect', 'odd.log'], { cwd: folder.path });
     assert.equal(code, 1);
@@ -545,7 +545,7 @@ describe('log-lens detect', { concurrency: 2 }, () => {
   });
 });
 
-it('runs from a copy of dist without node_modules', async () => {
+it('log-lens runs from a copy of dist without node_modules', async () => {
   const folder = new LogFolder();
   const { bundle } = await import('../support/bundles.ts');
   cpSync(dirname(bundle('cli.js')), folder.at('bin'), { recursive: true });
