@@ -60,6 +60,15 @@ const fullDisk = {
   handlers: [
     { sentence: /^Leave version-2 and myid alone\.$/, act: nothingToDo },
     {
+      sentence: /^Restart server 1\.$/,
+      async act({ servers: [server], takeCommand }) {
+        // The script reports a start that fails within a second. The next step handles this one error.
+        await server.runOrThrow(takeCommand()).catch((error) => {
+          if (!server.log().includes('EOFException')) throw error;
+        });
+      },
+    },
+    {
       sentence: /^If the start fails with EOFException, .+, and start again\.$/,
       async act({ servers: [server], takeCommand }) {
         const command = takeCommand();
@@ -89,6 +98,15 @@ export const diskFaults = [
     },
   },
   fullDisk,
+  {
+    ...fullDisk,
+    name: 'full-disk-empty-log',
+    title: 'The same, with an empty transaction log left behind',
+    async provoke(lab) {
+      await fullDisk.provoke(lab);
+      await lab.ensemble.server(1).runOrThrow(`touch ${DATA}/version-2/log.1ffffff00`);
+    },
+  },
   {
     ...fullDisk,
     name: 'full-disk-standalone',
