@@ -9,6 +9,20 @@ interface Manifest {
   };
 }
 
+/** Converts a glob with `**`, `*`, `?`, `[0-9]` and `{a,b}` to a regular expression. */
+function globToRegExp(glob: string): RegExp {
+  const sources: Record<string, string> = {
+    '**/': '(?:.*/)?',
+    '*': '[^/]*',
+    '?': '[^/]',
+    '{': '(?:',
+    ',': '|',
+    '}': ')',
+    '.': '\\.',
+  };
+  return new RegExp(`^${glob.replace(/\*\*\/|[*?{,}.]/g, (token) => sources[token]!)}$`);
+}
+
 it('a single pattern matches all decoded files, because VS Code asks which editor to use if two match', () => {
   const manifest = new URL('../../package.json', import.meta.url);
   const { contributes } = JSON.parse(readFileSync(manifest, 'utf8')) as Manifest;
@@ -16,6 +30,28 @@ it('a single pattern matches all decoded files, because VS Code asks which edito
     contributes.customEditors.map(({ selector }) => selector.length),
     [1],
   );
+  const pattern = globToRegExp(contributes.customEditors[0]!.selector[0]!.filenamePattern);
+  const decoded = [
+    'tcpmon-dataf-1.zst',
+    'tcpmon-db-host.tar',
+    'trace.pcap',
+    'trace.pcap01',
+    'trace.pcapng',
+    'trace.pcap.gz',
+    'version-2/log.1',
+    'version-2/snapshot.0',
+    'log.100000001',
+    'snapshot.1a00000000.snappy',
+    'logs.tar.gz',
+    'logs.zip',
+  ];
+  const others = ['zookeeper.log', 'zookeeper.log.1', 'log.txt', 'snapshot.png'];
+  for (const scheme of ['file', 'vscode-remote', 'log-lens-bundle'])
+    assert.deepEqual(
+      [...decoded, ...others].filter((name) => pattern.test(`${scheme}:/collected/${name}`)),
+      decoded,
+      scheme,
+    );
 });
 
 it('archives open in the bundle view, but tcpmon backups and single compressed files do not', () => {

@@ -188,8 +188,15 @@ describe('oversized packets', () => {
       fix: /-Djute\.maxbuffer=6291456 .* all servers\. Do not delete the data\./,
     }));
 
-  it('on disk are damage if the length is absurd', () =>
-    checkNoDiagnosis('packet-too-large/stored', failedStart(1_802_725_700)));
+  it('on disk are damage if the length is absurd', async () => {
+    const files = failedStart(1_802_725_700);
+    await checkNoDiagnosis('packet-too-large/stored', files);
+    await checkDiagnosis('data-damaged/transaction-log', files, {
+      certainty: 'likely',
+      words: /probably because a transaction log is damaged/,
+      evidence: /Unreasonable length = 1802725700/,
+    });
+  });
 
   const lostLeader = (exception: string): Files =>
     ensemble({

@@ -189,6 +189,19 @@ describe('a wrong address in a server.N line', () => {
         ({ cause }) => cause.id === 'config-mismatch/peer-address' && cause.certainty === 'likely',
       ),
     );
+    // With timeouts, a firewall is the more certain finding and hides this one. With refusals, it is not.
+    await checkDiagnosis(
+      'config-mismatch/peer-address',
+      {
+        ...restarted(...repeated(cannotOpenChannel(3, '/10.0.0.3:3888', REFUSED))),
+        ...listening(3, '/172.17.0.2:3888'),
+      },
+      {
+        certainty: 'possible',
+        words: /listens on 172\.17\.0\.2:3888.*behind NAT/,
+        evidence: /bind port/,
+      },
+    );
     await checkDiagnosis(
       'config-mismatch/peer-address',
       {

@@ -495,11 +495,26 @@ describe('a search back in time', () => {
       hours: 1,
     });
     assert.equal(frames.matches.length, RECORDS / 1_000);
+    assert.deepEqual(
+      frames.matches.map(({ instant }) => instant).reverse(),
+      frames.matches.map((_, trace) => Date.UTC(2023, 9, 24, 2) + (trace * 1_000 + INDEX_OF_TRACE) * 100),
+    );
     const many = await search(client, { uri, line: LINES.length - 1, text: 'session 0x', hours: 24 });
     assert.equal(many.matches.length, RECORDS - RECORDS / 1_000);
     assert.deepEqual(
       many.matches.map(({ line }) => line),
       many.matches.map(({ line }) => line).sort((a, b) => b - a),
+    );
+    // A page covers at least 4 MiB, which is more than the large log.
+    const wide = Array.from({ length: 500 }, (_, at) =>
+      zookeeperLine(time(at), `wide ${'x'.repeat(10_000)}`),
+    );
+    const wideUri = folder.write('wide.log', wide.join(''));
+    const paged = await search(client, { uri: wideUri, line: wide.length - 1, text: 'wide', hours: 1 });
+    assert.ok(paged.pages > 1);
+    assert.deepEqual(
+      paged.matches.map(({ line }) => line),
+      [...wide.keys()].reverse(),
     );
   });
 

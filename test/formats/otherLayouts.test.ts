@@ -291,8 +291,8 @@ it('starts no record on a line of spaces and brackets, in a layout with many fre
 it('does not split off a transaction-like line in a server log as a separate log', () => {
   const transaction =
     '2023-10-24T02:32:24.118Z session 0x1 cxid 0x1 zxid 0x700000002 setData /config, 43 bytes';
-  const headerLine = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
-  assert.deepEqual(partsIn(headerLine, detect(headerLine)!), []);
+  const head = headOf([...EVENTS.flatMap(linesOf), transaction].join('\n'));
+  assert.deepEqual(partsIn(head, detect(head)!), []);
 });
 
 it('tokens do not overlap on a damaged line of a CSV export', () =>

@@ -18,7 +18,8 @@ describe('logLens/ask', () => {
       text,
       /node9\/zookeeper\.log: 1 line\n {2}11 {2}2023-10-24 10:32:31\.666 \+08:00 {2}WARN {2}│ \*/,
     );
-    const refused = await ask('records', { file: '/etc/hostname' });
+    const outside = new LogFolder({ 'outside.log': incident['node9/zookeeper.log'] });
+    const refused = await ask('records', { file: outside.at('outside.log') });
     assert.equal(refused.isError, true);
     assert.match(refused.text, /Other files cannot be read/);
     client.dispose();

@@ -73,7 +73,8 @@ describe('logLens.clocks', () => {
     // Wait for the full measurement, since the first one uses only a sample of the logs.
     await client.execute('logLens.clocks', {});
     const second = await ask();
-    const [node3Log, ...others] = second.logs.sort((a) => (a.node === 'node3' ? -1 : 1));
+    const node3Log = second.logs.find(({ node }) => node === 'node3');
+    const others = second.logs.filter((log) => log !== node3Log);
     const note = /clock 3\.\d+ s ahead of node9 ± [\d.]+ ms \(not corrected\)/;
     assert.match(node3Log?.clockNote ?? '', note);
     assert.match(node3Log?.explanation ?? '', note);

@@ -109,8 +109,8 @@ describe('a large log that was never read', () => {
     const answer = await answerOf(snapshot, argument);
     assert.equal(answer.logs[0]?.provisional, true);
     const notified: unknown[] = [];
-    const sendNotification = (_method: string, waitForLogsRead: SettledParams): Promise<void> =>
-      Promise.resolve(void notified.push(waitForLogsRead.uris));
+    const sendNotification = (_method: string, notification: SettledParams): Promise<void> =>
+      Promise.resolve(void notified.push(notification.uris));
     const connection = { sendNotification } as unknown as Connection;
     const followUp = new FollowUp(connection, new Background());
     await Promise.all(Array.from({ length: 20 }, () => followUp.readAwaited(answer, snapshot, false)));
@@ -157,8 +157,8 @@ describe('the incidents of the cluster', () => {
     workspace.folders = [folder.uri('')];
     const snapshot = await workspace.snapshot();
     const notified: SettledParams[] = [];
-    const sendNotification = (_method: string, waitForLogsRead: SettledParams): Promise<void> =>
-      Promise.resolve(void notified.push(waitForLogsRead));
+    const sendNotification = (_method: string, notification: SettledParams): Promise<void> =>
+      Promise.resolve(void notified.push(notification));
     const followUp = new FollowUp({ sendNotification } as unknown as Connection, new Background());
     await findIncidents(snapshot);
     followUp.findIncidentsSoon(snapshot);

@@ -10,6 +10,7 @@ import {
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { InventoryAnswer, RecogniseAnswer } from '../../server/src/protocol/methods.ts';
 import type { RecordsAnswer } from '../../server/src/protocol/records.ts';
+import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
@@ -48,8 +49,8 @@ async function correlate(client: Client, argument: unknown): Promise<Correlation
   return (await client.execute('logLens.correlate', argument)) as Correlation;
 }
 
-const isResponseError = (classHover: number, message: RegExp) => (error: ResponseError) => {
-  assert.equal(error.code, classHover);
+const isResponseError = (code: number, message: RegExp) => (error: ResponseError) => {
+  assert.equal(error.code, code);
   assert.match(error.message, message);
   return true;
 };
@@ -573,8 +574,12 @@ it('workspace folders can be added and removed', async () => {
 });
 
 describe('error handling', () => {
-  it('a cancelled request is answered as cancelled and does no work', async () => {
+  it('a cancelled request is answered as cancelled and does no work', async (t) => {
     const folder = incident();
+    // A correlation begins with a snapshot for its log.
+    const snapshot = t.mock.method(Workspace.prototype, 'snapshot');
+    const hasStarted = (): boolean =>
+      snapshot.mock.calls.some((call) => call.arguments[0] === folder.uri(PIVOT));
     const client = await connectEditor({ folders: [folder] });
     const cancel = new CancellationTokenSource();
     const argument = { uri: folder.uri(PIVOT), line: 1, scope: 'workspace' };
@@ -585,6 +590,9 @@ describe('error handling', () => {
     );
     cancel.cancel();
     await assert.rejects(answer, isResponseError(LSPErrorCodes.RequestCancelled, /cancelled/));
+    assert.equal(hasStarted(), false);
+    await correlate(client, argument);
+    assert.equal(hasStarted(), true, 'the same request starts if it is not cancelled');
     assert.deepEqual(client.messages, []);
   });
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { describe, it } from 'node:test';
+import { after, describe, it } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { incident } from '../support/ensemble.ts';
@@ -44,6 +44,7 @@ describe('one request', async () => {
   const folder = new LogFolder({ ...incident, 'node9/gc.log': gcLog('2023-10-24T10:00:00.000+0800') });
   fs.writeFileSync(folder.at('node9/zookeeper.log.1.gz'), gzipSync(incident[PIVOT]));
   const client = await connectClient({ folders: [folder], settings: { zones: { '*': '+08:00' } } });
+  after(() => client.dispose());
   const uri = folder.uri(PIVOT);
   await client.open(uri, incident[PIVOT]);
   const lines = incident[PIVOT].split('\n');
@@ -74,6 +75,4 @@ describe('one request', async () => {
       );
       assert.equal(stats.get(folder.at(PIVOT)), 1);
     });
-
-  it('disconnects', () => client.dispose());
 });

@@ -48,7 +48,7 @@ describe('clock steps within a file', () => {
     assert.deepEqual(stepsAmong([...every(0, 5_000, 100), 3_000]), [], 'one record is not enough');
   });
 
-  it('are reported by the clock check and the outline, except for the repeated hour of daylight saving time', async () => {
+  it('are reported by the clock check and the outline', async () => {
     const second = (index: number): string =>
       zookeeperLine(new Date(index * 1_000).toISOString().slice(11, 23).replace('.', ','), `Line ${index}`);
     const text = [...every(36_000, 36_600, 1), ...every(36_500, 37_000, 1)].map(second).join('');
@@ -60,6 +60,19 @@ describe('clock steps within a file', () => {
     const names = symbols.map(({ name, range }) => [name, range.start.line]);
     assert.deepEqual(names, [['Timestamps jump back by 1 min 40 s', 601]]);
     assert.ok(log.size > 0);
+    assert.deepEqual(await stepsInClockCheck(text, 'America/New_York'), [['back', -100_000]]);
+  });
+
+  it('are not reported by the clock check for the repeated hour of daylight saving time', async () => {
+    // New York went from 02:00 back to 01:00 on that day, and Shanghai did not.
+    const text = ['01:57', '01:58', '01:59', '01:00', '01:01', '01:02', '01:03', '01:04']
+      .map((time) => zookeeperLine(`${time}:00,000`, 'Line', 'INFO', '2023-11-05'))
+      .join('');
+    assert.deepEqual(await stepsInClockCheck(text, 'Asia/Shanghai'), [['back', -59 * 60_000]]);
+    assert.deepEqual(await stepsInClockCheck(text, 'America/New_York'), []);
+    // The outline shows the timestamps as they are written, so it names both explanations.
+    const { symbols } = await analyse(text);
+    assert.match(symbols[0]?.detail ?? '', /The clock was changed, or daylight saving time ended/);
   });
 
   it("split a server's clock skew into two periods", async () => {
@@ -103,6 +116,18 @@ describe('clock steps within a file', () => {
     );
   });
 });
+
+/** Returns the kind and size of each step that the clock check reports for a log in this time zone. */
+async function stepsInClockCheck(text: string, zone: string): Promise<[string, number][]> {
+  const catalogue = new LogCatalogue();
+  const { logs } = await catalogue.findAll([new LogFolder().write('node8/zookeeper.log', text)]);
+  const nameOf = (uri: string): string => uri;
+  const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: zone }] };
+  const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf };
+  const { nodes } = await measureClocks(await ensembleOf(sources, settings), nameOf);
+  assert.equal(nodes.length, 1);
+  return nodes[0]!.steps.map(({ is, by }) => [is, by]);
+}
 
 async function analyse(text: string): Promise<{
   log: { size: number };

@@ -1,5 +1,17 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync, rmSync, statSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  type MakeDirectoryOptions,
+  mkdirSync,
+  promises,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { CacheFolder, MAX_CACHE_BYTES } from '../../server/src/passes/cacheFolder.ts';
@@ -82,8 +94,22 @@ describe('indexes cached on disk', () => {
     assert.deepEqual(readdirSync(folder.path), [name]);
   });
 
-  it('do not hang the process if the parent folder exists but accepts no entries', async () => {
-    await new IndexStore('/proc/nothing/indexes').save(await entryFor());
+  it('do not hang the process if the parent folder exists but accepts no entries', async (t) => {
+    const folder = new LogFolder();
+    // Creating a dangling link again fails with EEXIST, and creating anything in it with ENOENT.
+    symlinkSync(folder.at('missing'), folder.at('parent'), 'junction');
+    const mkdir = t.mock.method(promises, 'mkdir');
+    syncBuiltinESMExports();
+    try {
+      await new IndexStore(folder.at('parent/indexes')).save(await entryFor());
+    } finally {
+      mkdir.mock.restore();
+      syncBuiltinESMExports();
+    }
+    assert.deepEqual(readdirSync(folder.path), ['parent']);
+    // Node's `recursive` option loops forever in such a parent on some file systems.
+    const options = mkdir.mock.calls.map((call) => call.arguments[1] as MakeDirectoryOptions | undefined);
+    assert.ok(options.length > 0 && options.every((option) => !option?.recursive));
   });
 
   it('are ignored if the entry is damaged or the folder is not writable', async () => {

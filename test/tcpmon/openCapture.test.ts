@@ -178,8 +178,12 @@ describe('tcpmon raw data opened as a log', () => {
       await rejectionReason('other.tar', await tarball({ 'zookeeper.log': data })),
       /compressed file \(tar\)/,
     );
-    assert.match(await rejectionReason('x.bin', Buffer.from([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4])), /tcpmon/);
-    assert.match(await rejectionReason('x.bin', Buffer.concat([Buffer.alloc(3), data])), /tcpmon/);
+    const unknownFormat = /^the file is not a JVM GC log, ZooKeeper server log, tcpmon export or tcpmon log$/;
+    assert.match(
+      await rejectionReason('x.bin', Buffer.from([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4])),
+      unknownFormat,
+    );
+    assert.match(await rejectionReason('x.bin', Buffer.concat([Buffer.alloc(3), data])), unknownFormat);
     assert.ok(isLog(await open('a.log', Buffer.from(`net,Hostname=h TcpRetransSegs=5 ${FIRST_SECOND}\n`))));
   });
 

@@ -81,5 +81,13 @@ describe('damaged gzip data', () => {
       recovered.slice(0, Math.floor(0.89 * text.length)),
       text.slice(0, Math.floor(0.89 * text.length)),
     );
+
+    // Level 0 stores the text as it is, so a changed byte leaves the rest decodable.
+    const stored = gzipSync(UNCOMPRESSED_TEXT, { level: 0 });
+    stored.write('#', stored.indexOf(UNCOMPRESSED_TEXT));
+    assert.deepEqual(await unpack(Buffer.concat([stored, gzipSync('the next member\n')]), 'gzip'), {
+      text: `#${UNCOMPRESSED_TEXT.slice(1)}the next member\n`,
+      problem: 'gzip checksum mismatch, so some lines may be corrupt',
+    });
   });
 });
