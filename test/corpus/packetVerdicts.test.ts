@@ -55,9 +55,11 @@ describe('packets of a real cluster', () => {
       assert.ok(connection, `${first.silent} ${first.other}`);
       // Allow for captures on other hosts: they see each packet slightly later, and may include packets sent
       // just after the link was cut.
-      const near = (ms: number, expected = ms): boolean =>
-        Math.abs(ms - expected) < (kind === 'link_cut' ? 300 : 1);
+      const near = (ms: number, expected: number | undefined): boolean =>
+        expected !== undefined && Math.abs(ms - expected) < (kind === 'link_cut' ? 300 : 1);
       assert.ok(near(first.from, connection.last_data_before_ms[first.silent]), `from ${first.from}`);
-      assert.ok(near(first.to, connection.first_data_after_ms[first.silent]), `to ${first.to}`);
+      // After a cut link, the silent end sends no more data, so the silence ends with its peer's data.
+      const resumed = kind === 'link_cut' ? first.other : first.silent;
+      assert.ok(near(first.to, connection.first_data_after_ms[resumed]), `to ${first.to}`);
     });
 });

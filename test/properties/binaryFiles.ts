@@ -11,8 +11,9 @@ import { snapshotText } from '../../server/src/transactions/snapshotText.ts';
 import { indexTransactions } from '../../server/src/transactions/transactionIndex.ts';
 import { TransactionBlocks, TransactionText } from '../../server/src/transactions/transactionText.ts';
 import { archiveFormatOf } from '../../server/src/unpack/archiveFormat.ts';
-import { Damaged, LimitReached } from '../../server/src/unpack/limits.ts';
+import { Damaged, LimitReached, LIMITS } from '../../server/src/unpack/limits.ts';
 import { tarEntries } from '../../server/src/unpack/tar.ts';
+import { TAR_BLOCK } from '../../server/src/unpack/tarHeader.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
 import { zipEntries } from '../../server/src/unpack/zip.ts';
 import { captureOf } from '../support/captureFile.ts';
@@ -138,14 +139,34 @@ export async function checkCapture(bytes: Buffer, pieceBytes: number): Promise<v
   assert.deepEqual(await readAll(text(), pieceBytes), await readAll(text()));
 }
 
-export async function checkArchive(bytes: Buffer): Promise<void> {
+/** Lists an archive, and returns the names of the files that it found or reported as skipped. */
+export async function checkArchive(bytes: Buffer): Promise<string[]> {
   const kind = archiveFormatOf(bytes);
-  if (kind !== 'tar' && kind !== 'zip') return;
-  const source = new MemorySource(bytes);
+  if (kind !== 'tar' && kind !== 'zip') return [];
+  const entriesOf = kind === 'tar' ? tarEntries : zipEntries;
+  const names: string[] = [];
   await ignoringDamage(async () => {
-    for await (const { name } of kind === 'tar' ? tarEntries(source) : zipEntries(source))
+    const entries = entriesOf(new MemorySource(bytes), LIMITS, {}, (_, name) => names.push(name));
+    for await (const { name } of entries) {
       assert.equal(typeof name, 'string');
+      names.push(name);
+    }
   });
+  return names;
+}
+
+/** Returns the files that precede the damage in a copy of {@link TAR}, or in the directory of {@link ZIP}. */
+function namesBeforeDamage(kind: 'tar' | 'zip', bytes: Buffer): string[] {
+  const archive = kind === 'tar' ? TAR : ZIP;
+  const isIntact = (from: number, to: number): boolean =>
+    bytes.subarray(from, to).equals(archive.subarray(from, to));
+  const names = ['a/zookeeper.log', 'b.log'];
+  // A name is in a block of PAX records, and the next block is the file's own header.
+  const headerEnd = (name: string): number => (Math.floor(TAR.indexOf(name) / TAR_BLOCK) + 2) * TAR_BLOCK;
+  if (kind === 'tar') return names.filter((name) => isIntact(0, headerEnd(name)));
+  // A zip is recognised by its first bytes, and its directory is found through the end record.
+  if (!isIntact(0, 4) || !isIntact(ZIP.lastIndexOf('PK\x05\x06'), ZIP.length)) return [];
+  return names.filter((name) => isIntact(ZIP.indexOf('PK\x01\x02'), ZIP.lastIndexOf(name) + name.length));
 }
 
 export const binaryProperties: readonly Property[] = [
@@ -190,7 +211,11 @@ export const binaryProperties: readonly Property[] = [
   property(
     'a damaged archive is listed up to the damage',
     fc.tuple(fc.constantFrom('tar', 'zip'), damages),
-    ([kind, damage]) => checkArchive(damaged(kind === 'tar' ? TAR : ZIP, damage)),
+    async ([kind, damage]) => {
+      const bytes = damaged(kind === 'tar' ? TAR : ZIP, damage);
+      const expected = namesBeforeDamage(kind, bytes);
+      assert.deepEqual((await checkArchive(bytes)).slice(0, expected.length), expected);
+    },
   ),
   property(
     'detecting the compression of any bytes never throws',

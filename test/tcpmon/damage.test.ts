@@ -145,9 +145,12 @@ describe('a damaged tcpmon data file', () => {
     assert.match((await decodeTcpmon([magics])).notes.join(), /reading stopped at offset 0/);
   });
 
-  it('prints no line that the intact file lacks, whichever bytes are damaged', async () => {
+  it('keeps every undamaged record, and prints at most one wrong line, wherever the damage is', async () => {
     const random = seeded(31);
     const intact = new Set((await textOf(intactFile)).split('\n'));
+    const linesByRecord = await Promise.all(
+      records.map(async (record) => (await textOf(record)).split('\n')),
+    );
     for (let round = 0; round < 150; round++) {
       const bytes = Buffer.from(intactFile);
       const from = randomInt(random, 0, bytes.length - 1);
@@ -158,9 +161,14 @@ describe('a damaged tcpmon data file', () => {
           : bytes.fill(0, from, to);
       const lines = (await textOf(cut)).split('\n');
       const unexpected = lines.filter((line) => !intact.has(line));
-      // Values may have changed inside a record that still parses, but in at most one record.
-      assert.ok(unexpected.length <= 216, `round ${round}: ${unexpected[0]}`);
-      assert.ok(lines.length >= intact.size / 2 || round % 2 === 1 || to - from > 300 || lines.length > 500);
+      // Records have no checksum, so a changed value goes unnoticed if its record still parses.
+      assert.ok(unexpected.length <= 1, `round ${round}: ${unexpected[1]}`);
+      const printed = new Set(lines);
+      const lost = linesByRecord
+        .filter((_, index) => offsetOf(index + 1) <= from || offsetOf(index) >= to)
+        .flat()
+        .filter((line) => !printed.has(line));
+      assert.equal(lost.length, 0, `round ${round}, bytes ${from} to ${to}: ${lost[0]}`);
     }
   });
 

@@ -129,7 +129,6 @@ describe('the measured size of a record', () => {
       [2, varint(5283)],
       [3, varint(9)],
     ]);
-    const isOrdinaryWith = (extraBytes: Message): boolean => isOrdinary(encode([...usual, ...extraBytes]));
     assert.equal(
       isOrdinary(encode(socket('10.0.0.1:1', '10.0.0.2:2', 3).filter(([field]) => field !== 38))),
       true,
@@ -138,7 +137,7 @@ describe('the measured size of a record', () => {
     assert.equal(isOrdinary(encode([...rest, [38, varint(2 ** 48)]])), true);
     assert.equal(isOrdinary(encode([...rest, [8, process]])), true, 'a second process');
     assert.equal(isOrdinary(encode(usual)), false, 'a number of more than 49 bits');
-    assert.equal(isOrdinaryWith([[4, varint(1)]]), false, 'a field twice');
+    assert.equal(isOrdinary(encode([...rest, [4, varint(1)]])), false, 'a field twice');
     assert.equal(isOrdinary(encode([...rest, [29, varint(1)]])), false, 'an unknown field');
     assert.equal(isOrdinary(encode(rest).subarray(0, -1)), false, 'cut off');
     const withLineFeed = rest.map((pair) => (pair[0] === 7 ? ([7, text('a\nb')] as const) : pair));

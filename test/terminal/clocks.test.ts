@@ -40,11 +40,15 @@ describe('log-lens clocks', { concurrency: 2 }, () => {
     const { nodes } = JSON.parse(out) as ClocksAnswer;
     const node3 = nodes.find(({ node }) => node === 'node3');
     assert.equal(node3?.offsetMs, 3_200);
-    for (const { sent, received, what } of node3.skew?.evidence ?? [])
-      for (const { uri, line } of [sent, received]) {
+    const evidence = node3.skew?.evidence ?? [];
+    assert.equal(evidence.length, 2);
+    for (const { sent, received, what } of evidence)
+      for (const { uri, line, byteOffset } of [sent, received]) {
         const path = Object.keys(election).find((name) => uri.endsWith(name)) ?? '';
         const text = election[path]?.split('\n')[(line ?? 0) - 1] ?? '';
         assert.match(text, /^2026-11-23 08:15:\d\d/, `${what}: ${uri}:${line}`);
+        const before = Buffer.from(election[path] ?? '').toString('utf8', 0, byteOffset);
+        assert.equal(line, before.split('\n').length, `${what}: ${uri}, byte ${byteOffset}`);
       }
   });
 

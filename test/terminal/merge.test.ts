@@ -169,9 +169,13 @@ describe('log-lens merge', { concurrency: 2 }, () => {
     });
 
   it('exits quietly when the pipe is closed', async () => {
-    const { err } = await shell(
-      `log_lens merge ${folder.at('node8')} ${TIME_RANGE.join(' ')} --zone +08:00 | head -n 1 >/dev/null`,
-    );
-    assert.equal(err, '');
+    // The 2 MB of output exceed the buffer of a pipe, so the command is still writing when `head` exits.
+    const large = new LogFolder({
+      'zookeeper.log': zookeeperLine('10:32:31,600', 'word '.repeat(200)).repeat(2_000),
+    });
+    const merge = `log_lens merge ${large.path} ${TIME_RANGE.join(' ')} --zone +08:00`;
+    const { out, err } = await shell(`{ ${merge}; echo "exit code $?" >&2; } | head -n 1`);
+    assert.match(out, /^[^\n]+ word [^\n]+\n$/);
+    assert.equal(err, 'exit code 0\n');
   });
 });

@@ -41,7 +41,10 @@ describe('a single log file given on the command line', () => {
   it('is the only log in its report', async () => {
     const report = new LogFolder().at('report.md');
     await runCli(['report', 'logs/zookeeper.log', '--output', report], { cwd });
-    assert.doesNotMatch(readFileSync(report, 'utf8'), /zookeeper\.log\.1|status\.txt/);
+    const text = readFileSync(report, 'utf8');
+    assert.match(text, /zookeeper\.log:\d+/);
+    assert.match(text, /Exception when following the leader/);
+    assert.doesNotMatch(text, /zookeeper\.log\.1|status\.txt/);
   });
 
   it('is diagnosed with the other logs if its folder is given instead', async () => {

@@ -44,7 +44,7 @@ describe('the clock of a server', () => {
     assert.deepEqual(skew?.messages, { transaction: 2 });
   });
 
-  it('is not compared through a transaction log that replaced an earlier one of the same name', async () => {
+  it('is not compared through the creation of an earlier transaction log of the same name', async () => {
     const folder = new LogFolder({
       'zk-1/zookeeper.log': server(1, [
         ['10:30:00,000', 'LEADING'],
@@ -54,14 +54,22 @@ describe('the clock of a server', () => {
         ['10:30:01,000', 'FOLLOWING'],
         ['10:30:05,000', 'Creating new log file: log.100000001'],
         ['10:32:20,004', 'Creating new log file: log.100000001'],
+        // This gives the lower bound. An upper bound alone is not reported, even if it is wrong.
+        ['10:32:29,998', 'Submitting global closeSession request for session 0x4'],
       ]),
     });
     folder.write(
       'zk-2/version-2/log.100000001',
-      transactionLog('2023-10-24T02:32:20.000Z 0x4 0x1 0x100000001 setData /a', 100),
+      transactionLog(
+        `2023-10-24T02:32:20.000Z 0x4 0x1 0x100000001 setData /a
+         2023-10-24T02:32:30.000Z 0x4 0x2 0x100000002 closeSession`,
+        100,
+      ),
     );
     const { nodes } = await clocks(await snapshotOf(folder));
-    assert.match(nodes.find(({ myid }) => myid === 2)?.words ?? '', /^(?!.*min)./);
+    const { words, skew } = nodes.find(({ myid }) => myid === 2)!;
+    assert.match(words, /^(?!.*min)./);
+    assert.deepEqual([skew?.from, skew?.to, skew?.messages], [-3, 5, { transaction: 2 }], words);
   });
 });
 

@@ -333,10 +333,21 @@ describe('a client application', () => {
       'app/app.log': kafkaLog(javaConnects('10:01:07')),
       'app/gc.log': gcLogUntil('10:02:00'),
     });
-    const args = ['correlate', '--at', '2026-03-02T10:04:00Z', '.', '--json', '--zone', 'UTC'];
-    const { gc = [], window } = JSON.parse((await runCli(args, { cwd: folder.path })).out) as Correlation;
-    assert.ok(gc.every(({ node }) => node !== 'app'));
-    assert.doesNotMatch(window.notes?.join() ?? '', /clock of app/);
+    const correlateAt = async (time: string): Promise<Correlation> => {
+      const args = ['correlate', '--at', `2026-03-02T${time}Z`, '.', '--json', '--zone', 'UTC'];
+      return JSON.parse((await runCli(args, { cwd: folder.path })).out) as Correlation;
+    };
+    const [paused, silent] = [await correlateAt('10:01:53'), await correlateAt('10:04:00')];
+    assert.deepEqual(
+      paused.gc?.map(({ node }) => node),
+      ['app', 'zk-1', 'zk-2', 'zk-3'],
+    );
+    assert.match(paused.window.notes?.join() ?? '', /clock of app/);
+    assert.deepEqual(
+      silent.gc?.map(({ node }) => node),
+      ['zk-1', 'zk-2', 'zk-3'],
+    );
+    assert.doesNotMatch(silent.window.notes?.join() ?? '', /clock of app/);
   });
 
   it('counts among the logs that mention a session', async () => {

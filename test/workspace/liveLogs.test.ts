@@ -191,10 +191,11 @@ describe('a log that was truncated or replaced', () => {
   it('is not mistaken for a grown log when it begins and ends the same', async () => {
     const { path, uri, catalogue } = await indexedLargeLog();
     const cut = LARGE.indexOf('\n', 3_000_000) + 1;
-    writeFileSync(
-      path,
-      Buffer.concat([LARGE.subarray(0, cut), LARGE.subarray(2 * cut), LARGE.subarray(-cut)]),
-    );
+    // Only the middle of the indexed bytes changes. The new line makes the file larger, as if it had grown.
+    const rewritten = [LARGE.subarray(0, cut), LARGE.subarray(2 * cut), LARGE.subarray(-cut)];
+    const newLine = Buffer.from(zookeeperLine('11:00:00,000', 'newest', 'WARN', '2024-01-01'));
+    writeFileSync(path, Buffer.concat([...rewritten, newLine]));
+    assert.equal(statSync(path).size, LARGE.length + newLine.length);
     await assertIndexIsFresh(catalogue, uri);
   });
 });
