@@ -78,7 +78,7 @@ describe('hovers on GC detail lines', () => {
     );
   });
 
-  it("attach the time to an uptime if the log's timestamps are uptimes", () => {
+  it("give an uptime the record's time (`at`) only if the line has no wall-clock timestamp", () => {
     const at = (text: string): unknown[] =>
       dialectOf(gc, text)
         .tokens([text], 0)

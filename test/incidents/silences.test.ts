@@ -44,7 +44,7 @@ describe('silences (periods in which a log has no record)', () => {
     assert.ok(read() < 1.5 * log.size, `${read()} of ${log.size} bytes`);
   });
 
-  it('are found anywhere in many megabytes of log, and a skipped part is not mistaken for one', async () => {
+  it('are found anywhere in many megabytes of log, and an unread block is not mistaken for one', async () => {
     const filler = 'x'.repeat(400);
     const lines = Array.from({ length: 30_000 }, (_, index) => {
       const time = new Date(at('10:00:00') + 20 * index).toISOString().slice(11, 23).replace('.', ',');
@@ -59,7 +59,7 @@ describe('silences (periods in which a log has no record)', () => {
     );
   });
 
-  it('are reported as possibly missing only if a skipped part is long enough to hide one', async () => {
+  it('are reported as possibly missing only if an unread block spans enough time to hide one', async () => {
     const notesFor = async (stepMs: number): Promise<string[]> => {
       const lines = Array.from({ length: 12_000 }, (_, index) => {
         const time = new Date(at('10:00:00') + stepMs * index).toISOString().slice(11, 23).replace('.', ',');

@@ -13,6 +13,7 @@ const text = async (source: ByteSource): Promise<string> => {
 it('a cached file handle keeps reading its file, and a replacement is opened separately', async () => {
   const folder = new LogFolder({ log: 'first' });
   const path = folder.at('log');
+  // The second argument is the file's version: '1' is the original, and '2' its replacement.
   assert.equal(await cachedFile(path, '1').read(text), 'first');
   renameSync(path, folder.at('log.1'));
   folder.write('log', 'second');

@@ -54,6 +54,7 @@ const folder = new LogFolder(files);
 const AT = '2023-10-24T10:32:31.666+08:00';
 const TO = '2023-10-24T10:40:00+08:00';
 
+/** Asserts that the text has no invisible or control characters, apart from line breaks. */
 function assertVisible(text: string, what: string): void {
   const [line = ''] = text.split('\n').filter((row) => HIDDEN.test(row));
   assert.equal(line, '', `${what}: ${JSON.stringify(line)}`);

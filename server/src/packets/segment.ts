@@ -17,10 +17,9 @@ const isExtensionHeader = (protocol: number): boolean => protocol === 0 || proto
 
 /** Parses the headers of TCP segments one by one. Each read overwrites the previous result. */
 export class Segment {
-  /**
-   * The byte offsets of the source address and the source port. Each is followed by that of the destination.
-   */
+  /** The byte offset of the source address. The destination address follows it. */
   addresses = 0;
+  /** The byte offset of the source port. The destination port follows it. */
   ports = 0;
   isIpv6 = false;
   /** The identification in the IPv4 header; 0 for IPv6. */

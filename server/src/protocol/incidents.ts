@@ -23,7 +23,7 @@ export interface IncidentsAnswer {
   recurrences: Recurrence[];
   /** In time order. */
   incidents: Incident[];
-  /** Present if only the latest incidents are listed: the number of outages in the requested span. */
+  /** The number of all outages in the requested span. Present only if `incidents` was cut to the latest. */
   totalOutages?: number;
   /** Harm or misconfiguration that caused no outage, in time order. */
   problems: Problem[];
@@ -277,6 +277,7 @@ export type CauseCategory =
   | 'client-request'
   | 'server-paused'
   | 'quorum-lost'
+  // The session was closed normally, and did not expire.
   | 'closed-in-order'
   | 'session-churn'
   | 'internal-error'
@@ -310,7 +311,7 @@ export interface IncidentCause {
 export interface KnownBug {
   /** `ZOOKEEPER-4394`. */
   id: string;
-  /** The first release with the fix on each branch. Empty for a change that is intended. */
+  /** The first release with the fix on each branch. Empty if the behaviour is intended, so has no fix. */
   fixedIn: string[];
   /** Describes the bug, and how certain the match is. */
   words: string;

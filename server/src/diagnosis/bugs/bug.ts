@@ -16,7 +16,7 @@ export interface BugDefinition {
   readonly id: `ZOOKEEPER-${number}`;
   /** The first affected release on each branch; absent if all releases without the fix count as affected. */
   readonly since?: readonly string[];
-  /** The first release with the fix on each branch. Empty for a change that is intended. */
+  /** The first release with the fix on each branch. Empty if the behaviour is intended, so has no fix. */
   readonly fixedIn: readonly string[];
   /** The ids of the rules whose findings it can explain. */
   readonly causes: readonly string[];

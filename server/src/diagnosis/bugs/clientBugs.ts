@@ -21,8 +21,8 @@ function lastClientLine(
 }
 
 /**
- * Finds attempts to connect to an outdated IP address. They follow a session's last connection, and the
- * client later reaches the same host name at another address.
+ * Finds attempts to connect to an outdated IP address. These are attempts after a session's last successful
+ * connection, to a host name that the client later reaches at another address.
  */
 function attemptsAtOldAddress({ sessions, events }: ClientLog): ClientEvent[] {
   const addressOf = ({ text }: ClientEvent): ReturnType<typeof lastAddressIn> =>
@@ -60,8 +60,8 @@ export const clientBugs: readonly BugDefinition[] = [
     workaround: () => t('Until you can upgrade the client, run it on JDK 13 or older.'),
     signature: (scope) =>
       lastClientLine(scope, ({ events, notices }) => {
-        // On those JDKs, every client version prints an unresolvable name like this. Without a version, only
-        // localhost or an IP address shows the bug.
+        // On those JDKs, clients without the bug also print `<unresolved>` when DNS really fails. So if the
+        // log does not give the client's version, accept only localhost or an IP, which always resolve.
         const unresolved = notices.some(({ version }) => version)
           ? /\/<unresolved>/
           : / (?:localhost|[\d.]{7,15})\/<unresolved>/;

@@ -7,7 +7,7 @@ import { keepNewest } from '../omissions.ts';
 import { withMonitorCause } from './gcEvidence.ts';
 import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
 
-/** How many blocks that contain long pauses are parsed in each GC log. That is at least 2 MiB of text. */
+/** The maximum number of blocks parsed per GC log (2 MiB or more). Only blocks with a long pause count. */
 const MAX_GC_BLOCKS = 64;
 /** How many of the pause monitor's latest reports are examined. */
 const MAX_REPORTS = 500;
@@ -40,7 +40,8 @@ const coversHalf = (cover: Interval, pause: Interval): boolean =>
 /** Whether the server stayed available through a pause. Otherwise the pause is an incident of its own. */
 function keptRole({ server, from, to }: ServerPause): boolean {
   const period = periodAt(server, from);
-  // A log without any role would not show an election either, so judge by the length of the pause.
+  // If the log never shows the server's role, it would not show the loss of that role either. Assume that
+  // the server stayed available if the pause was shorter than four ping intervals.
   if (period?.role === 'unknown' && server.periods.length === 1) return to - from < 4 * server.pingMs;
   if (!period || !isServing(period) || (period.servingFrom ?? period.from) > from) return false;
   if (period.role === 'standalone') return to - from < 4 * server.pingMs;

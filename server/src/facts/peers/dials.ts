@@ -59,7 +59,8 @@ function isSettling({ peer, address, failure, at }: Dial, outage: ServerOutage):
 }
 
 /**
- * How soon after an incoming connection the dial back to its sender fails, in ms. Connects time out in 5 s.
+ * The maximum time from an incoming election connection to the failure of the callback to its sender, in ms.
+ * ZooKeeper's connect timeout is 5 s.
  */
 const CALLBACK_MS = 6_000;
 
@@ -70,8 +71,8 @@ export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Pr
     const address = lastAddressIn(message.text);
     // `Failed connect to` repeats the line before it.
     if (!address || message.text.startsWith('Failed')) return [];
-    // The dialed leader is identified by its last vote, unless that is old and later votes name another
-    // server.
+    // If the line has no server id, assume that the target is the server that last sent a vote as leader,
+    // unless that vote is old and the latest vote is for another server.
     const vote = votes.findLast(({ at }) => at <= message.at);
     const leaderVote = leaderVotes.findLast(({ at }) => at <= message.at);
     const isOutdated =
@@ -83,6 +84,7 @@ export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Pr
     const dial = { ...message, peer, address, failure: failureOf(message) };
     return neverJoined(outage) || !isSettling(dial, outage) ? [dial] : [];
   };
+  // The election connections that the other servers received.
   const calls = filterByKind(others, 'peer-connecting');
   const isCallback = (dial: Message): boolean => {
     if (peerIdOf(dial) !== outage.server.myid || isRunning(outage.server, dial.at) === false) return false;
@@ -137,6 +139,8 @@ export async function blockingDials(
       latest.get(dial.peer)?.failure === failure &&
       (isRunning(dial.peer, dial.at) ?? neverJoined(outage)),
   );
+  // If the outage is only inferred from warnings, assume at least three voters, so that one unreachable peer
+  // does not count as a lost quorum.
   const voters = Math.max(cluster.voters, latest.size + 1, isOnlySuspected(outage) ? 3 : 0);
   const missesLeader = dials.some(({ peer, at }) => peer && ownRoleAt(peer, at)?.role === 'leading');
   return (latest.size >= voters / 2 || missesLeader) && persists(dials, outage) ? dials : [];

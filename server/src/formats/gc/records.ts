@@ -14,8 +14,8 @@ const SEVERE_MS = 2000;
 export type RecordPosition = Pick<LogRecord, 'line' | 'endLine' | 'byteOffset'>;
 
 /**
- * Creates the record of an event. `stamp` is its printed timestamp or UNDATED. `text` is the message for
- * events of the kind `other`.
+ * Creates the record of an event. `stamp` is its printed timestamp, or `UNDATED` (-Infinity) if it has none.
+ * `text` is the message for events of the kind `other`.
  */
 export function recordOf(event: GcEvent, position: RecordPosition, stamp: Stamp, text?: string): LogRecord {
   const eventPeriod = eventSpan(event, stamp);
@@ -115,6 +115,7 @@ function fieldsOf(event: GcEvent): Fields {
   add('collection', event.name);
   if (event.kind === 'pause') {
     add('full', event.isFull);
+    // True if both generations were collected, even if the log does not call it a full GC.
     add('fullByEffect', event.collectsWholeHeap);
   }
   add('durationMs', event.durationMs);

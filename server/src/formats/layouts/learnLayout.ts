@@ -162,8 +162,8 @@ export function learnLayout(lines: readonly string[]): Layout | undefined {
   const dateStyle = styleOf(dates[0] ?? '');
   const date = dateStyle && resolveDayMonthOrder(dateStyle, dates);
   if (!date) return undefined;
-  // An unqualified class looks like a thread, but every log has some threads whose names do not look like
-  // classes.
+  // A class without its package cannot be distinguished from a thread name on a single line. Take a part as
+  // the class only if it looks like one on every line: some thread names, such as `main`, do not.
   const hasClass = tail !== undefined || parts.some(({ kind }) => kind === 'class' || kind === 'origin');
   const classAt = parts.findLastIndex(
     ({ kind }, index) =>
@@ -228,6 +228,7 @@ function expressionOf(
       ...(part === thread ? ['thread'] : GROUPS[part.kind]),
       ...(part.isBeforeMyid ? ['myid'] : []),
     ];
+    // `step` names the extra capture group that makes the match atomic (see below). `group` is its number.
     const group = isFreeText(part) ? names.push('step') : undefined;
     names.push(...groupNames);
     if (group === undefined) return source;

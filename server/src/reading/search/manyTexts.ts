@@ -2,8 +2,8 @@
 export interface ManyTexts {
   readonly texts: readonly Uint8Array[];
   /**
-   * The number of input bytes between hash lookups. This many overlapping four-byte pieces of each text are
-   * in the table, so one lookup falls on a piece wherever the text occurs.
+   * The scan hashes four bytes of input at every `step`-th position. For each text, the table holds the
+   * four-byte pieces at `step` consecutive offsets, so the scan hits one of them wherever the text starts.
    */
   readonly step: number;
   readonly pieces: readonly TextPiece[];

@@ -15,6 +15,7 @@ export const newerZxid: Rule = {
     fix: 'If the servers lost their data by accident, restore it first. Then restart the client.',
   },
   async whyDisrupted(disruption, cluster) {
+    // `isExact` means that the refusals name the address and port of one of this client's connections.
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
     if (!first) return undefined;

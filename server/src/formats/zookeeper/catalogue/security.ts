@@ -1,6 +1,9 @@
 import type { CatalogueRow } from './row.ts';
 
-/** Authentication, and audit events in their own file or in the server’s log. */
+/**
+ * Messages about authentication and TLS, and audit events in their own file or in the server’s log.
+ * {@link CatalogueRow} explains the fields, such as `distinctive`, `scan` and `landmark`.
+ */
 export const security = [
   {
     id: 'A01',

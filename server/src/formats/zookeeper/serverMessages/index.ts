@@ -51,6 +51,7 @@ const SESSION_KINDS: readonly MessageKind[] = [
  */
 class TraceCollector implements MessageCollector {
   readonly traces: MessageTrace[] = [];
+  /** The connections to learners that this server lost as leader. */
   readonly ends: SocketEnd[] = [];
   readonly #tracers;
   #ownId: number | undefined;
