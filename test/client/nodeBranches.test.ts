@@ -118,7 +118,7 @@ describe('the description of a server', () => {
     ],
   };
 
-  it('has its role at the correlated time, and its next roles', () => {
+  it('has its role at the time of the selected log line, and its next roles', () => {
     assert.equal(roleChangeText(member), 'looking +0.021 s, follower +3.000 s');
     assert.equal(
       memberText(member),

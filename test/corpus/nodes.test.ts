@@ -59,6 +59,7 @@ describe('the servers found in the logs of a real ensemble', () => {
       );
     }
     assert.equal((await answer)?.nodes.length, 5);
+    // The folder also has zookeeper-log-zk-bj-08.tar.gz, a support bundle with logs of server 8.
     assert.deepEqual((await server(8)).aliases, ['zk-bj-08'], 'the bundle is of the same server');
   });
 

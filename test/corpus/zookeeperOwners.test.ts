@@ -2,5 +2,5 @@ import { it } from 'node:test';
 import { checkClassesUnder } from '../formats/zookeeperOwnersHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
-it('classifies every class in real logs as server, ambiguous or other', () =>
+it('classifies each Java class in real logs as specific to ZooKeeper servers, ambiguous, or unrelated', () =>
   checkClassesUnder(dataPath('corpus')));

@@ -114,7 +114,7 @@ describe('a follower that the leader dropped', () => {
       },
     ));
 
-  it('is not inferred if its own log shows the outage', () =>
+  it('is not reported as having a missing log if its own log shows the outage', () =>
     checkNoDiagnosis(
       'unknown/missing-log',
       ensemble({ ...dropped, 1: [losesLeader('10:01:00'), follows('10:01:01')] }),
@@ -151,6 +151,7 @@ describe('a server that does not join', () => {
       'zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:30'), runs('10:02:00')),
     }));
 
+  // The server is already in an election at the first line, so its outage began before the log.
   const rotated = serverLog(1, waitsForVotes('10:00:00', 25_600), waitsForVotes('10:00:51', 51_200));
   for (const [name, text] of Object.entries({
     'zookeeper.log': rotated,

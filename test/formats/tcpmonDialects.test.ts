@@ -70,6 +70,7 @@ describe('every older tcpmon dialect', () => {
     });
 
     it(`${letter}: the header finder and the records agree, and the tokens of each line are in order`, () => {
+      // The header finder only finds the timestamp that starts a record, without parsing the record.
       const text = fixture(letter);
       const lines = text.trimEnd().split('\n');
       // Each line truncated at either end or with noise before it, plus the lines of other dialects.

@@ -101,6 +101,7 @@ describe('a large file that several threads read in parts', () => {
     const path = folder.at('zookeeper.log');
     const before = await indexAt(path, { ids: true });
     folder.write('zookeeper.log', long);
+    // The seal is a digest that verifies that the bytes already indexed are unchanged.
     const resume = { ...resumeAt(before.timeIndex), seal: before.seal };
     const rest = await indexAt(path, { resume });
     assert.equal(rest.timeIndex.offsets[0], resume.byte);

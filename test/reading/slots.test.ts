@@ -23,7 +23,7 @@ const LINES = [
   '',
 ];
 
-it('matching by `headerShape` finds the same headers as the header finder, wherever the text is cut', () => {
+it('the fast path for fixed layouts finds the same record headers as the general one, wherever the text is cut', () => {
   const random = seeded(17);
   const { headerShape, ...plain } = dialect;
   assert.ok(headerShape);

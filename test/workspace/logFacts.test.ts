@@ -102,7 +102,7 @@ describe('the server facts of a large log', () => {
   });
 
   it(
-    'are updated from only the start, the end and the new lines after the log grows or is renamed',
+    'are updated without reading the whole log again after it grows or is renamed',
     { skip: cannotCountBytes },
     async () => {
       const folder = new LogFolder({ 'zookeeper.log': linesOf(3, 110_000, 40_000).slice(0, -30) });
@@ -120,7 +120,8 @@ describe('the server facts of a large log', () => {
       assert.ok(bytesAfterGrowth < 4e6, `${bytesAfterGrowth} bytes`);
       renameSync(path, folder.at('zookeeper.log.1'));
       const rotated = folder.uri('zookeeper.log.1');
-      // A new thread also reads its own code. Always start one, and subtract the size of the code.
+      // A new thread reads its own code, which counts as bytes read. Stop the threads so that a new one is
+      // sure to start, and subtract the size of the code.
       reader.dispose();
       const bytesAfterRename = await bytesRead(async () => factsInWholeLog(await logAt(rotated, reader)));
       const logBytes = bytesAfterRename - codeBytes(bundle('indexer.js'));

@@ -21,6 +21,7 @@ const omitKeys = (
 
 /**
  * Returns the choices that apply the time zone or clock offset measured from the messages between servers.
+ * `key` identifies the log in the clock settings.
  */
 export function measuredChoices(
   { nodes, reference }: ClocksAnswer,
@@ -36,6 +37,7 @@ export function measuredChoices(
     node.logs.map((log) => log.uri),
   );
   const measuredZone = node.zoneTold;
+  // `byMs` is the difference between the measured time zone and the assumed one.
   if (measuredZone && measuredZone.byMs !== 0)
     return [
       {

@@ -4,13 +4,13 @@ import { ownLinesOnly } from './ownLinesOnly.ts';
 
 /**
  * The log of one source, such as a container, that a collector merged with others. Its name is '' if it is
- * the only source.
+ * the only source. `isOwn` tests whether a line of the file may be from this source.
  */
 export type SourceLog = Pick<LogPart, 'name' | 'recognition' | 'isOwn'>;
 
 /**
- * Combines the logs of a file's sources, each from a different server, into one recognition. Undefined if
- * there are none.
+ * Combines the detected formats of a file's sources into one result for the whole file. Each source becomes a
+ * part that counts as a separate server (`isFromOwnServer`). Undefined if there are no sources.
  */
 export function recogniseSources(
   logs: readonly SourceLog[],

@@ -16,7 +16,7 @@ export class IndexStore {
 
   /**
    * Loads the index of a log that starts with the same bytes. It tries the same path first, and then any
-   * other, because rotation renames logs.
+   * other, because rotation renames logs. `log.beginning` is a digest of those bytes.
    */
   async load(log: IndexEntry): Promise<CachedIndex | undefined> {
     return (await this.#read(entryName(log))) ?? this.#readByBeginning(log.beginning);
@@ -51,6 +51,10 @@ const entryName = (log: IndexEntry): EntryName =>
 
 /** Increase this whenever the file format changes. */
 const VERSION = 7;
+/**
+ * The numbers stored for each block: byte offset, line, earliest and latest timestamp, record count, and the
+ * largest backward jump of its timestamps (`setbacks`).
+ */
 const ROW_LENGTH = 6;
 
 interface EntryHeader extends Omit<CachedIndex, 'timeIndex' | 'ids'> {

@@ -30,12 +30,12 @@ export const settingsOf = cached((server: Server, { ensemble }: Cluster): Server
   const serverConfigs = all.filter(({ owner }) => owner?.name === server.node);
   const files = serverConfigs.length > 0 ? serverConfigs : all.filter(({ owner }) => !owner);
   const [main, ...others] = files.filter(({ name }) => !name.includes('.dynamic'));
-  // Of several files that belong to no server, any may be this one's.
+  // If the files without an owner differ, there is no way to know which one this server uses.
   if (serverConfigs.length === 0 && others.some(({ text }) => text !== main?.text)) return undefined;
   const staticFile = others.find(({ name }) => name === 'zoo.cfg') ?? main;
   const dynamicName = staticFile?.values.get('dynamicConfigFile')?.value;
   const dynamicFiles = files.filter(({ name }) => name.includes('.dynamic'));
-  // Dynamic files that zoo.cfg does not name are left over.
+  // If zoo.cfg sets no `dynamicConfigFile`, any dynamic files are obsolete.
   const current =
     staticFile && !dynamicName
       ? undefined

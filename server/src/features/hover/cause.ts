@@ -20,7 +20,7 @@ const cachedIncidents = cached((snapshot: Snapshot) => incidents(snapshot).catch
 
 /**
  * Finds the incident or problem whose cause a record proves. A repeat of that line, or the signature of a
- * known bug, counts too. Large logs are not analysed for this.
+ * known bug, counts too. Large logs give a result only if their incidents have already been found.
  */
 export async function findCauseOf(
   record: LogRecord,
@@ -43,8 +43,8 @@ export async function findCauseOf(
 }
 
 /**
- * Puts the cause and the advice before the general meaning of a message. With `hasPage`, it adds a link to
- * the finding's details in the editor.
+ * Puts the cause and the advice before the general meaning of a message. If the editor can show the
+ * summary page (`hasPage`), it adds a link to the finding's details there.
  */
 export function withCause(
   explanation: Explanation,

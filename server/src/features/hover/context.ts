@@ -14,7 +14,7 @@ export interface HoverContext {
   readonly isExcerpt?: boolean;
   /** The time zones of the other logs. A timestamp is also shown in these. */
   readonly zones: readonly string[];
-  /** Builds the link that correlates around a 0-based line. Present if the editor has the command. */
+  /** Builds a link that shows all logs around the time of a 0-based line. Absent without editor support. */
   readonly correlateLink?: (line: number) => string;
   /** Present if the logs were searched for the session. */
   readonly sessions?: HoverSessions;
@@ -22,12 +22,13 @@ export interface HoverContext {
   readonly frame?: number;
   /** Information from other logs about the hovered endpoint, zxid or ping. */
   readonly otherLogs?: OtherLogsInfo;
+  /** Present if the editor shows hovers in a box of limited size, which the content must fit. */
   readonly popup?: Popup | undefined;
 }
 
 /** The logs' information about the hovered session, and the links that the hover may offer. */
 export interface HoverSessions {
-  /** Undefined until the servers are known. */
+  /** The session's decoded id and history. Undefined until the logs' sessions are available. */
   readonly answer: SessionAnswer | undefined;
   /** True while the causes of its disruptions are still being found. */
   readonly isPartial?: boolean;

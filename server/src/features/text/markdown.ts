@@ -73,7 +73,7 @@ const REFERENCES_COMMAND = 'logLens.findReferencesAt';
 /** The client command that copies a text. Its argument is `{text}`. */
 const COPY_COMMAND = 'logLens.copyText';
 
-/** Builds a VS Code command link that correlates around a 0-based line. */
+/** Builds a VS Code command link that shows all logs around the time of a 0-based line. */
 export const correlateLink = (uri: string, line: number): string =>
   commandLink(CORRELATE_COMMAND, { uri, line });
 

@@ -80,7 +80,7 @@ function fieldNames(header: readonly string[], allRows: readonly string[][]): st
   // The last row may be cut off.
   if (rows.length === 0 || rows.length < MIN_MATCHING_SHARE * (allRows.length - 1)) return undefined;
   const columns = header.map((_, column) => rows.map((row) => row[column]?.trim() ?? ''));
-  // `TimeGenerated [UTC]`, `Pod Name`
+  // Removes bracketed suffixes and spaces from names such as `TimeGenerated [UTC]` and `Pod Name`.
   const names = header.map((name) => name.replace(/ ?[[(].*|\s/g, ''));
   const logLineCounts = columns.map((cells) => cells.filter(isLogLine).length);
   const maxCount = Math.max(...logLineCounts);
@@ -88,7 +88,7 @@ function fieldNames(header: readonly string[], allRows: readonly string[][]): st
     (name, at) => hasName(name, 'message') && logLineCounts[at] === maxCount,
   );
   const messageColumn = namedColumn < 0 && maxCount > 0 ? logLineCounts.indexOf(maxCount) : namedColumn;
-  // An unquoted comma splits the date of each line.
+  // Extra cells suggest a plain log that was split at a comma, such as the one in `10:32:31,666`.
   const exactRows = rows.filter((row) => isBlank(row.slice(header.length)));
   if (messageColumn < 0 || (maxCount === 0 && exactRows.length < MIN_MATCHING_SHARE * rows.length))
     return undefined;
@@ -152,7 +152,7 @@ export class CsvMessages {
 
   /**
    * Adds the next whole lines below the header. Returns false if they end inside a cell. In that case it adds
-   * nothing, except the complete rows of the last chunk.
+   * nothing, unless this is the last chunk (`isLast`), whose complete rows are still added.
    */
   add(text: string, isLast: boolean): boolean {
     const rows = dsvFormat(this.#table.delimiter).parseRows(text + (text.endsWith('\n') ? '' : '\n') + END);

@@ -5,7 +5,9 @@ import { KERNEL_BYTES } from './kernelBytes.ts';
  * are byte offsets in the kernel's memory.
  */
 export interface KernelExports {
+  /** Sets the buffer in which a scan collects the positions of bytes to examine later. */
   setMarksBuffer(at: number): void;
+  /** Sets the fixed layout of header lines. See `HeaderShape` in log/format.ts. */
   shape(
     bracket: number,
     bracketBytes: number,
@@ -77,7 +79,7 @@ export interface KernelExports {
 
 let compiled: WebAssembly.Module | undefined;
 
-/** Compiles the kernel once for all threads. Otherwise each would start with slow baseline code. */
+/** Compiles the kernel once for all threads. Otherwise each would start with V8's slow, unoptimised code. */
 export const kernelCode = (): WebAssembly.Module =>
   (compiled ??= new WebAssembly.Module(Buffer.from(KERNEL_BYTES, 'base64')));
 

@@ -10,8 +10,8 @@ export interface WordContext {
 /** A rule that finds and explains a word whose meaning does not depend on the message, such as an address. */
 export interface WordRule {
   /**
-   * Needs the flags `d` and `g`, and must run in linear time. Each group becomes a token, unless it overlaps
-   * an id.
+   * Needs the flags `d` and `g`, and must run in linear time. The text of each capture group gets the
+   * explanation, unless it overlaps a token found earlier, such as a session id.
    */
   readonly pattern: RegExp;
   readonly explain: (match: RegExpExecArray, context: WordContext) => Explanation | undefined;
