@@ -30,6 +30,7 @@ export function checkSessions(mentions, joins, truth) {
     }
   }
   checkLifecycles(mentions);
+  checkUniqueIds(mentions, truth.sessions);
   const serversBySession = new Map();
   for (const { text, host } of mentions) {
     serversBySession.set(text, (serversBySession.get(text) ?? new Set()).add(host.myid));
@@ -54,11 +55,14 @@ function checkLifecycles(mentions) {
     const afterwards = record && /^(Revalidating client|Invalid session|Unable to read)/.test(record.message);
     assert.ok(!end || instant <= end.instant || afterwards, `${text} is active after it closed`);
   }
-  const counters = new Map();
-  for (const { prefix, counter, text } of mentions) {
-    const previous = counters.get(`${prefix} ${counter}`);
-    assert.ok(previous === undefined || previous === text);
-    counters.set(`${prefix} ${counter}`, text);
+}
+
+/** Checks that no two sessions share an id, and that each id in the logs belongs to one of them. */
+function checkUniqueIds(mentions, sessions) {
+  const ids = new Set(sessions.map(({ id }) => id));
+  assert.equal(ids.size, sessions.length, 'no id is given to two sessions');
+  for (const { text } of mentions) {
+    assert.ok(ids.has(text), `${text} is a session of the ground truth`);
   }
 }
 

@@ -195,5 +195,6 @@ describe('an endpoint (address and port) in a log', () => {
     const text = await (await editor(files)).hover('node9/zookeeper.log', 5, '10.255.0.143:2888');
     assert.match(text, /Connections \| 2 recorded from/);
     assert.match(text, /From 10\.255\.0\.143:2888 \| to 10\.255\.0\.141:42652: 2 segments/);
+    assert.doesNotMatch(text, /10\.255\.0\.97/, 'the connection without retransmissions is omitted');
   });
 });

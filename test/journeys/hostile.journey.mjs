@@ -11,7 +11,14 @@ export const name = 'Shows links, HTML, icons and commands in logs as plain text
 
 export default async (open) => {
   const runFolder = createRunFolder();
-  const folder = copySamples(runFolder);
+  try {
+    await showsPlainText(open, copySamples(runFolder));
+  } finally {
+    removeRunFolder(runFolder);
+  }
+};
+
+async function showsPlainText(open, folder) {
   addHostileText(folder);
   const timeout = event('first.readTimedOut');
   const workbench = await open({ folder, openFile: inIncident(timeout.file), line: timeout.line });
@@ -66,8 +73,7 @@ export default async (open) => {
   await page.keyboard.press('n');
   assert.deepEqual(await timeline.locator('body').evaluate(injectedElements), [], 'timeline');
   assert.deepEqual(requests, [], 'no request goes to another host');
-  removeRunFolder(runFolder);
-};
+}
 
 /** Appends hostile text to each warning and error in the sample's server logs. */
 function addHostileText(folder) {

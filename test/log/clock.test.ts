@@ -74,12 +74,21 @@ describe('a clock for local times', () => {
       }
       assert.ok(folded < 5, `${folded} of 2000 instants are in a fold`);
     });
+  }
 
-    it(`agrees with the formatted offset around every transition of ${name}`, () => {
+  for (const [name, firstYear, transitions] of [
+    ['Asia/Shanghai', 1990, 4],
+    ['America/New_York', 2022, 6],
+    ['Australia/Lord_Howe', 2022, 6],
+    ['Asia/Kathmandu', 1985, 1],
+  ] as const) {
+    it(`agrees with the formatted offset around every transition of ${name} in three years`, () => {
       const clock = localClock(zone(name));
-      for (let day = Date.UTC(2022, 0); day < Date.UTC(2025, 0); day += DAY) {
+      let daysChecked = 0;
+      for (let day = Date.UTC(firstYear, 0); day < Date.UTC(firstYear + 3, 0); day += DAY) {
         const offsets = [day - DAY, day + DAY].map((moment) => offsetMinutes(name, moment));
         if (offsets[0] === offsets[1]) continue;
+        daysChecked++;
         for (let moment = day - DAY; moment < day + DAY; moment += 5 * 60_000) {
           const iso = formatIso(instant(moment), name);
           const back = clock.toInstant(stampAt(iso.slice(0, 23)));
@@ -88,6 +97,7 @@ describe('a clock for local times', () => {
           assert.ok(back <= moment, `${iso} is read as the later ${first}`);
         }
       }
+      assert.equal(daysChecked, 2 * transitions, 'each transition is within a day of two midnights');
     });
   }
 

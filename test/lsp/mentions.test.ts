@@ -141,20 +141,30 @@ it('finds a session inside the Base64 payloads of learner pings', async () => {
 });
 
 it('all references to a zxid are found, and ordinary text has none', async () => {
-  const { client, folder } = await openLogs({
-    'node7/zookeeper.log': lines([
-      'Snapshotting: 0x11100000003 to /data/snapshot.11100000003',
-      'zxid: 0x111000000031',
-    ]),
-  });
+  const log = lines([
+    'Snapshotting: 0x11100000003 to /data/snapshot.11100000003',
+    'zxid: 0x111000000031',
+    'Getting a diff from the leader 0x11100000003',
+  ]);
+  const { client, folder } = await openLogs({ 'node7/zookeeper.log': log });
   const uri = folder.uri('node7/zookeeper.log');
   const find = (text: string): Promise<Location[]> =>
     client.connection.sendRequest('textDocument/references', {
       textDocument: { uri },
-      position: { line: 0, character: lines(['Snapshotting: 0x11100000003 to /data/']).indexOf(text) + 1 },
+      position: { line: 0, character: log.indexOf(text) + 1 },
       context: { includeDeclaration: true },
     });
   const found = await find('0x111');
-  assert.ok(found.length >= 1 && found.every(({ range }) => range.start.line === 0));
+  assert.deepEqual(
+    found.map(({ range: { start, end } }) => [
+      start.line,
+      log.split('\n')[start.line]?.slice(start.character, end.character),
+    ]),
+    [
+      [0, '0x11100000003'],
+      [0, '11100000003'],
+      [2, '0x11100000003'],
+    ],
+  );
   assert.deepEqual(await find('Snapshotting'), []);
 });

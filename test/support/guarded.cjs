@@ -46,19 +46,26 @@ forbid(tls, ['connect', 'createServer']);
 forbid(programs, ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spawn', 'spawnSync']);
 forbid(globalThis, ['fetch', 'WebSocket', 'EventSource']);
 
-/** The `fs` functions that always write. Their first argument is reported, which for a copy is the source. */
+/** The `fs` functions that always write. */
 const CHANGING =
   /^(?:appendFile|chmod|chown|copyFile|cp|createWriteStream|lchmod|lchown|link|lutimes|mkdir|mkdtemp|rename|rm|rmdir|symlink|truncate|unlink|utimes|writeFile)(?:Sync)?$/;
+
+/** Returns the paths that a call changes. A rename changes both, and a hard link shares its source's data. */
+function changedPaths(name, [first, second]) {
+  if (/^(?:copyFile|cp|symlink)(?:Sync)?$/.test(name)) return [second];
+  return /^(?:link|rename)(?:Sync)?$/.test(name) ? [first, second] : [first];
+}
+
 for (const module of [fs, fs.promises])
   for (const name of Object.keys(module)) {
     const original = module[name];
     const isOpen = /^open(?:Sync)?$/.test(name);
     if (!isOpen && !CHANGING.test(name)) continue;
-    module[name] = (path, ...rest) => {
-      const [flags] = rest;
+    module[name] = (...args) => {
+      const [, flags] = args;
       const onlyReads = isOpen && (typeof flags !== 'string' ? !(flags & 3) : flags === 'r');
-      if (!onlyReads) report(`wrote: ${path}`);
-      return original.call(module, path, ...rest);
+      if (!onlyReads) for (const path of changedPaths(name, args)) report(`wrote: ${path}`);
+      return original.apply(module, args);
     };
   }
 

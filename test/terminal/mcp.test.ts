@@ -1,13 +1,14 @@
 import { ProgressNotificationSchema } from '@modelcontextprotocol/sdk/types.js';
 import assert from 'node:assert/strict';
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { tools } from '../../server/src/features/assistants/tools.ts';
 import { Assistant } from '../support/assistant.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
+import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { runCli } from '../support/terminal.ts';
+import { runCli, shell } from '../support/terminal.ts';
 
 describe('log-lens mcp on the sample incident', () => {
   let assistant: Assistant;
@@ -108,7 +109,7 @@ describe('log-lens mcp on the sample incident', () => {
     await assert.rejects(assistant.call('delete'), /-32602: Unknown tool\. Available tools: incidents, corr/);
   });
 
-  it('reports progress on request, and stops when it is cancelled', async () => {
+  it('reports progress on request, and still answers after a cancellation', async () => {
     const notifications: unknown[] = [];
     // The client's own `onprogress` misses notifications that arrive together with the answer.
     assistant.client.setNotificationHandler(
@@ -210,6 +211,34 @@ it('log-lens mcp answers invalid lines with an error, and continues', async () =
       [6, -32600],
     ],
   );
+});
+
+it('log-lens mcp stops reading for a cancelled call, and does not answer it', async () => {
+  // This log is large enough to have its index cached, which shows whether it was read to the end.
+  const logs = new LogFolder({
+    'zookeeper.log': zookeeperLine('10:32:31,666', 'Expiring session 0x2001776d0d90000').repeat(50_000),
+  });
+  const callAndCancel = async (requestId: number): Promise<object> => {
+    const cache = new LogFolder();
+    // In one batch, the cancellation always arrives before the call has finished.
+    const input = JSON.stringify([
+      { id: 1, method: 'tools/call', params: { name: 'incidents' } },
+      { method: 'notifications/cancelled', params: { requestId } },
+      { id: 2, method: 'ping' },
+    ]);
+    const { out } = await shell(`export LOG_LENS_CACHE="${cache.path}"; log_lens mcp`, {
+      cwd: logs.path,
+      input,
+    });
+    return {
+      answered: (JSON.parse(out) as { id: number }[]).map(({ id }) => id),
+      isCached: readdirSync(cache.path, { recursive: true, withFileTypes: true }).some((entry) =>
+        entry.isFile(),
+      ),
+    };
+  };
+  assert.deepEqual(await callAndCancel(1), { answered: [2], isCached: false });
+  assert.deepEqual(await callAndCancel(99), { answered: [1, 2], isCached: true });
 });
 
 it('log-lens mcp answers a batch, also as the last line of its input', async () => {

@@ -154,10 +154,12 @@ describe('tar', () => {
         problem: 'part of the archive is corrupt, so files may be missing',
       });
     }
-    const header = gnuHeader('a', 0, '0');
-    const damages = Array.from({ length: 3000 }, () => Buffer.concat([header, Buffer.alloc(512, 'x')]));
+    const damages = Array.from({ length: 3000 }, (_, index) =>
+      Buffer.concat([gnuHeader(`file${index}`, 0, '0'), Buffer.alloc(512, 'x')]),
+    );
     const found = await entriesOf(Buffer.concat(damages));
     assert.equal(found.problem, 'part of the archive is corrupt, so files may be missing');
+    assert.equal(Object.keys(found.files).length, 50, 'reading stops at the 50th damaged header');
   });
 
   it('restores the zeros of sparse files, in each GNU tar format', async () => {

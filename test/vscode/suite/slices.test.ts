@@ -12,11 +12,15 @@ const START = Date.UTC(2023, 9, 25, 13, 0);
 
 /** The indexes of the lines that end in "marked", for the search test. */
 const MARKED = [321_000, 500_000];
+/** The index of the only line that the outline lists. */
+const LANDMARK = 400_010;
 
 const stamp = (index: number): string =>
   new Date(START + index * 10).toISOString().slice(0, 23).replace('.', ',');
 const line = (index: number): string =>
-  `${stamp(index)} [myid:] - INFO  [SyncThread:5:FileTxnLog@${index % 900}] - Creating new log file: log.${(index + 0x11100000).toString(16)}${MARKED.includes(index) ? ' marked' : ''}`;
+  index === LANDMARK
+    ? `${stamp(index)} [myid:] - WARN  [main:Follower@96] - Exception when following the leader`
+    : `${stamp(index)} [myid:] - INFO  [SyncThread:5:FileTxnLog@${index % 900}] - Creating new log file: log.${(index + 0x11100000).toString(16)}${MARKED.includes(index) ? ' marked' : ''}`;
 
 const slice = (): vscode.TextEditor => {
   const editor = vscode.window.activeTextEditor;
@@ -103,11 +107,14 @@ describe('Slices of a log above 50 MB', function () {
       .flatMap(({ contents }) => contents.map((content) => (content as vscode.MarkdownString).value))
       .join('\n');
     assert.match(text, /2023-10-25 14:06:40\.000/);
-    const symbols = await vscode.commands.executeCommand(
+    const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[] | undefined>(
       'vscode.executeDocumentSymbolProvider',
       document.uri,
     );
-    assert.ok(symbols === undefined || Array.isArray(symbols));
+    assert.deepEqual(
+      symbols?.map(({ range }) => document.lineAt(range.start.line).text),
+      [line(LANDMARK)],
+    );
     const answer = await vscode.commands.executeCommand<Correlation>('logLens.correlate', {
       uri: document.uri.toString(),
       line: at.line,
@@ -252,6 +259,21 @@ describe('Slices of a log above 50 MB', function () {
     assert.equal(editor.document.uri.fsPath, fresh.fsPath);
     const index = Math.floor((pivot.instant - (START - 8 * 3_600_000)) / 10);
     assert.equal(editor.document.lineAt(editor.selection.active.line).text, line(index));
+  });
+
+  it("lead back to the cursor's line in the original file", async () => {
+    // This needs a smaller log, because extensions cannot see the cursor in a file above 50 MB.
+    const lines = Array.from({ length: 30_000 }, (_, index) => line(RECORDS + index));
+    const smaller = writeLog('incident/zk-5-sliced/smaller.log', `${lines.join('\n')}\n`);
+    await run('openAroundThisTime', { uri: smaller, lineNumber: 25_001 });
+    assert.notEqual(slice().document.lineAt(0).text, lines[0], 'the slice has its own line numbers');
+    await run('showInWholeLog');
+    await until('the same line in the original file', () => {
+      const editor = vscode.window.activeTextEditor;
+      return (
+        editor?.document.uri.toString() === smaller.toString() && editor.selection.active.line === 25_000
+      );
+    });
   });
 
   it('show the right text whatever bytes the log has and whatever files.encoding is', async () => {
