@@ -106,17 +106,24 @@ describe('the axis', () => {
     const ticks = times.ticks({ from: end - 7_200_000, to: end - 3_600_000 }, 660);
     assert.deepEqual(ticks.map(({ label }) => label).slice(0, 3), ['01:00', '01:15', '01:30']);
     const across = times.ticks({ from: end - 7_200_000, to: end + 5_400_000 }, 660);
-    // The repeated hour is labelled only the second time.
     assert.deepEqual(
       across.map(({ label, at }) => [label, (at - end) / 60_000]),
       [
         ['01:00', -120],
         ['01:30', -90],
+        ['02:00', -60],
+        ['02:30', -30],
         ['02:00', 0],
         ['02:30', 30],
         ['03:00', 60],
         ['03:30', 90],
       ],
     );
+    const minutesFromEnd = (from: number, to: number): number[] =>
+      times
+        .ticks({ from: end + from * 60_000, to: end + to * 60_000 }, 440)
+        .map(({ at }) => (at - end) / 60_000);
+    assert.deepEqual(minutesFromEnd(-50, -10), [-45, -30, -15]);
+    assert.deepEqual(minutesFromEnd(-20, 20), [-15, 0, 15]);
   });
 });

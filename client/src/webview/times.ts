@@ -1,4 +1,4 @@
-import { scaleUtc } from 'd3-scale';
+import { type ScaleTime, scaleUtc } from 'd3-scale';
 import { utcFormat } from 'd3-time-format';
 import { offsetText, type DisplayTimeZone } from '#protocol';
 import { lengthOf, type TimeSpan } from './span.ts';
@@ -43,8 +43,9 @@ export class TimeFormatter {
 
   /** Returns round times in a span, for an axis of this width in pixels. */
   ticks(span: TimeSpan, width: number): Tick[] {
-    const [from, to] = [this.#local(span.from), this.#local(span.to)];
-    const scale = scaleUtc().domain([from, to]);
+    const scaleAt = (minutes: number): ScaleTime<number, number> =>
+      scaleUtc().domain([span.from + minutes * MINUTE, span.to + minutes * MINUTE]);
+    const scale = scaleAt(this.#minutes(span.from));
     const targetCount = Math.max(2, width / 110);
     // There is no tick step between one and five, so the nearer step may leave no room for the labels.
     const isCrowded = scale.ticks(targetCount).length * MIN_TICK_PIXELS > width;
@@ -61,25 +62,26 @@ export class TimeFormatter {
           : step < DAY
             ? formats.minutes
             : formats.day;
-    return ticks.flatMap((tick) => {
-      const at = this.#instantOf(Number(tick));
-      // Skip the hour that daylight saving time leaves out.
-      if (Number(this.#local(at)) !== Number(tick)) return [];
-      // Label midnight with the date.
-      const isMidnight = step >= MINUTE && Number(tick) % DAY === 0;
-      return [{ at, label: isMidnight ? formats.day(tick) : format(tick) }];
-    });
+    // Daylight saving time may change within the span, so each offset has its own ticks.
+    const offsets = new Set([this.#minutes(span.from), ...this.#zone.offsets.map(({ minutes }) => minutes)]);
+    return [...offsets]
+      .flatMap((minutes) =>
+        scaleAt(minutes)
+          .ticks(count)
+          .map((tick) => Number(tick) - minutes * MINUTE)
+          .filter((at) => this.#minutes(at) === minutes),
+      )
+      .sort((a, b) => a - b)
+      .map((at) => {
+        const local = this.#local(at);
+        // Label midnight with the date.
+        const isMidnight = step >= MINUTE && Number(local) % DAY === 0;
+        return { at, label: isMidnight ? formats.day(local) : format(local) };
+      });
   }
 
   /** Returns the wall-clock time as a UTC date. */
   #local = (instant: number): Date => new Date(instant + this.#minutes(instant) * MINUTE);
-
-  /** Converts a wall-clock time to an instant. For a repeated hour, returns the later one. */
-  #instantOf(local: number): number {
-    const { offsets } = this.#zone;
-    const period = offsets.findLast(({ from, minutes }) => from + minutes * MINUTE <= local) ?? offsets[0];
-    return local - (period?.minutes ?? 0) * MINUTE;
-  }
 
   #minutes(instant: number): number {
     const { offsets } = this.#zone;
