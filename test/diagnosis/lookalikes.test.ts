@@ -184,12 +184,11 @@ describe('a wrong address in a server.N line', () => {
       ...listening(3, '/172.17.0.2:3888'),
     };
     const { incidents } = await diagnose(files);
-    assert.ok(
-      !incidents.some(
-        ({ cause }) => cause.id === 'config-mismatch/peer-address' && cause.certainty === 'likely',
-      ),
+    // A timeout could also come from a firewall, so neither cause is likely.
+    assert.deepEqual(
+      incidents.map(({ cause }) => cause.certainty),
+      ['possible'],
     );
-    // With timeouts, a firewall is the more certain finding and hides this one. With refusals, it is not.
     await checkDiagnosis(
       'config-mismatch/peer-address',
       {

@@ -39,7 +39,11 @@ export const electionBlocked: Rule = {
     const { port } = last.address;
     const peers = peersOf(outgoing);
     const werePeersRunning = outgoing.length === 0 || peers.every((peer) => isRunning(peer, last.at));
-    const isLikely = werePeersRunning && elapsedMs(dials) >= server.timeoutMs;
+    const listener = await listenerOf(last.peer, last.at);
+    // A peer that listens on another address is behind NAT, or the address that was dialed is wrong.
+    const mayBeWrongAddress =
+      listener?.address.ip !== undefined && ![WILDCARD, last.address.ip].includes(listener.address.ip);
+    const isLikely = werePeersRunning && !mayBeWrongAddress && elapsedMs(dials) >= server.timeoutMs;
     const reason = isLikely ? t('probably because of a firewall') : t('possibly because of a firewall');
     return {
       certainty: isLikely ? 'likely' : 'possible',
@@ -52,7 +56,7 @@ export const electionBlocked: Rule = {
       verbPhraseForAll: () => t('could not reach their peers on the election port {0}, {1}', port, reason),
       detail: werePeersRunning ? t('Both ends were running.') : t('The hosts may also have been down.'),
       fix: openPortsFix(last.server, last.address),
-      evidence: [dialEvidence(dials), listenerEvidence(await listenerOf(last.peer, last.at))],
+      evidence: [dialEvidence(dials), listenerEvidence(listener)],
     };
   },
   async problems(cluster) {
