@@ -69,8 +69,19 @@ export const configurationFaults = [
       await restartWith(lab, removeMembers, 'standalone mode');
       await waitUntil('zk1 serves', () => lab.ensemble.server(1).mode());
     },
-    // Nothing that was written to the standalone server has to be kept.
-    handlers: [{ sentence: /^Read out what you need first\.$/, act: nothingToDo }],
+    handlers: [
+      // The advice starts with this if the quiet logs of the others end before server 1 starts.
+      {
+        sentence: /^Check whether the other servers still run and list server 1\.$/,
+        async act({ lab }) {
+          const [, ...others] = await lab.ensemble.modes();
+          if (!others.includes('leader')) throw new Error('The other servers have no leader');
+        },
+      },
+      { sentence: /^If they do not, nothing is wrong\.$/, act: nothingToDo },
+      // Nothing that was written to the standalone server has to be kept.
+      { sentence: /^Read out what you need first\.$/, act: nothingToDo },
+    ],
   },
   {
     name: 'all-standalone',
