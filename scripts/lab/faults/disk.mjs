@@ -100,15 +100,6 @@ export const diskFaults = [
   fullDisk,
   {
     ...fullDisk,
-    name: 'full-disk-empty-log',
-    title: 'The same, with an empty transaction log left behind',
-    async provoke(lab) {
-      await fullDisk.provoke(lab);
-      await lab.ensemble.server(1).runOrThrow(`touch ${DATA}/version-2/log.1ffffff00`);
-    },
-  },
-  {
-    ...fullDisk,
     name: 'full-disk-standalone',
     title: 'The same on a standalone server, which leaves an empty transaction log',
     servers: 1,
