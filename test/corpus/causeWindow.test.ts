@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { correlateAt, createWorkspace } from '../support/workspace.ts';
 import { dataPath } from './dataFolder.ts';
 
@@ -14,7 +14,7 @@ describe('the read timeouts of five real servers', () => {
     const freezes = truth
       .map((line) => JSON.parse(line) as { kind: string; t: number; t_end: number })
       .filter(({ kind }) => /^sigstop_(?:leader|follower)$/.test(kind));
-    const folder = { uri: (name = '') => pathToFileURL(join(CORPUS, name)).href };
+    const folder = { uri: (name = '') => uriOfFile(join(CORPUS, name)) };
     const workspace = createWorkspace(folder);
     let timeoutCount = 0;
     for (const name of [2, 3, 7, 8, 9].map((id) => `node${id}/log/zookeeper.log`)) {

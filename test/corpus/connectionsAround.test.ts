@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { learner, connectionsAt, retransmissionSteps } from '../correlation/connectionsAroundHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
@@ -22,7 +22,7 @@ describe('the retransmissions that tcpmon recorded on a connection around a give
       const truth = JSON.parse(readFileSync(join(CORPUS, 'truth.json'), 'utf8')) as {
         hosts: Record<string, { retrans: { conn: string; to: number; by: number }[] }>;
       };
-      const uris = names().map((name) => pathToFileURL(join(CORPUS, name)).href);
+      const uris = names().map((name) => uriOfFile(join(CORPUS, name)));
       const answer = await connectionsAt(uris, { end: learner }, 1_698_114_751.666);
       assert.deepEqual(
         retransmissionSteps(answer),

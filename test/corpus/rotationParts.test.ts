@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { describe, it } from 'node:test';
 import { rotationsIn, complete } from '../workspace/rotationPartsHelpers.ts';
 import { dataPath } from './dataFolder.ts';
@@ -11,7 +11,7 @@ describe('the parts of a rotated log', () => {
   it('are ordered correctly although the JVM reuses the numbers of its GC logs', async () => {
     const uris = readdirSync(real)
       .filter((name) => /^serial-rot\.log/.test(name))
-      .map((name) => pathToFileURL(join(real, name)).href);
+      .map((name) => uriOfFile(join(real, name)));
     assert.deepEqual(await rotationsIn(uris, true), [
       complete(
         'serial-rot.log',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { readSessionId } from '../../server/src/cluster/ids.ts';
 import { findReferences } from '../../server/src/features/navigation/references.ts';
 import { searchTargetOf } from '../../server/src/features/navigation/searchTarget.ts';
@@ -172,7 +172,7 @@ describe('sessions of real servers', () => {
 
   it('are the same in a folder with all collected files, including an archive', async () => {
     const collected = new Workspace({ unsaved: () => undefined });
-    collected.folders = [pathToFileURL(corpus).href];
+    collected.folders = [uriOfFile(corpus)];
     collected.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'Asia/Shanghai' }] };
     const { right, wrong } = scoreOf(await (await collected.snapshot()).sessions.all());
     assert.deepEqual([right, wrong], [1317, []]);

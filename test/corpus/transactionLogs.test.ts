@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { eachRecordOfLog } from '../../server/src/files/eachRecordOfLog.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
@@ -32,7 +32,7 @@ const catalogue = new LogCatalogue();
 /** Returns all records of a plain or compressed file, or of an archive entry named as `archive!entry`. */
 async function recordsOf(run: string, name: string): Promise<LogRecord[]> {
   const [path = '', inside] = name.split('!');
-  const file = pathToFileURL(join(CORPUS, run, path)).href;
+  const file = uriOfFile(join(CORPUS, run, path));
   const uncompressedName = /([^/]+)\.(?:gz|snappy)$/.exec(path)?.[1] ?? '';
   const uri = uncompressedName === '' ? file : bundleUri({ file, inside: [inside ?? uncompressedName] });
   const log = await catalogue.find(uri);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { correlationTitle } from '../../client/src/labels.ts';
 import {
   causeLinesOf,
@@ -25,11 +25,11 @@ const RECORDED = join(import.meta.dirname, '../../samples/recorded/incident');
 /** Correlates from a 1-based line of a log in a folder. */
 async function correlateFrom(folder: string, file: string, line: number): Promise<Correlation> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [pathToFileURL(folder).href];
+  workspace.folders = [uriOfFile(folder)];
   workspace.settings = DEFAULT_SETTINGS;
   const snapshot = await workspace.snapshot();
   await snapshot.ensemble();
-  const uri = pathToFileURL(join(folder, file)).href;
+  const uri = uriOfFile(join(folder, file));
   const answer = await correlate(snapshot, { uri, line: line - 1, provisional: false, scope: 'workspace' });
   return withWhatHappened(answer, await findIncidents(snapshot));
 }

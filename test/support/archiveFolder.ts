@@ -1,4 +1,4 @@
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { gzipSync } from 'node:zlib';
 import { bundleUri } from '../../server/src/protocol/documentUris.ts';
 import { LogFolder } from './logFolder.ts';
@@ -20,7 +20,7 @@ export function zookeeperLines(from: number, count: number, message = 'Committin
 export class ArchiveFolder extends LogFolder {
   /** Returns the URI of an entry in the archive `name`. */
   entryUri(name: string, ...entryPath: string[]): string {
-    return bundleUri({ file: pathToFileURL(this.at(name)).href, inside: entryPath });
+    return bundleUri({ file: uriOfFile(this.at(name)), inside: entryPath });
   }
 }
 

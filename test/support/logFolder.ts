@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../../server/src/files/fileUris.ts';
 
 /** A position in the file `name` of a {@link LogLiteral}. Lines and columns are 0-based. */
 export interface Cursor {
@@ -58,7 +58,7 @@ export class LogFolder {
   }
 
   uri(name = ''): string {
-    return pathToFileURL(name === '' ? this.path : this.at(name)).href;
+    return uriOfFile(name === '' ? this.path : this.at(name));
   }
 
   /** Writes a file, creating its folders, and returns its URI. */

@@ -85,14 +85,17 @@ export class LogCatalogue {
 
   /**
    * Opens these URIs in order, and separates the logs from other files. The logs inside JSON or CSV exports
-   * come last. `known` is a log that the caller has just opened, so it is not examined again.
+   * come last. `known` are files that the caller has just opened, so they are not examined again.
    */
   async findAll(
     uris: readonly string[],
-    { known, bundles }: { readonly known?: LogFile | undefined; readonly bundles?: Bundles | undefined } = {},
+    {
+      known = [],
+      bundles,
+    }: { readonly known?: readonly (LogFile | Unusable)[]; readonly bundles?: Bundles | undefined } = {},
   ): Promise<{ logs: LogFile[]; unusable: Unusable[] }> {
     const find = (uri: string): Promise<LogFile | Unusable> =>
-      known?.uri === uri ? Promise.resolve(known) : this.find(uri, bundles);
+      Promise.resolve(known.find((file) => file.uri === uri) ?? this.find(uri, bundles));
     const requestedFiles = await mapConcurrently(uris, CONCURRENCY, find);
     const requested = new Set(uris);
     const inExports = requestedFiles

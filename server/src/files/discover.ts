@@ -166,15 +166,18 @@ async function linksOutside(folder: string, links: readonly string[]): Promise<U
 }
 
 /**
- * Finds the files near a file that may be logs of the same server, including itself. Searches its folder, and
- * continues upwards while folders have generic names such as `log` or `zookeeper`.
+ * Finds the files near these that may be logs of the same servers, including themselves. Searches their
+ * folders, and continues upwards while folders have generic names such as `log` or `zookeeper`.
  */
-export async function discoverNearby(path: string, listings = new Listings()): Promise<Discovery> {
-  const found: FolderListing[] = [];
-  for (let folder = dirname(path); ; folder = dirname(folder)) {
-    found.push(await listings.get(folder));
-    if (!isGeneric(folder) || dirname(folder) === folder) return mergeListings(found);
-  }
+export async function discoverNearby(
+  paths: readonly string[],
+  listings = new Listings(),
+): Promise<Discovery> {
+  const folders = new Set(paths.map((path) => dirname(path)));
+  for (const folder of folders) if (isGeneric(folder)) folders.add(dirname(folder));
+  return mergeListings(
+    await mapConcurrently([...folders].sort(), CONCURRENT_FOLDERS, (folder) => listings.get(folder)),
+  );
 }
 
 function mergeListings(listings: readonly FolderListing[]): Discovery {

@@ -9,7 +9,7 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node';
 import { semanticTokenCapabilities } from '../features/document/semanticTokens.ts';
-import { uriOfFile } from '../files/fileUris.ts';
+import { canonicalUri, uriOfFile } from '../files/fileUris.ts';
 import { LogReader } from '../files/logReader.ts';
 import { useLanguage } from '../language.ts';
 import {
@@ -23,12 +23,16 @@ import {
 import { parseSettings } from '../workspace/settings.ts';
 import { Workspace } from '../workspace/workspace.ts';
 import { Documents } from './documents.ts';
+import { synchronise } from './incomingUris.ts';
 
 /** The delay before the logs are opened, so that the editor's first requests are answered first. */
 const OPEN_LOGS_AFTER_MS = 250;
 
 /** The editor's open documents and settings, as plain data. */
-export type EditorState = Pick<Workspace, 'folders' | 'openUris' | 'openBundles' | 'settings'>;
+export type EditorState = Pick<
+  Workspace,
+  'folders' | 'openUris' | 'previewUris' | 'openBundles' | 'settings'
+>;
 
 /** The connected editor: its capabilities and what it has open. */
 export class Editor {
@@ -75,7 +79,8 @@ export class Editor {
     });
     connection.onInitialized(() => this.#initialized());
     connection.onDidChangeConfiguration(({ settings }) => this.#reconfigure(settings));
-    connection.onNotification(notifications.openTabs, ({ uris }: OpenTabs) => {
+    connection.onNotification(notifications.openTabs, ({ uris, previews = [] }: OpenTabs) => {
+      this.workspace.previewUris = previews.map(fileOfTab);
       this.#reportedTabs = uris;
       this.#updateOpenUris();
     });
@@ -90,20 +95,21 @@ export class Editor {
         this.workspace.catalogue.forget(document.uri);
       this.#updateOpenUris();
     });
-    this.documents.all.listen(connection);
+    synchronise(this.documents.all, connection);
   }
 
   /** Returns the current state. */
   current(): EditorState {
-    const { folders, openUris, openBundles, settings } = this.workspace;
-    return { folders, openUris, openBundles, settings };
+    const { folders, openUris, previewUris, openBundles, settings } = this.workspace;
+    return { folders, openUris, previewUris, openBundles, settings };
   }
 
   /** Takes over the editor's state from another thread. */
-  adopt({ folders, openUris, openBundles, settings }: EditorState): void {
+  adopt({ folders, openUris, previewUris, openBundles, settings }: EditorState): void {
     const { workspace } = this;
     workspace.folders = folders;
     workspace.openUris = this.#reportedTabs = openUris;
+    workspace.previewUris = previewUris;
     workspace.openBundles = openBundles;
     // Cached results are kept only while the settings are the same object.
     if (JSON.stringify(settings) !== JSON.stringify(workspace.settings)) workspace.settings = settings;
@@ -187,7 +193,7 @@ export class Editor {
 
   #watchFolders(): void {
     this.#connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
-      const removedUris = new Set(removed.map(({ uri }) => uri));
+      const removedUris = new Set(removed.map(({ uri }) => canonicalUri(uri)));
       this.workspace.folders = [
         ...this.workspace.folders.filter((uri) => !removedUris.has(uri)),
         ...fileUris(added.map(({ uri }) => uri)),
@@ -200,11 +206,14 @@ export class Editor {
    * client reports, because an editor keeps documents in memory long after their tabs are closed.
    */
   #updateOpenUris(): void {
-    this.workspace.openUris = (this.#reportedTabs ?? this.documents.all.keys()).map(sourceUriOf);
+    this.workspace.openUris = (this.#reportedTabs ?? this.documents.all.keys()).map(fileOfTab);
   }
 }
 
-const fileUris = (uris: readonly string[]): string[] => uris.filter((uri) => uri.startsWith('file:'));
+const fileOfTab = (uri: string): string => canonicalUri(sourceUriOf(uri));
+
+const fileUris = (uris: readonly string[]): string[] =>
+  uris.filter((uri) => uri.startsWith('file:')).map(canonicalUri);
 
 function foldersOf(params: InitializeParams): string[] {
   // eslint-disable-next-line @typescript-eslint/no-deprecated -- editors without workspace folders send only these

@@ -14,6 +14,7 @@ import { Background } from './background.ts';
 import type { Context, Handler } from './context.ts';
 import { Editor } from './editor.ts';
 import { FollowUp } from './followUp.ts';
+import { withCanonicalUris } from './incomingUris.ts';
 import { commandRequests, type Request, requests } from './requests.ts';
 
 /** A request as the editor sent it. */
@@ -74,14 +75,14 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
   for (const [method, request] of Object.entries(requests))
     connection.onRequest(method, (first: unknown, second?: CancellationToken) => {
       // A request without parameters has only its token.
-      const [params, token] = second ? [first, second] : [{}, first as CancellationToken];
+      const [params, token] = second ? [withCanonicalUris(first), second] : [{}, first as CancellationToken];
       return answer(context, method, withDelegation(request, { method, params }, token), params, token);
     });
   connection.onExecuteCommand((params, token) => {
     const { command } = params;
-    const argument: unknown = params.arguments?.[0] ?? {};
+    const argument = withCanonicalUris<unknown>(params.arguments?.[0] ?? {});
     const request = commandRequests[command];
-    const raw = { method: ExecuteCommandRequest.method, params };
+    const raw = { method: ExecuteCommandRequest.method, params: { ...params, arguments: [argument] } };
     return request
       ? answer(context, command, withDelegation(request, raw, token), argument, token)
       : new ResponseError(LSPErrorCodes.RequestFailed, `There is no command ${command}`);

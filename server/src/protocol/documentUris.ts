@@ -106,6 +106,12 @@ function countTrailingBangs(name: string): number {
   return name.length - start;
 }
 
+/** Encodes the path of a URI as VS Code's `Uri.toString()` does, which has drive letters in lower case. */
+export const canonicalUriPath = (path: string): string =>
+  path
+    .replace(/^\/[a-z](?=:|%3A)/i, (drive) => drive.toLowerCase())
+    .replace(/[^/]+/g, (segment) => encodeSegment(tryDecode(segment)));
+
 function tryDecode(text: string): string {
   try {
     return decodeURIComponent(text);

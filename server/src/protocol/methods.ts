@@ -115,6 +115,8 @@ export interface MembersParams {
 
 export interface OpenTabs {
   uris: string[];
+  /** The files in preview tabs. They are analysed too, but the scope `open` leaves them out. */
+  previews?: string[];
 }
 
 /**

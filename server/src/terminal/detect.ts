@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { uriOfFile } from '../files/fileUris.ts';
 import { isLog, type LogFile, readingProblem, recogniseFile } from '../files/logFile.ts';
 import { openLogFile } from '../files/openLogFile.ts';
 import {
@@ -54,7 +54,7 @@ async function detectPath(path: string, settings: Settings): Promise<Detection[]
 /** Adds a note if the file is used only as evidence for incidents, as dmesg output is. */
 async function withPurposeNote(detection: Detection): Promise<Detection> {
   const { file, dialect, notes = [] } = detection;
-  const log = dialect === null || isStream(file) ? undefined : await openLogFile(pathToFileURL(file).href);
+  const log = dialect === null || isStream(file) ? undefined : await openLogFile(uriOfFile(file));
   return log && !isLog(log) && log.attachment ? { ...detection, notes: [...notes, log.reason] } : detection;
 }
 
@@ -111,7 +111,7 @@ const clockOfOtherProgram = async (snapshot: Snapshot, log: LogFile): Promise<Cl
  * returns undefined.
  */
 async function detectNonText(file: string): Promise<Detection | undefined> {
-  const log = await openLogFile(pathToFileURL(file).href);
+  const log = await openLogFile(uriOfFile(file));
   if (!isLog(log))
     return log.isKnown || (log.attachment && !log.genericLog) ? { ...nonLogDetection(log), file } : undefined;
   const { format, confidence, reason, dialect } = log.recognition;

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { canonicalUri, localPath } from '../files/fileUris.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
 import type { RecordLocation } from '../protocol/recordLocation.ts';
 import { visibleText } from '../protocol/visibleText.ts';
@@ -25,7 +26,16 @@ export function displayPath(uri: string): string {
   const bundlePath = parseBundleUri(uri);
   if (bundlePath) return [displayPath(bundlePath.file), ...bundlePath.inside].join('!/');
   if (!uri.startsWith('file:')) return nameOfText(uri) ?? uri;
-  const path = fileURLToPath(uri);
+  const path = withUpperCaseDrive(fileURLToPath(uri));
   const relativePath = relative(process.cwd(), path);
   return relativePath.length < path.length ? relativePath : path;
 }
+
+const withUpperCaseDrive = (path: string): string => path.replace(/^[a-z]:/, (drive) => drive.toUpperCase());
+
+/** Spells the `file:` URIs in JSON as Node does, because many programs cannot read `file:///c%3A/`. */
+export const withStandardUris = (json: string): string =>
+  json.replace(/(?<= ")file:\/\/[\w%./~-]+(?=["#])/g, (uri) => {
+    const path = /[%~]/.test(uri) && canonicalUri(uri) === uri ? localPath(uri) : undefined;
+    return path === undefined ? uri : pathToFileURL(withUpperCaseDrive(path)).href;
+  });

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { findLogsInArchives, notOpenedText, skippedArchives } from '../files/archives/bundleDiscovery.ts';
 import type { Bundles } from '../files/archives/bundles.ts';
 import { expandPath, isArchiveName } from '../files/discover.ts';
+import { uriOfFile } from '../files/fileUris.ts';
 import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts';
 import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
@@ -19,10 +20,10 @@ export function uriOfPath(path: string): string {
       if (!existsSync(file) || !statSync(file).isFile()) continue;
       const inside = path.slice(index + 2).split('!/');
       if (inside.length > 1 && inside.at(-1) === '') inside.pop();
-      return bundleUri({ file: pathToFileURL(resolve(file)).href, inside });
+      return bundleUri({ file: uriOfFile(file), inside });
     }
   }
-  return pathToFileURL(path).href;
+  return uriOfFile(path);
 }
 
 /** Whether a path is a pipe, such as `<(zcat old.log.gz)`, which can be read only once. */

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { ask } from '../features/assistants/ask.ts';
 import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { tools } from '../features/assistants/tools.ts';
 import { isArchiveName } from '../files/discover.ts';
+import { uriOfFile } from '../files/fileUris.ts';
 import { FileNames } from '../workspace/fileNames.ts';
 import { Workspace } from '../workspace/workspace.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -48,11 +48,12 @@ export async function mcp({ paths, settings }: Arguments): Promise<number> {
  */
 function workspaceOf(paths: readonly string[]): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined }, commandReader({ isLowPriority: true }));
+  workspace.includesNeighbours = false;
   const entries = paths.map((path) => {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat) throw new UsageError(`mcp: ${path}: no such file or folder`);
     return {
-      uri: pathToFileURL(resolve(path)).href,
+      uri: uriOfFile(resolve(path)),
       isFolder: stat.isDirectory(),
       isPacked: isArchiveName(path),
     };

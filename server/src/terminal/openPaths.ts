@@ -76,7 +76,7 @@ export async function openPaths(
     notes.push(...expanded.notes);
     const [first, ...more] = withoutReplaced(files.logs);
     if (first && !first.quoted && more.length === 0 && uris[0] === named && named?.startsWith('file:'))
-      nearbyUris.push(...(await discoverNearby(resolve(path))).uris);
+      nearbyUris.push(...(await discoverNearby([resolve(path)])).uris);
     unusable.push(
       ...expanded.unusable,
       ...files.unusable.filter(

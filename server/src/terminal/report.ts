@@ -11,7 +11,7 @@ import type { Report, ReportSubject } from '../protocol/report.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { displayPath, warn } from './display.ts';
+import { displayPath, warn, withStandardUris } from './display.ts';
 import { uriOfPath } from './expandPaths.ts';
 import { toOneBasedFindings, toOneBasedIncident, toOneBasedLocation } from './incidents.ts';
 import { openForDiagnosis, warnAboutUnread, withClientLogs } from './openPaths.ts';
@@ -21,7 +21,7 @@ import { parseTimeRange } from './timeOptions.ts';
 const WRITERS: Readonly<Record<string, (report: Report) => string>> = {
   '.html': (report) => asHtml(reportPageOf(report, displayPath)),
   '.md': (report) => asMarkdown(reportPageOf(report, displayPath)),
-  '.json': (report) => `${visibleJson(withOneBasedLines(report), 2)}\n`,
+  '.json': (report) => `${withStandardUris(visibleJson(withOneBasedLines(report), 2))}\n`,
 };
 
 /** `log-lens report PATH… --output FILE`: writes an incident report to share. */

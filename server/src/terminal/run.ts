@@ -5,7 +5,7 @@ import { clocks } from './clocks.ts';
 import { coloured, wantsColour } from './colour.ts';
 import { correlate } from './correlate.ts';
 import { detect } from './detect.ts';
-import { warn } from './display.ts';
+import { warn, withStandardUris } from './display.ts';
 import { type Command, COMMANDS, help, isCommand } from './help.ts';
 import { incidents } from './incidents.ts';
 import { merge } from './merge.ts';
@@ -71,7 +71,10 @@ async function runCommand(command: Command, args: Arguments, print: Print): Prom
   if (command === 'mcp') return (await import('./mcp.ts')).mcp(args);
   const pieces: string[] = [];
   const code = await withProgress(async () =>
-    textCommands[command]?.(args, (text) => void pieces.push(text)),
+    textCommands[command]?.(
+      args,
+      (text) => void pieces.push(args.format === 'json' ? withStandardUris(text) : text),
+    ),
   );
   const hasColour = args.format === 'text' && command !== 'report' && wantsColour(process.stdout);
   await print(hasColour ? coloured(pieces.join('')) : pieces.join(''));

@@ -1,4 +1,4 @@
-import { basename, sep } from 'node:path';
+import { basename, relative } from 'node:path';
 import {
   skippedArchives,
   type LogsInArchives,
@@ -6,30 +6,30 @@ import {
   notOpenedText,
 } from '../files/archives/bundleDiscovery.ts';
 import { LogCatalogue, type OpenTexts } from '../files/catalogue.ts';
-import { discover, discoverNearby, type Discovery, Listings, MANY_FILES } from '../files/discover.ts';
-import { pathOfUri } from '../files/fileUris.ts';
-import { deniedFolder, isFromOtherProgram, type LogFile } from '../files/logFile.ts';
+import {
+  discover,
+  type Discovery,
+  isArchiveName,
+  Listings,
+  MANY_FILES,
+  mayBeLog,
+} from '../files/discover.ts';
+import { isInFolder, localPath, pathOfUri } from '../files/fileUris.ts';
+import { deniedFolder, isFromOtherProgram, type LogFile, type Unusable } from '../files/logFile.ts';
 import type { LogReader } from '../files/logReader.ts';
 import { fileOf } from '../files/partAt.ts';
-import { parseBundleUri, bundleUri } from '../protocol/documentUris.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { LatestSnapshot } from './latestSnapshot.ts';
+import { findNeighbours } from './looseFiles.ts';
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts';
 import { type ScannedFiles, type KnownServers, Snapshot, type SnapshotContext } from './snapshot.ts';
-
-const NOTHING_FOUND: Omit<Discovery, 'isTruncated'> = {
-  uris: [],
-  archives: [],
-  notes: [],
-  deniedFolders: [],
-  links: [],
-};
 
 /** How long {@link Workspace.quickSnapshot} waits for a scan of all files. */
 const MAX_WAIT_MS = 500;
 /**
- * How many snapshots are cached. One is not enough, because a request about a log outside the workspace
- * folders includes additional files.
+ * How many snapshots are cached. One is not enough, because a request about a log that is neither open nor in
+ * the workspace folders includes additional files.
  */
 const MAX_CACHED_SNAPSHOTS = 3;
 
@@ -50,13 +50,17 @@ interface PendingScan {
   readonly snapshot: Promise<Snapshot>;
 }
 
-/** The folders, tabs and settings that the editor has open, and the logs in them. */
+/** The folders, tabs and settings that the editor has open, and the logs in them. All URIs are canonical. */
 export class Workspace {
   readonly catalogue: LogCatalogue;
   /** `file:` uris of the workspace's folders. */
   folders: readonly string[] = [];
   /** URIs of all tabs, including those that are too large to be synchronised. */
   openUris: readonly string[] = [];
+  /** URIs of preview tabs. They are analysed like the others, but do not narrow a correlation's scope. */
+  previewUris: readonly string[] = [];
+  /** Whether the files next to an open log are included, if it is outside the folders. */
+  includesNeighbours = true;
   /** `file:` URIs of the archives that the user opened. */
   openBundles: readonly string[] = [];
   settings: Settings = DEFAULT_SETTINGS;
@@ -86,8 +90,8 @@ export class Workspace {
   }
 
   /**
-   * Takes a snapshot of all folders and tabs, and of `target`, the log that the request is about. If that log is
-   * outside the folders, the files next to it are included. Each file is examined once, and `target` is not
+   * Takes a snapshot of all folders and tabs, and of `target`, the log that the request is about. The files are
+   * the same for every target that is open or in a folder. Each file is examined once, and `target` is not
    * examined if it is passed as a `LogFile`. Rejects with the signal's reason.
    */
   async snapshot(target: string | LogFile = '', signal?: AbortSignal): Promise<Snapshot> {
@@ -106,29 +110,38 @@ export class Workspace {
       links,
     } = await this.#walkFolders();
     this.#checkFileLimit(walkedUris.length);
-    const file = parseBundleUri(uri)?.file ?? uri;
-    const siblings = this.#isInFolders(file)
-      ? NOTHING_FOUND
-      : await discoverNearby(canonicalKey(file), this.#listings);
+    const tabs = distinct(this.openUris, this.previewUris, [uri]);
+    const openedArchives = distinct(
+      this.openBundles,
+      tabs.flatMap((tab) => parseBundleUri(tab)?.file ?? []),
+    );
+    const looseFiles = distinct(tabs, openedArchives).filter(
+      (file) => this.includesNeighbours && !this.#isInFolders(file),
+    );
+    const { neighbours: siblings, examined } = await findNeighbours(
+      looseFiles,
+      targetLog,
+      this.catalogue,
+      this.#listings,
+    );
     signal?.throwIfAborted();
-    const openedArchives = [...this.openBundles, ...(file === uri ? [] : [file])];
-    const foundArchives = [...archives, ...siblings.archives];
+    const foundArchives = distinct(archives, siblings.archives);
     const bundles =
       openedArchives.length + foundArchives.length > 0 ? this.catalogue.bundles.forOneRequest() : undefined;
     const inside =
       bundles &&
       (await findLogsInArchives(bundles, { named: openedArchives, others: foundArchives }, { signal }));
-    const uris = distinct(walkedUris, siblings.uris, inside?.uris ?? [], this.openUris, [uri]);
+    const uris = distinct(walkedUris, siblings.uris, inside?.uris ?? [], tabs);
     this.#checkFileLimit(uris.length);
     // Load the logs in the same folder first, so that `quickSnapshot` can infer the target's time zone from
     // them.
     if (targetLog && this.#hasManyFiles)
       await this.catalogue.findAll(siblingsOf(targetLog, uris), { bundles });
-    const { logs, unusable } = await this.catalogue.findAll(uris, { known: targetLog, bundles });
+    const { logs, unusable } = await this.catalogue.findAll(uris, { known: examined, bundles });
     const snapshot = this.#snapshotOf({
       logs,
       unusable: [
-        ...unusable,
+        ...unusable.filter((file) => file.uri === uri || !(tabs.includes(file.uri) && isUnrelated(file))),
         ...(inside?.unusable ?? []),
         ...[...deniedFolders, ...siblings.deniedFolders].map(deniedFolder),
       ],
@@ -230,9 +243,9 @@ export class Workspace {
   shownPath(uri: string): string {
     const inside = parseBundleUri(uri);
     if (inside) return [this.shownPath(inside.file), ...inside.inside].join('!/');
-    const key = canonicalKey(uri);
-    const folder = this.folders.map(canonicalKey).find((root) => key.startsWith(root + sep));
-    return folder ? key.slice(folder.length + 1) : basename(key);
+    const path = localPath(uri);
+    const folder = this.folders.find((root) => isInFolder(uri, root));
+    return folder && path ? relative(pathOfUri(folder), path) : basename(path ?? uri);
   }
 
   /** Returns the cached snapshot of the same files, with its derived data, or else a new one. */
@@ -266,10 +279,7 @@ export class Workspace {
    * have no neighbouring files to search.
    */
   #isInFolders(uri: string): boolean {
-    return (
-      !uri.startsWith('file:') ||
-      this.folders.some((folder) => canonicalKey(uri).startsWith(canonicalKey(folder) + sep))
-    );
+    return !uri.startsWith('file:') || this.folders.some((folder) => isInFolder(uri, folder));
   }
 
   /**
@@ -307,25 +317,9 @@ function siblingsOf(log: LogFile, uris: readonly string[]): string[] {
   return uris.filter((uri) => uri.startsWith(folder) && uri !== target).slice(0, MAX_SIBLINGS);
 }
 
-/** Returns the path of a local `file:` URI, or undefined for any other URI. */
-function localPath(uri: string): string | undefined {
-  try {
-    return pathOfUri(uri);
-  } catch {
-    return undefined;
-  }
-}
+/** Whether a file is of no use to the analysis, like source code. Opening it must not cause a new one. */
+const isUnrelated = ({ uri, problem, genericLog, attachment }: Unusable): boolean =>
+  problem === 'foreign' && !genericLog && !attachment && !mayBeLog(basename(uri)) && !isArchiveName(uri);
 
-/** Returns a canonical key for a URI, because editors and Node encode the same `file:` URI differently. */
-function canonicalKey(uri: string): string {
-  const inside = parseBundleUri(uri);
-  if (inside) return bundleUri(inside);
-  return (uri.startsWith('file:') ? localPath(uri) : undefined) ?? uri;
-}
-
-/** Removes duplicates and ''. The last URI of a file wins, because that is the editor's spelling. */
-function distinct(...lists: (readonly string[])[]): string[] {
-  const uris = new Map<string, string>();
-  for (const uri of lists.flat()) if (uri !== '') uris.set(canonicalKey(uri), uri);
-  return [...uris.values()];
-}
+/** Joins lists without duplicates and ''. */
+const distinct = (...lists: (readonly string[])[]): string[] => [...new Set(lists.flat())].filter(Boolean);

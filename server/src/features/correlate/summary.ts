@@ -115,7 +115,9 @@ export function clockRows({ logs, pivot }: Correlation, format: EvidenceFormat):
 export const unusableLogRows = (logs: readonly LogHits[]): string[] =>
   logs
     .filter(({ landing }) => isUnusable(landing))
-    .map(({ uri, explanation }) => t('{0}: {1}', uri.slice(uri.lastIndexOf('/') + 1), explanation));
+    .map(({ uri, explanation }) =>
+      t('{0}: {1}', decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1)), explanation),
+    );
 
 /**
  * Describes a log's time zone, its source, and any configured offset. Automatic corrections are reported

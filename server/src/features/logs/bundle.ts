@@ -129,8 +129,7 @@ export async function readBundle(
 function locationOf({ uri }: BundleParams): BundleLocation {
   const location = parseBundleUri(uri);
   if (location) return location;
-  if (uri.startsWith('file:'))
-    return parseBundleUri(bundleUri({ file: uri, inside: [''] })) as BundleLocation;
+  if (uri.startsWith('file:')) return { file: uri, inside: [''] };
   throw new CannotAnswer(t("{0}: only archives on this machine's disk can be opened.", uri));
 }
 

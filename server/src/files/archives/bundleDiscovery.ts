@@ -1,12 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename } from 'node:path';
-import {
-  BUNDLE_EXTENSION,
-  parseBundleUri,
-  bundleUri,
-  type BundleLocation,
-} from '../../protocol/documentUris.ts';
+import { BUNDLE_EXTENSION, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../unpack/limits.ts';
@@ -46,8 +41,8 @@ export async function findLogsInArchives(
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
   control: TaskControl = {},
 ): Promise<LogsInArchives> {
-  const requested = new Set(named.map(normalised));
-  const unrequested = others.map(normalised).filter((uri) => !requested.has(uri));
+  const requested = new Set(named);
+  const unrequested = others.filter((uri) => !requested.has(uri));
   const candidates = unrequested.slice(0, MAX_AUTO_FILES);
   const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
     BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
@@ -72,9 +67,6 @@ export async function findLogsInArchives(
     notOpened: unrequested.filter((uri) => !opened.has(uri)),
   };
 }
-
-/** Encodes a `file:` URI in the same way as the URIs of archive entries. */
-const normalised = (file: string): string => parseBundleUri(bundleUri({ file, inside: [''] }))?.file ?? file;
 
 /** Describes each archive that was skipped, in whole or in part. */
 export const skippedArchives = ({ notes, notOpened }: LogsInArchives): UnreadFile[] => [

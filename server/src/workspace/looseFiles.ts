@@ -1,0 +1,33 @@
+import type { LogCatalogue } from '../files/catalogue.ts';
+import { discoverNearby, type Discovery, type Listings } from '../files/discover.ts';
+import { localPath } from '../files/fileUris.ts';
+import { isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
+import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
+
+/** An archive of several files. Like a folder, it is complete without the files next to it. */
+const COLLECTION = /\.(?:zip|7z|rar|tar(?:\.\w+)?|tgz|tzst|txz|tbz2?)$/i;
+
+/**
+ * Finds the files next to the logs among `uris`, which are open outside the workspace folders. `examined` are
+ * the files that are now opened, including `target`, so that the caller need not examine them again.
+ */
+export async function findNeighbours(
+  uris: readonly string[],
+  target: LogFile | undefined,
+  catalogue: LogCatalogue,
+  listings: Listings,
+): Promise<{ neighbours: Discovery; examined: (LogFile | Unusable)[] }> {
+  const compressed = uris.filter((uri) => BUNDLE_EXTENSION.test(uri) && !COLLECTION.test(uri));
+  const others = uris.filter((uri) => uri !== target?.uri && !compressed.includes(uri));
+  const examined = [
+    ...(target ? [target] : []),
+    ...(await Promise.all(others.map((uri) => catalogue.find(uri)))),
+  ];
+  const logs = examined
+    .filter(
+      (file) => uris.includes(file.uri) && (isLog(orGenericLog(file)) || file.convertedUri !== undefined),
+    )
+    .map(({ uri }) => uri);
+  const paths = [...logs, ...compressed].flatMap((uri) => localPath(uri) ?? []);
+  return { neighbours: await discoverNearby(paths, listings), examined };
+}
