@@ -2,9 +2,12 @@ import * as vscode from 'vscode';
 import { hasClientLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
+import { MERGED_SCHEME } from './views/merged.ts';
 
 /** The languages that VS Code gives an application's log. */
 const LANGUAGES = new Set(['log', 'plaintext']);
+/** The merged logs get their hovers from the original logs. */
+const IGNORED_SCHEMES = new Set(['output', MERGED_SCHEME]);
 /** The visible lines are checked after scrolling has paused for this long. */
 const SCROLL_DELAY_MS = 200;
 /** Shorter insertions are assumed to be typed. */
@@ -22,7 +25,8 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
     const { document, visibleRanges } = editor;
     // VS Code guesses a language for an untitled text, such as Java for a stack trace.
     const isGuessed = document.isUntitled && !isHandledLog(document) && document.languageId !== 'markdown';
-    if (!(LANGUAGES.has(document.languageId) || isGuessed) || document.uri.scheme === 'output') return;
+    if (!(LANGUAGES.has(document.languageId) || isGuessed) || IGNORED_SCHEMES.has(document.uri.scheme))
+      return;
     if (server.isEnabledIn(document)) return;
     const visibleTexts = visibleRanges.map((range) =>
       document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS),

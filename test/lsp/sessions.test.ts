@@ -3,6 +3,7 @@ import { after, describe, it } from 'node:test';
 import type { Location, SymbolInformation } from 'vscode-languageserver/node';
 import type { EditorPage, PageSubject } from '../../server/src/protocol/page.ts';
 import type { SessionAnswer, SessionsAnswer } from '../../server/src/protocol/session.ts';
+import { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
 import { visibleLines } from '../support/markdown.ts';
@@ -62,6 +63,21 @@ describe('a hover on a session id that occurs in the logs', () => {
       'Created 10:30:12 · closed by the client 10:41:00',
       `Full history: log-lens session ${ids.falselyExpired} FOLDER`,
     ]);
+  });
+
+  it('is complete the first time after the incidents were listed, even on a busy machine', async (context) => {
+    const { client, folder } = await openSessionEditor();
+    await client.connection.sendRequest('workspace/executeCommand', { command: 'logLens.incidents' });
+    context.mock.method(Snapshot.prototype, 'sessionsSoon', async function (this: Snapshot) {
+      await new Promise((resolve) => setTimeout(resolve, 100));
+      return this.sessions.all();
+    });
+    const { line, character } = positionOf(SERVER_9_LOG, ids.falselyExpired);
+    const text = visibleLines((await client.hover(folder.uri(SERVER_9_LOG), line, character)) ?? '').join(
+      '\n',
+    );
+    assert.match(text, /closed by the client/);
+    assert.doesNotMatch(text, /still being read/);
   });
 
   it('has History, References, Correlate and Copy links in our own client', async () => {

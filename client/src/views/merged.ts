@@ -5,7 +5,7 @@ import { MERGE_AROUND, OPEN_HIT } from '../commands/ids.ts';
 import type { ServerProcess } from '../languageClient.ts';
 import type { Slices } from '../slices.ts';
 
-const SCHEME = 'log-lens-merged';
+export const MERGED_SCHEME = 'log-lens-merged';
 
 /** Shows the records of all logs between two instants as one read-only text. Each line links to its log. */
 export class MergedLogs implements vscode.Disposable {
@@ -19,9 +19,9 @@ export class MergedLogs implements vscode.Disposable {
   constructor(server: ServerProcess, slices: Slices) {
     this.#server = server;
     this.#slices = slices;
-    const selector = { scheme: SCHEME };
+    const selector = { scheme: MERGED_SCHEME };
     this.#providers = vscode.Disposable.from(
-      vscode.workspace.registerTextDocumentContentProvider(SCHEME, {
+      vscode.workspace.registerTextDocumentContentProvider(MERGED_SCHEME, {
         provideTextDocumentContent: (uri, token) => this.#textOf(uri, token),
       }),
       vscode.languages.registerDocumentLinkProvider(selector, {
@@ -43,7 +43,7 @@ export class MergedLogs implements vscode.Disposable {
 
   /** Opens the logs between two instants, at the record nearest to `around`. */
   async show(params: MergedParams): Promise<void> {
-    const uri = vscode.Uri.from({ scheme: SCHEME, path: '/All Logs', query: JSON.stringify(params) });
+    const uri = vscode.Uri.from({ scheme: MERGED_SCHEME, path: '/All Logs', query: JSON.stringify(params) });
     const document = await vscode.workspace.openTextDocument(uri);
     await vscode.languages.setTextDocumentLanguage(document, 'log');
     const { notes = [], nearest = 0 } = this.#documents.get(document.uri.toString()) ?? {};
@@ -76,7 +76,11 @@ export class MergedLogs implements vscode.Disposable {
       },
     };
     const legend = new vscode.SemanticTokensLegend([...tokenTypes], [...tokenModifiers]);
-    return vscode.languages.registerDocumentSemanticTokensProvider({ scheme: SCHEME }, provider, legend);
+    return vscode.languages.registerDocumentSemanticTokensProvider(
+      { scheme: MERGED_SCHEME },
+      provider,
+      legend,
+    );
   }
 
   #links({ uri }: vscode.TextDocument): vscode.DocumentLink[] {

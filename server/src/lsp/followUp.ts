@@ -2,6 +2,7 @@ import type { Connection } from 'vscode-languageserver/node';
 import { memberAt } from '../correlation/members.ts';
 import { logsWithWrongClock } from '../features/clocks/clocks.ts';
 import { readRoles } from '../features/servers/nodes.ts';
+import { isSmallEnoughToAnalyse } from '../features/sessions/disruptions.ts';
 import { isLog, type LogFile } from '../files/logFile.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../incidents/incidents.ts';
 import type { Instant } from '../log/instant.ts';
@@ -53,6 +54,8 @@ export class FollowUp {
   readonly #notified = new WeakSet<Ensemble | ClusterIncidents>();
   /** Logs that were or are being read in full for the roles of their servers. */
   readonly #readForRoles = new WeakSet<LogFile>();
+  /** True once the incidents were listed. The user then expects complete hovers. */
+  hasReadLogs = false;
 
   constructor(connection: Connection, background: Background) {
     this.#connection = connection;
@@ -108,11 +111,10 @@ export class FollowUp {
    * them first.
    */
   findIncidentsSoon(snapshot: Snapshot): void {
-    const bytes = snapshot.logs.reduce((sum, { size }) => sum + size, 0);
     const wasNotified = (incidents: ClusterIncidents | undefined): boolean =>
       incidents !== undefined && this.#notified.has(incidents);
     if (
-      bytes > MAX_BACKGROUND_ANALYSIS_BYTES ||
+      !isSmallEnoughToAnalyse(snapshot, MAX_BACKGROUND_ANALYSIS_BYTES) ||
       snapshot.knownEnsembles.map(incidentsIfReady).every(wasNotified)
     )
       return;
@@ -191,6 +193,12 @@ export class FollowUp {
     await this.#notify({ uris });
     // The next request may search for a session id.
     if (indexesIds) for (const log of logs) void log.search?.indexIds().catch(() => undefined);
+  }
+
+  /** Reads the sessions after the incidents were listed, so that the first hover on one is complete. */
+  prepareSessions(snapshot: Snapshot): void {
+    this.hasReadLogs = isSmallEnoughToAnalyse(snapshot, MAX_BACKGROUND_ANALYSIS_BYTES);
+    if (this.hasReadLogs) this.#background.whenIdle('sessions', () => snapshot.sessionsSoon());
   }
 
   /** Notifies the client when the remaining sessions have been read. */

@@ -15,8 +15,9 @@ import type { Editor } from './editor.ts';
 import { sessionHover } from './sessionHover.ts';
 
 /** Explains the token under the pointer, in a format that the editor supports. */
-export async function hoverAt({ editor }: Context, params: HoverParams): Promise<Hover | null> {
-  const result = await explainAt(editor, params);
+export async function hoverAt(request: Context, params: HoverParams): Promise<Hover | null> {
+  const { editor } = request;
+  const result = await explainAt(request, params);
   if (!result || !MarkupContent.is(result.contents)) return result;
   const { value } = result.contents;
   if (!editor.supportsMarkdown)
@@ -26,14 +27,15 @@ export async function hoverAt({ editor }: Context, params: HoverParams): Promise
     : { ...result, contents: { kind: 'markdown', value: tablesAsLists(value) } };
 }
 
-async function explainAt(editor: Editor, { textDocument, position }: HoverParams): Promise<Hover | null> {
+async function explainAt(request: Context, { textDocument, position }: HoverParams): Promise<Hover | null> {
+  const { editor } = request;
   const requestedAt = performance.now();
   const document = await documentInLog(editor, textDocument.uri, position.line);
   const located = document && tokenAt(document.source, document.dialect, position);
   if (!located) return null;
   const hasLinks = editor.hasOurCommands && editor.supportsMarkdown;
   if (located.token.kind === 'session')
-    return sessionHover(editor, document, { ...position, requestedAt }, located.token.id);
+    return sessionHover(request, document, { ...position, requestedAt }, located.token.id);
   const popup = hasLinks ? { copyLink } : undefined;
   const cause = await waitUpTo(CAUSE_WAIT_MS, causeAt(editor, document, located, position));
   // A hover that does not depend on the time zone, such as on a class name, need not wait for the other logs.

@@ -25,6 +25,7 @@ export async function listIncidents(
     void sendNewest(connection, partialResultToken, snapshot, answered.signal);
   const answer = await incidents(snapshot, params, { signal }).finally(() => answered.abort());
   void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
+  followUp.prepareSessions(snapshot);
   return answer;
 }
 

@@ -6,6 +6,7 @@ import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disrup
 import { sessionAnswer } from '../features/sessions/session.ts';
 import { copyLink, correlateLink, historyLink, referencesLink } from '../features/text/markdown.ts';
 import { cached } from '../log/cached.ts';
+import type { Context } from './context.ts';
 import { type DocumentInLog, type DocumentWithClock, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
 import { LateAnswers } from './lateAnswers.ts';
@@ -14,6 +15,8 @@ import { LateAnswers } from './lateAnswers.ts';
  * How long the hover waits for the logs, in ms. The rest of a hover's 200 ms budget is left for rendering.
  */
 const MAX_WAIT_MS = 70;
+/** The wait once the logs have been read. Little work is left then, but the machine may be busy. */
+const MAX_WAIT_WHEN_READ_MS = 1_500;
 
 /** The information about a session that has been found so far. */
 interface SessionInfo extends Omit<HoverSessions, 'links'> {
@@ -29,7 +32,7 @@ const answersByEditor = cached(() => new LateAnswers<SessionInfo>());
  * is from `performance.now`.
  */
 export async function sessionHover(
-  editor: Editor,
+  { editor, followUp }: Context,
   document: DocumentInLog,
   { line, character, requestedAt }: Position & { readonly requestedAt: number },
   id: bigint,
@@ -38,7 +41,7 @@ export async function sessionHover(
   const answers = answersByEditor(editor);
   const { documentWithClock, ...info } =
     (await answers.within(
-      requestedAt + MAX_WAIT_MS - performance.now(),
+      requestedAt + (followUp.hasReadLogs ? MAX_WAIT_WHEN_READ_MS : MAX_WAIT_MS) - performance.now(),
       [id, uri, document.log, editor.workspace.settings],
       (offer) => lookUp(id, document, editor, offer),
     )) ?? NO_INFO;

@@ -33,6 +33,14 @@ describe('Merged logs', function () {
     );
     assert.match(hoverTexts.join('\n'), /lost the learner/);
 
+    const { document } = mergedEditor;
+    const sessionHovers = await vscode.commands.executeCommand<vscode.Hover[]>(
+      'vscode.executeHoverProvider',
+      document.uri,
+      document.positionAt(document.getText().indexOf('Expiring session 0x') + 'Expiring session 0x'.length),
+    );
+    assert.equal(sessionHovers.length, 1);
+
     const colours = await vscode.commands.executeCommand<vscode.SemanticTokens | undefined>(
       'vscode.provideDocumentSemanticTokens',
       mergedEditor.document.uri,
