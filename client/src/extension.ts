@@ -16,6 +16,7 @@ import type { Services } from './services.ts';
 import { serveSlices } from './sliceFiles.ts';
 import { Slices } from './slices.ts';
 import { markSmallLogs } from './smallLogs.ts';
+import { CompactView } from './views/compact/view.ts';
 import { showCorrelatedLogs, VIEW_ID } from './views/correlatedLogs.ts';
 import { markCorrelatedLines } from './views/correlationMarks.ts';
 import { cursorStatus } from './views/cursorStatus.ts';
@@ -29,6 +30,7 @@ import { badgeLogs } from './views/nodes/badges.ts';
 import { nodesView } from './views/nodes/view.ts';
 import { IncidentPage } from './views/page/panel.ts';
 import { registerSliceNavigation } from './views/sliceNavigation.ts';
+import { markTrouble } from './views/troubleMarks.ts';
 
 /** Registers all commands and views. The language server is not started until there is a log. */
 export function activate(context: vscode.ExtensionContext): void {
@@ -44,8 +46,9 @@ export function activate(context: vscode.ExtensionContext): void {
   const follow = new Follow(server);
   const merged = new MergedLogs(server, slices);
   const page = new IncidentPage(server, incidents);
+  const compact = new CompactView(server, incidents, context.globalState);
   const views = { correlations, slices, bundles, nodes, incidents, follow, merged, viewId: VIEW_ID };
-  const services: Services = { server, ...views, page, dist };
+  const services: Services = { server, ...views, page, compact, dist };
   context.subscriptions.push(
     log,
     server,
@@ -58,6 +61,8 @@ export function activate(context: vscode.ExtensionContext): void {
     follow,
     merged,
     page,
+    compact,
+    markTrouble(server),
     bundles.onDidChange(() => [nodes, incidents].forEach((view) => view.scheduleRefresh())),
     ...Object.entries(commands).map(([id, run]) =>
       vscode.commands.registerCommand(id, (...args: never[]) =>

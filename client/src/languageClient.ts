@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import {
+  CancellationToken,
   CloseAction,
   type CloseHandlerResult,
   ErrorAction,
@@ -77,6 +78,9 @@ export class ServerProcess implements vscode.Disposable {
   readonly #restarted = new vscode.EventEmitter<void>();
   /** Fires when a new server process has started, which does not know the open tabs and archives yet. */
   readonly onDidRestart = this.#restarted.event;
+  readonly #synced = new vscode.EventEmitter<void>();
+  /** Fires when the server gets documents that were already open: as it starts, and after `enableIn`. */
+  readonly onDidSyncDocuments = this.#synced.event;
   #client: Promise<LanguageClient> | undefined;
   #crashTimes: readonly number[] = [];
   /** Documents in other languages that the server handles, by language and uri. */
@@ -99,6 +103,21 @@ export class ServerProcess implements vscode.Disposable {
     return this.#client;
   }
 
+  /** Sends a request that the user did not ask for. Undefined if it fails, or the server is not started. */
+  async requestIfRunning<Answer>(
+    method: string,
+    params: object,
+    token?: vscode.CancellationToken,
+  ): Promise<Answer | undefined> {
+    try {
+      const client = await this.#client;
+      const cancellation = token ?? CancellationToken.None;
+      return (await client?.sendRequest<Answer | null>(method, params, cancellation)) ?? undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
   isEnabledIn(document: vscode.TextDocument): boolean {
     return this.#extraDocuments.has(keyOf(document));
   }
@@ -111,6 +130,7 @@ export class ServerProcess implements vscode.Disposable {
     if (this.isEnabledIn(document)) return;
     this.#extraDocuments.set(keyOf(document), filter);
     registerProviders(client, keyOf(document), [filter]);
+    this.#synced.fire();
   }
 
   /** Stops the server. The next request starts it again. */
@@ -127,6 +147,7 @@ export class ServerProcess implements vscode.Disposable {
       if (newState === State.Running) this.#restarted.fire();
     });
     if (this.#crashTimes.length > 0) this.#restarted.fire();
+    this.#synced.fire();
     return client;
   }
 
@@ -148,6 +169,7 @@ export class ServerProcess implements vscode.Disposable {
   dispose(): void {
     this.#learnedMore.dispose();
     this.#restarted.dispose();
+    this.#synced.dispose();
     this.#client?.then(
       (client) => client.stop(),
       () => undefined,

@@ -1,33 +1,32 @@
 import * as vscode from 'vscode';
-import { messageSpan } from './linePrefix.ts';
+import { messageSpan } from './messageSpan.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
+import type { Services } from './services.ts';
 import { locationInLog, type LogLine, type Slices } from './slices.ts';
 import { highlightJumpTarget } from './views/jumpDecorations.ts';
 
 /**
  * Jumps to a line of a log: marks the line and brings its message into view. A log that is too large opens as a slice.
- * `message` helps to find the message in a line of an unknown layout. Returns the document that was opened.
+ * `message` helps to find the message if the compact view is off. Returns the document that was opened.
  */
 export async function openAt(
-  slices: Slices,
+  { slices, compact }: Pick<Services, 'slices' | 'compact'>,
   location: LogLine & { readonly message?: string },
   options: OpenOptions = {},
 ): Promise<vscode.Uri> {
   const { uri, line, editor } = await openLine(slices, location, options);
   if (editor && line < editor.document.lineCount) {
     highlightJumpTarget(editor, line);
-    revealMessage(editor, line, location.message);
+    compact.compactCursorLine(editor);
+    const [start, end] = compact.isShownIn(editor.document)
+      ? [0, 0]
+      : messageSpan(editor.document.lineAt(line).text, location.message);
+    editor.revealRange(new vscode.Range(line, start, line, end), vscode.TextEditorRevealType.InCenter);
   }
   return uri;
 }
 
-/** Centers a line, and scrolls sideways if its message is out of view. */
-export function revealMessage(editor: vscode.TextEditor, line: number, message?: string): void {
-  const [start, end] = messageSpan(editor.document.lineAt(line).text, message);
-  editor.revealRange(new vscode.Range(line, start, line, end), vscode.TextEditorRevealType.InCenter);
-}
-
-/** Puts the cursor on a line of a log, without marking or folding anything. */
+/** Puts the cursor on a line of a log, without marking it. */
 export async function openLine(
   slices: Slices,
   location: LogLine,

@@ -1,6 +1,12 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { BUNDLE_SCHEME, type RecogniseAnswer, type RecogniseParams, requests } from '#protocol';
+import {
+  BUNDLE_SCHEME,
+  type LogDisplayInfo,
+  type RecogniseAnswer,
+  type RecogniseParams,
+  requests,
+} from '#protocol';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
 import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { watchNotes } from './notes.ts';
@@ -77,9 +83,19 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
     requests.recognise,
     recogniseParamsOf(document),
   );
-  if (!answer?.languageId) return false;
-  if (!document.isClosed) await vscode.languages.setTextDocumentLanguage(document, answer.languageId);
-  return true;
+  const languageId = answer?.languageId ?? ((await isUncolouredLog(server, document)) ? 'log' : undefined);
+  if (languageId && !document.isClosed) await vscode.languages.setTextDocumentLanguage(document, languageId);
+  return languageId !== undefined;
+}
+
+/** Whether a file is another program's log whose name, such as `messages` or `syslog.1`, implies no language. */
+async function isUncolouredLog(
+  server: ServerProcess,
+  { languageId, uri, isUntitled }: vscode.TextDocument,
+): Promise<boolean> {
+  if (languageId !== 'plaintext' || isUntitled || /\.[a-z]+$/i.test(uri.path)) return false;
+  const info = await server.requestIfRunning<LogDisplayInfo>(requests.showing, { uri: uri.toString() });
+  return info !== undefined && info.refusal === undefined;
 }
 
 /** Whether a text might be a supported log. Does not need the server. */

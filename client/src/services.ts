@@ -3,6 +3,7 @@ import type { BundleView } from './bundles.ts';
 import type { Correlations } from './correlations.ts';
 import type { ServerProcess } from './languageClient.ts';
 import type { Slices } from './slices.ts';
+import type { CompactView } from './views/compact/view.ts';
 import type { Follow } from './views/follow.ts';
 import type { IncidentsView } from './views/incidents/view.ts';
 import type { MergedLogs } from './views/merged.ts';
@@ -17,6 +18,7 @@ export interface Services {
   readonly bundles: BundleView;
   readonly nodes: NodesView;
   readonly incidents: IncidentsView;
+  readonly compact: CompactView;
   readonly follow: Follow;
   readonly merged: MergedLogs;
   readonly page: IncidentPage;

@@ -78,10 +78,11 @@ export function editorArea(page, input) {
      * Clicks the middle of a text.
      * @param {number} lineNumber
      * @param {string} text
+     * @param {{ clickCount?: number }} [options]
      */
-    async clickText(lineNumber, text) {
+    async clickText(lineNumber, text, options) {
       const { x, y } = await pointAt(lineNumber, text, 'textPoint');
-      await page.mouse.click(x, y);
+      await page.mouse.click(x, y, options);
       await eventually(cursorPosition, ({ line }) => line === lineNumber, `the cursor in line ${lineNumber}`);
     },
 
@@ -96,6 +97,12 @@ export function editorArea(page, input) {
      * @returns {Promise<string | undefined>} the line as it is drawn, inlay hints included, if it is in view
      */
     lineText: async (lineNumber) => (await findLine(lineNumber))?.text,
+
+    /**
+     * @param {number} lineNumber
+     * @returns {Promise<string | undefined>} the line without its hidden parts, and with the texts in their place
+     */
+    drawnLine: async (lineNumber) => (await findLine(lineNumber))?.drawn,
 
     /** @returns {Promise<{ line: number, column: number }>} from the status bar, which lags slightly */
     cursorPosition,
@@ -203,10 +210,17 @@ function findLineInPage({ activeEditor, lineNumber, text }) {
   };
   return {
     text: renderedText,
+    drawn: [...line.querySelectorAll('span > span')].map(drawnText).join('').replaceAll('\u00a0', ' '),
     column,
     numberPoint: reachable(number.getBoundingClientRect(), '.margin'),
     textPoint: column < 0 ? undefined : reachable(boxOf(line, column, text.length), '.view-lines'),
   };
+
+  function drawnText(span) {
+    if (window.getComputedStyle(span).opacity === '0') return '';
+    const added = /^"(.*)"$/.exec(window.getComputedStyle(span, '::before').content)?.[1] ?? '';
+    return added + span.textContent;
+  }
 
   function boxOf(container, start, length) {
     const range = document.createRange();

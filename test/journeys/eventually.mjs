@@ -1,6 +1,6 @@
 const pollIntervalMs = 100;
-/** The time limit of a wait. It is generous, because the machine may be busy. */
-export const waitLimitMs = 120_000;
+/** The time limit of a wait. It is generous, because the machine may be busy. Shorten it to debug. */
+export const waitLimitMs = Number(process.env.LOG_LENS_WAIT_MS ?? 120_000);
 
 /**
  * Reads a value repeatedly until it meets a condition.

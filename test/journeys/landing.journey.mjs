@@ -43,8 +43,8 @@ async function checkJumpBelow(open, folder) {
 
   await workbench.press('Control+Alt+k');
   await waitUntilReadable('Pause Full (Allocation Failure) 8167M->7799M(8176M) 15747.018ms');
-  // Line prefixes are folded even in the first preview: the timestamp is visible, and the uptime is not.
-  await waitUntilReadable('17:49:53.335+0800');
+  // Lines are compact even in the first preview: the timestamp is visible, and the uptime is not.
+  await waitUntilReadable('17:49:53.335');
   assert.equal(await workbench.isReadable('85.503s', LOWER), false);
   const [upper, lower] = await workbench.editorGroups();
   assert.equal(lower.left, upper.left);
@@ -76,15 +76,14 @@ async function checkJumpBelow(open, folder) {
   await eventually(
     () => workbench.isReadable('Expiring session 0x400021d7c6d0000', UPPER),
     Boolean,
-    'the start to be folded too',
+    'the start to be compact too',
   );
   await assertUnscrolled();
   await workbench.screenshot('landing-below');
 
-  // Moving the cursor into a folded line prefix unfolds it.
+  // A click on the line shows it whole.
   assert.equal(await workbench.isReadable('QuorumPeer[myid=4]', LOWER), false);
   await workbench.clickText((await workbench.cursorPosition()).line, 'WARN');
-  for (let step = 0; step < 5; step++) await workbench.press('ArrowRight');
   await waitUntilReadable('QuorumPeer[myid=4]');
 
   const visited = await stepBackToStart(workbench);

@@ -28,12 +28,16 @@ export async function openWorkbench({ latest, extension, ...options } = {}) {
  * @param {import('./editorHost.mjs').EditorHost} host
  * @param {object} [options]
  * @param {string} [options.folder] defaults to a copy of samples/
+ * @param {boolean} [options.hasWorkspace] false for an empty window; `folder` then only resolves file names
  * @param {string} [options.openFile] a file to open, absolute or relative to the folder
  * @param {number} [options.line] the line of the cursor in that file
  * @param {object} [options.settings] user settings that override the defaults
  * @param {string} [options.language] such as `zh-cn`; applies to extensions only, since no language pack is installed
  */
-export async function openWindow(host, { folder, openFile, line, settings, language } = {}) {
+export async function openWindow(
+  host,
+  { folder, hasWorkspace = true, openFile, line, settings, language } = {},
+) {
   const { server, runFolder, latest } = host;
   const workspaceFolder = folder
     ? path.resolve(folder)
@@ -47,7 +51,7 @@ export async function openWindow(host, { folder, openFile, line, settings, langu
         globalThis._VSCODE_NLS_LANGUAGE = name;
       }, language);
     const payload = openFile ? filePayload(server, inFolder(openFile), line) : [];
-    await page.goto(server.urlFor({ folder: workspaceFolder, payload }));
+    await page.goto(server.urlFor({ ...(hasWorkspace && { folder: workspaceFolder }), payload }));
     await page.locator('.statusbar-item').nth(3).waitFor();
 
     const input = quickInput(page);

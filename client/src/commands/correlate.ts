@@ -3,11 +3,11 @@ import * as vscode from 'vscode';
 import type { CorrelateParams } from '#protocol';
 import { type EditorLocation, fileOf } from '../correlations.ts';
 import { isHandledLog } from '../languageClient.ts';
-import { editorLineOf, isInView, revealMessage } from '../openAt.ts';
+import { editorLineOf, isInView } from '../openAt.ts';
 import { requestCorrelation } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
 import { pickCorrelatedLog } from '../views/correlationPick.ts';
-import { foldOrigin } from '../views/jumpDecorations.ts';
+import { addJumpOrigin } from '../views/jumpDecorations.ts';
 import { editorIn } from '../views/layout.ts';
 import { opensBelow } from '../views/otherLogsGroup.ts';
 
@@ -67,6 +67,7 @@ export async function correlateAndPick(
     );
     return;
   }
+  services.compact.compactCursorLine(editorIn(column));
   // Toasts would cover the preview. They stay in the notification center.
   await vscode.commands.executeCommand('notifications.hideToasts');
   const choice = await pickCorrelatedLog(services, editorLineOf(editorIn(column), origin));
@@ -82,7 +83,7 @@ export async function correlateAndPick(
   const originEditor = editorIn(choice.originColumn);
   const line = editorLineOf(originEditor, origin);
   if (!originEditor || line === undefined) return;
-  if (originEditor.document.languageId === 'zookeeper-log') foldOrigin(originEditor);
+  addJumpOrigin(originEditor);
   if (!isInView(originEditor, line))
     originEditor.revealRange(new vscode.Range(line, 0, line, 0), vscode.TextEditorRevealType.InCenter);
 }
@@ -91,7 +92,7 @@ export async function correlateAndPick(
 async function showView(viewId: string): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   await vscode.commands.executeCommand(`${viewId}.focus`, { preserveFocus: true });
-  if (editor) revealMessage(editor, editor.selection.active.line);
+  editor?.revealRange(editor.selection, vscode.TextEditorRevealType.InCenter);
 }
 
 /** Returns the line that the argument names, or else the cursor line of the active editor. */

@@ -19,7 +19,7 @@ export async function openHit(
   if (!branch || !hit) return;
   services.correlations.moveTo(branch.log.uri);
   const column = toSide ? { viewColumn: columnBeside() } : {};
-  await openAt(services.slices, locationOfHit(branch.log.uri, hit), { ...column, preview: true });
+  await openAt(services, locationOfHit(branch.log.uri, hit), { ...column, preview: true });
 }
 
 /** Repeats the current correlation with a window `factor` times as wide. */

@@ -24,8 +24,8 @@ export async function findReferencesAt({ uri, line, character }: PositionArgumen
 }
 
 /** Opens a line of a log, for a `file:line` link. */
-export async function openLine({ slices }: Services, { uri, line }: LineLocation): Promise<void> {
-  await openAt(slices, { uri: vscode.Uri.parse(uri), line }, { preview: true });
+export async function openLine(services: Services, { uri, line }: LineLocation): Promise<void> {
+  await openAt(services, { uri: vscode.Uri.parse(uri), line }, { preview: true });
 }
 
 export async function copyText({ text }: TextArgument): Promise<void> {

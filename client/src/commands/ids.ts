@@ -33,6 +33,7 @@ export const SHOW_TIMELINE = 'logLens.showTimeline';
 export const SHOW_IN_TIMELINE = 'logLens.showInTimeline';
 export const MERGE_AROUND = 'logLens.mergeAround';
 export const TOGGLE_FOLLOW = 'logLens.toggleFollow';
+export const TOGGLE_COMPACT = 'logLens.toggleCompactView';
 export const SAVE_REPORT = 'logLens.saveReport';
 export const OPEN_SAMPLE = 'logLens.openSampleIncident';
 export const OPEN_TCPMON_SAMPLE = 'logLens.openTcpmonSample';

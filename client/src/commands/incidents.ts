@@ -27,7 +27,7 @@ async function correlateLine(
   services: Services,
   { uri, line }: { readonly uri: string; readonly line: number },
 ): Promise<void> {
-  await openAt(services.slices, { uri: fileOf(uri), line });
+  await openAt(services, { uri: fileOf(uri), line });
   await correlateAroundThisLine(services, { uri, line });
 }
 

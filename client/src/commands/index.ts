@@ -80,6 +80,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.MERGE_AROUND]: (services, argument: Parameters<typeof mergeAround>[1]) =>
     mergeAround(services, argument),
   [ids.TOGGLE_FOLLOW]: (services) => services.follow.toggle(),
+  [ids.TOGGLE_COMPACT]: (services) => services.compact.toggle(),
   [ids.SAVE_REPORT]: (services, branch?: IncidentBranch, target?: vscode.Uri) =>
     saveReport(services, branch, target),
   [ids.OPEN_SAMPLE]: (services) => openSampleIncident(services),

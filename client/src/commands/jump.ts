@@ -22,8 +22,7 @@ export async function stepThroughLogs(services: Services, step: 1 | -1): Promise
   }
   const { originColumn } = services.correlations;
   if (location.isPivot) await returnTo(services, location, originColumn);
-  else
-    await openAt(services.slices, location, { viewColumn: await otherColumn(originColumn), preview: true });
+  else await openAt(services, location, { viewColumn: await otherColumn(originColumn), preview: true });
   vscode.window.setStatusBarMessage(`$(target) ${location.statusText}`, 5_000);
 }
 

@@ -20,12 +20,12 @@ export const showPage = (
  * into view.
  */
 export async function openEvidence(
-  { page, slices }: Services,
+  { page, slices, compact }: Services,
   { uri, line, text }: LineLocation & { readonly text?: string },
 ): Promise<void> {
   const viewColumn = await page.groupForLogs();
   await openAt(
-    slices,
+    { slices, compact },
     { uri: vscode.Uri.parse(uri), line, ...(text !== undefined && { message: text }) },
     { preview: true, ...(viewColumn !== undefined && { viewColumn }) },
   );

@@ -6,7 +6,6 @@ import type { EditorLocation } from '../correlations.ts';
 import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
-import type { Slices } from '../slices.ts';
 import { ASSUMED_ZONE, assumedZoneRow } from './assumedZoneRow.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, rememberLayout, restoreLayout } from './layout.ts';
@@ -44,10 +43,8 @@ export type Choice =
  *
  * Escape restores all editors. `originLine` is the line of the active editor that should stay in view.
  */
-export async function pickCorrelatedLog(
-  { correlations, slices }: Pick<Services, 'correlations' | 'slices'>,
-  originLine?: number,
-): Promise<Choice> {
+export async function pickCorrelatedLog(services: Services, originLine?: number): Promise<Choice> {
+  const { correlations } = services;
   // Moving a group takes the focus, which would close the pick.
   const moveGroupBack = await moveActiveGroupUp();
   const layout = await rememberLayout();
@@ -73,7 +70,7 @@ export async function pickCorrelatedLog(
   pick.items = rows(answer);
   const initial = initialRow(pick.items, answer);
   if (initial) pick.activeItems = [initial];
-  const preview = createPreviewer(slices, column);
+  const preview = createPreviewer(services, column);
   let current = initial ?? pick.items.find(isSelectable);
   let initialKey = current?.key;
   // VS Code fires no event for the active row while the rows are replaced, or when one becomes active again.
@@ -157,7 +154,7 @@ export async function pickCorrelatedLog(
     await restore();
     return chosen === WORKSPACE_ROW ? 'workspace' : undefined;
   }
-  const shown = await openAt(slices, chosen.location, { viewColumn: await column(), preview: true });
+  const shown = await openAt(services, chosen.location, { viewColumn: await column(), preview: true });
   await closeOpenedSince(layout, shown);
   return { uri: chosen.uri, originColumn };
 }
@@ -192,14 +189,14 @@ function placeholder({ scope, logs }: Correlation): string {
 
 /** Opens previews one after another, skipping all but the last selected row. */
 function createPreviewer(
-  slices: Slices,
+  services: Services,
   column: () => Promise<vscode.ViewColumn>,
 ): { show(location: EditorLocation | undefined): void; whenIdle(): Promise<void> } {
   let timer: NodeJS.Timeout | undefined;
   let latest = '';
   let opening: Promise<unknown> = Promise.resolve();
   const open = async (location: EditorLocation): Promise<unknown> =>
-    openAt(slices, location, { viewColumn: await column(), preserveFocus: true, preview: true });
+    openAt(services, location, { viewColumn: await column(), preserveFocus: true, preview: true });
   return {
     show(location) {
       const key = location ? `${location.uri.toString()} ${location.byte ?? location.line}` : '';

@@ -18,8 +18,8 @@ import type { IncidentsView } from './incidents/view.ts';
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
 const DELAY_MS = 120;
 
-/** Languages of binary files, whose text is always in UTC. */
-const DECODED_IN_UTC: ReadonlySet<string> = new Set(['packet-capture', 'transaction-log']);
+/** Languages whose timestamps are always in UTC. */
+const WRITTEN_IN_UTC: ReadonlySet<string> = new Set(['packet-capture', 'transaction-log', 'tcpmon-export']);
 
 /**
  * Shows the log's time zone and the duration of a selection in the status bar: `+08:00 from GC log`, `Δ
@@ -42,8 +42,8 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     const client = await server.client();
     const answer = await client.sendRequest<CursorAnswer | null>(requests.cursor, params);
     if (request !== latestRequest) return;
-    const isDecoded = DECODED_IN_UTC.has(editor.document.languageId);
-    items.show(answer, editor.document.uri, isDecoded ? incidents.answer?.zoneOffsetMinutes : undefined);
+    const isUtc = WRITTEN_IN_UTC.has(editor.document.languageId);
+    items.show(answer, editor.document.uri, isUtc ? incidents.answer?.zoneOffsetMinutes : undefined);
   };
   const scheduleRefresh = (): void => {
     latestRequest++;

@@ -17,6 +17,10 @@ export function combinedDialect(dialects: readonly Dialect[]): Dialect {
     tokens: (lines, index, firstLine) =>
       firstNonEmpty(dialects, (dialect) => dialect.tokens(lines, index, firstLine)),
     ids: (line) => firstNonEmpty(dialects, (dialect) => dialect.ids?.(line) ?? []),
+    compact: (lines, context) => {
+      const spansByDialect = dialects.map((dialect) => dialect.compact?.(lines, context) ?? []);
+      return lines.map((_, index) => firstNonEmpty(spansByDialect, (spans) => spans[index] ?? []));
+    },
     colours: (lines) => {
       const coloursByDialect = dialects.map((dialect) => dialect.colours?.(lines) ?? []);
       return lines.map((_, index) => firstNonEmpty(coloursByDialect, (colours) => colours[index] ?? []));

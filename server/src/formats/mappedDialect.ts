@@ -48,6 +48,12 @@ export function mappedDialect(dialect: Dialect, { mapLine, mapBytes }: LineMappi
         return original.map((line, index) => toFileColumns(line, colours[index]));
       },
     }),
+    compact(lines, context) {
+      const original = lines.map(mapLine);
+      const linesAbove = (count: number): string[] => textsOf(context.linesAbove(count).map(mapLine));
+      const spans = dialect.compact?.(textsOf(original), { ...context, linesAbove }) ?? [];
+      return original.map((line, index) => toFileColumns(line, spans[index]));
+    },
     clues: (lines) => dialect.clues?.(textsOf(lines.map(mapLine))) ?? [],
     ...(sessions && {
       sessions: { ...sessions, parseLine: (line: string) => sessions.parseLine(mapLine(line).text) },
@@ -91,5 +97,8 @@ const toFileColumns = <Span extends { readonly start: number; readonly end: numb
   spans.map((span) => ({
     ...span,
     start: line?.columnOf(span.start) ?? span.start,
-    end: line ? line.columnOf(span.end - 1) + 1 : span.end,
+    end:
+      line && span.end > span.start
+        ? line.columnOf(span.end - 1) + 1
+        : (line?.columnOf(span.end) ?? span.end),
   }));

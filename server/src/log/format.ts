@@ -1,6 +1,7 @@
 import type { Catalogue } from './catalogue.ts';
 import type { ClientReader } from './clientEvent.ts';
 import type { Colour } from './colour.ts';
+import type { CompactContext, CompactSpan } from './compact.ts';
 import type { ConnectionReader } from './connection.ts';
 import type { Stamp } from './instant.ts';
 import type { Measure } from './measure.ts';
@@ -100,6 +101,11 @@ export interface Dialect {
    * Absent if a grammar does this.
    */
   colours?(lines: readonly string[]): Colour[][];
+  /**
+   * Says how the compact view draws consecutive lines. Without a span, a header is reduced to its time, level
+   * and message.
+   */
+  compact?(lines: readonly string[], context: CompactContext): CompactSpan[][];
   /** True if the editor's grammar does not know this layout's levels, so that they are coloured here. */
   readonly coloursLevels?: true;
   /** Finds the versions of the software that wrote the file, in its first lines. */

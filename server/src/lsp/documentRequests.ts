@@ -11,19 +11,24 @@ import type {
   SymbolInformation,
 } from 'vscode-languageserver/node';
 import { codeLens } from '../features/document/codeLens.ts';
+import { compactView } from '../features/document/compactView.ts';
 import { cursor } from '../features/document/cursor.ts';
 import { documentSymbols } from '../features/document/documentSymbols.ts';
 import { foldingRanges } from '../features/document/foldingRanges.ts';
 import { allSemanticTokens, semanticTokens } from '../features/document/semanticTokens.ts';
+import { troubleLines } from '../features/document/troubleLines.ts';
 import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
 import { isLog } from '../files/logFile.ts';
 import {
+  type CompactParams,
+  type CompactRange,
   type CursorAnswer,
   type CursorParams,
   type DetectionAnswer,
   type DetectionParams,
   parseSliceUri,
+  type TroubleLines,
 } from '../protocol/index.ts';
 import type { Context } from './context.ts';
 import { documentInLog, withClock } from './documents.ts';
@@ -79,6 +84,29 @@ export async function colours(
   return 'range' in params
     ? semanticTokens(source, dialect, { ...options, range: params.range })
     : allSemanticTokens(source, dialect, options);
+}
+
+/** Says how the compact view draws some lines. Null if the document is not an open log. */
+export async function compactLines(
+  { editor }: Context,
+  params: CompactParams,
+): Promise<CompactRange[] | null> {
+  // An application's log is found only with a line.
+  const document =
+    (await documentInLog(editor, params.uri)) ?? (await documentInLog(editor, params.uri, params.fromLine));
+  if (!document) return null;
+  const isShared = document.log.recognition.parts?.some(({ isFromOwnServer }) => isFromOwnServer);
+  return compactView(document.source, document.dialect, params, isShared);
+}
+
+/** Returns the lines to mark in the overview ruler. Null if the document is not an open log. */
+export async function trouble(
+  { editor }: Context,
+  { uri }: { readonly uri: string },
+  signal: AbortSignal,
+): Promise<TroubleLines | null> {
+  const document = await documentInLog(editor, uri);
+  return document ? troubleLines(document.source, document.dialect, signal) : null;
 }
 
 export async function lenses(

@@ -26,7 +26,16 @@ import {
   type TimelineLineParams,
 } from '../protocol/index.ts';
 import type { Handler } from './context.ts';
-import { colours, cursorAt, detect, folding, lenses, outline } from './documentRequests.ts';
+import {
+  colours,
+  compactLines,
+  cursorAt,
+  detect,
+  folding,
+  lenses,
+  outline,
+  trouble,
+} from './documentRequests.ts';
 import { hoverAt } from './hovers.ts';
 import { listIncidents } from './listIncidents.ts';
 import {
@@ -87,6 +96,8 @@ export const requests: Readonly<Record<string, Request>> = {
   ),
   [customRequests.detection]: request(detect, null),
   [customRequests.cursor]: request(cursorAt, null),
+  [customRequests.compact]: request(compactLines, null),
+  [customRequests.trouble]: request(trouble, null),
   [customRequests.inventory]: request(countLogs, null),
   [customRequests.owners]: request(listServersOfLogs, null),
   [customRequests.members]: request(addServers, null),

@@ -27,6 +27,10 @@ export const requests = {
   zone: 'logLens/zone',
   /** The server, time zone and time difference at the cursor, for the status bar. */
   cursor: 'logLens/cursor',
+  /** How the compact view draws some lines of an open log. */
+  compact: 'logLens/compact',
+  /** The lines of an open log to mark in the overview ruler. */
+  trouble: 'logLens/trouble',
   /** A correlation as Markdown. */
   evidence: 'logLens/evidence',
   /** The incident report, as text to share. */

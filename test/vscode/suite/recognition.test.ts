@@ -69,6 +69,11 @@ describe('Recognition', () => {
     }
   });
 
+  it('gives a system log the colours of the built-in log language', async () => {
+    const lines = [1, 2, 3, 4, 5].map((second) => `Oct 25 14:17:0${second} zk-8 sshd[41]: session opened\n`);
+    await openLog(writeLog('foreign/messages', lines.join('')), 'log');
+  });
+
   it('leaves the logs of other programs alone', async () => {
     const foreign = {
       'hadoop.txt':

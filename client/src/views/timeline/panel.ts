@@ -166,7 +166,7 @@ export class TimelinePanel {
   async #reveal({ uri, line, text }: LineToOpen, focus: boolean): Promise<void> {
     const viewColumn = vscode.ViewColumn.Beside;
     await openAt(
-      this.#services.slices,
+      this.#services,
       { uri: vscode.Uri.parse(uri), line, ...(text !== undefined && { message: text }) },
       { preview: true, preserveFocus: !focus, viewColumn: otherColumn(this.#panel) ?? viewColumn },
     );

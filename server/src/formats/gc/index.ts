@@ -3,6 +3,7 @@ import { type LogCollector, sourceFilter, sourceReader } from '../layouts/collec
 import { distinctNames } from '../layouts/index.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { withColoursAndClues } from './colours.ts';
+import { compactGcLine } from './compact.ts';
 import { measureOfGc } from './heapAfter.ts';
 import { withLogCollector, learnLogCollector, gcTextStart } from './logCollector.ts';
 import { recognise } from './recognise.ts';
@@ -23,7 +24,15 @@ export const gc: LogFormat = {
 function recogniseUnwrapped(head: FileHead): Recognition {
   const { dialect, ...recognition } = withColoursAndClues({ format: gc, ...recognise(head) });
   return dialect
-    ? { ...recognition, dialect: { ...dialect, isFromServerProcess: true, measure: measureOfGc } }
+    ? {
+        ...recognition,
+        dialect: {
+          ...dialect,
+          isFromServerProcess: true,
+          measure: measureOfGc,
+          compact: (lines) => lines.map(compactGcLine),
+        },
+      }
     : recognition;
 }
 

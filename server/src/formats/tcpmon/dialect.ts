@@ -2,6 +2,7 @@ import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { ChangeTracker } from './changeTracker.ts';
 import { cluesIn } from './clues.ts';
 import { coloursOf } from './colours.ts';
+import { compactSamples } from './compact.ts';
 import { connectionReader } from './connections.ts';
 import type { Precision } from './epoch.ts';
 import { tokensOf } from './explain.ts';
@@ -54,6 +55,7 @@ export function exportDialect(syntax: ExportSyntax, precision: Precision, resolu
       return sample ? tokensOf(sample, line, parser()) : (syntax.tokens?.(line) ?? []);
     },
     colours: (lines) => coloursOf(lines, parser()),
+    compact: (lines, context) => compactSamples(lines, context, parser),
     servers: serverReader,
     connections: connectionReader(parser, !syntax.isPartOfSample),
     measure: measureOfField,

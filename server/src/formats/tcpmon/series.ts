@@ -56,7 +56,7 @@ export const presenceSeries = (host: string, measurement: Measurement): Series =
  * Identifies the connection, interface or host of a sample. Undefined on damaged lines. The process is not
  * part of a connection's identity, because an orphaned socket loses its Process tag.
  */
-function ownerOf(sample: Sample): string[] | undefined {
+export function ownerOf(sample: Sample): string[] | undefined {
   const { measurement, tags } = sample;
   const host = tagValue(sample, 'Hostname') ?? '';
   if (measurement === 'net') return tags.length > 0 ? [host] : undefined;

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { assertEventually, eventually } from './eventually.mjs';
+import { event, inIncident } from './incident.mjs';
+
+export const name = 'Each format is readable as it opens, and one button shows the whole lines';
+
+const MESSAGE = 'Unexpected exception causing shutdown while sock still open';
+
+export default async (open) => {
+  const { file, line } = event('first.readTimedOut');
+  const workbench = await open({ openFile: inIncident(file), line });
+  const { page } = workbench;
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const waitForLine = (number, pattern) =>
+    assertEventually(async () => assert.match((await workbench.drawnLine(number)) ?? '', pattern));
+  const waitUntilReadable = (text) =>
+    eventually(() => workbench.isReadable(text, 0), Boolean, `${text} in view`);
+  const compactLine = new RegExp(`^14:17:48,213 … ERROR … ${MESSAGE}$`);
+  const wholeLine = /^2023-10-25T14:17:48,213 \[myid:\] - ERROR \[LearnerHandler/;
+
+  await waitForLine(line, compactLine);
+  await waitUntilReadable(MESSAGE);
+  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(() => rulerHasErrors(page), Boolean, 'errors in the overview ruler');
+  await workbench.screenshot('compact-server-log');
+
+  await workbench.clickText(line, 'ERROR');
+  await waitForLine(line, wholeLine);
+  await workbench.screenshot('compact-cursor-line');
+  await workbench.press('ArrowDown');
+  await waitForLine(line, compactLine);
+
+  // A double click selects the word that it began on, and Find starts with that word.
+  const findInput = page.locator('.find-widget textarea').first();
+  await workbench.clickText(line, 'shutdown', { clickCount: 2 });
+  await workbench.press('Control+f');
+  await eventually(
+    () => findInput.inputValue(),
+    (text) => text === 'shutdown',
+    'the selected word',
+  );
+  await findInput.fill('37630:LearnerHandler@629');
+  await waitUntilReadable('37630:LearnerHandler@629');
+  await workbench.press('Escape');
+
+  await workbench.openFile(inIncident('zk-8-node-141/gc.log.0.current'), 143);
+  await waitForLine(143, /^14:17:38\.214 … \[Full GC \(Allocation Failure\) … 12\.8713889 secs\]/);
+  await eventually(() => rulerHasErrors(page), Boolean, 'the pause in the overview ruler');
+  await workbench.screenshot('compact-gc-jdk8');
+  await workbench.openFile(inIncident('zk-7-node-109/gc.log'), 30);
+  await waitForLine(30, /^01:54:27\.005 … GC\(1186\)/);
+  await workbench.screenshot('compact-gc-unified');
+  await workbench.openFile(inIncident('zk-9-node-143/tcpmon-export.txt'), 7404);
+  await waitForLine(
+    7404,
+    /^14:42:08 {2}10\.20\.0\.143:2888 → 10\.20\.0\.141:42652 … RetransTotal=\d+ {3}\(\+\d\)$/,
+  );
+  await workbench.hoverText(7404, 'RetransTotal', /segment/);
+  await workbench.press('Escape');
+  await workbench.screenshot('compact-tcpmon');
+
+  const toggle = () => page.getByRole('button', { name: 'Toggle Compact View' }).click();
+  await toggle();
+  await waitForLine(7404, /^tcp,LocalAddr=.* \d{10}$/);
+  // The choice applies to all logs, and outlasts the extension.
+  await workbench.openFile(inIncident(file), line);
+  const loaded = page.waitForEvent('load');
+  await workbench.runCommand('Reload Window');
+  await loaded;
+  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await workbench.goToLine(line);
+  await waitForLine(line, wholeLine);
+  await toggle();
+  await waitForLine(line, compactLine);
+};
+
+/** Whether the overview ruler has a red mark. */
+const rulerHasErrors = (page) =>
+  page
+    .locator('.editor-instance canvas.decorationsOverviewRuler')
+    .first()
+    .evaluate((canvas) => {
+      const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+      return data.some((red, at) => at % 4 === 0 && red > 150 && data[at + 1] < red / 2);
+    });
