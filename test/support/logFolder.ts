@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { uriOfFile } from '../../server/src/files/fileUris.ts';
+import { pathOfUri, uriOfFile } from '../../server/src/files/fileUris.ts';
 
 /** A position in the file `name` of a {@link LogLiteral}. Lines and columns are 0-based. */
 export interface Cursor {
@@ -45,7 +45,8 @@ export class LogFolder {
   readonly path: string;
 
   constructor(files: ReadonlyMap<string, string> | Readonly<Record<string, string | Uint8Array>> = {}) {
-    this.path = mkdtempSync(join(tmpdir(), 'log-lens-'));
+    // Spelled as the server does: without links such as macOS's /var, and with a lower-case drive letter.
+    this.path = pathOfUri(uriOfFile(realpathSync.native(mkdtempSync(join(tmpdir(), 'log-lens-')))));
     createdFolders.push(this.path);
     const entries: Iterable<readonly [string, string | Uint8Array]> =
       files instanceof Map ? (files as ReadonlyMap<string, string>) : Object.entries(files);

@@ -9,23 +9,23 @@ import { filesOfStage, root, unitTestFiles } from './testFiles.mjs';
 
 /** The stages of a test run, in the order in which they start. */
 export const stages = {
-  build: () => command('node', 'scripts/build.mjs'),
+  build: () => command('scripts/build.mjs'),
   unit: async ({ files, quick }) => {
     const { runUnitTests } = await import('./unitTests.mjs');
     if (files) return runUnitTests(files, { listsTests: true });
     return runUnitTests(unitTestFiles({ quick }), { inBackground: !quick });
   },
-  types: () => command('npx', 'tsc', '-b', 'client', 'server', 'test'),
+  types: () => command(toolScript('typescript', 'tsc'), '-b', 'client', 'server', 'test'),
   lint: async () => {
-    const lint = await command('npx', 'oxlint');
-    const format = await command('npx', 'oxfmt', '--check');
+    const lint = await command(toolScript('oxlint'));
+    const format = await command(toolScript('oxfmt'), '--check');
     return {
       passed: lint.passed + format.passed,
       failed: lint.failed + format.failed,
       failures: [...lint.failures, ...format.failures],
     };
   },
-  samples: () => command('node', 'samples/check.mjs'),
+  samples: () => command('samples/check.mjs'),
   journeys: ({ files, latest }) => journeys(files ?? MAIN_JOURNEYS, latest),
   'more-journeys': ({ latest }) => {
     const others = filesOfStage('journeys').filter((file) => !MAIN_JOURNEYS.includes(file));
@@ -59,13 +59,20 @@ async function journeys(files, latest) {
   return runJourneys({ files, latest });
 }
 
+/** Returns the script of an installed tool. `npx` is a batch file on Windows, which only a shell can start. */
+function toolScript(packageName, tool = packageName) {
+  const folder = path.join('node_modules', packageName);
+  const { bin } = JSON.parse(fs.readFileSync(path.join(root, folder, 'package.json'), 'utf8'));
+  return path.join(folder, bin[tool]);
+}
+
 /**
- * Runs a command as one test, which passes if it exits with 0.
+ * Runs a Node script as one test, which passes if it exits with 0.
  * @returns {Promise<StageResult>}
  */
-function command(program, ...args) {
+function command(...args) {
   return new Promise((resolve) => {
-    const child = spawn(program, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8').on('data', (text) => {
@@ -77,7 +84,7 @@ function command(program, ...args) {
       resolve(
         code === 0
           ? { passed: 1, failed: 0, failures: [] }
-          : { passed: 0, failed: 1, failures: [`${[program, ...args].join(' ')}\n${output.trimEnd()}`] },
+          : { passed: 0, failed: 1, failures: [`${['node', ...args].join(' ')}\n${output.trimEnd()}`] },
       ),
     );
   });
