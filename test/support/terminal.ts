@@ -13,7 +13,9 @@ export interface CommandResult {
 /** The working directory and standard input of a command. */
 export interface CommandOptions {
   readonly cwd?: string;
-  readonly input?: string;
+  readonly input?: string | Uint8Array;
+  /** Additional environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** A fixed time zone, so that tests do not depend on where they run. */
@@ -22,9 +24,9 @@ process.env['TZ'] = TZ;
 
 let lastCommand: Promise<unknown> = Promise.resolve();
 
-/** Runs `log-lens` in this process, one command at a time. With `input`, it runs in a separate process. */
+/** Runs `log-lens` in this process, one command at a time. With `input` or `env`, it gets its own. */
 export function runCli(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
-  if (options.input !== undefined)
+  if (options.input !== undefined || options.env)
     return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options);
   const result = lastCommand.then(() => runInProcess(args, options.cwd));
   lastCommand = result.catch(() => undefined);
@@ -56,10 +58,10 @@ async function runInProcess(args: readonly string[], cwd = process.cwd()): Promi
 function spawnCommand(
   program: string,
   args: readonly string[],
-  { cwd, input = '' }: CommandOptions,
+  { cwd, input = '', env }: CommandOptions,
 ): Promise<CommandResult> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, { cwd, env: { ...process.env, TZ } });
+    const child = spawn(program, args, { cwd, env: { ...process.env, TZ, ...env } });
     const [out, err]: [Buffer[], Buffer[]] = [[], []];
     child.stdout.on('data', (chunk: Buffer) => out.push(chunk));
     child.stderr.on('data', (chunk: Buffer) => err.push(chunk));

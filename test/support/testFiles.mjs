@@ -39,7 +39,9 @@ export function filesByStage(texts) {
   const files = allFiles();
   const byStage = {};
   for (const text of texts) {
-    const part = path.posix.normalize((path.isAbsolute(text) ? path.relative(root, text) : text).replaceAll('\\', '/'));
+    const part = path.posix.normalize(
+      (path.isAbsolute(text) ? path.relative(root, text) : text).replaceAll('\\', '/'),
+    );
     // The corpus is not in the repository, so its tests match only if the text names their folder.
     const matches = (file) => file.includes(part) && (stageOf(file) !== 'corpus' || part.includes('corpus'));
     const matching = files.includes(part) ? [part] : files.filter(matches);

@@ -160,11 +160,21 @@ export async function consoleProblems(
 export const serverSentence = (name: string, verbPhrase: string): string =>
   t('{0} {1}.', capitalised(name), verbPhrase);
 
-/** Returns the file or directory that an error names. The result is untrusted log text. */
+const PATH_START = /(?<=^|[\s'‘"])(?:\.{0,2}\/|[A-Z]:\\)/g;
+/** What follows a path: a quotation mark, the reason, or the words of a known message. */
+const PATH_END = /['’"](?![\p{L}/\\])|[:,](?:\s|$)|\]$| \([^/\\]{1,200}$| is missing| writable\]|$/u;
+const MAX_PATH_LENGTH = 500;
+
+/** Returns the whole path that an error names, or undefined if its end is unclear. It is untrusted text. */
 export function pathIn(reason: string): string | undefined {
-  const paths = [...reason.slice(0, 500).matchAll(/(?<=^|[\s'‘"])(?:\.{0,2}\/|[A-Z]:\\)[^\s'’":,\]]+/g)];
   // The last path is used, because a shell error begins with the path of the script.
-  return paths.at(-1)?.[0];
+  const start = [...reason.slice(0, MAX_PATH_LENGTH).matchAll(PATH_START)].at(-1)?.index;
+  if (start === undefined) return undefined;
+  const rest = reason.slice(start).trimEnd();
+  const path = rest.slice(0, rest.search(PATH_END));
+  // At the end of the text, further words may belong to the last name or to the sentence.
+  const isAmbiguous = path === rest && /\s/.test(path.split(/[/\\]/).at(-1) ?? '');
+  return isAmbiguous || path.length > MAX_PATH_LENGTH ? undefined : path;
 }
 
 /** Names the path in an error, or else the data directories. */

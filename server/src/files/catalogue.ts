@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { withPlainSpaces } from '../log/copiedText.ts';
 import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
@@ -66,8 +67,9 @@ export class LogCatalogue {
     const text = this.#texts.unsaved(uri);
     if (text) {
       if (previous?.fingerprint === `text:${text.version}`) return previous;
-      const notes = text.isMarkdown ? notesLog(uri, `text:${text.version}`, text.text) : undefined;
-      return this.#remember(notes ?? (await openLogText(uri, text.version, text.text)));
+      const plain = withPlainSpaces(text.text);
+      const notes = text.isMarkdown ? notesLog(uri, `text:${text.version}`, plain) : undefined;
+      return this.#remember(notes ?? (await openLogText(uri, text.version, plain)));
     }
     if (!uri.startsWith('file:')) {
       return {

@@ -34,6 +34,10 @@ const TCPMON_ARCHIVE = /^tcpmon-(?:dataf-\d+\.zst|(?:datastore|db)-.*\.tar)$/i;
 /** Whether a file name is that of one of tcpmon's own archives. */
 export const isTcpmonArchive = (name: string): boolean => TCPMON_ARCHIVE.test(name);
 
+/** Whether a name, or a path in an archive, is of the metadata that macOS adds to copied files. */
+export const isMacMetadata = (path: string): boolean =>
+  /(?:^|\/)(?:\._|(?:__MACOSX|\.DS_Store)(?:\/|$))/.test(path);
+
 /** Whether a file may be a log, judging by its name. */
 export const mayBeLog = (name: string): boolean =>
   !SKIPPED_EXTENSIONS.has(extname(name).toLowerCase()) || isTcpmonArchive(name);
@@ -247,6 +251,7 @@ function classify(folder: string, entries: readonly Dirent[]): FolderListing {
   const folders: string[] = [];
   const links: string[] = [];
   for (const entry of entries) {
+    if (isMacMetadata(entry.name)) continue;
     const path = join(folder, entry.name);
     if (entry.isDirectory() && !SKIPPED_FOLDERS.has(entry.name)) folders.push(path);
     if (entry.isSymbolicLink() && !SKIPPED_FOLDERS.has(entry.name)) links.push(path);

@@ -1,10 +1,13 @@
 import { basename } from 'node:path';
+import { HEAD_BYTES } from '../formats/detect.ts';
+import { withPlainSpaces } from '../log/copiedText.ts';
 import { bytesAt, withFile } from '../reading/source/byteSource.ts';
 import { withoutLeadingNuls } from '../reading/source/hole.ts';
 import { cachedFile } from '../reading/source/openFiles.ts';
 import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import { hasCrLineEnds } from '../reading/text/lineEnds.ts';
+import { hasNoBreakSpaces, mayBeCopiedText, withoutNoBreakSpaces } from '../reading/text/noBreakSpaces.ts';
 import { UTF16_HEAD_BYTES, utf16In } from '../reading/text/utf16.ts';
 import { openArchivedLog } from './archives/archivedLog.ts';
 import { fileContent } from './archives/content.ts';
@@ -35,17 +38,23 @@ export async function openLogFile(
     return await withFile(path, async (source) => {
       const binary = await binaryLog(uri, path, source, fingerprint);
       if (binary) return binary;
-      const bytes = new Uint8Array(Math.min(UTF16_HEAD_BYTES, source.size));
-      const head = bytes.subarray(0, await source.read(bytes, 0));
+      const isSmall = mayBeCopiedText(source.size);
+      const start = await bytesAt(source, 0, isSmall ? HEAD_BYTES : UTF16_HEAD_BYTES);
+      const head = start.subarray(0, UTF16_HEAD_BYTES);
       if (isNote(path) && source.size <= MAX_NOTES_BYTES) {
-        const notes = notesLog(uri, fingerprint, decodeText(await bytesAt(source, 0, source.size)));
+        const notes = notesLog(
+          uri,
+          fingerprint,
+          withPlainSpaces(decodeText(await bytesAt(source, 0, source.size))),
+        );
         if (notes) return notes;
       }
       if (utf16In(head) || hasCrLineEnds(head))
         return { ...(await openArchivedLog(uri, path, await fileContent(path), store, reader)), fingerprint };
       const file = cachedFile(path, fingerprint);
-      const logBytes = await withoutLeadingNuls(source);
-      const read: LogFile['read'] = (use) => file.read(async (whole) => use(await withoutLeadingNuls(whole)));
+      const convert = isSmall && hasNoBreakSpaces(start) ? withoutNoBreakSpaces : withoutLeadingNuls;
+      const logBytes = await convert(source);
+      const read: LogFile['read'] = (use) => file.read(async (whole) => use(await convert(whole)));
       const access = logBytes === source ? file : { read };
       const log = await logOf(uri, path, basename(path), fingerprint, logBytes, access, reader);
       return head[0] === 0 ? { ...log, beginsWithNuls: true } : log;

@@ -5,12 +5,13 @@ const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
 
 export const withoutTerminalCodes = (text: string): string => text.replaceAll(TERMINAL_CODES, '');
 
+export const withPlainSpaces = (text: string): string => text.replaceAll(NO_BREAK_SPACES, ' ');
+
 /**
  * Removes terminal escape sequences, and replaces the special spaces of chats and wikis. Line numbers are
  * preserved, but columns are not.
  */
-export const plainText = (text: string): string =>
-  withoutTerminalCodes(text).replaceAll(NO_BREAK_SPACES, ' ');
+export const plainText = (text: string): string => withPlainSpaces(withoutTerminalCodes(text));
 
 /** How many lines are searched for the margin. A prompt or remark may precede the output. */
 const MARGIN_LINES = 8;

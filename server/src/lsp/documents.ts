@@ -6,6 +6,7 @@ import { isFromOtherProgram, isLog, type LogFile, orGenericLog } from '../files/
 import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
 import type { Clock } from '../log/clock.ts';
+import { withPlainSpaces } from '../log/copiedText.ts';
 import type { Dialect } from '../log/format.ts';
 import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
 import { waitUpTo } from '../reading/promises.ts';
@@ -43,7 +44,7 @@ export class Documents implements OpenTexts {
     this.#sentText = { uri, version: this.#sentText.version - 1, text };
   }
 
-  /** The lines of an open document; undefined when it is not open. */
+  /** The lines of an open document, without no-break spaces; undefined when it is not open. */
   lines(uri: string): LineSource | undefined {
     const document = this.all.get(uri);
     return document && lineSource(document);
@@ -56,7 +57,7 @@ function lineSource(document: TextDocument): LineSource {
     length: document.getText().length,
     lines: (from, to) => {
       const text = document.getText({ start: { line: from, character: 0 }, end: { line: to, character: 0 } });
-      const lines = text.split(/\r\n|\n|\r/);
+      const lines = withPlainSpaces(text).split(/\r\n|\n|\r/);
       return lines.slice(0, to - from);
     },
   };

@@ -43,3 +43,6 @@ export function commandReader(options: { readonly isLowPriority: boolean }): Log
   if (folder !== undefined) reader.useFolder(folder);
   return reader;
 }
+
+/** Creates a reader for input that cannot be read again, and so is not worth a cache entry. */
+export const uncachedReader = (): LogReader => new LogReader(THREAD_SCRIPT, { isLowPriority: false });

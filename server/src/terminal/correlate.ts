@@ -1,12 +1,13 @@
 import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, normalize, resolve, sep } from 'node:path';
 import type { CorrelationStart } from '../correlation/correlateLogs.ts';
 import { withMembers } from '../correlation/members.ts';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import { correlateInEnsemble, withWhatHappenedAround } from '../features/correlate/correlateInEnsemble.ts';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { isArchiveName } from '../files/discover.ts';
+import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
 import { parseIso } from '../log/zone.ts';
 import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
@@ -95,7 +96,7 @@ function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | u
   const candidates = [
     resolve(name),
     ...paths.map((path) => join(resolve(path), name)),
-    ...paths.map((path) => resolve(path)).filter((path) => path.endsWith(`/${name}`)),
+    ...paths.map((path) => resolve(path)).filter((path) => endsWithPath(path, name)),
   ];
   const onDisk = candidates.find((candidate) => existsSync(candidate) && statSync(candidate).isFile());
   const archivePaths = paths.filter((path) => isArchiveName(path)).map((path) => `${resolve(path)}!/${name}`);
@@ -108,13 +109,18 @@ function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | u
     throw new UsageError(`--at ${at}: ${name} not found in the current folder or the specified paths`);
   }
   if (line < 0) throw new UsageError(`--at ${at}: line numbers start at 1`);
-  const isOutsidePaths = !paths.some(
-    (namedPath) =>
-      path === resolve(namedPath) ||
-      path.startsWith(join(resolve(namedPath), '/')) ||
-      path.startsWith(`${resolve(namedPath)}!/`),
-  );
+  const uri = uriOfPath(path);
+  const file = parseBundleUri(uri)?.file ?? uri;
+  const isOutsidePaths = !paths
+    .map(uriOfPath)
+    .some((named) => named === uri || named === file || isInFolder(file, named));
   return { path, others, line, isOutsidePaths };
+}
+
+/** Whether the last names of an absolute path are `end`, in any letter case that the disk accepts. */
+function endsWithPath(path: string, end: string): boolean {
+  const start = path.slice(0, -normalize(end).length);
+  return start.endsWith(sep) && uriOfPath(start + end) === uriOfPath(path);
 }
 
 async function resolveStartLine(

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
-import { readFileSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
+import { storeStream } from '../files/archives/streamContent.ts';
 import { uriOfFile } from '../files/fileUris.ts';
 import { isLog, type LogFile, readingProblem, recogniseFile } from '../files/logFile.ts';
 import { openLogFile } from '../files/openLogFile.ts';
@@ -18,9 +19,9 @@ import type { FileHead } from '../log/format.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { type ByteSource, bytesSource } from '../reading/source/byteSource.ts';
+import type { ByteSource } from '../reading/source/byteSource.ts';
 import { withLog } from '../reading/source/hole.ts';
-import { headAsUtf8 } from '../reading/text/utf16.ts';
+import { plainHead } from '../reading/text/decodeText.ts';
 import { clocksOf } from '../workspace/clocks/zones.ts';
 import type { Settings } from '../workspace/settings.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
@@ -145,8 +146,8 @@ async function readFileStart(file: string): Promise<{ first: FileHead; head: Fil
     const isWholeFile = source.size <= HEAD_BYTES;
     const buffer = new Uint8Array(Math.min(HEAD_BYTES, source.size));
     const bytes = buffer.subarray(0, await source.read(buffer, 0));
-    const first = headOf(basename(file), headAsUtf8(bytes), isWholeFile);
-    const isUtf8 = headAsUtf8(bytes) === bytes;
+    const first = headOf(basename(file), plainHead(bytes), isWholeFile);
+    const isUtf8 = plainHead(bytes) === bytes;
     return {
       first,
       head: isUtf8 ? (await recogniseFile(first.name, source, file)).head : first,
@@ -154,7 +155,7 @@ async function readFileStart(file: string): Promise<{ first: FileHead; head: Fil
     };
   };
   return isStream(file)
-    ? read(bytesSource(readFileSync(file === '-' ? process.stdin.fd : file)))
+    ? read(await storeStream(file === '-' ? process.stdin : createReadStream(file)))
     : withLog(file, read);
 }
 

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findLogsInArchives, notOpenedText, skippedArchives } from '../files/archives/bundleDiscovery.ts';
 import type { Bundles } from '../files/archives/bundles.ts';
@@ -11,19 +11,21 @@ import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
+import { pathOnDisk } from './typedPaths.ts';
 
 /** Converts a path to a uri. The path may point into an archive: `node8.tar.gz!/var/log/zookeeper.log`. */
-export function uriOfPath(path: string): string {
+export function uriOfPath(typedPath: string): string {
+  const path = typedPath.replaceAll(sep, '/');
   if (!existsSync(path)) {
     for (let index = path.indexOf('!/'); index >= 0; index = path.indexOf('!/', index + 1)) {
       const file = path.slice(0, index);
       if (!existsSync(file) || !statSync(file).isFile()) continue;
       const inside = path.slice(index + 2).split('!/');
       if (inside.length > 1 && inside.at(-1) === '') inside.pop();
-      return bundleUri({ file: uriOfFile(file), inside });
+      return bundleUri({ file: uriOfFile(pathOnDisk(file)), inside });
     }
   }
-  return uriOfFile(path);
+  return uriOfFile(pathOnDisk(typedPath));
 }
 
 /** Whether a path is a pipe, such as `<(zcat old.log.gz)`, which can be read only once. */
@@ -40,6 +42,14 @@ export interface FilesUnderPath {
   /** The archive entries and links that were skipped. */
   readonly leftOut: readonly UnreadFile[];
 }
+
+export const singleFile = (uri: string): FilesUnderPath => ({
+  uris: [uri],
+  unusable: [],
+  notes: [],
+  isTruncated: false,
+  leftOut: [],
+});
 
 /**
  * Finds the files under a path that the user named: a file, a folder or an archive.
@@ -60,10 +70,10 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
   }
   const bundlePath = parseBundleUri(uri);
   // The path names one entry of an archive.
-  if (bundlePath && bundlePath.inside.join('') !== '')
-    return { uris: [uri], unusable: [], notes: [], isTruncated: false, leftOut: [] };
+  if (bundlePath && bundlePath.inside.join('') !== '') return singleFile(uri);
   const { uris, isTruncated, archives, notes, deniedFolders, links } = await expandPath(
-    bundlePath ? fileURLToPath(bundlePath.file) : path,
+    // An empty argument, such as an unset variable, does not mean the current folder.
+    path && fileURLToPath(bundlePath?.file ?? uri),
   ).catch((error: unknown) => {
     throw new UsageError(`${path}: ${readingProblem(error)}`);
   });

@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { ask } from '../features/assistants/ask.ts';
 import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { tools } from '../features/assistants/tools.ts';
@@ -10,6 +9,7 @@ import { Workspace } from '../workspace/workspace.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { commandReader } from './cache.ts';
 import { serveTools } from './mcpServer.ts';
+import { pathOnDisk } from './typedPaths.ts';
 import { packageVersion } from './version.ts';
 
 /** The instructions that an AI assistant receives when it connects. `{0}` is the base folder. */
@@ -53,7 +53,7 @@ function workspaceOf(paths: readonly string[]): Workspace {
     const stat = statSync(path, { throwIfNoEntry: false });
     if (!stat) throw new UsageError(`mcp: ${path}: no such file or folder`);
     return {
-      uri: uriOfFile(resolve(path)),
+      uri: uriOfFile(pathOnDisk(path)),
       isFolder: stat.isDirectory(),
       isPacked: isArchiveName(path),
     };

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import { tmpdir } from 'node:os';
-import { resolve } from 'node:path';
 import { unreadAmong } from '../features/logs/unread.ts';
 import type { SessionLookup } from '../features/sessions/session.ts';
 import { LogCatalogue } from '../files/catalogue.ts';
 import { discoverNearby, MAX_FILES } from '../files/discover.ts';
+import { pathOfUri } from '../files/fileUris.ts';
 import { isFromOtherProgram, type LogFile, type Unusable, withoutReplaced } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
@@ -18,8 +18,8 @@ import { Snapshot } from '../workspace/snapshot.ts';
 import { UsageError } from './arguments.ts';
 import { commandReader } from './cache.ts';
 import { displayPath, warn } from './display.ts';
-import { filesUnder, uriOfPath } from './expandPaths.ts';
-import { readStandardInput, standardInput } from './standardInput.ts';
+import { filesUnder, singleFile, uriOfPath } from './expandPaths.ts';
+import { openStandardInput } from './standardInput.ts';
 import { STDIN_PATH } from './stream.ts';
 
 export const noLogMessage = (): string => t('no logs found in the given paths');
@@ -52,9 +52,9 @@ export async function openPaths(
   settings: Settings,
   limits: EnsembleLimits = { readAll: true },
 ): Promise<OpenedPaths> {
-  const texts = paths.includes(STDIN_PATH) ? await readStandardInput() : undefined;
-  const catalogue = new LogCatalogue(texts, commandReader({ isLowPriority: false }));
+  const catalogue = new LogCatalogue(undefined, commandReader({ isLowPriority: false }));
   catalogue.bundles.store.useFolder(tmpdir());
+  const input = paths.includes(STDIN_PATH) ? await openStandardInput(catalogue.bundles.store) : undefined;
   const logs = new Map<string, LogFile>();
   const unusable: Unusable[] = [];
   const foreign: Unusable[] = [];
@@ -63,20 +63,23 @@ export async function openPaths(
   const notes: string[] = [];
   let isCut = false;
   for (const path of paths) {
-    const isInput = path === STDIN_PATH;
-    const named = isInput ? standardInput.uris[0] : uriOfPath(path);
-    const expanded = isInput ? standardInput : await filesUnder(path, catalogue.bundles);
+    const isInput = input && path === STDIN_PATH;
+    const named = isInput ? input.uri : uriOfPath(path);
+    const expanded = isInput ? singleFile(named) : await filesUnder(path, catalogue.bundles);
     const { uris, isTruncated } = expanded;
     isCut ||= isTruncated;
     if (isTruncated) warn(t('{0}: only the first {1} files are checked', path, MAX_FILES));
-    const files = await catalogue.findAll(uris.filter((uri) => !logs.has(uri)));
+    const files = await catalogue.findAll(
+      uris.filter((uri) => !logs.has(uri)),
+      { known: isInput ? [input] : [] },
+    );
     for (const log of files.logs) logs.set(log.uri, log);
     foreign.push(...files.unusable.filter(({ problem }) => problem === 'foreign'));
     leftOut.push(...expanded.leftOut);
     notes.push(...expanded.notes);
     const [first, ...more] = withoutReplaced(files.logs);
-    if (first && !first.quoted && more.length === 0 && uris[0] === named && named?.startsWith('file:'))
-      nearbyUris.push(...(await discoverNearby([resolve(path)])).uris);
+    if (first && !first.quoted && more.length === 0 && uris[0] === named && named.startsWith('file:'))
+      nearbyUris.push(...(await discoverNearby([pathOfUri(named)])).uris);
     unusable.push(
       ...expanded.unusable,
       ...files.unusable.filter(

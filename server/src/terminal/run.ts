@@ -16,6 +16,7 @@ import { records } from './records.ts';
 import { report } from './report.ts';
 import { session } from './session.ts';
 import { sessions } from './sessions.ts';
+import { expandWildcards } from './typedPaths.ts';
 import { packageVersion } from './version.ts';
 
 /** The commands whose output is a single text. */
@@ -53,7 +54,8 @@ export async function run(argv: readonly string[], print: Print): Promise<number
     if (!isCommand(command)) throw new UsageError(unknownCommandMessage(command));
     if (command !== 'records' && rest.includes('--schema'))
       throw new UsageError('--schema works only with log-lens records');
-    const args = parseArguments(rest);
+    const parsed = parseArguments(rest);
+    const args = { ...parsed, paths: parsed.paths.flatMap(expandWildcards) };
     useCache(args.usesCache);
     const work = (): Promise<number> => runCommand(command, args, print);
     return await (args.timings ? (await import('./timings.ts')).withTimings(work) : work());

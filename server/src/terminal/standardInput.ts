@@ -1,35 +1,23 @@
-import type { OpenTexts } from '../files/catalogue.ts';
+import { openArchivedLog } from '../files/archives/archivedLog.ts';
+import { pastedTextOf, storeStream, unpackStored } from '../files/archives/streamContent.ts';
+import type { UnpackedStore } from '../files/archives/unpackedStore.ts';
+import { LogCatalogue } from '../files/catalogue.ts';
+import { type LogFile, readingProblem, type Unusable } from '../files/logFile.ts';
 import { uriOfText, withText } from '../workspace/pastedText.ts';
 import { UsageError } from './arguments.ts';
-import type { FilesUnderPath } from './expandPaths.ts';
-
-const NAME = 'stdin';
-/** Standard input is held in memory, because an analysis reads a log more than once. */
-const MAX_MIB = 256;
+import { uncachedReader } from './cache.ts';
 
 /**
- * The files that the path `-` expands to. The file catalogue can open them only after it has been given the
- * result of {@link readStandardInput}.
+ * Reads standard input to its end, and opens it as a file with the same bytes would be. Rejects with
+ * {@link UsageError} if it cannot be stored.
  */
-export const standardInput: FilesUnderPath = {
-  uris: [uriOfText(NAME)],
-  unusable: [],
-  notes: [],
-  isTruncated: false,
-  leftOut: [],
-};
-
-/** Reads standard input to its end. Rejects with {@link UsageError} if it is too large. */
-export async function readStandardInput(): Promise<OpenTexts> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    if (size > MAX_MIB << 20)
-      throw new UsageError(
-        `standard input is larger than ${MAX_MIB} MiB. Save it to a file, and name that file`,
-      );
-    chunks.push(chunk);
-  }
-  return withText(NAME, Buffer.concat(chunks).toString());
+export async function openStandardInput(store: UnpackedStore): Promise<LogFile | Unusable> {
+  const source = await storeStream(process.stdin).catch((error: unknown) => {
+    throw new UsageError(`standard input: ${readingProblem(error)}. Save it to a file, and name that file`);
+  });
+  const { name, content } = await unpackStored(source, 'stdin', store);
+  const text = await pastedTextOf(content, store);
+  return text === undefined
+    ? openArchivedLog(uriOfText(name), undefined, content, store, uncachedReader())
+    : new LogCatalogue(withText(name, text)).find(uriOfText(name));
 }

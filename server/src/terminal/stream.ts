@@ -18,7 +18,7 @@ import { waitUpTo } from '../reading/promises.ts';
 import { sectionOf } from '../reading/records/block.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
 import { bytesSource } from '../reading/source/byteSource.ts';
-import { headAsUtf8, utf16In, utf8Of } from '../reading/text/utf16.ts';
+import { plainChunks, plainHead } from '../reading/text/decodeText.ts';
 import { inNearestYear } from '../workspace/clocks/dateOtherLogs.ts';
 import { settingFor } from '../workspace/settings.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -45,10 +45,10 @@ const PAUSE_MS = 2_000;
 export async function openStream(path: string, args: Arguments): Promise<LogInput[]> {
   const stream = new PeekableStream(path === STDIN_PATH ? process.stdin : createReadStream(path));
   let buffered = await stream.peek(HEAD_BYTES);
-  const firstBytes = headAsUtf8(buffered.subarray(0, HEAD_BYTES));
+  const firstBytes = plainHead(buffered.subarray(0, HEAD_BYTES));
   if (detect(headOf('', firstBytes, false))?.sourceOf)
     buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
-  const text = bytesSource(headAsUtf8(buffered));
+  const text = bytesSource(plainHead(buffered));
   const { head, verdict } = await recogniseFile('', text);
   const recognised = 'found' in verdict ? verdict.found : detectGenericLog(head);
   const inputName = path === STDIN_PATH ? 'standard input' : 'the piped input';
@@ -82,8 +82,7 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
         path,
       ),
     );
-  const encoding = utf16In(buffered);
-  return [{ source, chunks: encoding ? utf8Of(stream.all(), encoding) : stream.all() }];
+  return [{ source, chunks: plainChunks(stream.all(), buffered) }];
 }
 
 /** A stream whose beginning can be inspected before it is read. */

@@ -1,5 +1,6 @@
 import { LogCatalogue, type OpenTexts } from '../files/catalogue.ts';
 import { onlyLogInNotes } from '../files/excerpts/notesLog.ts';
+import { withPlainSpaces } from '../log/copiedText.ts';
 import type { Settings } from './settings.ts';
 import { Snapshot } from './snapshot.ts';
 
@@ -17,7 +18,7 @@ export const nameOfText = (uri: string): string | undefined =>
  * as the one log that they quote, or else as Markdown notes.
  */
 export function withText(name: string, pastedText: string): OpenTexts {
-  const text = cleanUp(pastedText);
+  const text = cleanUp(withPlainSpaces(pastedText));
   const hasFence = /^[ >]{0,8}(?:```|~~~)/m.test(text);
   const quotedLog = hasFence ? onlyLogInNotes(text) : undefined;
   const document = {

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile } from '../../files/logFile.ts';
+import { withPlainSpaces } from '../../log/copiedText.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { lineEnd, readBlock } from '../../reading/records/block.ts';
@@ -36,7 +37,7 @@ export async function withLineOnDisk<Params>(
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, lineNumber));
   // Editors show an empty line after the final line break.
-  if ((lineInFile ?? '') === lineInEditor) return params;
+  if (withPlainSpaces(lineInFile ?? '') === lineInEditor) return params;
   const movedLine = await findMovedLine(log, timeIndex, source, lineNumber, signal);
   if (movedLine !== undefined) return { ...params, line: movedLine };
   throw new CannotAnswer(
@@ -72,7 +73,8 @@ async function findMovedLine(
     block.stamps.forEach((other, position) => {
       const start = block.starts[position] ?? 0;
       if (other !== stamp) return;
-      if (decoder.decode(block.bytes.subarray(start, lineEnd(block.bytes, start))) !== text) return;
+      const header = decoder.decode(block.bytes.subarray(start, lineEnd(block.bytes, start)));
+      if (withPlainSpaces(header) !== text) return;
       const candidate = block.firstLine + (block.headerLines[position] ?? 0) + line - recordStart.line;
       if (nearest === undefined || Math.abs(candidate - line) < Math.abs(nearest - line)) nearest = candidate;
     });

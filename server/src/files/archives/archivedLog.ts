@@ -8,6 +8,7 @@ import type { FileToRead } from '../../passes/pass.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
 import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
+import { hasNoBreakSpaces, mayBeCopiedText, withoutNoBreakSpaces } from '../../reading/text/noBreakSpaces.ts';
 import { MAGIC_BYTES } from '../../unpack/archiveFormat.ts';
 import { mebibytes } from '../../unpack/limits.ts';
 import type { WithSource } from '../binary/binaryKind.ts';
@@ -16,26 +17,31 @@ import { binaryLog } from '../binary/binaryLog.ts';
 import { isLog, type LogFile, logOf, type Unusable } from '../logFile.ts';
 import type { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
-import { textContent, type Content } from './content.ts';
+import { mappedContent, textContent, type Content } from './content.ts';
 import type { UnpackedStore } from './unpackedStore.ts';
 
 /**
- * Opens a log in an archive, decompressing only its first bytes. `path` identifies its server. Rejects with
- * an I/O error.
+ * Opens a log in an archive, decompressing only its first bytes. `namingPath` identifies its server.
+ * Standard input has none, and is recognised from all of its bytes. Rejects with an I/O error.
  */
 export async function openArchivedLog(
   uri: string,
-  path: string,
+  namingPath: string | undefined,
   entry: Content,
   store: UnpackedStore,
   reader: LogReader,
 ): Promise<LogFile | Unusable> {
+  const path = namingPath ?? uri;
   if (kindsOf(path, await entry.head(MAGIC_BYTES)).length > 0) {
     const binary = await openArchivedBinary(uri, path, entry);
-    if (binary) return binary;
+    if (binary) return isLog(binary) ? { ...binary, path: namingPath } : binary;
   }
-  const content = await textContent(entry, store);
-  const bytes = await content.head(HEAD_BYTES);
+  let content = await textContent(entry, store);
+  let bytes = await content.head(HEAD_BYTES);
+  if (mayBeCopiedText(content.size) && hasNoBreakSpaces(bytes)) {
+    content = mappedContent(content, withoutNoBreakSpaces);
+    bytes = await content.head(HEAD_BYTES);
+  }
   const { key: fingerprint } = content;
   let problem: string | undefined;
   const read: LogFile['read'] = (use) =>
@@ -47,7 +53,9 @@ export async function openArchivedLog(
   const size = isWhole ? bytes.length : Math.max(content.size, bytes.length + 1);
   const head = { ...bytesSource(bytes), size, unpack: read };
   const access = { read };
-  const log = await logOf(uri, undefined, basename(path), fingerprint, head, access, reader, path);
+  const recognise = (source: ByteSource): Promise<LogFile | Unusable> =>
+    logOf(uri, undefined, basename(path), fingerprint, source, access, reader, namingPath);
+  const log = await (namingPath === undefined ? read(recognise) : recognise(head));
   const inThreads = <Result>(
     dialect: Dialect,
     work: (file: FileToRead) => Promise<Result>,
@@ -72,7 +80,7 @@ export async function openArchivedLog(
     dialect,
     fingerprint,
     read,
-    path: original.path ?? path,
+    path: original.path ?? namingPath,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
     timeIndex: runOnce(async (control) => {

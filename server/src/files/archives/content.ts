@@ -45,6 +45,10 @@ export async function fileContent(path: string): Promise<Content & { readonly ch
   };
 }
 
+/** Presents bytes that are already open as content. */
+export const sourceContent = (key: string, source: ByteSource): Content =>
+  plainContent(key, source.size, (use) => use({ source, problem: undefined }));
+
 /** Returns the content of a tar entry. */
 export function tarEntryContent(parent: Content, entry: TarEntry): Content {
   const { offset, size, sparse } = entry;
@@ -113,9 +117,19 @@ export async function textContent(
       : hasCrLineEnds(head)
         ? (source: ByteSource) => withLineFeeds(source)
         : identity;
-  if (asText === identity) return parent;
+  return asText === identity ? parent : mappedContent(parent, asText);
+}
+
+/** Returns content whose bytes are converted each time that they are used. */
+export function mappedContent(
+  parent: Content,
+  convert: (source: ByteSource) => ByteSource | Promise<ByteSource>,
+): Content {
   const withSource: Content['withSource'] = (use, control) =>
-    parent.withSource(async ({ source, problem }) => use({ source: await asText(source), problem }), control);
+    parent.withSource(
+      async ({ source, problem }) => use({ source: await convert(source), problem }),
+      control,
+    );
   return {
     ...parent,
     withSource,

@@ -12,6 +12,7 @@ import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../unpack/
 import { tarEntries } from '../../unpack/tar.ts';
 import { isCompressionFormat, type CompressionFormat } from '../../unpack/unpackers.ts';
 import { zipEntries } from '../../unpack/zip.ts';
+import { isMacMetadata } from '../discover.ts';
 import { withoutArchiveExtension } from './bundleName.ts';
 import {
   exportedContent,
@@ -195,6 +196,7 @@ class ListingBuilder {
           this.#omit('name', entry.name);
           continue;
         }
+        if (isMacMetadata(path)) continue;
         if (this.#files.has(path)) this.#repeated.add(path);
         this.#files.set(path, contentOf(entry));
       }

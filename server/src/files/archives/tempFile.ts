@@ -1,4 +1,4 @@
-import { type FileHandle, mkdtemp, open, rm } from 'node:fs/promises';
+import { type FileHandle, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeFolder } from '../../passes/makeFolder.ts';
 import type { ByteSource, FileRange } from '../../reading/source/byteSource.ts';
@@ -9,28 +9,28 @@ const finalizer = new FinalizationRegistry((file: FileHandle) => void file.close
 
 /**
  * A temporary file that is deleted as soon as it is open. No one else can then open it, and it uses no disk
- * space after this process ends. Until it is deleted, it is in a folder that only this user can enter.
+ * space after this process ends. Until it is deleted, only this user can read it.
  * Windows may delete it only when it is closed.
  */
 export class TempFile implements ByteSource {
   readonly #file: FileHandle;
-  readonly #folder: string;
+  readonly #path: string;
   #size = 0;
 
-  private constructor(file: FileHandle, folder: string) {
+  private constructor(file: FileHandle, path: string) {
     this.#file = file;
-    this.#folder = folder;
+    this.#path = path;
     finalizer.register(this, file, this);
   }
 
   /**
-   * Creates a file in a new folder under `parent`, which is created if needed. Rejects with an I/O
+   * Creates a file in the folder `parent`, which is created if needed. Rejects with an I/O
    * error.
    */
   static async create(parent: string): Promise<TempFile> {
     await makeFolder(parent);
-    const folder = await mkdtemp(join(parent, 'unpacked-'));
-    const temp = new TempFile(await open(join(folder, 'bytes'), 'wx+', 0o600), folder);
+    const path = join(parent, `unpacked-${process.pid}-${Math.random().toString(36).slice(2)}`);
+    const temp = new TempFile(await open(path, 'wx+', 0o600), path);
     await temp.#unlink();
     return temp;
   }
@@ -76,6 +76,6 @@ export class TempFile implements ByteSource {
   }
 
   async #unlink(): Promise<void> {
-    await rm(this.#folder, { recursive: true, force: true }).catch(() => undefined);
+    await rm(this.#path, { force: true }).catch(() => undefined);
   }
 }

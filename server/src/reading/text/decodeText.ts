@@ -1,6 +1,7 @@
 import { bytesAt, withFile } from '../source/byteSource.ts';
 import { decodeLines } from './codePage.ts';
-import { utf16In } from './utf16.ts';
+import { chunksWithLineFeeds, hasCrLineEnds, replaceLoneCrs } from './lineEnds.ts';
+import { headAsUtf8, utf16In, utf8Of } from './utf16.ts';
 
 /**
  * Decodes a text file as logs are decoded: UTF-8 or UTF-16 with or without a byte order mark, or a detected
@@ -10,6 +11,19 @@ export function decodeText(bytes: Uint8Array): string {
   const encoding = utf16In(bytes);
   const text = encoding ? new TextDecoder(encoding).decode(bytes) : decodeLines(bytes);
   return text.replaceAll(/\r\n?/g, '\n');
+}
+
+/** Converts a log's first bytes from UTF-16, or to line feeds. Returns `head` itself if it needs neither. */
+export function plainHead(head: Uint8Array): Uint8Array {
+  if (utf16In(head)) return headAsUtf8(head);
+  return hasCrLineEnds(head) ? replaceLoneCrs(new Uint8Array(head)) : head;
+}
+
+/** Like {@link plainHead}, for all of a stream that begins with `head`. */
+export function plainChunks(chunks: AsyncIterable<Uint8Array>, head: Uint8Array): AsyncIterable<Uint8Array> {
+  const encoding = utf16In(head);
+  if (encoding) return utf8Of(chunks, encoding);
+  return hasCrLineEnds(head) ? chunksWithLineFeeds(chunks) : chunks;
 }
 
 /** Reads a whole text file. Returns undefined if it has more than `maxBytes`. Rejects with an I/O error. */

@@ -1,0 +1,96 @@
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { chunksWithLineFeeds } from '../../server/src/reading/text/lineEnds.ts';
+import { bundle } from '../support/bundles.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { type CommandOptions, runCli } from '../support/terminal.ts';
+
+const record = (second: number, level: string, message: string): string =>
+  `2024-05-06 07:08:0${second},000 [myid:3] - ${level} [main:QuorumPeerMain@91] - ${message}\n`;
+const RECORDS = [
+  record(1, 'INFO ', 'Reading configuration from: /etc/zk/zoo.cfg'),
+  record(2, 'INFO ', 'Starting quorum peer'),
+  record(
+    3,
+    'ERROR',
+    'Unexpected exception, exiting abnormally\njava.io.IOException: No space left on device',
+  ),
+];
+const LOG = RECORDS.join('');
+const LARGE_LOG =
+  RECORDS[0]! + record(1, 'INFO ', 'Plugin is idle').repeat(70_000) + RECORDS.slice(1).join('');
+const withNoBreakSpaces = (log: string): string => log.replaceAll(' ', '\u00a0');
+
+async function causesIn(path: string, options: CommandOptions = {}): Promise<unknown[]> {
+  const { out, err } = await runCli(['incidents', path, '--zone', 'UTC', '--json'], options);
+  assert.ok(out, err);
+  const { incidents, problems = [] } = JSON.parse(out) as IncidentsAnswer;
+  return [...incidents.map(({ cause }) => cause.id), ...problems.map(({ title }) => title)];
+}
+
+describe('a file and standard input give the same cause', () => {
+  const forms: Record<string, string | Buffer> = {
+    'utf-16.log': Buffer.from(`\ufeff${LOG}`, 'utf16le'),
+    'carriage-returns.log': LOG.replaceAll('\n', '\r'),
+    'no-break-spaces.log': withNoBreakSpaces(LOG),
+    'no-break-spaces.log.gz': gzipSync(withNoBreakSpaces(LOG)),
+    'export.json': JSON.stringify(
+      RECORDS.map((message) => ({ message })),
+      null,
+      2,
+    ),
+    'large-utf-16.log': Buffer.from(LARGE_LOG, 'utf16le'),
+  };
+  for (const [name, input] of Object.entries(forms))
+    it(name, async () => {
+      assert.deepEqual(await causesIn(new LogFolder({ [name]: input }).at(name)), ['disk/full']);
+      assert.deepEqual(await causesIn('-', { input }), ['disk/full']);
+    });
+});
+
+it('records and detect end a line at a lone carriage return, also at the end of a chunk', async () => {
+  for (const command of ['records', 'detect'])
+    assert.deepEqual(
+      await runCli([command, '-'], { input: LOG.replaceAll('\n', '\r') }),
+      await runCli([command, '-'], { input: LOG }),
+    );
+  const chunks = Readable.from(['a\r', 'b\r', '\nc\r'].map((chunk) => Buffer.from(chunk)));
+  assert.equal(await text(chunksWithLineFeeds(chunks)), 'a\nb\r\nc\n');
+});
+
+describe('large standard input', () => {
+  const writingTo = (folder: string): Record<string, string> => ({
+    TMPDIR: folder,
+    TEMP: folder,
+    LOG_LENS_CACHE: folder,
+  });
+
+  it('leaves no temporary file and no cache entry', async () => {
+    const { path } = new LogFolder();
+    assert.deepEqual(await causesIn('-', { input: LARGE_LOG, env: writingTo(path) }), ['disk/full']);
+    assert.deepEqual(readdirSync(path), []);
+  });
+
+  it('leaves nothing after Ctrl+C', async () => {
+    const { path } = new LogFolder();
+    const child = spawn(process.execPath, [bundle('cli.js'), 'incidents', '-'], {
+      env: { ...process.env, ...writingTo(path) },
+    });
+    await new Promise((resolve) => child.stdin.write(LARGE_LOG.repeat(2), resolve));
+    child.kill('SIGINT');
+    await once(child, 'close');
+    assert.deepEqual(readdirSync(path), []);
+  });
+
+  it('is read without a temporary folder', async () => {
+    const env = writingTo(new LogFolder({ file: '' }).at('file/tmp'));
+    assert.deepEqual(await causesIn('-', { input: LARGE_LOG, env }), ['disk/full']);
+  });
+});
