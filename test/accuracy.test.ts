@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { after, describe, it } from 'node:test';
 import { accuracyOf } from '../scripts/accuracy/accuracyOf.mjs';
 import { accuracyFolder } from './support/accuracyFolder.ts';
+import { removeFolder } from './support/platform.ts';
 
 const ROOT = resolve(import.meta.dirname, '..');
 const FIXTURE = join(import.meta.dirname, 'fixtures/accuracy');
@@ -14,7 +15,7 @@ const FOREIGN = join(import.meta.dirname, 'foreign');
 /** Returns a modified copy of a fixture. */
 function modifiedCopy(change: (folder: string) => void, fixture = FIXTURE): string {
   const folder = mkdtempSync(join(tmpdir(), 'modified-'));
-  after(() => rmSync(folder, { recursive: true, force: true }));
+  after(() => removeFolder(folder));
   cpSync(fixture, folder, { recursive: true });
   change(folder);
   return folder;
@@ -105,7 +106,7 @@ describe('the accuracy script on generated tcpmon data', () => {
       readFileSync(exportFile, 'utf8').replace('9007199254740993', '9007199254740992'),
     );
     // The damaged files are unchanged, so they need no second check.
-    rmSync(join(folder, 'tcpmon/edge'), { recursive: true });
+    removeFolder(join(folder, 'tcpmon/edge'));
     const again = await accuracyOf([folder]);
     assert.equal(again.code, 1);
     assert.match(again.out, /not reported: .* \+2/);

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { describe, it } from 'node:test';
 import { rules } from '../server/src/diagnosis/rules/index.ts';
 import { formats } from '../server/src/formats/index.ts';
+import { relativePath, withSlashes } from './support/platform.ts';
 
 const ROOT = resolve(import.meta.dirname, '..');
 
@@ -251,7 +252,7 @@ const REASONS: readonly (readonly [path: RegExp, reason: string])[] = [
 function filesUnder(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
-    .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
+    .map((entry) => relativePath(ROOT, join(entry.parentPath, entry.name)))
     .sort();
 }
 
@@ -266,7 +267,7 @@ function specifiersOf(file: string): string[] {
 
 /** Resolves a relative specifier to a path, and leaves a package name as it is. */
 const targetOf = (file: string, specifier: string): string =>
-  specifier.startsWith('.') ? join(dirname(file), specifier) : specifier;
+  specifier.startsWith('.') ? withSlashes(join(dirname(file), specifier)) : specifier;
 
 const sources = [...filesUnder('server/src'), ...filesUnder('client/src')];
 const imports = new Map(

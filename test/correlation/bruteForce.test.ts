@@ -1,5 +1,6 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { relativePath } from '../support/platform.ts';
 import { checkFolder } from './bruteForceHelpers.ts';
 
 const samples = join(import.meta.dirname, '../../samples/incident');
@@ -13,7 +14,7 @@ describe('a correlation matches a brute-force search of the logs', () => {
     'zk-8-node-141': 8,
     'zk-9-node-143': 8,
   };
-  const offsetOf = (path: string): number => OFFSETS[relative(samples, path).split('/')[0]!]!;
+  const offsetOf = (path: string): number => OFFSETS[relativePath(samples, path).split('/')[0]!]!;
 
   for (const pivot of ['zk-2-node-96/zookeeper.log', 'zk-9-node-143/zookeeper.log']) {
     it(`in the sample incident, around ${pivot}`, () => checkFolder(samples, pivot, 80, offsetOf));

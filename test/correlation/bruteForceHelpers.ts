@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { correlateLogs } from '../../server/src/correlation/correlateLogs.ts';
@@ -7,6 +7,7 @@ import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { discover } from '../../server/src/files/discover.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
+import { pathsUnder } from '../support/platform.ts';
 import { scopeOf } from '../support/workspace.ts';
 
 /** One log read naively: the instant of every line that begins with a date. */
@@ -133,7 +134,7 @@ function formatSpan(ms: number): string {
 }
 
 const logsUnder = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  pathsUnder(folder)
     .filter((name) => /(?:^|\/)(?:zookeeper\.log|gc\.log)[^/]*$/.test(name))
     .map((name) => join(folder, name))
     .filter((path) => statSync(path).isFile())

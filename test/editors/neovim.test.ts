@@ -6,6 +6,7 @@ import { before, describe, it } from 'node:test';
 import { bundle } from '../support/bundles.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { findNeovim } from '../support/neovim.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -25,7 +26,9 @@ function documentedConfig(): string {
 }
 
 const program = findNeovim();
-const skip = program === undefined && 'needs Neovim 0.11 or later on PATH, or micromamba to install it';
+const skip =
+  NEEDS_SHELL.skip ||
+  (program === undefined && 'needs Neovim 0.11 or later on PATH, or micromamba to install it');
 
 describe('Neovim with the documented configuration, on the sample incident', { skip }, () => {
   let results: Results;

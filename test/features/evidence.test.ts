@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { relative } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
 import { correlateAround, type AroundOptions } from '../support/checkAround.ts';
+import { relativePath } from '../support/platform.ts';
 
 const LOGS = `
 // zookeeper: node9/zookeeper.log
@@ -28,7 +28,7 @@ async function checkEvidence(
   query = QUERY,
 ): Promise<void> {
   const { answer, folder } = await correlateAround(text, query);
-  const output = formatEvidence(answer, format, (uri) => relative(folder.path, fileURLToPath(uri)));
+  const output = formatEvidence(answer, format, (uri) => relativePath(folder.path, fileURLToPath(uri)));
   assert.equal(`\n${output}`, expected);
 }
 
@@ -99,7 +99,9 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
     const keyLine = { ...line, instant: answer.pivot.instant + 20, node: 'node8', myid: 8, level: 'WARN' };
     const title = 'server 8 timed out waiting for server 9';
     const enriched = { ...answer, keyLines: [{ ...keyLine, title, deltaMs: 20, count: 1 }] };
-    const output = formatEvidence(enriched, 'markdown', (uri) => relative(folder.path, fileURLToPath(uri)));
+    const output = formatEvidence(enriched, 'markdown', (uri) =>
+      relativePath(folder.path, fileURLToPath(uri)),
+    );
     assert.equal(
       output,
       `### Around 2023-10-24 10:32:31.666 +08:00
@@ -146,7 +148,7 @@ a torn<|> line
     };
     const logs = answer.logs.map((log) => (log.node === 'node8' ? { ...log, member } : log));
     const enriched = { ...answer, logs: [...logs, ...logs.slice(0, 1)] };
-    const nameOf = (uri: string): string => relative(folder.path, fileURLToPath(uri));
+    const nameOf = (uri: string): string => relativePath(folder.path, fileURLToPath(uri));
     const text = formatEvidence(enriched, 'text', nameOf);
     assert.match(
       text,

@@ -6,6 +6,7 @@ import { HIDDEN, HOSTILE, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { hoverProvider, LINK } from '../support/hover.ts';
 import { gcLog } from '../support/lines.ts';
 import { assertHarmless, htmlOf, visibleLines } from '../support/markdown.ts';
+import { isValidFileName } from '../support/platform.ts';
 
 /** Normalises a text for comparison: control characters and runs of spaces become one space. */
 const normalised = (text: string): string =>
@@ -109,7 +110,7 @@ tcp,LocalAddr=10.0.0.1:1,PeerAddr=10.0.0.1:1,Hostname=a,Process=cmd:java;pid:1;f
   }
 
   it("are harmless with hostile text in a GC log's name or in a setting", async () => {
-    for (const text of HOSTILE_LINES.filter((name) => name && !/[/\0]/.test(name))) {
+    for (const text of HOSTILE_LINES.filter(isValidFileName)) {
       const files = new Map([
         ['node9/zookeeper.log', '2023-10-24 10:32:31,666 [myid:9] - WARN  [main:QuorumPeer@1000] - x\n'],
         [`node9/${text}`, gcLog('2023-10-24T10:32:31.666+0800')],

@@ -27,6 +27,7 @@ import {
 import { gcLog, uptimeGcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
+import { IS_WINDOWS, NEEDS_UNLINK } from '../support/platform.ts';
 
 const clients: Client[] = [];
 after(() => {
@@ -192,7 +193,7 @@ describe('a slice of a large log', () => {
       requestSlice(client, { slice: sliceUri({ source, ...range }, '') }),
       refusedWith(/is not a valid log slice/),
     );
-    if (process.getuid?.() !== 0) {
+    if (!IS_WINDOWS && process.getuid?.() !== 0) {
       chmodSync(folder.at('locked.log'), 0);
       await assert.rejects(
         requestSlice(client, { source: folder.uri('locked.log'), at }),
@@ -407,7 +408,7 @@ describe('in a slice', () => {
     assert.equal(linesOf(later).at(-1), record(RECORDS).trimEnd());
   });
 
-  it('requests are refused after the log was replaced', async () => {
+  it('requests are refused after the log was replaced', NEEDS_UNLINK, async () => {
     const { client, folder, answer, at } = await inSlice();
     const state = (): Promise<SliceState> =>
       client.connection.sendRequest(requests.sliceState, { slice: answer.uri, isEnd: false });

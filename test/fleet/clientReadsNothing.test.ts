@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { parseSync, type Span, Visitor } from 'oxc-parser';
+import { relativePath } from '../support/platform.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
 const files = readdirSync(join(ROOT, 'client/src'), { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
-  .map((entry) => relative(ROOT, join(entry.parentPath, entry.name)))
+  .map((entry) => relativePath(ROOT, join(entry.parentPath, entry.name)))
   .sort();
 
 /** Node modules that give no access to files or other processes. */

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { it } from 'node:test';
 import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { pathsUnder } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
 for (const sample of ['incident', 'recorded/incident'])
@@ -12,7 +13,7 @@ for (const sample of ['incident', 'recorded/incident'])
     { skip: cannotCountBytes },
     async () => {
       const root = join(import.meta.dirname, '../../samples', sample);
-      const logs = readdirSync(root, { recursive: true, encoding: 'utf8' })
+      const logs = pathsUnder(root)
         .filter((name) => basename(name).startsWith('zookeeper.log'))
         .map((name) => [name, readFileSync(join(root, name), 'utf8')] as const);
       const size = logs.reduce((sum, [, text]) => sum + Buffer.byteLength(text), 0);

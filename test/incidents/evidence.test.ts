@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { IncidentsAnswer } from '../../server/src/protocol/index.ts';
+import { relativePath } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -13,7 +14,7 @@ async function evidenceIn(folder: string, files = ['.']): Promise<string[][]> {
   const paths = files.map((file) => join(path, file));
   const { incidents } = JSON.parse((await runCli(['incidents', ...paths, '--json'])).out) as IncidentsAnswer;
   return incidents.map(({ lines }) =>
-    lines.map(({ uri, line, title }) => `${relative(path, fileURLToPath(uri))}:${line}  ${title}`),
+    lines.map(({ uri, line, title }) => `${relativePath(path, fileURLToPath(uri))}:${line}  ${title}`),
   );
 }
 

@@ -5,7 +5,7 @@ import { before, describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { runCli, shell } from '../support/terminal.ts';
+import { runCli } from '../support/terminal.ts';
 
 const HEADER =
   /^(?<day>\S+) (?<time>\S+),(?<ms>\d+) (?:\S+ )?- (?<level>\w+) +\[(?<thread>.*):(?<class>[\w$]+)@\d+\] - (?<message>.*)$/;
@@ -276,7 +276,8 @@ describe('the incident of five servers is the same however their logs were writt
 
   it('with a short log between long ones, in a file large enough for worker threads', async () => {
     const lines = [4_500, 10, 4_500, 300, 4_500].flatMap((padding, index) => logOf(index + 1, padding));
-    const { out } = await shell('log_lens incidents . --zone UTC --json', {
+    const { out } = await runCli(['incidents', '.', '--zone', 'UTC', '--json'], {
+      input: '',
       cwd: folderOf({ 'all.log': formatLines(lines, COMPOSE_PREFIX) }),
     });
     assert.deepEqual(summaryOf(JSON.parse(out) as IncidentsAnswer), expectedIncidents);

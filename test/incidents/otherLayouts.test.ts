@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
@@ -7,6 +7,7 @@ import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { pathsUnder } from '../support/platform.ts';
 
 const LOST_QUORUM = join(import.meta.dirname, '..', 'fixtures', 'incidents', 'quorum-lost');
 const HEADER = /^(\S+[T ]\S+)(?: \[myid:\d*\])? - ([A-Z]+) *\[(.*?):([\w.$/]+)@\d+\] - (.*)$/;
@@ -51,7 +52,7 @@ describe('an incident in logs of another layout', () => {
     it(`is the same in the layout of ${name}`, async () => {
       const folder = new LogFolder({});
       cpSync(LOST_QUORUM, folder.path, { recursive: true });
-      for (const path of readdirSync(folder.path, { recursive: true, encoding: 'utf8' })) {
+      for (const path of pathsUnder(folder.path)) {
         if (!path.endsWith('zookeeper.log')) continue;
         const lines = readFileSync(join(folder.path, path), 'utf8').trimEnd().split('\n');
         writeFileSync(join(folder.path, path), lines.map((line) => `${write(line)}\n`).join(''));

@@ -3,6 +3,7 @@ import { symlinkSync } from 'node:fs';
 import { it } from 'node:test';
 import { incidentRows } from '../support/incidentRows.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_LINKS } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
 const line = (time: string, level: string, source: string, message: string): string =>
@@ -45,7 +46,7 @@ it('a crash is found in a rotated log that shows no role before it', async () =>
   assert.match((await incidentRows([path])).out, /Server 2 stopped or crashed.* after at most 10 s/);
 });
 
-it('a symbolic link is reported as unread only if it points outside the folder', async () => {
+it('a symbolic link is reported as unread only if it points outside the folder', NEEDS_LINKS, async () => {
   const [folder, outside] = [folderOf(closed('10:00:00')), folderOf(closed('10:00:01'))];
   symlinkSync(outside.at('zk-2/zookeeper.log'), folder.at('pod.log'));
   symlinkSync(folder.at('zk-2/zookeeper.log'), folder.at('current.log'));

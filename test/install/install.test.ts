@@ -3,9 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { npm } from '../support/npm.ts';
+import { IS_WINDOWS, pathsUnder } from '../support/platform.ts';
 import { copyProject } from '../support/projectCopy.mjs';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -37,7 +39,11 @@ const logs = new LogFolder({
 /** Asserts that the command decodes a session id and analyses a folder of logs. */
 function assertRuns(command: string): void {
   const run = (...args: readonly string[]): string =>
-    execFileSync(command, args, { cwd: logs.path, encoding: 'utf8' });
+    execFileSync(IS_WINDOWS ? `"${command}.cmd"` : command, args, {
+      cwd: logs.path,
+      encoding: 'utf8',
+      shell: IS_WINDOWS,
+    });
   assert.match(run('session', '0x2001776d0d90000'), /myid +0x02 +2\n/);
   assert.match(run('correlate', '.', '--at', 'node-8/zookeeper.log:1'), /Shutting down/);
   assert.match(run('incidents', '.', '--language', 'zh-cn'), /服务器/);
@@ -60,9 +66,7 @@ describe('installing the package', () => {
     const packages = readdirSync(folder.at('node_modules')).filter((name) => !name.startsWith('.'));
     assert.deepEqual(packages, ['zookeeper-log-lens']);
     const installed = folder.at('node_modules/zookeeper-log-lens');
-    const files = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      statSync(join(installed, name)).isFile(),
-    );
+    const files = pathsUnder(installed).filter((name) => statSync(join(installed, name)).isFile());
     assert.deepEqual(files.filter((name) => !/^dist[\\/][\w-]+\.js$/.test(name)).sort(), [
       'CHANGELOG.md',
       'LICENSE',
@@ -76,7 +80,7 @@ describe('installing the package', () => {
   it('works globally', () => {
     const folder = new LogFolder();
     npm(folder.path, 'install', '--global', '--prefix', folder.path, tarball, '--offline');
-    assertRuns(folder.at(process.platform === 'win32' ? 'log-lens.cmd' : 'bin/log-lens'));
+    assertRuns(folder.at(IS_WINDOWS ? 'log-lens' : 'bin/log-lens'));
   });
 
   it('works from a git URL, without a previous build', () => {
@@ -100,7 +104,7 @@ describe('installing the package', () => {
     git('commit', '--quiet', '--message', 'As it is now');
 
     const folder = new LogFolder({ 'package.json': '{}' });
-    npm(folder.path, 'install', `git+${project.uri()}`);
+    npm(folder.path, 'install', `git+${pathToFileURL(project.path).href}`);
     assertRuns(folder.at('node_modules/.bin/log-lens'));
   });
 });

@@ -19,6 +19,7 @@ import { IndexStore } from '../../server/src/passes/indexStore.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { dialect, generateLog, sourceOf } from '../reading/generatedLog.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_LINKS } from '../support/platform.ts';
 
 const entryFor = async (path = '/logs/zookeeper.log', beginning = 'b0b0') => ({
   path,
@@ -94,7 +95,7 @@ describe('indexes cached on disk', () => {
     assert.deepEqual(readdirSync(folder.path), [name]);
   });
 
-  it('do not hang the process if the parent folder exists but accepts no entries', async (t) => {
+  it('do not hang the process if the parent folder exists but accepts no entries', NEEDS_LINKS, async (t) => {
     const folder = new LogFolder();
     // Creating a dangling link again fails with EEXIST, and creating anything in it with ENOENT.
     symlinkSync(folder.at('missing'), folder.at('parent'), 'junction');

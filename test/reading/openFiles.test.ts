@@ -4,6 +4,7 @@ import { it } from 'node:test';
 import type { ByteSource } from '../../server/src/reading/source/byteSource.ts';
 import { cachedFile } from '../../server/src/reading/source/openFiles.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_UNLINK } from '../support/platform.ts';
 
 const text = async (source: ByteSource): Promise<string> => {
   const bytes = new Uint8Array(source.size);
@@ -30,7 +31,7 @@ it('a file that cannot be opened is retried', async () => {
   assert.equal(await cachedFile(folder.at('late'), '1').read(text), 'here');
 });
 
-it('a deleted file is no longer read', async () => {
+it('a deleted file is no longer read', NEEDS_UNLINK, async () => {
   const folder = new LogFolder({ log: 'first' });
   assert.equal(await cachedFile(folder.at('log'), '1').read(text), 'first');
   rmSync(folder.at('log'));

@@ -1,6 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { removeFolder } from './platform.ts';
 import { tarball } from './tarball.ts';
 import { counters, frame, interfaces, metric, nested, socket } from './tcpmonData.ts';
 import { decodeTcpmon } from './tcpmonText.ts';
@@ -35,7 +36,7 @@ const withoutRecord = (index: number): Buffer => Buffer.concat(records.filter((_
 /** Writes tcpmon data and its ground truth files, as scripts/accuracy/README.md describes them. */
 export async function accuracyFolder(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'accuracy-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  process.once('exit', () => removeFolder(folder));
   const { text } = await decodeTcpmon([intact], HOST);
   const edgeCases = { ...textFiles(text), ...(await rawFiles()) };
   const files: Record<string, string | Uint8Array> = {

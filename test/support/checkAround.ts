@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { correlateLogs } from '../../server/src/correlation/correlateLogs.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
@@ -10,6 +9,7 @@ import type { CorrelateOptions, Correlation, LogHits } from '../../server/src/pr
 import { formatDelta } from '../../server/src/protocol/spans.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';
 import { logLiteral, LogFolder } from './logFolder.ts';
+import { relativePath } from './platform.ts';
 import { scopeOf } from './workspace.ts';
 
 /** The options of a test correlation. */
@@ -40,7 +40,7 @@ export async function correlateAround(
   const opened = await Promise.all([...files.keys()].map((name) => catalogue.find(folder.uri(name))));
   const logs = opened.filter(isLog);
   for (const log of logs) {
-    const name = relative(folder.path, log.path ?? '');
+    const name = relativePath(folder.path, log.path ?? '');
     assert.equal(log.recognition.format.id, formats.get(name), name);
   }
   await setup.beforeQuery?.(folder, logs);
@@ -65,7 +65,7 @@ export async function checkAround(text: string, expected: string, setup: AroundO
 }
 
 function render({ pivot, logs }: Correlation, folder: LogFolder, zones = false): string {
-  const nameOf = (uri: string): string => relative(folder.path, fileURLToPath(uri));
+  const nameOf = (uri: string): string => relativePath(folder.path, fileURLToPath(uri));
   const location = pivot.uri === undefined ? '' : `${nameOf(pivot.uri)}:${pivot.line! + 1} `;
   const reason = pivot.reason === undefined ? '' : ` (${pivot.reason})`;
   const lines = [

@@ -1,7 +1,8 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathOfUri, uriOfFile } from '../../server/src/files/fileUris.ts';
+import { removeFolder } from './platform.ts';
 
 /** A position in the file `name` of a {@link LogLiteral}. Lines and columns are 0-based. */
 export interface Cursor {
@@ -37,7 +38,7 @@ export function logLiteral(text: string): LogLiteral {
 
 const createdFolders: string[] = [];
 process.once('exit', () => {
-  for (const folder of createdFolders) rmSync(folder, { recursive: true, force: true });
+  for (const folder of createdFolders) removeFolder(folder);
 });
 
 /** A temporary folder that is deleted when the test process exits. */

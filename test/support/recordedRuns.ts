@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
@@ -6,6 +6,7 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import type { Files } from './diagnosis.ts';
 import { LogFolder } from './logFolder.ts';
+import { pathsUnder } from './platform.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
 
@@ -37,7 +38,7 @@ export const isServerLog = (path: string): boolean => /(?:zookeeper|server|zk-\d
 /** Returns the decompressed server logs, GC logs and configuration of a recording. */
 export function filesOfRun(run: string): Files {
   const folder = join(FIXTURES, run);
-  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
+  const paths = pathsUnder(folder).sort();
   return Object.fromEntries(
     paths.flatMap((path) => {
       const name = path.replace(/\.gz$/, '');

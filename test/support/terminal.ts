@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { mock } from 'node:test';
 import { run } from '../../server/src/terminal/run.ts';
 import { bundle } from './bundles.ts';
+import { IS_WINDOWS } from './platform.ts';
 
 /** The exit code and output of a command. */
 export interface CommandResult {
@@ -27,10 +28,20 @@ let lastCommand: Promise<unknown> = Promise.resolve();
 /** Runs `log-lens` in this process, one command at a time. With `input` or `env`, it gets its own. */
 export function runCli(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
   if (options.input !== undefined || options.env)
-    return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options);
-  const result = lastCommand.then(() => runInProcess(args, options.cwd));
+    return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options).then(withPortablePaths);
+  const result = lastCommand.then(() => runInProcess(args, options.cwd)).then(withPortablePaths);
   lastCommand = result.catch(() => undefined);
   return result;
+}
+
+/** On Windows, spells the paths and URIs in the output as tests do: with slashes, and like `LogFolder.uri`. */
+function withPortablePaths(result: CommandResult): CommandResult {
+  if (!IS_WINDOWS) return result;
+  const portable = (text: string): string =>
+    text
+      .replace(/^[[{]/.test(text) ? /\\\\(?=\w)/g : /(?<=[\w:])\\{1,2}(?=[a-z\d])/gi, '/')
+      .replace(/(?<=file:\/\/\/)([A-Z]):/g, (_, drive: string) => `${drive.toLowerCase()}%3A`);
+  return { ...result, out: portable(result.out), err: portable(result.err) };
 }
 
 /** Runs a shell command line, in which the function `log_lens` starts `log-lens` in a separate process. */

@@ -12,11 +12,12 @@ import { HIDDEN, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { assertHarmless } from '../support/markdown.ts';
+import { IS_WINDOWS, isValidFileName } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
-const names = HOSTILE_LINES.filter((text) => text.trim() !== '').map((text) =>
-  text.replace(/[/\0]/g, '').slice(0, 60),
-);
+const names = HOSTILE_LINES.filter((text) => text.trim() !== '')
+  .map((text) => text.replace(/[/\0]/g, '').slice(0, 60))
+  .filter((name) => !IS_WINDOWS || isValidFileName(name));
 
 const warnings = HOSTILE_LINES.map(
   (text) =>

@@ -8,6 +8,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
 import { type CommandOptions, type CommandResult, runCli, shell } from '../support/terminal.ts';
 
 const incident = new LogFolder({
@@ -68,7 +69,7 @@ describe('log-lens', { concurrency: 2 }, () => {
   });
 
   it('--version prints the package version', async () => {
-    assert.match(outputOfSuccess(await shell('log_lens --version')), /^\d+\.\d+\.\d+\n$/);
+    assert.match(outputOfSuccess(await runCli(['--version'], { input: '' })), /^\d+\.\d+\.\d+\n$/);
   });
 
   it('takes the time zone and date from the logs if --at omits them', async () => {
@@ -344,7 +345,7 @@ describe('log-lens records', { concurrency: 2 }, () => {
     assert.deepEqual([sample?.instant, sample?.fields['RetransTotal']], [1698114751000, 1]);
   });
 
-  it('reads pipes', async () => {
+  it('reads pipes', NEEDS_SHELL, async () => {
     const { code, out } = await shell(
       'mkfifo a.pipe b.pipe; cat gc.log > a.pipe & cat gc.log > b.pipe & log_lens records a.pipe b.pipe; rm a.pipe b.pipe',
       { cwd: incident.at('node9') },
@@ -374,7 +375,7 @@ describe('log-lens records', { concurrency: 2 }, () => {
       input: 'Dear diary\n',
     }));
 
-  it('exits quietly when the pipe is closed', async () => {
+  it('exits quietly when the pipe is closed', NEEDS_SHELL, async () => {
     const big = new LogFolder({
       'zookeeper.log': zookeeperLine('10:32:31,666', 'x'.repeat(100)).repeat(40_000),
     });

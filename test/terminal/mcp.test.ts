@@ -8,7 +8,8 @@ import { Assistant } from '../support/assistant.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { runCli, shell } from '../support/terminal.ts';
+import { NEEDS_LINKS } from '../support/platform.ts';
+import { runCli } from '../support/terminal.ts';
 
 describe('log-lens mcp on the sample incident', () => {
   let assistant: Assistant;
@@ -144,7 +145,7 @@ describe('log-lens mcp on other folders', () => {
     }
   });
 
-  it('follows no symbolic link out of the folder', async () => {
+  it('follows no symbolic link out of the folder', NEEDS_LINKS, async () => {
     const outside = new LogFolder(incident);
     const folder = new LogFolder({ 'zookeeper.log': incident['node9/zookeeper.log'] });
     mkdirSync(join(folder.path, 'more'));
@@ -226,10 +227,7 @@ it('log-lens mcp stops reading for a cancelled call, and does not answer it', as
       { method: 'notifications/cancelled', params: { requestId } },
       { id: 2, method: 'ping' },
     ]);
-    const { out } = await shell(`export LOG_LENS_CACHE="${cache.path}"; log_lens mcp`, {
-      cwd: logs.path,
-      input,
-    });
+    const { out } = await runCli(['mcp'], { env: { LOG_LENS_CACHE: cache.path }, cwd: logs.path, input });
     return {
       answered: (JSON.parse(out) as { id: number }[]).map(({ id }) => id),
       isCached: readdirSync(cache.path, { recursive: true, withFileTypes: true }).some((entry) =>

@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import type { ProtocolRecord } from '../../server/src/protocol/records.ts';
 import { tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
 import { runCli, shell } from '../support/terminal.ts';
 
 const folder = new LogFolder({
@@ -168,7 +169,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
       assert.match(err, /^[^\n]+\n$/);
     });
 
-  it('exits quietly when the pipe is closed', async () => {
+  it('exits quietly when the pipe is closed', NEEDS_SHELL, async () => {
     // The 2 MB of output exceed the buffer of a pipe, so the command is still writing when `head` exits.
     const large = new LogFolder({
       'zookeeper.log': zookeeperLine('10:32:31,600', 'word '.repeat(200)).repeat(2_000),

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { Assistant } from '../support/assistant.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { relativePath } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -19,7 +20,7 @@ function withInjections(folder: string): Record<string, string> {
   );
   return Object.fromEntries(
     files.map(({ parentPath, name }) => [
-      relative(folder, join(parentPath, name)),
+      relativePath(folder, join(parentPath, name)),
       readFileSync(join(parentPath, name), 'utf8')
         .split('\n')
         .map((line) =>

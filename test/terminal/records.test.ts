@@ -17,6 +17,7 @@ import { createRecordSerialiser } from '../../server/src/terminal/recordJson.ts'
 import { randomInt, seeded } from '../log/random.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
 import { runCli, shell } from '../support/terminal.ts';
 
 const FIXTURES = join(import.meta.dirname, '../fixtures');
@@ -234,7 +235,7 @@ describe('log-lens records -', { concurrency: 2 }, () => {
     assert.match(err, /^log-lens: -: time zone America\/New_York assumed [^\n]+\n$/);
   });
 
-  it('exits quietly if the pipe is closed while there is still input', async () => {
+  it('exits quietly if the pipe is closed while there is still input', NEEDS_SHELL, async () => {
     const { out, err } = await shell(
       `(yes '${line.trimEnd()}' | log_lens records - --zone UTC; echo "code $?" >&2) | head -2`,
     );

@@ -5,6 +5,7 @@ import { describe, it } from 'node:test';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
 import { type CommandResult, runCli, shell } from '../support/terminal.ts';
 
 /** The `incident` logs, plus an exception for server 8's lost leader whose message contains HTML. */
@@ -123,7 +124,7 @@ describe('log-lens report', () => {
   });
 });
 
-it('a failed write keeps the earlier report', { skip: process.platform === 'win32' }, async () => {
+it('a failed write keeps the earlier report', NEEDS_SHELL, async () => {
   const output = new LogFolder({ 'report.html': 'earlier' });
   const { code, err } = await shell(`ulimit -f 1; log_lens report "${folder.path}" --output report.html`, {
     cwd: output.path,

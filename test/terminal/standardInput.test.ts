@@ -31,7 +31,7 @@ const withNoBreakSpaces = (log: string): string => log.replaceAll(' ', '\u00a0')
 async function causesIn(path: string, options: CommandOptions = {}): Promise<unknown[]> {
   const { out, err } = await runCli(['incidents', path, '--zone', 'UTC', '--json'], options);
   assert.ok(out, err);
-  const { incidents, problems = [] } = JSON.parse(out) as IncidentsAnswer;
+  const { incidents, problems } = JSON.parse(out) as IncidentsAnswer;
   return [...incidents.map(({ cause }) => cause.id), ...problems.map(({ title }) => title)];
 }
 

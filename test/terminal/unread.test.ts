@@ -5,6 +5,7 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { tcpmonLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_PERMISSIONS } from '../support/platform.ts';
 import { runCli } from '../support/terminal.ts';
 
 const SERVER = '2024-02-06 07:10:11,250 [myid:4] - INFO  [QuorumPeer[myid=4]:QuorumPeer@1000] - LOOKING\n';
@@ -101,7 +102,7 @@ describe('a file that could not be read', () => {
     assert.equal(sessionsError, 'log-lens: no session ids found in these logs\n');
   });
 
-  it('may be a folder that only its owner can list', async () => {
+  it('may be a folder that only its owner can list', NEEDS_PERMISSIONS, async () => {
     const copied = new LogFolder({ 'node4/zookeeper.log': SERVER, 'node5/log/zookeeper.log': SERVER });
     chmodSync(copied.path, 0o755);
     chmodSync(copied.at('node5/log'), 0);

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { mkdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { describe, it, mock } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { relative } from 'node:path';
 import { discover, expandPath, Listings, MAX_FILES } from '../../server/src/files/discover.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_LINKS, relativePath } from '../support/platform.ts';
 
 const names = async (folder: LogFolder): Promise<string[]> =>
-  (await discover(folder.path)).uris.map((uri) => relative(folder.path, fileURLToPath(uri)));
+  (await discover(folder.path)).uris.map((uri) => relativePath(folder.path, fileURLToPath(uri)));
 
 describe('file discovery', () => {
   it('finds files at any depth and with any extension, sorted by path', async () => {
@@ -46,13 +46,13 @@ describe('file discovery', () => {
     const folder = new LogFolder(Object.fromEntries([...names, 'other.tar'].map((name) => [name, ''])));
     const { uris, archives } = await discover(folder.path);
     assert.deepEqual(
-      uris.map((uri) => relative(folder.path, fileURLToPath(uri))),
+      uris.map((uri) => relativePath(folder.path, fileURLToPath(uri))),
       names,
     );
     assert.deepEqual(archives, [folder.uri('other.tar')]);
   });
 
-  it('does not follow links, so a link to its own folder does not loop', async () => {
+  it('does not follow links, so a link to its own folder does not loop', NEEDS_LINKS, async () => {
     const folder = new LogFolder({ 'node2/zookeeper.log': '' });
     symlinkSync(folder.at('node2'), folder.at('again'));
     symlinkSync(folder.path, folder.at('node2/round'));
@@ -68,7 +68,7 @@ describe('file discovery', () => {
     const listings = new Listings();
     const discoveredNames = async (): Promise<string[]> =>
       (await discover(folder.path, undefined, listings)).uris.map((uri) =>
-        relative(folder.path, fileURLToPath(uri)),
+        relativePath(folder.path, fileURLToPath(uri)),
       );
     assert.deepEqual(await discoveredNames(), ['node2/zookeeper.log', 'node3/zookeeper.log']);
     writeFileSync(folder.at('node3/gc.log'), '');

@@ -21,6 +21,7 @@ import { bundle } from '../support/bundles.ts';
 import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_UNLINK } from '../support/platform.ts';
 
 /** About 11 MB, which is too large to be read on the calling thread. */
 const LARGE = Buffer.from(generateLog({ seed: 91, records: 60_000, disorder: 900 }).bytes);
@@ -168,7 +169,7 @@ describe('a log that was truncated or replaced', () => {
     await assertIndexIsFresh(catalogue, uri);
   });
 
-  it('is reread after another file of the same size replaced it', async () => {
+  it('is reread after another file of the same size replaced it', NEEDS_UNLINK, async () => {
     const { folder, path, uri, catalogue } = await indexedLargeLog();
     const other = Buffer.from(LARGE.toString('latin1').replaceAll('2023-', '2022-'), 'latin1');
     assert.equal(other.length, LARGE.length);

@@ -1,4 +1,4 @@
-import { basename, relative } from 'node:path';
+import { basename, relative, sep } from 'node:path';
 import {
   skippedArchives,
   type LogsInArchives,
@@ -239,13 +239,13 @@ export class Workspace {
     return [target, ...knownLogs.filter(({ uri }) => siblings.has(uri))];
   }
 
-  /** Returns the display name of a URI: its path within its workspace folder. */
+  /** Returns the display name of a URI: its path within its workspace folder, with slashes on every system. */
   shownPath(uri: string): string {
     const inside = parseBundleUri(uri);
     if (inside) return [this.shownPath(inside.file), ...inside.inside].join('!/');
     const path = localPath(uri);
     const folder = this.folders.find((root) => isInFolder(uri, root));
-    return folder && path ? relative(pathOfUri(folder), path) : basename(path ?? uri);
+    return folder && path ? relative(pathOfUri(folder), path).replaceAll(sep, '/') : basename(path ?? uri);
   }
 
   /** Returns the cached snapshot of the same files, with its derived data, or else a new one. */

@@ -1,0 +1,56 @@
+// Runs the terminal command and the language server with Windows Node under Wine, and compares their answers
+// with those on Linux.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { root } from '../support/testFiles.mjs';
+import { writeLogs } from './logs.mjs';
+import { missingPrograms, Wine } from './wine.mjs';
+
+const missing = missingPrograms();
+if (missing.length > 0) {
+  console.error(missing.join('\n'));
+  process.exit(2);
+}
+execFileSync(process.execPath, ['scripts/build.mjs'], { cwd: root, stdio: 'inherit' });
+
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-windows-'));
+const wine = new Wine(path.join(scratch, 'wine'));
+process.once('exit', () => {
+  wine.stop();
+  fs.rmSync(scratch, { recursive: true, force: true });
+});
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
+
+console.log('Starting Wine…');
+wine.start();
+const folder = path.join(wine.driveC, '故障 logs (1)');
+await writeLogs(folder);
+
+/** Collects the answers with one system's Node. `runNode` takes Linux paths. */
+function answersOn(system, runNode) {
+  console.log(`Asking on ${system}…`);
+  const output = path.join(scratch, `${system}.json`);
+  runNode([path.join(import.meta.dirname, 'answers.mjs'), folder, output]);
+  return JSON.parse(fs.readFileSync(output, 'utf8'));
+}
+
+const onLinux = answersOn('Linux', (paths) => execFileSync(process.execPath, paths, { stdio: 'inherit' }));
+const onWindows = answersOn('Windows', (paths) => wine.runNode(paths));
+
+let failed = 0;
+for (const [name, expected] of Object.entries(onLinux)) {
+  try {
+    // The same failure on both systems is no success.
+    assert.equal(expected.error ?? onWindows[name].error, undefined);
+    assert.deepEqual(onWindows[name], expected);
+    console.log(`✔ ${name}`);
+  } catch (error) {
+    failed++;
+    console.log(`✖ ${name}\n${error.message}`);
+  }
+}
+console.log(`\n${Object.keys(onLinux).length - failed} passed, ${failed} failed`);
+process.exitCode = failed > 0 ? 1 : 0;
