@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { createReadStream } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { storeStream } from '../files/archives/streamContent.ts';
 import { uriOfFile } from '../files/fileUris.ts';
@@ -155,7 +156,7 @@ async function readFileStart(file: string): Promise<{ first: FileHead; head: Fil
     };
   };
   return isStream(file)
-    ? read(await storeStream(file === '-' ? process.stdin : createReadStream(file)))
+    ? read(await storeStream(file === '-' ? process.stdin : createReadStream(file), tmpdir()))
     : withLog(file, read);
 }
 

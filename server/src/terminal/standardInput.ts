@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { openArchivedLog } from '../files/archives/archivedLog.ts';
 import { pastedTextOf, storeStream, unpackStored } from '../files/archives/streamContent.ts';
 import type { UnpackedStore } from '../files/archives/unpackedStore.ts';
@@ -12,7 +13,7 @@ import { uncachedReader } from './cache.ts';
  * {@link UsageError} if it cannot be stored.
  */
 export async function openStandardInput(store: UnpackedStore): Promise<LogFile | Unusable> {
-  const source = await storeStream(process.stdin).catch((error: unknown) => {
+  const source = await storeStream(process.stdin, tmpdir()).catch((error: unknown) => {
     throw new UsageError(`standard input: ${readingProblem(error)}. Save it to a file, and name that file`);
   });
   const { name, content } = await unpackStored(source, 'stdin', store);

@@ -1,4 +1,3 @@
-import { tmpdir } from 'node:os';
 import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
 import { decodeText } from '../../reading/text/decodeText.ts';
 import { archiveFormatOf, MAGIC_BYTES } from '../../unpack/archiveFormat.ts';
@@ -59,7 +58,7 @@ export async function pastedTextOf(content: Content, store: UnpackedStore): Prom
  * Stores a stream, so that it can be read more than once. A large one goes into a temporary file, or is
  * compressed in memory if none can be created. Rejects with an I/O error, or if the stream is too large.
  */
-export async function storeStream(stream: AsyncIterable<Buffer>): Promise<ByteSource> {
+export async function storeStream(stream: AsyncIterable<Buffer>, tempFolder: string): Promise<ByteSource> {
   const chunks: Buffer[] = [];
   let target: TempFile | CompressedBytes | undefined;
   let size = 0;
@@ -67,7 +66,7 @@ export async function storeStream(stream: AsyncIterable<Buffer>): Promise<ByteSo
     chunks.push(chunk);
     size += chunk.length;
     if (size <= MAX_PASTED_BYTES) continue;
-    target ??= await TempFile.create(tmpdir()).catch(() => new CompressedBytes());
+    target ??= await TempFile.create(tempFolder).catch(() => new CompressedBytes());
     const limit = target instanceof TempFile ? STORE_LIMITS.disk : STORE_LIMITS.memory;
     if (size > limit) throw new Error(`larger than ${mebibytes(limit)}`);
     for (const bytes of chunks.splice(0)) await target.add(bytes);
