@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { basename } from 'node:path';
 import { describe, it } from 'node:test';
-import { findPauses } from '../../server/src/facts/pauses/findPauses.ts';
+import { findPauses } from '../../server/src/files/findPauses.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { alreadyRead } from '../../server/src/files/passResults.ts';

@@ -100,7 +100,7 @@ describe('clock steps within a file', () => {
     const nameOf = (uri: string): string => uri;
     const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
     const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf };
-    const { nodes } = await measureClocks(await ensembleOf(sources, settings), nameOf);
+    const { nodes } = await measureClocks(await ensembleOf({ ...sources, settings }), nameOf);
     const node3 = nodes.find(({ node }) => node === 'node3');
     assert.equal(node3?.steps.length, 1, JSON.stringify(nodes.map(({ words, steps }) => [words, steps])));
     const [step] = node3.steps;
@@ -124,7 +124,7 @@ async function stepsInClockCheck(text: string, zone: string): Promise<[string, n
   const nameOf = (uri: string): string => uri;
   const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: zone }] };
   const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf };
-  const { nodes } = await measureClocks(await ensembleOf(sources, settings), nameOf);
+  const { nodes } = await measureClocks(await ensembleOf({ ...sources, settings }), nameOf);
   assert.equal(nodes.length, 1);
   return nodes[0]!.steps.map(({ is, by }) => [is, by]);
 }

@@ -3,8 +3,7 @@ import { describe, it } from 'node:test';
 import type { LogFile } from '../../server/src/files/logFile.ts';
 import { LogReader } from '../../server/src/files/logReader.ts';
 import { groupByServer, type GroupingInput } from '../../server/src/grouping/groupByServer.ts';
-import { groupLogs, type LogWithFacts } from '../../server/src/grouping/groups.ts';
-import { joinGroups } from '../../server/src/grouping/joinGroups.ts';
+import type { CollectedFile } from '../../server/src/grouping/groups.ts';
 import type { LocatedFact, Trait } from '../../server/src/log/server.ts';
 import { clusterFile } from '../../server/src/workspace/nodes/clusterFiles.ts';
 import { nodeOf, type RosterNode, FactIndex } from '../../server/src/workspace/nodes/rosterNode.ts';
@@ -20,8 +19,16 @@ interface Layout {
   readonly traits: readonly Trait[];
 }
 
+const placeOf = (path: string): Omit<CollectedFile, 'kind' | 'facts' | 'name'> => ({
+  uri: `file://${path}`,
+  path,
+  fileName: path.slice(path.lastIndexOf('/') + 1),
+  folder: path.slice(0, path.lastIndexOf('/') + 1),
+  stem: path.replace(/\.\d+$/, ''),
+});
+
 /** Generates the same number of logs for each of twenty servers. */
-function generateLogs(count: number, { inFolders, traits }: Layout): LogWithFacts[] {
+function generateLogs(count: number, { inFolders, traits }: Layout): CollectedFile[] {
   return Array.from({ length: count }, (_, index) => {
     const server = index % SERVERS;
     const path = inFolders ? `/logs/zk-${server}/zookeeper.log.${index}` : `/logs/${index}.log`;
@@ -30,7 +37,7 @@ function generateLogs(count: number, { inFolders, traits }: Layout): LogWithFact
       const value = trait === 'myid' ? `${server}` : trait === 'host' ? `zk-${server}` : `10.0.0.${server}`;
       return { trait, value, count: 1, at: { uri, line: 0, byteOffset: 0 } };
     });
-    return { log: { uri, path }, facts, name: inFolders ? `zk-${server}` : undefined };
+    return { ...placeOf(path), kind: 'server-log', facts, name: inFolders ? `zk-${server}` : undefined };
   });
 }
 
@@ -39,19 +46,24 @@ const files = Array.from({ length: SERVERS }, (_, server) => {
   return clusterFile(`file://${path}`, path, `${server}\n`) ?? assert.fail();
 });
 
-const ungrouped = (logs: readonly LogWithFacts[]): GroupingInput => ({
-  logs,
-  files: files.map(({ facts }, server) => ({ name: 'myid', folder: `zk-${server}`, facts })),
-});
+const ungrouped = (logs: readonly CollectedFile[]): GroupingInput => [
+  ...logs,
+  ...files.map(({ path, facts }, server): CollectedFile => ({
+    ...placeOf(path),
+    kind: 'other',
+    name: `zk-${server}`,
+    facts,
+  })),
+];
 
-function nodesOf(logs: readonly LogWithFacts[]): RosterNode[] {
+function nodesOf(logs: readonly CollectedFile[]): RosterNode[] {
   const all = logs.flatMap(({ facts }) => facts);
   const { groups } = groupByServer(ungrouped(logs));
   const index = new FactIndex(
     groups,
     all,
     files,
-    logs.map(({ log }) => log as LogFile),
+    logs.map(({ uri }) => ({ uri }) as LogFile),
   );
   return groups.map((group) => nodeOf(group, index));
 }
@@ -83,12 +95,9 @@ describe('grouping many logs by server', () => {
   });
 
   it('handles more facts than can be spread into the arguments of a function call', () => {
-    const groups = groupLogs(generateLogs(2, { traits: ['host'] }));
-    const [first, second] = groups;
-    const fact = first?.ownFacts[0];
-    assert.ok(second && fact);
-    second.ownFacts.pop();
-    for (let count = 0; count < 200_000; count++) second.ownFacts.push(fact);
-    assert.equal(joinGroups(groups, new Map()).length, 1);
+    const [first, second] = generateLogs(2, { traits: ['host'] });
+    assert.ok(first && second);
+    const facts = Array.from({ length: 200_000 }, () => first.facts).flat();
+    assert.equal(groupByServer([first, { ...second, facts }]).groups.length, 1);
   });
 });

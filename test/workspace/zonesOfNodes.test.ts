@@ -30,7 +30,7 @@ describe('the time zone of a log whose server is identified from its content', (
     const catalogue = new LogCatalogue();
     const { logs } = await catalogue.findAll(Object.keys(files).map((path) => folder.uri(path)));
     const sources = { logs, nonLogFiles: [], bundles: catalogue.bundles, nameOf: (uri: string) => uri };
-    const { clocks } = await ensembleOf(sources, DEFAULT_SETTINGS);
+    const { clocks } = await ensembleOf({ ...sources, settings: DEFAULT_SETTINGS });
     const zoneOf = (path: string): unknown => {
       const zone = clocks.get(folder.uri(path))?.zone;
       return zone && [zone.name, zone.reason, zone.assumed];

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { dirname, sep } from 'node:path';
 import { ATTACHMENT_FORMATS, type AttachmentType, recogniseAttachment } from '../cluster/attachments.ts';
 import { specificRefusalOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
@@ -9,17 +8,12 @@ import type { LineLocation } from '../protocol/incidents.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { statOf } from '../reading/source/quickFileCalls.ts';
 import { pathOfUri } from './fileUris.ts';
-import { folderOwnerOf, isGeneric } from './genericFolder.ts';
 
 /** A file that is evidence but not a supported log: zookeeper.out, dmesg, a pod description. */
 export interface Attachment extends AttachmentType {
   readonly uri: string;
   readonly name: string;
-  /**
-   * The nearest folder that may be named after a server (`zk-1` in `zk-1/var/log`). Its path ends with a
-   * separator.
-   */
-  readonly folder: { readonly path: string; readonly name: string } | undefined;
+  readonly path: string | undefined;
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
 }
 
@@ -52,7 +46,7 @@ export function describeForeign(
     return {
       reason: t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[type.kind].title()),
       looksLikeLog: false,
-      attachment: { ...file, ...type, name, folder: path === undefined ? undefined : serverFolderOf(path) },
+      attachment: { ...file, ...type, name, path },
     };
   const { reason, isLog } = refusalOf(head, refusals);
   const isUnrecognised = !isPartialMatch && specificRefusalOf(head) === undefined;
@@ -64,12 +58,6 @@ export function describeForeign(
     ...(looksLikeLog !== undefined && { looksLikeLog }),
     ...(looksLikeLog && hasUnreadDates(head) && { hasUnreadDates: true }),
   };
-}
-
-function serverFolderOf(path: string): Attachment['folder'] {
-  let folder = dirname(path);
-  while (isGeneric(folder) && dirname(folder) !== folder) folder = dirname(folder);
-  return { path: folder + sep, name: folderOwnerOf(path) };
 }
 
 /** Returns when the file, or the archive that contains it, was last modified. */

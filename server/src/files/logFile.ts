@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { basename, join } from 'node:path';
-import { detectGenericLog, HEAD_BYTES, partsIn, type Recognised } from '../formats/detect.ts';
+import { detectGenericLog, HEAD_BYTES, type Recognised } from '../formats/detect.ts';
 import type { ZoneSource } from '../log/clock.ts';
-import type { Dialect, LogPart } from '../log/format.ts';
+import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LocatedFact } from '../log/server.ts';
 import { recogniseFile } from '../passes/recogniseFile.ts';
@@ -25,6 +25,13 @@ import type { Decoded } from './binary/binaryKind.ts';
 import { orAborted } from './keyedQueue.ts';
 import { type LogOnDisk, LogReader, type OpenedLog } from './logReader.ts';
 import { runOnce } from './runOnce.ts';
+import {
+  type LinesOfServer,
+  type LogInFile,
+  logsInFile,
+  onlyLinesOf,
+  serversInFile,
+} from './serversInFile.ts';
 import { cacheIfSmall } from './smallLogs.ts';
 
 export { recogniseFile };
@@ -83,11 +90,17 @@ export interface LogFile {
   readonly parts?: readonly LogFile[];
   /** For one of several logs in a file: whether a line may belong to this log. Only `false` is certain. */
   readonly isOwn?: (line: string) => boolean;
+  /** Set if {@link read} gives spaces for the lines of the other logs in its file. */
+  readonly hasBlankedLines?: true;
   /**
    * Present for a Markdown file that quotes logs, and for each log in it. Holds the lines that belong to this
    * log, by their 0-based line numbers in that file.
    */
   readonly quoted?: ReadonlyMap<number, string>;
+  /** Set for a quoted log that is all that its notes quote. Otherwise lines are missing between its excerpts. */
+  readonly isQuotedWhole?: true;
+  /** For notes with several excerpts: the same notes with only one of them, for each. */
+  readonly eachExcerpt?: () => readonly LogFile[];
   /** For a CSV export or a newest-first log: the URI of the converted log, which is analysed instead. */
   readonly convertedUri?: string;
   /** The time zone and myid from neighbouring files, if the log is analysed without them. */
@@ -161,6 +174,10 @@ export const isLog = (found: LogFile | Unusable): found is LogFile => 'dialect' 
 export const isFromOtherProgram = ({ recognition }: LogFile): boolean =>
   recognition.format.isGeneric === true;
 
+/** Whether a log was put together from excerpts in notes, so that the time between its lines proves nothing. */
+export const isFromExcerpts = ({ quoted, isQuotedWhole }: LogFile): boolean =>
+  quoted !== undefined && !isQuotedWhole;
+
 /** Removes the logs whose replacement (`convertedUri`) is also in the list. */
 export function withoutReplaced(logs: readonly LogFile[]): LogFile[] {
   const uris = new Set(logs.map(({ uri }) => uri));
@@ -224,7 +241,7 @@ export async function logOf(
   if (json) return describeExport(json);
   const headBytes = await bytesAt(source, 0, HEAD_BYTES);
   const { head, verdict } = await recogniseFile(name, source, path, headBytes);
-  const createLog = (recognition: Recognised): LogFile => {
+  const createLog = (recognition: Recognised, servers: readonly LinesOfServer[] = []): LogFile => {
     const { dialect, repaired } = recognition;
     const text = repaired === undefined ? undefined : textSource(repaired);
     const isReadOften = path !== undefined && (dialect.catalogue !== undefined || dialect.hasPauses === true);
@@ -238,17 +255,21 @@ export async function logOf(
       ...file,
       timeIndex,
       timeIndexIfBuilt: timeIndex.done,
-      ...partsOf(uri, file, namingPath, partsIn(head, recognition), reader),
+      ...partsOf(uri, file, namingPath, logsInFile(head, recognition, servers), reader),
     };
     return reader.isLarge(file) ? { ...log, ...inThreads(file, reader) } : log;
   };
   const csv = await csvExportIn({ uri, name, source }, headBytes);
   // A CSV file whose lines can be read one by one stays a log, for its hovers.
-  if ('found' in verdict)
-    return withConvertedUri(
-      createLog(verdict.found),
-      csv?.convertedUri ?? (await rearrangedUri({ uri, name, source }, head, verdict.found.dialect)),
-    );
+  if ('found' in verdict) {
+    const { found } = verdict;
+    const convertedUri =
+      csv?.convertedUri ?? (await rearrangedUri({ uri, name, source }, head, found.dialect));
+    const maySplit =
+      found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.repaired ?? found.standIn);
+    const servers = maySplit ? await serversInFile(source, head, headBytes, found.dialect) : [];
+    return withConvertedUri(createLog(found, servers), convertedUri);
+  }
   if (csv) return describeExport(csv);
   const genericRecognition = detectGenericLog(head);
   return {
@@ -280,21 +301,21 @@ function partsOf(
   uri: string,
   file: OpenedLog,
   namingPath: string | undefined,
-  parts: readonly LogPart[],
+  parts: readonly LogInFile[],
   reader: LogReader,
 ): { readonly parts?: readonly LogFile[] } {
   if (parts.length === 0) return {};
   return {
-    parts: parts.map(({ name, recognition, isOwn, isFromOwnServer }): LogFile => {
+    parts: parts.map(({ name, recognition, isOwn, isFromOwnServer, lines }): LogFile => {
       const { dialect } = recognition;
-      const withDialect = { ...file, dialect };
+      const withDialect: OpenedLog = { ...(lines ? onlyLinesOf(file, lines) : file), dialect };
       const timeIndex = runOnce((control) => reader.timeIndexOf(withDialect, control));
       const path =
         namingPath === undefined || !isFromOwnServer
           ? namingPath
-          : join(`${namingPath}!`, name, 'zookeeper.log');
+          : join(`${namingPath}!`, lines?.server ?? name, 'zookeeper.log');
       return {
-        ...file,
+        ...withDialect,
         uri: `${uri}#${encodeURIComponent(name)}`,
         path,
         recognition,
@@ -302,6 +323,7 @@ function partsOf(
         timeIndex,
         timeIndexIfBuilt: timeIndex.done,
         isOwn,
+        ...(lines && { hasBlankedLines: true }),
         ...(reader.isLarge(withDialect) && inThreads(withDialect, reader)),
       };
     }),

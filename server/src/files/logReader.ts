@@ -126,7 +126,7 @@ export class LogReader {
 
   /** Groups logs by server, in a thread if there are many. Rejects with the signal's reason. */
   async group(ungrouped: GroupingInput, control?: TaskControl): Promise<GroupingResult> {
-    return this.#threads && ungrouped.logs.length >= MIN_LOGS_FOR_THREAD
+    return this.#threads && ungrouped.length >= MIN_LOGS_FOR_THREAD
       ? this.#threads.run({ kind: 'group', ungrouped }, 'search', control)
       : groupByServer(ungrouped);
   }

@@ -8,11 +8,12 @@ import { genericLog } from './timed/index.ts';
 import { asOtherPaste, asServerPaste } from './tolerant/index.ts';
 
 export { layoutText } from './layoutNames.ts';
-export { partsIn } from './partsIn.ts';
+export { partsIn, withoutBlankLines } from './partsIn.ts';
 export type { Recognised } from './recognised.ts';
 export { isMostlyScriptOutput, hasSingleLogger, identifyingTexts, SourceSampler } from './sourceSampler.ts';
 export { CONFIGURATION_FILES } from './layouts/configuration.ts';
-export { needsServerPrefixes, ServerAttribution, UNKNOWN_SERVER } from './layouts/mixedServers.ts';
+export { type JoinedLog, JoinedLogFinder, mainMyid, MAX_DISORDER_MS } from './layouts/joinedLogs.ts';
+export { mixesServers, namesSeveralServers, ServerAttribution } from './layouts/mixedServers.ts';
 export { isMessageName } from './layouts/json.ts';
 export { CsvMessages, csvTableIn } from './layouts/csvExport.ts';
 export { exportedLines, type ExportedMessage } from './layouts/exportedMessages.ts';

@@ -64,6 +64,14 @@ function createPart(name: string, recognition: Recognised, isOwn: LogPart['isOwn
   return { name, recognition: { ...recognition, dialect }, isOwn };
 }
 
+/** Creates a log from a text in which spaces replace the lines of other logs. */
+export function withoutBlankLines(name: string, recognition: Recognised): LogPart {
+  // A scan by header shape would put all those lines into one block.
+  const { headerShape, ...dialect } = recognition.dialect;
+  if (headerShape) delete dialect.levelAt;
+  return createPart(name, { ...recognition, dialect }, (line) => line === '' || line.trimStart() !== '');
+}
+
 /** With more sources than this, the file is a system log whose programs are read as one log. */
 const MAX_OTHER_SOURCES = 8;
 

@@ -1,39 +1,76 @@
 import { isWildcard } from '../cluster/zooCfg.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { LocatedFact, Trait } from '../log/server.ts';
 import type { Activity } from './activity.ts';
 
-/** The location of a log. */
-interface LogLocation {
+/** A file, with all that may show whose it is. */
+export interface CollectedFile {
   readonly uri: string;
+  /** `other` is any file that is not analysed as a server's log: a configuration, a thread dump, a syslog. */
+  readonly kind: 'server-log' | 'log' | 'other';
   readonly path: string | undefined;
+  readonly fileName: string;
+  /** Its path without a rotation suffix. */
+  readonly stem: string;
+  /** The path of its nearest folder that may be named after a host, with a separator at the end. */
+  readonly folder: string | undefined;
+  /** The server name that its folders suggest. */
+  readonly name: string | undefined;
+  readonly facts: readonly LocatedFact[];
+  /** The myid or name of the server that the user assigned it to. */
+  readonly assignedTo?: string | undefined;
   /** Set for a server log with timestamps. */
   readonly activity?: Activity | undefined;
+  readonly jvm?: JvmEvidence | undefined;
+}
+
+/** The result of comparing a GC log with the server logs. */
+export interface JvmEvidence {
+  /** The URI of a log of each server that logged during its pauses. */
+  readonly ruledOut: readonly string[];
+  readonly match?: JvmMatch;
+}
+
+/** Why a GC log fits only the server that has a log at `path`. */
+export interface JvmMatch extends Reason {
+  readonly path: string | undefined;
+}
+
+/** Why a file belongs to its server. `contradiction` and `nothing` say why it has none. */
+export interface Reason {
+  readonly by:
+    | 'user'
+    | 'myid'
+    | 'host'
+    | 'address'
+    | 'same-file'
+    | 'name'
+    | 'folder'
+    | 'pause'
+    | 'start'
+    | 'silence'
+    | 'contradiction'
+    | 'nothing';
+  /** The host, address, duration or URI that the reason refers to. */
+  readonly value?: string | undefined;
 }
 
 /** The logs that are known to belong to one server. */
 export interface Group {
   /** Its names, taken from folders. The first is the name that most of its logs have. */
   names: string[];
-  readonly logs: LogLocation[];
+  readonly logs: CollectedFile[];
+  readonly otherFiles: CollectedFile[];
   /** The facts that these logs and the files next to them state about their own server. */
   readonly ownFacts: LocatedFact[];
-  /** A myid that was inferred from something other than the group's own logs and files, with the reason. */
-  inferred?: { readonly id: number; readonly why: string };
-  /** The group's actual myid. Set only if the id that it states most often belongs to another server. */
+  /** A myid that was inferred from something other than the group's own logs and files. */
+  inferredId?: number;
+  /** The group's actual myid. Set by the user, or if the id that it states most often is another server's. */
   realId?: number;
   /** The name of the group's folder, if that folder holds the logs of several servers. */
   sharedName?: string;
 }
 
-/** A log with its facts, and the server name from its folders. */
-export interface LogWithFacts {
-  readonly log: LogLocation;
-  readonly facts: readonly LocatedFact[];
-  readonly name: string | undefined;
-}
-
-const newGroup = (names: string[] = []): Group => ({ names, logs: [], ownFacts: [] });
+export const newGroup = (names: string[] = []): Group => ({ names, logs: [], otherFiles: [], ownFacts: [] });
 
 /**
  * Lists the values that a server states for one of its own traits, such as `myid`, the most frequent first.
@@ -47,10 +84,10 @@ export function valuesOf(facts: readonly LocatedFact[], trait: Trait): string[] 
 }
 
 /** Finds the id that a group's logs and files state most often. Undefined if they state none. */
-export function idOf({ ownFacts, inferred, realId }: Group): number | undefined {
+export function idOf({ ownFacts, inferredId, realId }: Group): number | undefined {
   if (realId !== undefined) return realId;
   const [stated] = valuesOf(ownFacts, 'myid');
-  return stated === undefined ? inferred?.id : Number(stated);
+  return stated === undefined ? inferredId : Number(stated);
 }
 
 /** How many of a group's logs are compared with another group's. A server may have thousands. */
@@ -80,58 +117,14 @@ export function ownHosts({ ownFacts }: Group): Set<string> {
   return hosts;
 }
 
-/**
- * Groups logs by folder name. A folder whose logs name several servers gets one group per server, and each
- * unidentified log gets its own.
- */
-export function groupLogs(logs: readonly LogWithFacts[]): Group[] {
-  const groups: Group[] = [];
-  const byName = listsBy(logs, ({ name }) => name);
-  for (const entry of byName.get(undefined) ?? []) groups.push(withLogs(newGroup(), [entry]));
-  for (const [name, namedLogs] of byName) {
-    if (name === undefined) continue;
-    const byId = listsBy(namedLogs, ({ facts }) => valuesOf(facts, 'myid')[0]);
-    const rest = byId.get(undefined) ?? [];
-    byId.delete(undefined);
-    if (byId.size <= 1) {
-      groups.push(withLogs(newGroup([name]), namedLogs));
-      continue;
-    }
-    for (const sameServer of [...byId.values(), ...rest.map((entry) => [entry])])
-      groups.push({ ...withLogs(newGroup(), sameServer), sharedName: name });
-  }
-  return mergeBySharedFile(groups);
+/** Adds a group's files and facts to another. */
+export function addGroup(into: Group, { logs, otherFiles }: Group): void {
+  for (const file of [...logs, ...otherFiles]) addFile(into, file);
 }
 
-/** Merges the groups of logs that share a file, such as those of a server and its JVM. */
-function mergeBySharedFile(groups: readonly Group[]): Group[] {
-  const byPath = new Map<string, Group>();
-  return groups.filter((group) => {
-    const paths = group.logs.flatMap(({ path }) => path ?? []);
-    const existing = paths.map((path) => byPath.get(path)).find((candidate) => candidate !== undefined);
-    if (existing) {
-      addGroup(existing, group);
-      return false;
-    }
-    for (const path of paths) byPath.set(path, group);
-    return true;
-  });
-}
-
-/**
- * Adds a group's logs and facts to another. Uses loops, because there may be too many to spread as arguments.
- */
-export function addGroup(into: Group, { logs, ownFacts }: Pick<Group, 'logs' | 'ownFacts'>): void {
-  for (const log of logs) into.logs.push(log);
-  for (const fact of ownFacts) into.ownFacts.push(fact);
-}
-
-function withLogs(group: Group, logs: readonly LogWithFacts[]): Group {
-  for (const { log, facts } of logs) {
-    group.logs.push(log);
-    group.ownFacts.push(...facts.filter(({ serverId }) => serverId === undefined));
-  }
-  return group;
+export function addFile(group: Group, file: CollectedFile): void {
+  (file.kind === 'other' ? group.otherFiles : group.logs).push(file);
+  for (const fact of file.facts) if (fact.serverId === undefined) group.ownFacts.push(fact);
 }
 
 /** Finds the hosts of each configured server, by id, in all files and logs. */

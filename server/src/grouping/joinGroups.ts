@@ -1,13 +1,12 @@
-import { addTo, only } from '../log/listsBy.ts';
+import { addTo } from '../log/listsBy.ts';
 import { ranConcurrently } from './activity.ts';
 import { activitiesOf, addGroup, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
 
 /**
  * Merges the groups that belong to one server. Groups with the same id are merged unless their hosts or
- * addresses conflict. Groups without an id are then matched by host name, or by an address of exactly one
- * configured server.
+ * addresses conflict. Groups without an id are then matched by host name.
  */
-export function joinGroups(groups: readonly Group[], configured: ReadonlyMap<number, Set<string>>): Group[] {
+export function joinGroups(groups: readonly Group[]): Group[] {
   const servers = new ServerIndex();
   const withoutId: Group[] = [];
   for (const group of groups) {
@@ -18,14 +17,7 @@ export function joinGroups(groups: readonly Group[], configured: ReadonlyMap<num
   for (const group of withoutId) {
     const hosts = valuesOf(group.ownFacts, 'host');
     const byHost = hosts.length > 1 ? undefined : servers.named([...hosts, ...group.names]);
-    if (byHost) {
-      servers.add(group, byHost.id, byHost);
-      continue;
-    }
-    const seen = hosts.length > 1 ? [] : valuesOf(group.ownFacts, 'seen');
-    const id = seen.length === 0 ? undefined : configuredAt(seen, configured);
-    if (id !== undefined) group.inferred = { id, why: 'one of its addresses is configured for that server' };
-    servers.add(group, id, id === undefined ? undefined : only(servers.withId(id)));
+    servers.add(group, byHost?.id, byHost);
   }
   return servers.groups;
 }
@@ -99,7 +91,6 @@ function join(server: ServerGroup, group: Group): void {
     ...new Set(prefersItsNames ? [...group.names, ...into.names] : [...into.names, ...group.names]),
   ];
   addGroup(into, group);
-  if (group.inferred && !into.inferred) into.inferred = group.inferred;
   server.isOnDisk ||= isOnDisk(group);
 }
 
@@ -120,12 +111,4 @@ function canMergeWith(group: Group): (server: ServerGroup) => boolean {
       return false;
     return !activitiesOf(existing).some((a) => activities.some((b) => ranConcurrently(a, b)));
   };
-}
-
-/** Returns the only configured server that has any of these hosts. */
-function configuredAt(
-  hosts: readonly string[],
-  configured: ReadonlyMap<number, ReadonlySet<string>>,
-): number | undefined {
-  return only([...configured].filter(([, at]) => hosts.some((host) => at.has(host))))?.[0];
 }

@@ -60,6 +60,8 @@ export interface Node {
   logs: string[];
   /** The format of each log, in the same order. */
   formats: string[];
+  /** Why each log belongs to this server, in the same order: `its file name matches`. */
+  reasons: string[];
   /** The time zone of its first server log, if it has one. */
   zone?: LogTimeZone;
   /** In order of first appearance. An upgraded server has two. */

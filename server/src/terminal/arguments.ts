@@ -57,6 +57,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
       ...DEFAULT_SETTINGS,
       zones: values.zone === undefined ? [] : [{ pattern: '*', value: parseZone(values.zone) }],
       offsets: (values.offset ?? []).map(parseOffsetOption),
+      servers: (values.assign ?? []).map(parseAssignOption),
       correctsClocks: values['no-clock-correction'] !== true,
       masksSecrets: values['no-masking'] !== true,
     },
@@ -75,6 +76,7 @@ function parseOptions(argv: readonly string[]): {
     zone?: string;
     language?: string;
     offset?: string[];
+    assign?: string[];
     json?: boolean;
     schema?: boolean;
     all?: boolean;
@@ -100,6 +102,7 @@ function parseOptions(argv: readonly string[]): {
         zone: { type: 'string' },
         language: { type: 'string' },
         offset: { type: 'string', multiple: true },
+        assign: { type: 'string', multiple: true },
         json: { type: 'boolean' },
         schema: { type: 'boolean' },
         all: { type: 'boolean' },
@@ -159,4 +162,12 @@ function parseOffsetOption(text: string): { pattern: string; value: number } {
   if (!pattern || value === undefined)
     throw new UsageError(`--offset ${text}: expected NODE=OFFSET, such as node8=+120ms`);
   return { pattern, value };
+}
+
+function parseAssignOption(text: string): { pattern: string; value: string } {
+  const at = text.lastIndexOf('=');
+  const value = text.slice(at + 1).trim();
+  if (at < 1 || value === '')
+    throw new UsageError(`--assign ${text}: expected PATH=SERVER with a myid or name, such as gc.log=8`);
+  return { pattern: text.slice(0, at), value };
 }

@@ -74,6 +74,11 @@ export const OPTIONS: readonly (readonly [
     "correct a server's clock that is ahead (+) or behind (-); can be repeated",
   ],
   [
+    '--assign PATH=SERVER',
+    ALL_COMMANDS,
+    'assign a file or folder to a server, by myid or name; can be repeated',
+  ],
+  [
     '--no-clock-correction',
     CLOCK_CORRECTING_COMMANDS,
     'report measured clock offsets and steps, but do not correct them',

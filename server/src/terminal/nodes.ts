@@ -70,7 +70,7 @@ function factRows(node: Node): string[] {
     ...versions.zookeeper.map((version) => `ZooKeeper ${version}`),
     ...versions.jdk.map((version) => `JDK ${version}`),
   ];
-  const logs = node.logs.map(logName);
+  const logs = node.logs.map((uri, at) => `${logName(uri)}  (${node.reasons[at]})`);
   return [
     row(
       'myid',

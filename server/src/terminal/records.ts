@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { eachRecordOfLog } from '../files/eachRecordOfLog.ts';
+import type { LogFile } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { listsBy } from '../log/listsBy.ts';
 import type { LogRecord } from '../log/record.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
-import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
 import { isPipe } from './expandPaths.ts';
@@ -58,22 +58,23 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     if (inFile[0]?.log !== log) continue;
     const file = displayPath(log.uri);
     const sources = inFile.map((entry) => ({ file, log: entry.log, clock: entry.clock, node: entry.node }));
-    // Each log that is quoted in Markdown is a separate text in memory.
-    const inputsIn = (bytes: ByteSource): Promise<LogInput[]> =>
-      Promise.all(
-        sources.map(async (source) => ({
-          source,
-          chunks: chunksOf(
-            source.log.quoted ? await source.log.read((content) => Promise.resolve(content)) : bytes,
-          ),
-        })),
-      );
-    count += await log.read(async (bytes) => printAll(await inputsIn(bytes), print));
+    count += await withInputs(sources, (inputs) => printAll(inputs, print));
     const problem = log.compressed?.problem();
     if (problem !== undefined) warn(t('{0}: only partly read: {1}', displayPath(log.uri), problem));
   }
   if (unusable.length > 0) return 2;
   return count > 0 ? 0 : 1;
+}
+
+/** Keeps the logs of one file open for `use`. Each may have its own view of the file. */
+function withInputs(
+  [source, ...more]: readonly (LogInput['source'] & { readonly log: LogFile })[],
+  use: (inputs: readonly LogInput[]) => Promise<number>,
+): Promise<number> {
+  if (!source) return use([]);
+  return source.log.read((bytes) =>
+    withInputs(more, (inputs) => use([{ source, chunks: chunksOf(bytes) }, ...inputs])),
+  );
 }
 
 /**

@@ -13,7 +13,7 @@ export async function withNeighbourFacts(
 ): Promise<LogFile[]> {
   const ensemble = await all.ensemble();
   const clocks = await clocksOf(all.logs, all.settings, ensemble.servers);
-  const datedLogs = await dateLogs(all.logs, all.settings);
+  const datedLogs = await dateLogs(all.logs, all.settings, undefined, ensemble.servers);
   const withFacts = (log: LogFile): LogFile => {
     const node = ensemble.memberOf(log.uri)?.node;
     const myid = node?.facts.find(

@@ -10,6 +10,8 @@ export interface Settings {
   readonly zones: readonly NodeSetting<string>[];
   /** How many ms a server's clock is ahead, by the same patterns as `zones`. */
   readonly offsets: readonly NodeSetting<number>[];
+  /** The myid or name of each file's server, by the same patterns. It overrides every inference. */
+  readonly servers: readonly NodeSetting<string>[];
   /** Whether proven clock offsets and steps are corrected. */
   readonly correctsClocks: boolean;
   /** Whether secrets are masked in output that is meant to be shared. */
@@ -33,6 +35,7 @@ export const DEFAULT_SETTINGS: Settings = {
   maxPerLog: 20,
   zones: [],
   offsets: [],
+  servers: [],
   correctsClocks: true,
   masksSecrets: true,
   lenses: false,
@@ -60,6 +63,10 @@ export function parseSettings(section: unknown): Settings {
     offsets: Object.entries(asRecord(root['clockOffsets'])).flatMap(([pattern, text]) => {
       const value = parseOffset(String(text));
       return value === undefined ? [] : [{ pattern, value }];
+    }),
+    servers: Object.entries(asRecord(root['servers'])).flatMap(([pattern, server]) => {
+      const value = typeof server === 'string' || typeof server === 'number' ? String(server).trim() : '';
+      return value === '' ? [] : [{ pattern, value }];
     }),
     correctsClocks: root['correctClocks'] !== false,
     masksSecrets: root['maskSecrets'] !== false,
@@ -92,23 +99,32 @@ export function settingFor<Value>(
   let best: NodeSetting<Value> | undefined;
   let bestSpecificity = 0;
   for (const setting of settings) {
-    const specificity = specificityOf(setting.pattern, path, node);
+    const specificity = specificityOf(
+      comparable(setting.pattern),
+      comparable(path),
+      node && comparable(node),
+    );
     if (specificity > 0 && specificity >= bestSpecificity) [best, bestSpecificity] = [setting, specificity];
   }
   return best;
 }
 
+/** Spells a path with slashes, and without a leading `./` or `../`. Windows and macOS ignore letter case. */
+function comparable(path: string): string {
+  const slashed = path.replaceAll('\\', '/').replace(/^(?:\.\.?\/)+|\/$/g, '');
+  return process.platform === 'win32' || process.platform === 'darwin' ? slashed.toLowerCase() : slashed;
+}
+
 /** Scores how specifically a pattern matches. 0 means no match. */
 function specificityOf(pattern: string, path: string, node: string | undefined): number {
-  const slashed = path.replaceAll('\\', '/');
-  if (pattern === slashed || pattern === path) return Infinity;
+  if (pattern === path) return Infinity;
   if (pattern === '*') return 1;
   if (pattern.includes('*')) {
     const expression = globExpression(pattern);
-    return expression.test(slashed) || (node !== undefined && expression.test(node)) ? 2 : 0;
+    return expression.test(path) || (node !== undefined && expression.test(node)) ? 2 : 0;
   }
-  if (slashed.endsWith(`/${pattern}`)) return 4 + pattern.length;
-  return pattern === node || slashed.includes(`/${pattern}/`) ? 3 : 0;
+  if (path.endsWith(`/${pattern}`)) return 4 + pattern.length;
+  return pattern === node || `/${path}`.includes(`/${pattern}/`) ? 3 : 0;
 }
 
 function globExpression(glob: string): RegExp {

@@ -13,9 +13,8 @@ import { type ClockErrors, findDatedLog, type DatedLog, datedLogs } from './cloc
 import { dateOtherLogs } from './clocks/dateOtherLogs.ts';
 import { withHostErrors } from './clocks/hostErrors.ts';
 import type { ServerOfLog } from './clocks/zones.ts';
-import { dateLogs } from './dating/dating.ts';
 import { correctedEnsembleOf } from './ensembles/correctedEnsemble.ts';
-import { joinEnsembles, withDistinctNodes } from './ensembles/joinEnsembles.ts';
+import { joinEnsembles, withOwnerNames } from './ensembles/joinEnsembles.ts';
 import { type EnsembleFiles, splitFiles } from './ensembles/splitFiles.ts';
 import { type Ensemble, type EnsembleLimits, initialRoster } from './nodes/ensemble.ts';
 import { isReadWhole } from './nodes/logFacts.ts';
@@ -213,7 +212,7 @@ export class Snapshot {
       errors: this.#clockErrors ?? this.#servers.clockErrors,
       ...(signal && { signal }),
     });
-    this.#datedCache = { basis, logs: withDistinctNodes(result, this.#built) };
+    this.#datedCache = { basis, logs: withOwnerNames(result, this.#built) };
     return this.#datedCache.logs;
   }
 
@@ -225,7 +224,7 @@ export class Snapshot {
       this.settings,
       this.#servers.serverOfLog,
     );
-    return withHostErrors(await this.#datedOtherLogs, this.#built);
+    return withHostErrors(withOwnerNames(await this.#datedOtherLogs, this.#built), this.#built);
   }
 
   /**
@@ -305,12 +304,11 @@ export class Snapshot {
   async #buildEnsemble(): Promise<Ensemble> {
     this.#isBuilding = true;
     try {
-      const { nonLogFiles, bundles, nameOf, settings, ensembleName: name } = this;
+      const { nonLogFiles, otherLogs, bundles, nameOf, settings, ensembleName: name } = this;
       const { reader, limits } = this.context;
       const applications = await findApplications(this, limits?.readAll);
-      const logs = await dateLogs(this.logs, settings);
-      const sources = { logs, applications, nonLogFiles, bundles, reader, nameOf };
-      const roster = await initialRoster(sources, limits);
+      const files = { applications, nonLogFiles, otherLogs, settings, bundles, reader, nameOf };
+      const { logs, roster } = await initialRoster({ ...files, logs: this.logs }, limits);
       const split =
         name === undefined
           ? await splitFiles([...this.logs, ...this.otherLogs], [...nonLogFiles, ...this.unreadable], roster)
@@ -320,8 +318,8 @@ export class Snapshot {
       const errors = new Map(parts.flatMap((part) => [...(part.#servers.clockErrors ?? [])]));
       const servers =
         parts.length > 0
-          ? ([joinEnsembles(ensembles, this.logs, roster), errors] as const)
-          : await correctedEnsembleOf({ ...sources, name, roster }, settings, limits);
+          ? ([joinEnsembles(ensembles, roster), errors] as const)
+          : await correctedEnsembleOf({ ...files, logs, name, roster }, limits);
       [this.#built, this.#clockErrors] = await withClients(servers, applications, this, limits?.readAll);
       this.#servers.clockErrors = this.#clockErrors;
       this.#ensembles = parts.length > 0 ? parts : [this];

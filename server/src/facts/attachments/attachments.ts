@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { ATTACHMENT_FORMATS, type AttachmentKind } from '../../cluster/attachments.ts';
 import { type Attachment, modifiedAt, type RawLine } from '../../files/attachment.ts';
 import { linesOfAttachment } from '../../files/attachmentLines.ts';
+import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
@@ -47,8 +48,9 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
       ),
     );
   return mapConcurrently(await newestFiles(all), CONCURRENCY, async (file) => {
-    const { name, folder } = file;
-    const label = folder?.name ? `${folder.name}/${name}` : name;
+    const { name, path } = file;
+    const folder = path && folderOwnerOf(path);
+    const label = folder ? `${folder}/${name}` : name;
     const { lines, isTruncated } = await contentOf(file).catch((error: unknown) => {
       omissions.add(t('{0}: cannot be read: {1}.', label, readingProblem(error)));
       return { lines: [], isTruncated: false };
@@ -89,14 +91,9 @@ const everyServer = ({ servers, serversWithoutLogs, excerptServers }: Cluster): 
     (server, index, all) => all.findIndex(({ node }) => node === server.node) === index,
   );
 
-function ownerOf({ name, folder }: Attachment, cluster: Cluster): Server | undefined {
-  const isInFolder = ({ logs }: Server): boolean =>
-    logs.some(({ log }) => folder && log.path?.startsWith(folder.path));
-  return (
-    serverNamedIn(name, cluster) ??
-    only(everyServer(cluster).filter(isInFolder)) ??
-    serverNamedIn(folder?.name ?? '', cluster)
-  );
+function ownerOf({ uri }: Attachment, cluster: Cluster): Server | undefined {
+  const owner = cluster.ensemble.roster.owners.get(uri)?.node;
+  return everyServer(cluster).find(({ node }) => node === owner?.name);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isFromExcerpts } from '../../files/logFile.ts';
 import { isOutputOfZooKeeper } from '../../cluster/attachments.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
@@ -57,7 +58,7 @@ async function lastRecordTime({ logs }: Server): Promise<Instant | undefined> {
   let last: Instant | undefined;
   for (const { log, clock } of logs) {
     // In Markdown notes, the text after a quoted log is not the server's output.
-    const range = log.quoted ? undefined : (await log.timeIndex().catch(() => undefined))?.range;
+    const range = isFromExcerpts(log) ? undefined : (await log.timeIndex().catch(() => undefined))?.range;
     if (range) last = instant(Math.max(last ?? -Infinity, clock.toInstant(range.max)));
   }
   return last;

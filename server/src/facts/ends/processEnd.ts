@@ -36,6 +36,11 @@ export interface ProcessEnd {
 /** A connection that closes at most this long before a process ends was closed by that end, in ms. */
 const SAME_EVENT_MS = 1_000;
 
+/** A JVM's exit and its server's last line are at most this far apart in the wrong order, in ms. */
+const EXIT_MS = 2_000;
+/** A JVM starts at most this long before its server's first line, in ms. */
+const STARTUP_MS = 15_000;
+
 /** Finds out how the process ended; undefined if it kept running. */
 export const processEndOf = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<ProcessEnd | undefined> => {
@@ -59,13 +64,13 @@ async function shutdownOf(outage: ServerOutage): Promise<ProcessEnd> {
   // Limit the search, because an exit before the lost role began, or after the next start, belongs to another
   // JVM.
   const span = {
-    from: instant(Math.max(lostRole.from, from - 2_000)),
+    from: instant(Math.max(lostRole.from, from - EXIT_MS)),
     to: nextRole.role === 'down' ? nextRole.to : from,
   };
   const jvmEnd = await endInGcLog(
     server,
     nextRole.role === 'down' && nextRole === server.periods.at(-1)
-      ? { ...span, to: shift(outage.to, 2_000) }
+      ? { ...span, to: shift(outage.to, EXIT_MS) }
       : span,
   );
   if (typeof jvmEnd === 'object') return { how: 'stopped', jvmEnd };
@@ -96,7 +101,11 @@ export const logsItsEnd = ({ server, nextRole }: ServerOutage): boolean =>
  * Finds the heap summary that a JVM prints on exit. Returns `abrupt` if there is none, and undefined if no GC
  * log would show it.
  */
-async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 'abrupt' | undefined> {
+async function endInGcLog(
+  { gcLogs, periods }: Server,
+  span: Interval,
+): Promise<JvmEnd | 'abrupt' | undefined> {
+  const startedAt = periods.findLast(({ role, from }) => role === 'starting' && from <= span.from)?.from;
   let wasWriting = false;
   let showsEnds = false;
   for (const { log, clock } of gcLogs) {
@@ -105,7 +114,10 @@ async function endInGcLog({ gcLogs }: Server, span: Interval): Promise<JvmEnd | 
     const timeIndex = await log.timeIndex().catch(() => undefined);
     if (!timeIndex?.range) continue;
     const [from, to] = [clock.toStamp(span.from), clock.toStamp(span.to)];
-    if (timeIndex.range.min <= to) wasWriting = true;
+    // The log of an earlier or later JVM does not show how this one ended.
+    const { min: first, max: last } = timeIndex.range;
+    const start = startedAt === undefined ? -Infinity : clock.toStamp(startedAt);
+    if (first <= from + EXIT_MS && (last >= start || first >= start - STARTUP_MS)) wasWriting = true;
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= from)) {
       const { bytes, starts, stamps, firstLine, headerLines } = (await blockAt(log, index)).block;
       const recordIndex = starts.findIndex((start, position) => {

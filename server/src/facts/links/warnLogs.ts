@@ -1,3 +1,4 @@
+import { isFromExcerpts } from '../../files/logFile.ts';
 // Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
 // they have every error.
 import { type Instant, shift } from '../../log/instant.ts';
@@ -10,7 +11,7 @@ import type { Dropout } from './dropouts.ts';
 /** Whether a log has only warnings and errors, and is not quoted in Markdown notes. */
 export const isWarnLog = (uri: string, { ensemble, logs }: Cluster): boolean =>
   ensemble.roster.factsByLog.get(uri)?.hasOnlyWarnings === true &&
-  !logs.some(({ log }) => log.uri === uri && log.quoted);
+  !logs.some(({ log }) => log.uri === uri && isFromExcerpts(log));
 
 /** The lines of one event are this close together, in ms. */
 const SAME_EVENT_MS = 1_500;

@@ -8,7 +8,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ServerOfLog } from '../../workspace/clocks/zones.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
-import { findPauses, type PauseSearchResult } from './findPauses.ts';
+import { findPauses, type PauseSearchResult } from '../../files/findPauses.ts';
 import { type GcNode, gcNodes } from './gcNodes.ts';
 import { monitorPauses } from './monitorPauses.ts';
 import { decidePause, MAX_PAUSES } from './pauseVerdict.ts';

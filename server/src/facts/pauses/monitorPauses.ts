@@ -7,7 +7,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { ScannedKind } from '../messages/logMessage.ts';
 import { recordsInSpan } from '../messages/messagesInBlocks.ts';
-import { MIN_PAUSE_MS } from './findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import type { PauseQuestion } from './pauseTexts.ts';
 
 /** A provisional (quick first) answer skips server logs above this size, unless they were already scanned. */

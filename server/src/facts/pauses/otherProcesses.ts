@@ -1,3 +1,4 @@
+import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { rotationStem } from '../../workspace/nodes/nodeNames.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
@@ -17,23 +18,14 @@ export function splitGcLogsByProcess(logs: readonly DatedLog[]): GcLogs {
   const gcLogs = logs.filter(({ log }) => log.dialect.hasPauses);
   const serverWords = new Set(logs.filter(({ log }) => log.dialect.servers).flatMap(wordsOf));
   const hasSimilarName = (gcLog: DatedLog): boolean => wordsOf(gcLog).some((word) => serverWords.has(word));
-  const namesOtherProgram = ({ log }: DatedLog): boolean => {
-    const name = nameOf(log).toLowerCase().replace(/^.*\//, '');
-    const programs = [...name.matchAll(OTHER_PROGRAM)];
-    // Solr can run ZooKeeper in its own JVM, and then both share their logs.
-    return !/zookeeper|(?:^|[^a-z])zk[^a-z]/.test(name) && programs.some(([word]) => !serverWords.has(word));
-  };
+  // Solr can run ZooKeeper in its own JVM, and then both share their logs.
+  const namesOtherProgram = ({ log }: DatedLog): boolean =>
+    otherProgramsIn(nameOf(log)).some((word) => !serverWords.has(word));
   const hasOwn = gcLogs.some((gcLog) => hasSimilarName(gcLog) && !namesOtherProgram(gcLog));
   const isOther = (gcLog: DatedLog): boolean =>
     namesOtherProgram(gcLog) || (hasOwn && wordsOf(gcLog).length > 0 && !hasSimilarName(gcLog));
   return { own: gcLogs.filter((gcLog) => !isOther(gcLog)), others: gcLogs.filter(isOther) };
 }
-
-/**
- * Programs that often share a host with ZooKeeper. With a number, as in `kafka-01`, the word is a host name.
- */
-const OTHER_PROGRAM =
-  /(?:kafka|broker|bookie|solr|nifi|elasticsearch|cassandra|tomcat|regionserver|hbase|hive|zkfc|(?:name|data|journal)node|(?:resource|node|task|job)manager)(?!-?\d)/g;
 
 /** Words that say what a log holds, and not whose it is. */
 const CONTENT = /^(?:gc|logs?|jvm|java|out|txt|current)$/;

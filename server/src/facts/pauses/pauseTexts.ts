@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { CorrelationWindow, Pause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { MIN_PAUSE_MS } from './findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import type { Instant } from '../../log/instant.ts';
 
 /** How many pauses are described individually. */

@@ -7,7 +7,7 @@ import { type Cluster, isServing, periodAt, type Server, type ServerPause } from
 import { capturesRuleOutFreeze } from '../links/capturedActivity.ts';
 import { serverName } from '../names.ts';
 import { NEAR_MS } from '../outages/failures.ts';
-import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from './findPauses.ts';
+import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from '../../files/findPauses.ts';
 import { inferFreezes } from './inferredFreezes.ts';
 import { jointFreezes } from './jointFreezes.ts';
 import { logsThatMayOverlap, type LogSilence, silencesIn } from './logSilences.ts';

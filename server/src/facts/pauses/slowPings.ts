@@ -3,7 +3,7 @@ import { decodeLearnerPing } from '../../cluster/learnerPing.ts';
 import { type Interval, shift } from '../../log/instant.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { MIN_PAUSE_MS } from './findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
 
 /** A reply to the leader's ping that took long. */

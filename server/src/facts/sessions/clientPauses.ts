@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
-import { findPauses } from '../pauses/findPauses.ts';
+import { findPauses } from '../../files/findPauses.ts';
 import type { ClientLog } from './clientLogs.ts';
 import { type Disruption, expiryOf } from './disruption.ts';
 

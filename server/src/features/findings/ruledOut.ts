@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { isFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
 import { type Cluster, type Server, troublesBetween } from '../../facts/cluster.ts';
 import { serverName } from '../../facts/names.ts';
-import { MIN_PAUSE_MS } from '../../facts/pauses/findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { evenSample } from '../../facts/recurring/precursors.ts';
 import { runAt } from '../../facts/setup/banners.ts';

@@ -17,9 +17,10 @@ import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
-import { incidentTexts } from '../../incidents/incidentTexts.ts';
+import { incidentTexts, joinSentences } from '../../incidents/incidentTexts.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
+import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { only } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type {
@@ -47,6 +48,7 @@ import { joinIncidents } from './joinIncidents.ts';
 import { lineNotes } from './lineNotes.ts';
 import { omissionNotes } from './omissions.ts';
 import { areAllExplained, hasRestart, findPatterns } from './patterns.ts';
+import { withSeparateExcerpts } from './separateExcerpts.ts';
 import { withUndated } from './undated.ts';
 
 interface IncidentsOptions extends IncidentsParams {
@@ -72,8 +74,11 @@ export async function incidents(
     incidentsOfEnsemble(ensembleSnapshot, params, control),
   );
   const answer = only(answers) ?? joinIncidents(answers);
-  const extended = await withUndated(answer, snapshot, (standIn) =>
+  const dated = await withUndated(answer, snapshot, (standIn) =>
     incidents(standIn, { isBrief: true }, control),
+  );
+  const extended = await withSeparateExcerpts(dated, snapshot, (excerpt) =>
+    incidents(excerpt, { ...params, isBrief: true }, control),
   );
   return extended === answer ? answer : { ...extended, summary: summarise(extended) };
 }
@@ -205,6 +210,7 @@ async function describeIncident(
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
     isOpen && !isEndUnknown ? server : [],
   );
+  const texts = incidentTexts(found, cluster);
   const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
     toProtocolCause(
       { ...finding, repair: repairOf(finding, found) },
@@ -229,7 +235,8 @@ async function describeIncident(
     noWritesMs,
     sessionsExpired: countExpired(cluster, { from, to }),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
-    ...incidentTexts(found, cluster),
+    ...texts,
+    words: joinSentences([texts.words, await unassignedLogsText(found, cluster)]),
     lines: await incidentEvidence(found, cluster, control),
   };
 }

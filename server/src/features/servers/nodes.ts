@@ -12,6 +12,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import { factsInWholeLog } from '../../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList } from '../../workspace/nodes/membership.ts';
+import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
 import { lastRole, type RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isUnsynced } from '../../workspace/nodes/unsynced.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
@@ -54,12 +55,18 @@ async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefin
     cluster: clusterHistory(ensemble, absences),
     nodes: await mapConcurrently(members, 1, async (member) => ({
       ...toProtocolNode(await withInferredRoles(member, snapshot, { signal }), ensemble.clocks),
+      reasons: member.node.logs.map(({ uri }) =>
+        reasonText(ensemble.roster.owners.get(uri)?.reason, snapshot.nameOf),
+      ),
       ...(name !== undefined && { ensemble: name }),
     })),
   };
 }
 
-function toProtocolNode({ node, periods }: Member, clocks: ReadonlyMap<string, Clock>): Node {
+function toProtocolNode(
+  { node, periods }: Member,
+  clocks: ReadonlyMap<string, Clock>,
+): Omit<Node, 'reasons'> {
   const ownFacts = node.facts.filter(({ serverId }) => serverId === undefined);
   const firstValueOf = (trait: LocatedFact['trait']): string | undefined =>
     valuesOf(ownFacts, trait)[0] ?? node.facts.find((fact) => fact.trait === trait)?.value;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { queryLog } from '../../correlation/queryLog.ts';
 import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
-import { findPauses } from '../../facts/pauses/findPauses.ts';
+import { findPauses } from '../../files/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
 import { readOnce } from '../../files/passResults.ts';

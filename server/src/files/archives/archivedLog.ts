@@ -73,24 +73,28 @@ export async function openArchivedLog(
     dialect,
     isOwn,
     convertedUri,
+    hasBlankedLines,
     ...original
   }: LogFile): LogFile => ({
     uri: logUri,
     recognition,
     dialect,
     fingerprint,
-    read,
+    read: hasBlankedLines ? (use) => original.read(use) : read,
     path: original.path ?? namingPath,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
     timeIndex: runOnce(async (control) => {
       await content.withSource(() => Promise.resolve(), control);
+      if (hasBlankedLines) return original.timeIndex(control);
       return (
         (await inThreads(dialect, (file) => reader.timeIndexOfExtracted(file, control))) ??
         original.timeIndex(control)
       );
     }),
-    inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)),
+    ...(hasBlankedLines
+      ? { hasBlankedLines }
+      : { inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)) }),
     compressed: {
       isUnpacked: () => content.isUnpacked(),
       firstStamp: firstStamp(bytes, dialect.headerFinder()),

@@ -7,7 +7,6 @@ import {
   isJsonExport,
   isJsonWithLogLines,
   isNewestFirst,
-  needsServerPrefixes,
 } from '../../formats/detect.ts';
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { parseBundleUri, bundleUri } from '../../protocol/documentUris.ts';
@@ -43,9 +42,9 @@ const CSV: ExportKind = {
   write: csvLog,
 };
 
-/** A log in reverse order, or that mixes several servers' lines without a prefix. */
+/** A log in reverse order. */
 const REARRANGED: ExportKind = {
-  matches: (head) => isNewestFirst(head) || needsServerPrefixes(head.lines),
+  matches: isNewestFirst,
   logName: (name) => name,
   write: rearrangedLog,
 };
@@ -107,7 +106,7 @@ export async function lineOrderOf(source: ByteSource, control?: TaskControl): Pr
 }
 
 /**
- * Returns the URI of a rearranged copy of a server log that is in reverse order or mixes servers. Roles and
+ * Returns the URI of a rearranged copy of a server log that is in reverse order. Roles and
  * incidents need each server's lines in order. Rejects with an I/O error.
  */
 export async function rearrangedUri(
@@ -116,9 +115,7 @@ export async function rearrangedUri(
   dialect: Dialect,
 ): Promise<string | undefined> {
   const mayNeedRearranging =
-    dialect.catalogue &&
-    file.source.size <= MAX_BYTES &&
-    (lastIsOlderThanFirst(head, dialect) || needsServerPrefixes(head.lines));
+    dialect.catalogue && file.source.size <= MAX_BYTES && lastIsOlderThanFirst(head, dialect);
   return mayNeedRearranging ? uriOfLogIn(file, REARRANGED) : undefined;
 }
 

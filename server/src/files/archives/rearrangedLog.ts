@@ -1,15 +1,5 @@
 import { t } from '@vscode/l10n';
-import {
-  HEAD_BYTES,
-  headOf,
-  isNewestFirst,
-  kindOfLine,
-  type LineKind,
-  needsServerPrefixes,
-  ServerAttribution,
-  oldestFirstOrder,
-  UNKNOWN_SERVER,
-} from '../../formats/detect.ts';
+import { HEAD_BYTES, headOf, kindOfLine, type LineKind, oldestFirstOrder } from '../../formats/detect.ts';
 import type { FileHead } from '../../log/format.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { LimitReached } from '../../unpack/limits.ts';
@@ -38,32 +28,18 @@ export async function linesInOrder(
     starts.push((start = end));
     if (kinds.length % LINES_PER_BATCH === 0) await yielder.yieldIfDue();
   }
-  const head = fileHeadOf(bytes);
-  const isInOrder = !isNewestFirst(head) && needsServerPrefixes(head.lines);
-  return { order: isInOrder ? [...kinds.keys()] : oldestFirstOrder(kinds), starts };
+  return { order: oldestFirstOrder(kinds), starts };
 }
 
 const LINES_PER_BATCH = 1_000;
 
-/**
- * Writes a log oldest line first. If it mixes several servers, each line is prefixed with its server's name.
- * Rejects like {@link linesInOrder}.
- */
+/** Writes a log oldest line first. Rejects like {@link linesInOrder}. */
 export async function* rearrangedLog(bytes: Buffer, control: TaskControl): AsyncGenerator<Uint8Array> {
   const { order, starts } = await linesInOrder(bytes, control);
-  const lineAt = (line: number): Buffer => bytes.subarray(starts[line], starts[line + 1]);
-  const servers = new ServerAttribution();
-  const yielder = new Yielder(control);
-  for (const [index, line] of needsServerPrefixes(fileHeadOf(bytes).lines) ? order.entries() : []) {
-    servers.add(lineAt(line).toString('utf8', 0, LINE_PREFIX_BYTES));
-    if (index % LINES_PER_BATCH === 0) await yielder.yieldIfDue();
-  }
   for (let from = 0; from < order.length; from += LINES_PER_BATCH) {
-    const lines = order.slice(from, from + LINES_PER_BATCH).flatMap((line, index) => {
-      const [name, text] = [servers.names[from + index], lineAt(line)];
-      const prefix =
-        servers.names.length === 0 ? [] : [Buffer.from(name === undefined ? UNKNOWN_SERVER : `${name} | `)];
-      return [...prefix, text, ...(text.at(-1) === LF ? [] : [LINE_END])];
+    const lines = order.slice(from, from + LINES_PER_BATCH).flatMap((line) => {
+      const text = bytes.subarray(starts[line], starts[line + 1]);
+      return [text, ...(text.at(-1) === LF ? [] : [LINE_END])];
     });
     yield Buffer.concat(lines);
   }

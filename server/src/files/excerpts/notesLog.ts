@@ -1,4 +1,5 @@
 import { basename, join, sep } from 'node:path';
+import { type Excerpt, excerptsIn } from '../../formats/notes/excerpts.ts';
 import { onlyQuotedLog, quotationsIn, type QuotedLog } from '../../formats/notes/quotedLogs.ts';
 import { indexSource } from '../../passes/indexLog.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
@@ -26,13 +27,22 @@ export const onlyLogInNotes = (text: string): string | undefined =>
 export function notesLog(uri: string, fingerprint: string, text: string): LogFile | undefined {
   if (text.length > MAX_NOTES_BYTES) return undefined;
   const lines = text.split(LINE_END);
-  const quotations = quotationsIn(lines);
+  return logOfExcerpts({ uri, fingerprint }, lines, excerptsIn(lines));
+}
+
+function logOfExcerpts(
+  { uri, fingerprint }: Pick<LogFile, 'uri' | 'fingerprint'>,
+  lines: readonly string[],
+  excerpts: readonly Excerpt[],
+): LogFile | undefined {
+  const quotations = quotationsIn(excerpts);
   if (!quotations) return undefined;
-  const logOf = ({ recognition, lineNumbers }: QuotedLog): Omit<LogFile, 'uri' | 'path'> => {
+  const logOf = ({ recognition, lineNumbers, isWhole }: QuotedLog): Omit<LogFile, 'uri' | 'path'> => {
     const quoted = new Map(lineNumbers.map((line) => [line, lines[line] ?? '']));
     const last = lineNumbers.at(-1) ?? 0;
     const source = textSource(
-      Array.from({ length: last + 2 }, (_, line) => quoted.get(line) ?? '').join('\n'),
+      (isWhole && recognition.repaired) ??
+        Array.from({ length: last + 2 }, (_, line) => quoted.get(line) ?? '').join('\n'),
     );
     const { dialect } = recognition;
     const timeIndex = runOnce((control) => indexSource(source, dialect, control));
@@ -46,15 +56,28 @@ export function notesLog(uri: string, fingerprint: string, text: string): LogFil
       timeIndex,
       timeIndexIfBuilt: timeIndex.done,
       quoted,
+      ...(isWhole && { isQuotedWhole: true }),
     };
   };
   const path = uri.startsWith('file:') ? pathOfUri(uri) : undefined;
   const folder = `${path ?? sep + basename(uri)}!`;
+  const hasServerLog = quotations.logs.some(({ recognition }) => recognition.dialect.catalogue);
+  const firstLines = new Set<number>();
   const parts = quotations.logs.map((log): LogFile => {
     const { id } = log.recognition.format;
-    const line = (log.lineNumbers[0] ?? 0) + 1;
-    const host = log.host ?? excerptName(line);
+    // Logs that share an excerpt may both claim its first line.
+    const line = (log.lineNumbers.find((at) => !firstLines.has(at)) ?? 0) + 1;
+    firstLines.add(line - 1);
+    const host = log.host ?? (log.isWhole && hasServerLog ? 'notes' : excerptName(line));
     return { ...logOf(log), uri: `${uri}#L${line}`, path: join(folder, host, `${id}.log`) };
   });
-  return { ...logOf(quotations.fenced), uri, path, parts };
+  const eachExcerpt = (): LogFile[] =>
+    quotations.excerpts.flatMap((excerpt) => logOfExcerpts({ uri, fingerprint }, lines, [excerpt]) ?? []);
+  return {
+    ...logOf(quotations.fenced),
+    uri,
+    path,
+    parts,
+    ...(quotations.excerpts.length > 1 && { eachExcerpt }),
+  };
 }

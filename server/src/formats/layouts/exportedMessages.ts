@@ -2,7 +2,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
 import { lineOfFields, findField } from './json.ts';
 import type { JsonValue } from './jsonLine.ts';
-import { mixesServers, ServerAttribution, UNKNOWN_SERVER } from './mixedServers.ts';
+import { mixesServers, ServerAttribution } from './mixedServers.ts';
 
 // Converts exports from log collectors, such as Kibana or Grafana, to log lines. In any format, an export is
 // a list of records with named fields, often the newest first.
@@ -112,3 +112,6 @@ function oldestFirst(messages: readonly ExportedMessage[]): readonly ExportedMes
   const oriented = direction < 0 ? messages.toReversed() : messages;
   return times.length === messages.length ? oriented.toSorted((a, b) => a.time - b.time) : oriented;
 }
+
+/** Precedes a line whose server is unknown, so that it is not attributed to any server. */
+const UNKNOWN_SERVER = '(server unknown) ';

@@ -1,14 +1,11 @@
-import { learnCollector } from './learnCollector.ts';
 import { LEVEL } from './loggerTextStart.ts';
 
 // A collector may put the lines of several servers into one file without naming their source. `[myid:N]`
 // still identifies each.
 
-/** A myid in the layout or in a thread name. */
+/** The writer's myid in the layout, in a thread name, or in one of the few messages that state it. */
 const MYID =
-  /\[(?:myid[:=]|(?:SyncThread|CommitProcessor|FollowerRequestProcessor):|ProcessThread\(sid:)([1-9]\d{0,18})\b/;
-/** Precedes a line whose server is unknown, so that it is not attributed to any server. */
-export const UNKNOWN_SERVER = '(server unknown) ';
+  /(?:\[(?:myid[:=]|(?:SyncThread|CommitProcessor|FollowerRequestProcessor):|ProcessThread\(sid:)|[Mm]y id = {1,2}|quorum peer, myid=)([1-9]\d{0,18})(?![\d.])/;
 /** With fewer lines than this, the text is an excerpt, and its lines are attributed one by one. */
 const MIN_LINES = 60;
 /** The share of records that must have a myid, startup lines aside. Logback omits it on many threads. */
@@ -18,7 +15,7 @@ const MAX_RETURNS = 3;
 /** A quick first check looks only at every eighth line. */
 const SAMPLE_INTERVAL = 8;
 
-const myidOn = (line: string): string | undefined => MYID.exec(line)?.[1];
+export const myidOn = (line: string): string | undefined => MYID.exec(line)?.[1];
 
 /**
  * Whether lines of several servers alternate, and nearly every record identifies its server. A myid that
@@ -37,13 +34,11 @@ export function mixesServers(lines: readonly string[]): boolean {
   );
 }
 
-/** Whether a file mixes servers, and no collector names the source of its lines. */
-export function needsServerPrefixes(lines: readonly string[]): boolean {
-  if (!mixesServers(lines)) return false;
-  const collector = learnCollector(lines);
-  return (
-    collector !== undefined && new Set(lines.filter(myidOn).map((line) => collector(line).source)).size === 1
-  );
+/** Whether samples of a log state different myids. Each sample may be cut off within a line. */
+export function namesSeveralServers(texts: readonly string[]): boolean {
+  const wholeLines = texts.map((text) => text.slice(0, text.lastIndexOf('\n') + 1));
+  const lastLines = wholeLines.at(-1)?.split('\n') ?? [];
+  return new Set([...wholeLines, ...lastLines].flatMap((text) => myidOn(text) ?? [])).size > 1;
 }
 
 /** Finds the server of each line of a mixed log, oldest line first. */

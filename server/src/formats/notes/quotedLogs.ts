@@ -1,4 +1,5 @@
-import type { Dialect, FileHead } from '../../log/format.ts';
+import type { Dialect, FileHead, LogPart } from '../../log/format.ts';
+import { only } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import {
   detectGenericLog,
@@ -19,6 +20,8 @@ export interface QuotedLog {
   readonly recognition: Recognised;
   /** 0-based lines of the document, ascending. */
   readonly lineNumbers: readonly number[];
+  /** Set if the notes quote nothing else, so that the lines are read as a file with them would be. */
+  readonly isWhole?: true;
 }
 
 /** The contents of the fenced blocks of a Markdown document. */
@@ -26,6 +29,8 @@ export interface Quotations {
   readonly logs: readonly QuotedLog[];
   /** All fenced lines as one log, which is used only to find ids. */
   readonly fenced: QuotedLog;
+  /** The excerpts that have log lines. */
+  readonly excerpts: readonly Excerpt[];
 }
 
 /** A quoted log that is still being assembled from excerpts. */
@@ -35,12 +40,13 @@ interface LogInProgress extends QuotedLog {
 }
 
 /**
- * Finds the logs that a Markdown document quotes. Undefined if it quotes no supported log, client line or id.
+ * Finds the logs in the excerpts of a document. Undefined if they have no supported log, client line or id.
  */
-export function quotationsIn(lines: readonly string[]): Quotations | undefined {
-  const excerpts = excerptsIn(lines);
-  const logs: LogInProgress[] = [];
-  for (const excerpt of excerpts) addExcerpt(excerpt, logs);
+export function quotationsIn(excerpts: readonly Excerpt[]): Quotations | undefined {
+  const pieces: LogInProgress[] = [];
+  const withLogs = excerpts.filter((excerpt) => addExcerpt(excerpt, pieces));
+  const single = only(withLogs);
+  const logs = (single && asFile(single, pieces)) ?? pieces;
   const hasSupportedLog = logs.some(
     ({ recognition }) => recognition.standIn ?? !recognition.format.isGeneric,
   );
@@ -52,12 +58,46 @@ export function quotationsIn(lines: readonly string[]): Quotations | undefined {
     return undefined;
   const lineNumbers = excerpts.flatMap((excerpt) => excerpt.lines.map((_, at) => excerpt.firstLine + at));
   return {
-    logs: logs.map(({ host, recognition, indent, lineNumbers: logLineNumbers }) => ({
-      host,
+    logs: logs.map(({ recognition, indent, ...log }) => ({
+      ...log,
       recognition: { ...recognition, dialect: excerptDialect(recognition.dialect, indent) },
-      lineNumbers: logLineNumbers,
     })),
     fenced: { host: undefined, recognition: notesRecognition, lineNumbers },
+    excerpts: withLogs,
+  };
+}
+
+/** Reads an excerpt as a file would be read. Undefined if that misses a format or a server among its `pieces`. */
+function asFile(
+  { firstLine, lines, indent, host }: Excerpt,
+  pieces: readonly LogInProgress[],
+): LogInProgress[] | undefined {
+  const head = { name: '', lines, isWhole: true };
+  const detected = detectAny(head);
+  const hosts = new Set(pieces.flatMap((piece) => piece.host ?? []));
+  if (!detected || (hosts.size > 1 && !detected.parts)) return undefined;
+  const parts: readonly Partial<LogPart>[] = partsIn(head, detected);
+  const logs = (parts.length > 0 ? parts : [{}]).map(
+    ({ name, recognition = detected, isOwn, isFromOwnServer }: Partial<LogPart>) => ({
+      host: isFromOwnServer ? name?.split('/')[0] : (host ?? [...hosts][0]),
+      recognition: fromLine(firstLine, recognition),
+      indent: recognition.repaired === undefined ? indent : '',
+      lineNumbers: lines.flatMap((line, at) => (isOwn?.(line) === false ? [] : firstLine + at)),
+      isWhole: true as const,
+    }),
+  );
+  const isRead = ({ recognition: { format } }: QuotedLog): boolean =>
+    format.isGeneric ?? logs.some(({ recognition }) => recognition.format === format);
+  return pieces.every(isRead) ? logs : undefined;
+}
+
+/** Moves the line numbers of a recognised excerpt to those of its document. */
+function fromLine(firstLine: number, { standIn, repaired, ...recognition }: Recognised): Recognised {
+  const lines = standIn?.lines.map((entry) => ({ ...entry, line: firstLine + entry.line })) ?? [];
+  return {
+    ...recognition,
+    ...(standIn && { standIn: { ...standIn, lines } }),
+    ...(repaired !== undefined && { repaired: '\n'.repeat(firstLine) + repaired }),
   };
 }
 
@@ -67,11 +107,7 @@ export function quotationsIn(lines: readonly string[]): Quotations | undefined {
  */
 export function onlyQuotedLog(lines: readonly string[]): string | undefined {
   const excerpts = excerptsIn(lines);
-  const withLogs = excerpts.filter((excerpt) => {
-    const logs: LogInProgress[] = [];
-    addExcerpt(excerpt, logs);
-    return logs.length > 0;
-  });
+  const withLogs = excerpts.filter((excerpt) => addExcerpt(excerpt, []));
   if (withLogs.length > 1) return undefined;
   const kept = lines.map(() => '');
   for (const { firstLine, lines: excerptLines } of withLogs.length > 0 ? withLogs : excerpts)
@@ -89,9 +125,9 @@ const MYID = /\bmyid[:=](\d+)/;
 /**
  * Adds the records of an excerpt to the logs that they come from. The excerpts of a known server join into
  * one log. Other excerpts stay apart: a GC log that spanned the gap between two of them would claim that
- * there was no pause in it.
+ * there was no pause in it. Returns whether the excerpt has any record.
  */
-function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProgress[]): void {
+function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProgress[]): boolean {
   const readers = recognitionsOf(lines).map((recognition) => ({
     recognition,
     isHeader: createHeaderTest(recognition.dialect),
@@ -114,14 +150,15 @@ function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProg
     }
     current?.lineNumbers.push(firstLine + at);
   });
+  return (pasted ?? current) !== undefined;
 }
 
 /** Recognises an excerpt by its messages if no log layout fits, for example because it has no dates. */
 function recogniseByMessages(lines: readonly string[], firstLine: number): Recognised | undefined {
   const detected = detectAny({ name: '', lines, isWhole: true });
-  if (!detected?.standIn) return detected?.format === zookeeper ? detected : undefined;
-  const inNotes = detected.standIn.lines.map((entry) => ({ ...entry, line: firstLine + entry.line }));
-  return { ...detected, standIn: { ...detected.standIn, lines: inNotes } };
+  return detected && (detected.standIn ?? detected.format === zookeeper)
+    ? fromLine(firstLine, detected)
+    : undefined;
 }
 
 /** Whether a line of a later excerpt belongs to the same server log. */

@@ -40,7 +40,8 @@ export async function datedLogs(
   settings: Settings,
   options: ClockOptions = {},
 ): Promise<DatedLog[]> {
-  const withDates = options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal);
+  const withDates =
+    options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal, options.servers);
   const { logs: all, clocks } = await resolveClocks(withDates, settings, options);
   const names = nodeNames(all);
   return all.flatMap((log) => {

@@ -6,7 +6,7 @@ import { isZoneDifference, ZONE_TOLERANCE_MS } from './skew/findSteps.ts';
 
 /**
  * Corrects the clocks of other programs' logs. A ZooKeeper client's log gets the clock measured from its
- * sessions. Any other log gets the clock error of the server in whose folder it is, unless that error looks
+ * sessions. Any other log gets the clock error of the server on its host, unless that error looks
  * like a time zone difference.
  */
 export function withHostErrors(
@@ -18,9 +18,9 @@ export function withHostErrors(
   return otherLogs.map((otherLog) => {
     const client = clients.get(otherLog.log.uri);
     if (client) return { ...otherLog, clock: client.clock };
-    const [server, ...sameNamed] = ensemble.members.filter(({ node }) => node.name === otherLog.node);
-    const log = server?.node.logs.find(({ dialect }) => dialect.messages);
-    const error = log && sameNamed.length === 0 ? ensemble.clocks.get(log.uri)?.error : undefined;
+    const server = ensemble.roster.owners.get(otherLog.log.uri)?.node;
+    const log = server?.logs.find(({ dialect }) => dialect.messages);
+    const error = log && ensemble.clocks.get(log.uri)?.error;
     return error && !isZoneDifference(error.aheadMs, ZONE_TOLERANCE_MS)
       ? { ...otherLog, clock: correctedClock(otherLog.clock, error) }
       : otherLog;

@@ -7,12 +7,12 @@ import type { Clock, ZoneSource } from '../../log/clock.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { buildTimeIndex } from '../../reading/indexing/timeIndex.ts';
-import { clocksOf } from '../clocks/zones.ts';
+import { clocksOf, type ServerOfLog } from '../clocks/zones.ts';
 import { nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
 import { datedDialect, type RunStart } from './datedDialect.ts';
 import { type JoinedRun, joinRuns } from './joinRuns.ts';
-import { type Match, matchRuns } from './matchRuns.ts';
+import { ENOUGH_HITS, type Match, matchRuns } from './matchRuns.ts';
 import { startFromOwnFiles, type RunInLog } from './ownStart.ts';
 import { couldNotBeRead, type Run, runsOrNone } from './runs.ts';
 import { serverRuns } from './serverRuns.ts';
@@ -28,21 +28,29 @@ const MAX_SERVER_BYTES = 256e6;
  * Dates the logs that have only JVM uptimes, and returns all logs in their original order.
  *
  * The JVM's start time comes from the log's own lines, its rotation set, or the starts in the server's
- * ZooKeeper log. A log that cannot be dated records the reason. Unreadable logs provide no evidence. Rejects
- * with the signal's reason.
+ * ZooKeeper log. A log that cannot be dated records the reason. Unreadable logs provide no evidence. Until
+ * the `owners` are known, folders identify the servers. Rejects with the signal's reason.
  */
 export async function dateLogs(
   logs: readonly LogFile[],
   settings: Settings,
   signal?: AbortSignal,
+  owners?: ServerOfLog,
 ): Promise<LogFile[]> {
   const undated = logs.filter((log) => log.dialect.timeBase === 'uptime');
   if (undated.length === 0) return [...logs];
+  const names = nodeNames(logs);
+  const nodeOf: NodeOf = ({ uri, path }) => owners?.get(uri) ?? names.get(path ?? '');
   // A log that is too large to decompress for dating becomes usable once something else has decompressed it.
-  const state = [[...logs], settings, logs.map(({ compressed }) => compressed?.isUnpacked())];
+  const state = [
+    [...logs],
+    settings,
+    logs.map(nodeOf),
+    logs.map(({ compressed }) => compressed?.isUnpacked()),
+  ];
   const cachedResult = recentResults.find((entry) => areSame(entry.state, state));
   if (cachedResult) return [...cachedResult.result];
-  const result = await dateAll(logs, undated, settings, signal);
+  const result = await dateAll(logs, undated, nodeOf, settings, signal);
   if (logs.some(couldNotBeRead)) return result;
   recentResults.unshift({ state, result });
   recentResults.length = Math.min(recentResults.length, MAX_KEPT);
@@ -53,22 +61,26 @@ export async function dateLogs(
 const recentResults: { readonly state: readonly unknown[]; readonly result: readonly LogFile[] }[] = [];
 const MAX_KEPT = 4;
 
+type NodeOf = (log: LogFile) => string | undefined;
+
 async function dateAll(
   logs: readonly LogFile[],
   undated: readonly LogFile[],
+  nodeOf: NodeOf,
   settings: Settings,
   signal: AbortSignal | undefined,
 ): Promise<LogFile[]> {
   const clocks = await clocksOf(logs, settings);
-  const names = nodeNames(logs);
   const datedByUri = new Map<string, LogFile>();
-  const nodeOf = ({ path }: LogFile): string | undefined => names.get(path ?? '');
   // Only a log with dates, in a format that recognises process starts and exits (`stepAt`), can date another.
   const serverLogs = listsBy(
     logs.filter((log) => log.dialect.stepAt && isDated(log)),
     nodeOf,
   );
-  for (const group of groupsOf(undated, names)) {
+  for (const group of listsBy(
+    undated,
+    (log) => nodeOf(log) ?? (log.path ? dirname(log.path) : log.uri),
+  ).values()) {
     const [first] = group;
     if (!first) continue;
     const node = nodeOf(first);
@@ -82,13 +94,15 @@ async function dateAll(
 
 const isDated = ({ dialect }: LogFile): boolean => dialect.timeBase === 'local' || dialect.timeBase === 'utc';
 
-/** Returns a log's server name, or else its folder. Undefined for text that is not on disk. */
-function groupKeyOf({ path }: LogFile, names: ReadonlyMap<string, string>): string | undefined {
-  return path === undefined ? undefined : (names.get(path) ?? dirname(path));
-}
-
-function groupsOf(logs: readonly LogFile[], names: ReadonlyMap<string, string>): LogFile[][] {
-  return [...listsBy(logs, (log) => groupKeyOf(log, names) ?? log.uri).values()];
+/** Whether the pauses of a log with only uptimes fit a start in some server logs too well for chance. */
+export async function hasStartIn(
+  log: LogFile,
+  servers: readonly LogFile[],
+  clocks: ReadonlyMap<string, Clock>,
+): Promise<boolean> {
+  if (servers.reduce((sum, { size }) => sum + size, 0) > MAX_SERVER_BYTES) return false;
+  const matches = await matchRuns(await runsOrNone(log), await serverRuns(servers, clocks), () => false);
+  return matches.some((match) => 'bounds' in match && match.bounds.hits >= ENOUGH_HITS);
 }
 
 /** When a JVM run started and how that is known, or why it is unknown. */

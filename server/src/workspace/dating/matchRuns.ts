@@ -33,7 +33,7 @@ const LATE_MS = 1_000;
  * - The run ends when the server's log does, to within 1% of its length.
  * - Every run has a start, every start has a run, and all lengths agree to within 20%.
  */
-const ENOUGH_HITS = 12;
+export const ENOUGH_HITS = 12;
 const CLOSE_MISMATCH = 0.01;
 const ROUGH_MISMATCH = 0.2;
 /** How long to work before yielding to the event loop. */

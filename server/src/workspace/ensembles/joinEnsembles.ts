@@ -1,4 +1,3 @@
-import type { LogFile } from '../../files/logFile.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import { AddressBook } from '../nodes/addressBook.ts';
@@ -13,27 +12,30 @@ export const withEnsembleName = (name: string | undefined, note: string): string
 export const ensembleOfLog = (ensemble: Ensemble, uri: string): Ensemble | undefined =>
   only(ensemble.parts?.filter((part) => part.memberOf(uri)) ?? [ensemble]);
 
-/** Replaces each log's server name with one that is unique across all ensembles. */
-export const withDistinctNodes = (
+/** Names each log's server as the roster does. The name from its folder stays if the server is known by it. */
+export function withOwnerNames(
   logs: readonly DatedLog[],
   ensemble: Ensemble | undefined,
-): readonly DatedLog[] =>
-  ensemble?.parts
-    ? logs.map((datedLog) => ({
-        ...datedLog,
-        node: ensemble.memberOf(datedLog.log.uri)?.node.name ?? datedLog.node,
-      }))
-    : logs;
+): readonly DatedLog[] {
+  if (!ensemble) return logs;
+  const unassigned = new Set(
+    ensemble.roster.unassignedLogs.flatMap(({ uri, quoted }) => (quoted ? [] : uri)),
+  );
+  return logs.map((datedLog) => {
+    const { uri } = datedLog.log;
+    const owner = ensemble.memberOf(uri)?.node ?? ensemble.roster.owners.get(uri)?.node;
+    const keepsName = owner
+      ? !ensemble.parts && owner.aliases.includes(datedLog.node ?? '')
+      : !unassigned.has(uri);
+    return keepsName || owner?.name === datedLog.node ? datedLog : { ...datedLog, node: owner?.name };
+  });
+}
 
 /**
  * Merges the servers of several ensembles into one list, for questions about one log or all logs. A myid or
  * address resolves only if it is unique.
  */
-export function joinEnsembles(
-  ensembles: readonly Ensemble[],
-  logs: readonly LogFile[],
-  all: Roster,
-): Ensemble {
+export function joinEnsembles(ensembles: readonly Ensemble[], all: Roster): Ensemble {
   const names = listsBy(
     ensembles.flatMap(({ members }) => members),
     ({ node }) => node.name,
@@ -48,8 +50,15 @@ export function joinEnsembles(
   );
   const byUri = new Map(members.flatMap((member) => member.node.logs.map(({ uri }) => [uri, member])));
   const nodes = members.map(({ node }) => node);
-  const others = logs.filter(({ uri }) => !byUri.has(uri));
-  const roster = { ...all, nodes, others };
+  const owners = new Map(
+    ensembles.flatMap(({ roster }) => [...roster.owners].filter(([, { node }]) => node)),
+  );
+  const roster = {
+    ...all,
+    nodes,
+    owners,
+    unassignedLogs: all.unassignedLogs.filter(({ uri }) => !byUri.has(uri)),
+  };
   return {
     name: ensembles.map(({ name }) => name).join(', '),
     parts: ensembles,

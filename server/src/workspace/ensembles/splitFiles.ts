@@ -32,7 +32,12 @@ export async function splitFiles(
   const ownerOf = ownersAmong(ensembles);
   const logOwners = logs.map((log) => {
     const { hasPauses, describesState, sessions } = log.dialect;
-    return ownerOf(log) ?? (hasPauses || describesState || sessions?.isTransactionLog ? undefined : 'all');
+    const serverLog = roster.owners.get(log.uri)?.node?.logs.find(({ dialect }) => dialect.catalogue);
+    return (
+      ownerOf(log) ??
+      (serverLog && ownerOf(serverLog)) ??
+      (hasPauses || describesState || sessions?.isTransactionLog ? undefined : 'all')
+    );
   });
   const clusterFiles = new Map(roster.files.map((file) => [file.uri, file]));
   const fileOwners = unusable.map(({ uri }) => {

@@ -36,7 +36,7 @@ const CONCURRENCY = 16;
  * File names worth reading: `zoo.cfg`, `zoo.cfg.dynamic.100000000`, `myid`, `node8-srvr.txt`, and names
  * without an extension.
  */
-const NAMES = /^myid|\.cfg|zoo|dynamic|srvr|stat|mntr|conf|4lw|\.(?:txt|out|ini|properties)$|^[^.]*$/i;
+const NAMES = /myid|\.cfg|zoo|dynamic|srvr|stat|mntr|conf|4lw|\.(?:txt|out|ini|properties)$|^[^.]*$/i;
 
 const readClusterFile = cached(
   async ({ uri }: Unusable, bundles: Bundles): Promise<ClusterFile | undefined> => {
@@ -111,7 +111,7 @@ export function clusterFile(uri: string, path: string, text: string): ClusterFil
   const at = (line: number): LocatedFact['at'] => ({ uri, line, byteOffset: 0 });
   const locate = (fact: ServerFact, line: number): LocatedFact => ({ ...fact, at: at(line), count: 1 });
   const base = { uri, path, listed: [] };
-  if (/^myid$/i.test(basename(path))) {
+  if (/(?:^|[^a-z])myid(?![a-z])/i.test(basename(path)) && !NOT_IN_USE.test(path)) {
     // ZooKeeper takes the first line only, and does not trim it (QuorumPeerConfig.setupMyId).
     const id = /^(\d{1,19})\s*?(?:\r?\n|$)/.exec(text)?.[1];
     return id === undefined

@@ -1,11 +1,12 @@
 import type { LogFile } from '../../files/logFile.ts';
+import { areSame } from '../../log/cached.ts';
 import { type Clock, clockErrorNotes } from '../../log/clock.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { ClientLog } from '../clients/clientLog.ts';
 import { type ClockOptions, resolveClocks } from '../clocks/datedLogs.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
-import type { Settings } from '../settings.ts';
+import { dateLogs } from '../dating/dating.ts';
 import { AddressBook } from './addressBook.ts';
 import { roleHistoriesOf } from './roleHistories.ts';
 import { stoppedTogether, withDeaths } from './deaths.ts';
@@ -61,12 +62,36 @@ export interface EnsembleLimits {
   readonly maxDecompressedBytes?: number;
 }
 
-/** Assigns logs to servers, before the clocks are known. Rejects with the signal's reason. */
-export const initialRoster = (
+/**
+ * Assigns logs to servers before the clocks are known, and dates the logs that have only uptimes by their
+ * servers' logs. Rejects with the signal's reason.
+ */
+export async function initialRoster(
   sources: RosterSources,
   { maxDecompressedBytes = Infinity, ...control }: TaskControl & EnsembleLimits = {},
-): Promise<Roster> =>
-  rosterOf({ ...sources, logs: withinDecompressionLimit(sources.logs, maxDecompressedBytes) }, control);
+): Promise<{ readonly logs: readonly LogFile[]; readonly roster: Roster }> {
+  const roster = await rosterOf(
+    { ...sources, logs: withinDecompressionLimit(sources.logs, maxDecompressedBytes) },
+    control,
+  );
+  const logs = await dateLogs(sources.logs, sources.settings, control.signal, serversOf(roster));
+  return { logs, roster: areSame(logs, sources.logs) ? roster : withLogs(roster, logs) };
+}
+
+/** Replaces the logs of a roster with their dated versions. */
+function withLogs(roster: Roster, logs: readonly LogFile[]): Roster {
+  const byUri = new Map(logs.map((log) => [log.uri, log]));
+  const replace = (some: readonly LogFile[]): LogFile[] => some.map((log) => byUri.get(log.uri) ?? log);
+  const nodes = new Map(roster.nodes.map((node) => [node, { ...node, logs: replace(node.logs) }]));
+  return {
+    ...roster,
+    nodes: [...nodes.values()],
+    unassignedLogs: replace(roster.unassignedLogs),
+    owners: new Map(
+      [...roster.owners].map(([uri, { node, reason }]) => [uri, { node: node && nodes.get(node), reason }]),
+    ),
+  };
+}
 
 export interface EnsembleSources extends RosterSources {
   readonly name?: string | undefined;
@@ -77,7 +102,6 @@ export interface EnsembleSources extends RosterSources {
 /** Identifies the servers in the logs, and their roles over time. Rejects with the signal's reason. */
 export async function ensembleOf(
   { logs: all, name = 'ensemble', roster: givenRoster, ...rest }: EnsembleSources,
-  settings: Settings,
   {
     maxDecompressedBytes = Infinity,
     errors,
@@ -86,7 +110,7 @@ export async function ensembleOf(
 ): Promise<Ensemble> {
   const sources = { ...rest, logs: withinDecompressionLimit(all, maxDecompressedBytes) };
   const first = givenRoster ?? (await rosterOf(sources, control));
-  const { logs, clocks } = await resolveClocks(sources.logs, settings, {
+  const { logs, clocks } = await resolveClocks(sources.logs, sources.settings, {
     ...control,
     errors,
     servers: serversOf(first),

@@ -1,4 +1,4 @@
-import type { LogFile } from '../../files/logFile.ts';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { type Activity, activityOf } from '../../grouping/activity.ts';
 import type { FileLocation, LocatedFact, ServerFact } from '../../log/server.ts';
@@ -33,7 +33,7 @@ export const factsAtEnds = (log: LogFile, control?: TaskControl): Promise<LogFac
 /** When and where the server of a log ran; undefined for other logs and for excerpts in notes. */
 export function activityIn(log: LogFile, factsByLog: ReadonlyMap<string, LogFacts>): Activity | undefined {
   const facts = factsByLog.get(log.uri);
-  return facts && log.dialect.catalogue && !log.quoted ? activityOf(facts) : undefined;
+  return facts && log.dialect.catalogue && !isFromExcerpts(log) ? activityOf(facts) : undefined;
 }
 
 /** A log with only warnings counts as an excerpt if it covers no more than this time. */
@@ -87,7 +87,7 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
     writersOf(facts).length > 1 &&
     !rest.unread &&
     !changes.some(({ change }) => change.kind === 'start' || change.kind === 'mode');
-  const hasMissingLines = rest.hasMissingLines || isMixed || log.quoted !== undefined;
+  const hasMissingLines = rest.hasMissingLines || isMixed || isFromExcerpts(log);
   const isExcerpt = hasMissingLines || rest.hasOnlyWarnings;
   return {
     facts: (isExcerpt ? withAddressOwners(facts) : facts).map((fact) => locatedFact(log, fact)),

@@ -1,6 +1,8 @@
 import { t } from '@vscode/l10n';
-import type { LogFile } from '../../files/logFile.ts';
+import { dirname } from 'node:path';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
+import { nameOf as fileNameOf, rotationDistance } from '../rotation/rotation.ts';
 import { isAtLevelWarn, isFiltered, type LogFacts, writersOf } from './logFacts.ts';
 import type { LogRoleHistory } from './roles.ts';
 import type { RosterNode } from './roster.ts';
@@ -43,7 +45,7 @@ export function roleHistoriesOf(
       skippedCounts.set(last, (skippedCounts.get(last) ?? 0) + 1);
       continue;
     }
-    roleHistories.push(roleHistory);
+    roleHistories.push({ ...roleHistory, followsLast: last && followsDirectly(last, log, roleHistory) });
     if (roleHistory.to > coveredUntil) [coveredUntil, last] = [roleHistory.to, log];
   }
   const notes = [...skippedCounts].map(([log, count]) =>
@@ -55,6 +57,18 @@ export function roleHistoriesOf(
     ),
   );
   return { roleHistories, notes: [...disorders, ...notes] };
+}
+
+/**
+ * Whether no file is missing between two logs. Their numbers may show that. Otherwise a file that begins with a
+ * start follows its neighbour in the folder, because a stopped server writes no files.
+ */
+function followsDirectly(before: LogFile, log: LogFile, { roleChanges: [first] }: LogRoleHistory): boolean {
+  if (dirname(before.path ?? '') !== dirname(log.path ?? '')) return false;
+  const distance = rotationDistance(fileNameOf(before), fileNameOf(log));
+  return distance === undefined
+    ? first?.change.kind === 'start' && first.after === undefined
+    : distance === 1;
 }
 
 /** Consecutive logs may overlap by this much, because threads print out of order. */
@@ -69,7 +83,7 @@ function roleHistoryOf(
   const { first, last, unread } = facts;
   // An excerpt has gaps, so its role changes are dropped. Those of a log at level WARN are kept, because it
   // still shows every loss of the leader.
-  const isWarnLog = isAtLevelWarn(facts) && !log.quoted && writersOf(facts.facts).length < 2;
+  const isWarnLog = isAtLevelWarn(facts) && !isFromExcerpts(log) && writersOf(facts.facts).length < 2;
   const roleChanges = isFiltered(facts) && !isWarnLog ? [] : facts.roleChanges;
   if (first === undefined || last === undefined) return undefined;
   const datedChanges = roleChanges.flatMap(({ change, stamp, location, after }) =>

@@ -55,11 +55,13 @@ export interface LogRoleHistory {
   readonly roleChanges: readonly DatedRoleChange[];
   /** True if the log is at level WARN, so that it does not show what follows the loss of a role. */
   readonly isAtLevelWarn?: boolean;
+  /** True if no file is missing between the previous log and this one, however long the time between them. */
+  readonly followsLast?: boolean | undefined;
   /** A period that was not read. */
   readonly unread?: { readonly from: Instant; readonly to: Instant; readonly note: string };
 }
 
-/** Two logs with a longer gap between them are not treated as continuous, in ms. */
+/** After a longer gap between two logs, a file may be missing, in ms. */
 const MAX_LOG_GAP_MS = 3_600_000;
 /** The longest that a leader is assumed to wait for a learner to sync, in ms. */
 const MAX_SYNC_MS = 300_000;
@@ -122,14 +124,15 @@ class RoleTracker {
     return this.periods.at(-1);
   }
 
-  /** Begins a log. The last role continues if the previous log ended recently. */
-  open({ from: at, isAtLevelWarn = false }: LogRoleHistory): void {
+  /** Begins a log. The last role continues unless a file may be missing before it. */
+  open({ from: at, isAtLevelWarn = false, followsLast = false }: LogRoleHistory): void {
     this.#isAtLevelWarn = isAtLevelWarn;
     const current = this.#current;
-    const continues = current !== undefined && at - current.to <= MAX_LOG_GAP_MS;
+    const continues = current !== undefined && (followsLast || at - current.to <= MAX_LOG_GAP_MS);
     this.#previousEnd = continues ? current.to : undefined;
-    if (continues) this.close(at);
-    else this.#begin('unknown', at);
+    if (continues) return this.close(at);
+    if (current) this.#begin('unknown', current.to, undefined, t('no log covers this time'));
+    this.#begin('unknown', at);
   }
 
   close(at: Instant): void {

@@ -1,20 +1,24 @@
 import { t } from '@vscode/l10n';
-import { basename } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import type { Bundles } from '../../files/archives/bundles.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { isExcerptName } from '../../files/excerpts/excerptName.ts';
-import { folderOwnerOf } from '../../files/genericFolder.ts';
+import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import { type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';
-import { groupByServer, type GroupingInput } from '../../grouping/groupByServer.ts';
-import { type Group, idOf, valuesOf } from '../../grouping/groups.ts';
+import { groupByServer, type GroupingInput, type GroupingResult } from '../../grouping/groupByServer.ts';
+import { type CollectedFile, type Group, idOf, type Reason } from '../../grouping/groups.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications.ts';
+import { settingFor, type Settings } from '../settings.ts';
 import { type ClusterFile, clusterFilesAmong, listsInNotes } from './clusterFiles.ts';
+import { findJvmEvidence } from './jvmEvidence.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
-import { nodeNames } from './nodeNames.ts';
+import { nodeNames, rotationStem } from './nodeNames.ts';
+import { howToAssign, reasonText } from './ownerTexts.ts';
 import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
 
 export type { RosterNode };
@@ -25,6 +29,8 @@ export interface Roster {
   readonly nodes: readonly RosterNode[];
   /** Logs whose server is unknown. */
   readonly unassignedLogs: readonly LogFile[];
+  /** The server of each log, configuration and attachment, by URI. Nothing else decides whose a file is. */
+  readonly owners: ReadonlyMap<string, { readonly node: RosterNode | undefined; readonly reason: Reason }>;
   /** The facts of each log, by uri; without logs that cannot be read. */
   readonly factsByLog: ReadonlyMap<string, LogFacts>;
   /** Configurations and other files that are not logs. */
@@ -42,6 +48,9 @@ export interface RosterSources {
   readonly applications?: readonly ApplicationFiles[] | undefined;
   /** Files that are not logs. They are searched for configurations. */
   readonly nonLogFiles: readonly Unusable[];
+  /** Logs of other programs, which belong to a server's host. */
+  readonly otherLogs?: readonly LogFile[];
+  readonly settings: Settings;
   readonly bundles: Bundles;
   /** Groups many logs in a thread. */
   readonly reader?: LogReader | undefined;
@@ -64,7 +73,7 @@ const CONCURRENCY = 2;
  * for role changes. Rejects with the signal's reason.
  */
 export async function rosterOf(
-  { logs: all, applications, nonLogFiles, bundles, reader, nameOf }: RosterSources,
+  { logs: all, applications, nonLogFiles, otherLogs = [], settings, bundles, reader, nameOf }: RosterSources,
   { readAll = false, ...control }: TaskControl & { readonly readAll?: boolean } = {},
 ): Promise<Roster> {
   const clientUris = clientUrisOf(applications);
@@ -112,20 +121,36 @@ export async function rosterOf(
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };
-  const ungrouped: GroupingInput = {
-    logs: logs.map((log) => ({
-      log: { uri: log.uri, path: log.path, activity: activityIn(log, factsByLog) },
+  const attachments = nonLogFiles.flatMap(({ attachment }) => attachment ?? []);
+  const others = new Map<string, { uri: string; path: string | undefined; facts?: readonly LocatedFact[] }>(
+    [...otherLogs, ...attachments, ...files.filter(({ kind }) => kind !== 'list')].map((file) => [
+      file.uri,
+      file,
+    ]),
+  );
+  const collected: GroupingInput = [
+    ...logs.map((log): CollectedFile => ({
+      ...placeOf(log, names.get(log.path ?? ''), settings),
+      kind: log.dialect.catalogue ? 'server-log' : 'log',
+      activity: activityIn(log, factsByLog),
       facts: factsOf(log),
-      name: names.get(log.path ?? ''),
     })),
-    files: files
-      .filter(({ kind }) => kind !== 'list')
-      .map(({ path, facts }) => ({ name: basename(path), folder: folderOwnerOf(path), facts })),
+    ...[...others.values()].map((file): CollectedFile => ({
+      ...placeOf(file, folderOwnerOf(file.path ?? sep) || undefined, settings),
+      kind: 'other',
+      facts: file.facts ?? [],
+    })),
+  ];
+  const grouped = async (input: GroupingInput): Promise<GroupingResult> => {
+    await yielder.yieldIfDue();
+    return reader ? reader.group(input, control) : groupByServer(input);
   };
-  await yielder.yieldIfDue();
-  const { groups, configured, unowned } = reader
-    ? await reader.group(ungrouped, control)
-    : groupByServer(ungrouped);
+  const byNames = await grouped(collected);
+  const jvms = await findJvmEvidence(collected, byNames, { logs, factsByLog, settings });
+  const { groups, owners } =
+    jvms.size === 0
+      ? byNames
+      : await grouped(collected.map((file) => ({ ...file, jvm: jvms.get(file.uri) })));
   await yielder.yieldIfDue();
   const index = new FactIndex(
     groups,
@@ -133,43 +158,47 @@ export async function rosterOf(
     files,
     logs,
   );
-  const unidentified: Group[] = [];
-  const nodes: RosterNode[] = [];
+  const configuredTimings = files.flatMap(({ uri, facts }) =>
+    owners.get(uri)?.group ? [] : facts.filter(({ serverId }) => serverId === undefined),
+  );
+  const nodes = new Map<Group | undefined, RosterNode>();
   for (const group of groups) {
     await yielder.yieldIfDue();
-    const isUnknown =
-      idOf(group) === undefined &&
-      isUnidentified(group) &&
-      !(groups.length === 1 && isServerText(group, index));
-    if (isUnknown || isAnonymousExcerpt(group, index)) unidentified.push(group);
-    else nodes.push(nodeOf(group, index));
+    if (!isAnonymousExcerpt(group, index))
+      nodes.set(group, withTimings(nodeOf(group, index), configuredTimings));
   }
-  const presentIds = new Set(nodes.map(({ myid }) => myid));
-  for (const id of configured)
-    if (!presentIds.has(id)) nodes.push(nodeOf({ ...EMPTY, inferred: { id, why: 'configured' } }, index));
-  const configuredTimings = unowned.flatMap((file) =>
-    file.facts.filter(({ serverId }) => serverId === undefined),
-  );
+  const unassignedLogs = logs.filter(({ uri }) => !nodes.has(owners.get(uri)?.group));
+  const looseLogs = nodes.size === 0 ? [] : unassignedLogs.filter(({ quoted, path }) => !quoted && path);
   return {
-    nodes: nodes.map((node) => withTimings(node, configuredTimings)).sort(byId),
-    unassignedLogs: unidentified.flatMap((group) => index.logsOf(group)),
+    nodes: [...nodes.values()].sort(byId),
+    unassignedLogs,
+    owners: new Map([...owners].map(([uri, { group, reason }]) => [uri, { node: nodes.get(group), reason }])),
     factsByLog,
-    attachments: nonLogFiles.flatMap(({ attachment }) => attachment ?? []),
+    attachments,
     files,
-    notes: [...notes, ...unidentified.flatMap((group) => sharedNotes(group, nameOf))],
+    notes: [...notes, ...unassignedNotes(looseLogs, owners, nameOf)],
   };
 }
 
-const EMPTY: Group = { names: [], logs: [], ownFacts: [] };
-
-/** Whether the server of these logs is unknown: they have no name, or several hosts in one export. */
-const isUnidentified = ({ names, ownFacts }: Group): boolean =>
-  names.length === 0 || valuesOf(ownFacts, 'host').length > 1;
-
-/** Whether a group holds one server's log from a source without a file name, such as standard input. */
-const isServerText = (group: Group, index: FactIndex): boolean =>
-  valuesOf(group.ownFacts, 'host').length <= 1 &&
-  index.logsOf(group).every(({ path, dialect }) => path === undefined && dialect.catalogue);
+/** Describes where a file lies, and whose the user says it is. */
+function placeOf(
+  { uri, path }: Pick<LogFile, 'uri' | 'path'>,
+  name: string | undefined,
+  settings: Settings,
+): Omit<CollectedFile, 'kind' | 'facts'> {
+  const fileName = basename(path ?? '');
+  // The editor names a file in an archive by its URI.
+  const byUri = settings.servers.find(({ pattern }) => pattern === uri);
+  return {
+    uri,
+    path,
+    name,
+    fileName,
+    stem: path === undefined ? uri : join(dirname(path), rotationStem(fileName)),
+    folder: path && join(serverFolderOf(path), sep),
+    assignedTo: (byUri ?? settingFor(settings.servers, path ?? uri, name))?.value,
+  };
+}
 
 /**
  * Whether these are excerpts in notes that identify no server: they name no host, or are only GC lines, which
@@ -184,15 +213,24 @@ function isAnonymousExcerpt(group: Group, index: FactIndex): boolean {
   );
 }
 
-function sharedNotes({ sharedName, logs }: Group, nameOf: (uri: string) => string): string[] {
-  if (sharedName === undefined) return [];
-  return logs.map(({ uri }) =>
-    t(
-      '{0}: server unknown. The logs in {1} come from several servers, and this one does not identify its own.',
-      nameOf(uri),
-      sharedName,
-    ),
-  );
+/** How many files a note names. */
+const MAX_NAMED = 5;
+
+/** Names the logs whose server is unknown, in one note for each reason. */
+function unassignedNotes(
+  logs: readonly LogFile[],
+  owners: GroupingResult['owners'],
+  nameOf: (uri: string) => string,
+): string[] {
+  const byReason = listsBy(logs, ({ uri }) => reasonText(owners.get(uri)?.reason, nameOf));
+  return [...byReason].map(([reason, same]) => {
+    const names = same
+      .slice(0, MAX_NAMED)
+      .map(({ uri }) => nameOf(uri))
+      .join(t(', '));
+    const files = same.length > MAX_NAMED ? t('{0} and {1} more', names, same.length - MAX_NAMED) : names;
+    return t('{0} {1}', t('{0}: server unknown, because {1}.', files, reason), howToAssign());
+  });
 }
 
 const byId = (a: RosterNode, b: RosterNode): number =>

@@ -37,6 +37,26 @@ export function byRotation<T>(set: readonly T[], logOf: (item: T) => LogFile): T
 /** A log's name without its folder. */
 export const nameOf = ({ path, uri }: LogFile): string => basename(path ?? uri);
 
+/**
+ * Counts the rotations between two files of one log: 1 for `zookeeper.log.1` and `zookeeper.log`, and for the
+ * files of consecutive days. Undefined if their names do not show it.
+ */
+export function rotationDistance(older: string, newer: string): number | undefined {
+  const stem = rotationStem(older);
+  if (stem !== rotationStem(newer)) return undefined;
+  const dayOf = (name: string): number =>
+    Date.parse(/\d{4}-\d\d-\d\d(?=(?:\.log)?$)/.exec(name)?.[0] ?? '') / 86_400_000;
+  if (dayOf(newer) - dayOf(older) === 1) return 1;
+  return Math.abs(rotationNumber(stem, older) - rotationNumber(stem, newer)) || undefined;
+}
+
+/** Returns the rotation number: 3 for `zookeeper.log.3`, 0 for `zookeeper.log`, and NaN for other names. */
+export function rotationNumber(stem: string, name: string): number {
+  if (name === stem) return 0;
+  const suffix = name.startsWith(`${stem}.`) ? name.slice(stem.length + 1) : '';
+  return /^[1-9]\d{0,4}$/.test(suffix) ? Number(suffix) : NaN;
+}
+
 interface Rank {
   readonly kind: 'number' | 'date' | 'zxid' | 'current';
   /** Sorts as text. */

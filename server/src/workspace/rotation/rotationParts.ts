@@ -7,7 +7,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { MAX_DISORDER_MS } from '../../reading/around/probe.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
-import { byRotation, nameOf, rotationSets } from './rotation.ts';
+import { byRotation, nameOf, rotationNumber, rotationSets } from './rotation.ts';
 
 /** A log with its clock. */
 export interface LogWithClock {
@@ -156,11 +156,4 @@ export function missingBetween(
   if (!isDescending) return [];
   const [from, to] = [rotationNumber(name, after.name) + 1, rotationNumber(name, before.name)];
   return Array.from({ length: Math.max(0, to - from) }, (_, index) => `${name}.${to - 1 - index}`);
-}
-
-/** Returns the rotation number: 3 for `zookeeper.log.3`, 0 for `zookeeper.log`, and NaN for other names. */
-function rotationNumber(stem: string, name: string): number {
-  if (name === stem) return 0;
-  const suffix = name.startsWith(`${stem}.`) ? name.slice(stem.length + 1) : '';
-  return /^[1-9]\d{0,4}$/.test(suffix) ? Number(suffix) : NaN;
 }

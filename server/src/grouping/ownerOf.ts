@@ -1,0 +1,71 @@
+import { only } from '../log/listsBy.ts';
+import { type CollectedFile, type Group, type Reason, valuesOf } from './groups.ts';
+import type { ServerLookup } from './serverLookup.ts';
+
+/** The server of a file, and why. */
+export interface Decision {
+  /** A server with logs, or the myid or host name of one without. Undefined if the server is unknown. */
+  readonly owner: Group | number | string | undefined;
+  readonly reason: Reason;
+}
+
+/** Decides whose file it is. The first clue wins, unless that server logged during a pause in the file. */
+export function ownerOf(file: CollectedFile, servers: ServerLookup): Decision {
+  if (file.assignedTo !== undefined)
+    return { owner: serverCalled(file.assignedTo, servers), reason: { by: 'user' } };
+  let reason: Reason = { by: 'nothing' };
+  for (const [owner, by, value] of cluesOf(file, servers)) {
+    if (owner === undefined) continue;
+    const witness =
+      typeof owner === 'object' && owner.logs.find(({ uri }) => file.jvm?.ruledOut.includes(uri));
+    if (!witness) return { owner, reason: { by, value } };
+    reason = { by: 'contradiction', value: witness.uri };
+  }
+  return { owner: undefined, reason };
+}
+
+/** Resolves a myid or name that the user gave. */
+function serverCalled(name: string, servers: ServerLookup): Group | number | string {
+  const myid = /^(?:server )?(\d{1,19})$/.exec(name)?.[1];
+  if (myid !== undefined) return Number(myid);
+  return (
+    servers.find('name', name) ??
+    servers.onHost(name) ??
+    servers.namedIn(name) ??
+    servers.numberedIn(name) ??
+    name
+  );
+}
+
+type Clue = readonly [owner: Decision['owner'], by: Reason['by'], value?: string | undefined];
+
+/** Yields the clues to a file's server, the strongest first. */
+function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
+  const { path, fileName, folder, name, facts, jvm } = file;
+  yield [servers.find('file', path), 'same-file'];
+  const [host, otherHost] = valuesOf(facts, 'host');
+  // An export of several hosts belongs to none of them.
+  if (otherHost !== undefined) return;
+  yield [host && servers.find('name', host), 'host', host];
+  const addresses = valuesOf(facts, 'seen').filter((address) => servers.onHost(address) !== undefined);
+  const atAddress = only([...new Set(addresses.map((address) => servers.onHost(address)))]);
+  const inFolder = servers.find('name', name) ?? servers.find('folder', folder);
+  // The server in the folder may be the one that others know only by its myid.
+  const mayBeInFolder = (owner: Decision['owner']): Decision['owner'] =>
+    typeof owner === 'number' && inFolder && valuesOf(inFolder.ownFacts, 'myid').length === 0
+      ? inFolder
+      : owner;
+  yield [host && mayBeInFolder(servers.onHost(host)), 'host', host];
+  yield [mayBeInFolder(atAddress), 'address', addresses[0]];
+  const matched = servers.find('file', jvm?.match?.path);
+  if (jvm?.match?.by === 'pause') yield [matched, 'pause', jvm.match.value];
+  const isApart = !inFolder && servers.isApart(file);
+  yield [servers.namedIn(fileName), 'name'];
+  yield [isApart ? undefined : servers.otherHostIn(fileName), 'name'];
+  yield [inFolder ?? (name && servers.onHost(name)), 'folder'];
+  yield [servers.find('id', valuesOf(facts, 'myid')[0]), 'myid'];
+  if (jvm?.match) yield [matched, jvm.match.by, jvm.match.value];
+  yield [host && servers.namedIn(host), 'host', host];
+  yield [servers.numberedIn(fileName), 'name'];
+  if (isApart && name !== undefined) yield [servers.namedIn(name) ?? name, 'folder'];
+}

@@ -1,0 +1,206 @@
+import type { LogFile } from '../../files/logFile.ts';
+import type { GroupingResult } from '../../grouping/groupByServer.ts';
+import {
+  type CollectedFile,
+  type Group,
+  idOf,
+  type JvmEvidence,
+  type Reason,
+} from '../../grouping/groups.ts';
+import { otherProgramsIn } from '../../grouping/hostWords.ts';
+import { instant, type Span } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
+import { offsetMinutes } from '../../log/zone.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import { clocksOf } from '../clocks/zones.ts';
+import { hasStartIn } from '../dating/dating.ts';
+import { settingFor, type Settings } from '../settings.ts';
+import { type ComparedLog, fitOf, type JvmFit, loggedDuring } from './jvmFit.ts';
+import { type JvmRun, jvmRunOf, longPausesOf } from './jvmRuns.ts';
+import type { LogFacts } from './logFacts.ts';
+
+interface Sources {
+  readonly logs: readonly LogFile[];
+  readonly factsByLog: ReadonlyMap<string, LogFacts>;
+  readonly settings: Settings;
+}
+
+/** A JVM whose server is unknown, with the servers that it may belong to. */
+interface LooseJvm {
+  readonly logs: readonly LogFile[];
+  readonly run: JvmRun;
+  readonly fits: Map<Group, JvmFit>;
+}
+
+/** With more GC logs or servers than this, only names and folders count. */
+const MAX_GC_LOGS = 200;
+const MAX_SERVERS = 16;
+/** How much is read to check GC logs that lie in their servers' folders, and other GC logs. */
+const MAX_TIDY_BYTES = 4 << 20;
+const MAX_LOOSE_BYTES = 256 << 20;
+/** The files of one JVM agree on its start to within this, in ms. */
+const SAME_START_MS = 3;
+const CERTAIN: ReadonlySet<Reason['by'] | undefined> = new Set(['user', 'same-file'] as const);
+
+/**
+ * Compares GC logs with the server logs, and returns the evidence by URI. It checks the owners that names and
+ * folders suggest, and looks for the owner of each other GC log. Unreadable logs give no evidence.
+ */
+export async function findJvmEvidence(
+  files: readonly CollectedFile[],
+  { groups, owners }: GroupingResult,
+  sources: Sources,
+): Promise<Map<string, JvmEvidence>> {
+  const evidence = new Map<string, JvmEvidence>();
+  const byUri = new Map(sources.logs.map((log) => [log.uri, log]));
+  const gcLogs = files.flatMap(({ uri, fileName }) => {
+    const log = byUri.get(uri);
+    const isOpen = !CERTAIN.has(owners.get(uri)?.reason.by) && !log?.quoted;
+    return log?.dialect.hasPauses && isOpen && otherProgramsIn(fileName).length === 0 ? log : [];
+  });
+  const servers = new Map(
+    groups.map((group) => [group, group.logs.filter(({ kind }) => kind === 'server-log')]),
+  );
+  for (const [group, logs] of servers) if (logs.length === 0) servers.delete(group);
+  if (gcLogs.length > MAX_GC_LOGS || servers.size > MAX_SERVERS || servers.size === 0) return evidence;
+
+  /** A large log takes part once it has been read, when the servers are identified again. */
+  const compared = (group: Group, gcLog: LogFile, at: number): ComparedLog[] =>
+    (servers.get(group) ?? []).flatMap(({ uri, path, name }) => {
+      const [log, facts] = [byUri.get(uri), sources.factsByLog.get(uri)];
+      if (!log || !facts || facts.unread || log.quoted) return [];
+      const zone =
+        settingFor(sources.settings.zones, path ?? uri, name)?.value ?? gcLog.dialect.writtenOffset;
+      if (log.dialect.timeBase === gcLog.dialect.timeBase || log.folds?.isResolved)
+        return { log, facts, shiftMs: 0 };
+      return log.dialect.timeBase === 'local' && zone
+        ? { log, facts, shiftMs: 60_000 * offsetMinutes(zone, instant(at)) }
+        : [];
+    });
+  const ownerOf = ({ uri }: LogFile): Group | undefined => owners.get(uri)?.group;
+  const isTidy = (log: LogFile): boolean => servers.size > 1 && (ownerOf(log)?.names.length ?? 0) > 0;
+  const dated = gcLogs.filter(({ dialect, dating }) => dialect.timeBase === 'utc' && !dating);
+  const loose: LogFile[] = [];
+  for (const log of [
+    ...smallest(dated.filter(isTidy), MAX_TIDY_BYTES),
+    ...smallest(
+      dated.filter((other) => !isTidy(other)),
+      MAX_LOOSE_BYTES,
+    ),
+  ]) {
+    const owner = ownerOf(log);
+    const pauses = await longPausesOf(log).catch(() => []);
+    const isRuledOut = (group: Group): Promise<boolean> =>
+      loggedDuring(pauses, compared(group, log, pauses[0]?.from ?? 0)).catch(() => false);
+    if (owner && !(await isRuledOut(owner))) continue;
+    const ruledOut: string[] = [];
+    for (const [group, [first]] of servers) if (first && (await isRuledOut(group))) ruledOut.push(first.uri);
+    evidence.set(log.uri, { ruledOut });
+    loose.push(log);
+  }
+
+  const setMatch = ({ uri }: LogFile, group: Group, fit: JvmFit): void => {
+    const path = servers.get(group)?.[0]?.path;
+    if (typeof fit === 'object') evidence.set(uri, { ruledOut: [], match: { ...fit, path } });
+  };
+  const jvms = await jvmsOf(loose);
+  for (const {
+    logs: [log],
+    run,
+    fits,
+  } of jvms)
+    for (const group of servers.keys()) {
+      const fit = log
+        ? await fitOf(run, compared(group, log, run.from)).catch((): JvmFit => 'possible')
+        : 'no';
+      if (fit !== 'no') fits.set(group, fit);
+    }
+  const hasAllServers =
+    servers.size > 2 && groups.every((group) => servers.has(group) || idOf(group) === undefined);
+  for (const [jvm, group] of settle(jvms, hasAllServers))
+    for (const log of jvm.logs) setMatch(log, group, jvm.fits.get(group) ?? 'no');
+
+  for (const log of gcLogs.filter((other) => other.dialect.timeBase === 'uptime' && !ownerOf(other))) {
+    const clocks = await clocksOf(sources.logs, sources.settings);
+    const fitting = await mapConcurrently([...servers], 1, async ([group, logs]) =>
+      (await hasStartIn(
+        log,
+        logs.flatMap(({ uri }) => byUri.get(uri) ?? []),
+        clocks,
+      ))
+        ? [group]
+        : [],
+    );
+    const group = only(fitting.flat());
+    if (group) setMatch(log, group, { by: 'start' });
+  }
+  return evidence;
+}
+
+/** Returns the smallest logs, up to a total size. */
+function smallest(logs: readonly LogFile[], maxBytes: number): LogFile[] {
+  let bytes = 0;
+  return logs.toSorted((a, b) => a.size - b.size).filter(({ size }) => (bytes += size) <= maxBytes);
+}
+
+const overlaps = (a: Span, b: Span): boolean => a.from < b.to && b.from < a.to;
+
+/** Reads the JVM of each GC log. The rotated files of one JVM, and copies of a file, give one. */
+async function jvmsOf(logs: readonly LogFile[]): Promise<LooseJvm[]> {
+  const jvms: LooseJvm[] = [];
+  for (const log of logs) {
+    const ends = await jvmRunOf(log).catch(() => undefined);
+    if (!ends) continue;
+    const run = { ...ends, pauses: [...(await longPausesOf(log).catch(() => [])), ...ends.pauses] };
+    const at = jvms.findIndex(
+      ({ run: other }) =>
+        Math.abs((other.startedAt ?? NaN) - (run.startedAt ?? NaN)) <= SAME_START_MS &&
+        (!overlaps(other, run) ||
+          other.pauses.some((a) => run.pauses.some((b) => a.from === b.from && a.to === b.to))),
+    );
+    const [same] = at < 0 ? [] : jvms.splice(at, 1);
+    jvms.push({
+      logs: [...(same?.logs ?? []), log],
+      run: same ? joinRuns(same.run, run) : run,
+      fits: new Map(),
+    });
+  }
+  return jvms;
+}
+
+const joinRuns = (a: JvmRun, b: JvmRun): JvmRun => ({
+  ...(a.to > b.to ? a : b),
+  from: Math.min(a.from, b.from),
+  pauses: [...a.pauses, ...b.pauses],
+});
+
+/**
+ * Gives each JVM the only server that it fits. A server runs in one JVM at a time, so each result may decide
+ * others. Silence alone counts only if no server's log is missing.
+ */
+function settle(jvms: readonly LooseJvm[], hasAllServers: boolean): Map<LooseJvm, Group> {
+  const settled = new Map<LooseJvm, Group>();
+  const signOf = (fit: JvmFit | undefined): string | undefined =>
+    typeof fit === 'object' ? fit.by : undefined;
+  const claimOf = ({ fits }: LooseJvm): { readonly group: Group; readonly weight: number } | undefined => {
+    const paused = only([...fits.keys()].filter((group) => signOf(fits.get(group)) === 'pause'));
+    if (paused) return { group: paused, weight: 2 };
+    const group = only([...fits.keys()]);
+    const sign = group && signOf(fits.get(group));
+    return group && (sign === 'start' || (sign && hasAllServers)) ? { group, weight: 1 } : undefined;
+  };
+  const lifeOf = ({ run }: LooseJvm): Span => ({ from: run.startedAt ?? run.from, to: run.to });
+  for (let count = -1; count < settled.size;) {
+    count = settled.size;
+    for (const jvm of jvms) {
+      const claim = settled.has(jvm) ? undefined : claimOf(jvm);
+      if (!claim) continue;
+      const rivals = jvms.filter((other) => other !== jvm && overlaps(lifeOf(other), lifeOf(jvm)));
+      if (rivals.map(claimOf).some((other) => other?.group === claim.group && other.weight >= claim.weight))
+        continue;
+      settled.set(jvm, claim.group);
+      for (const { fits } of rivals) fits.delete(claim.group);
+    }
+  }
+  return settled;
+}

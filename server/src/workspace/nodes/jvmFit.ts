@@ -1,0 +1,117 @@
+import { blockAt } from '../../files/blockCache.ts';
+import type { LogFile } from '../../files/logFile.ts';
+import type { JvmMatch } from '../../grouping/groups.ts';
+import type { Span } from '../../log/instant.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { ROUNDING_MS } from '../dating/startFits.ts';
+import { type JvmRun, lengthOf, LONG_PAUSE_MS } from './jvmRuns.ts';
+import { isFiltered, type LogFacts } from './logFacts.ts';
+
+// One JVM writes a server log and its GC log, by one clock. So the server logs nothing during a pause or after
+// the exit, and it starts once, soon after the JVM.
+
+/** A server log, to be compared with one GC log. */
+export interface ComparedLog {
+  readonly log: LogFile;
+  readonly facts: LogFacts;
+  /** What must be added to a timestamp of the GC log to get one of this log, in ms. */
+  readonly shiftMs: number;
+}
+
+/** How a JVM fits a server: not at all, without evidence for it, or with the best evidence. */
+export type JvmFit = 'no' | 'possible' | Omit<JvmMatch, 'path'>;
+
+/** A server logs its first line within this time of its JVM's start: usually, and at the latest. In ms. */
+const USUAL_STARTUP_MS = 10_000;
+const MAX_STARTUP_MS = 60_000;
+/** A process that resumes logs within this time, and one that exits may still log for as long. In ms. */
+const SOON_MS = 1_000;
+/** A log collector may stamp a line this much too late, in ms. */
+const LATE_MS = 250;
+/** This many short pauses with a line just after them, and none within, are no coincidence. */
+const MIN_NEAR_MISSES = 5;
+
+/** Whether the server wrote a line strictly within a span. Rejects with an I/O error. */
+async function loggedWithin(logs: readonly ComparedLog[], span: Span, marginMs = 0): Promise<boolean> {
+  for (const { log, facts, shiftMs } of logs) {
+    const [from, to] = [
+      span.from + shiftMs + marginMs,
+      span.to + shiftMs - marginMs - log.dialect.resolution,
+    ];
+    if (to <= from || to < (facts.first ?? Infinity) || from > (facts.last ?? -Infinity)) continue;
+    for (const index of blocksWhere(await log.timeIndex(), (min, max) => min < to && max > from))
+      if ((await blockAt(log, index)).block.stamps.some((at) => at > from && at < to)) return true;
+  }
+  return false;
+}
+
+const justAfter = (pause: Span): Span => ({
+  from: pause.to - ROUNDING_MS,
+  to: pause.to + Math.min(SOON_MS, lengthOf(pause)),
+});
+
+/**
+ * Whether a server logged during long pauses, more often than it resumed right after one. A clock that was set
+ * back can put a line into a single pause. Rejects with an I/O error.
+ */
+export async function loggedDuring(pauses: readonly Span[], logs: readonly ComparedLog[]): Promise<boolean> {
+  let balance = 0;
+  for (const pause of pauses) {
+    if (await loggedWithin(logs, pause, LATE_MS)) balance++;
+    else if (await loggedWithin(logs, justAfter(pause))) balance--;
+  }
+  return balance > 0;
+}
+
+/** Compares a JVM's start, pauses and exit with a server's logs. Rejects with an I/O error. */
+export async function fitOf(run: JvmRun, logs: readonly ComparedLog[]): Promise<JvmFit> {
+  const timesOf = (...kinds: readonly string[]): number[] =>
+    logs.flatMap(({ facts, shiftMs }) =>
+      facts.roleChanges.flatMap(({ change, stamp }) => (kinds.includes(change.kind) ? stamp - shiftMs : [])),
+    );
+  const resumed: Span[] = [];
+  for (const pause of run.pauses) {
+    if (await loggedWithin(logs, pause, lengthOf(pause) < LONG_PAUSE_MS ? ROUNDING_MS : LATE_MS)) return 'no';
+    if (await loggedWithin(logs, justAfter(pause))) resumed.push(pause);
+  }
+  const long = resumed.filter((pause) => lengthOf(pause) >= LONG_PAUSE_MS);
+  const losses = timesOf('lost');
+  const fatal = long.find(({ to }) => losses.some((at) => at > to - LATE_MS && at < to + SOON_MS));
+  const life = await fitOfLifetime(
+    run,
+    logs,
+    timesOf('start').sort((a, b) => a - b),
+  );
+  if (life === 'no') return life;
+  if (fatal) return { by: 'pause', value: formatDuration(lengthOf(fatal)) };
+  return life === 'possible' && (long.length > 0 || resumed.length >= MIN_NEAR_MISSES)
+    ? { by: 'silence' }
+    : life;
+}
+
+async function fitOfLifetime(
+  { startedAt = NaN, to, hasExited }: JvmRun,
+  logs: readonly ComparedLog[],
+  starts: readonly number[],
+): Promise<JvmFit> {
+  if (logs.some(({ facts }) => isFiltered(facts))) return 'possible';
+  const start = starts.find((at) => at > startedAt - SOON_MS && at < startedAt + MAX_STARTUP_MS);
+  const coversStart = logs.some(
+    ({ facts: { first = NaN, last = NaN }, shiftMs }) =>
+      first < startedAt + shiftMs && last > startedAt + shiftMs,
+  );
+  if (start === undefined ? coversStart : start > to && hasExited) return 'no';
+  if (start !== undefined && (await loggedWithin(logs, { from: startedAt + SOON_MS, to: start - SOON_MS })))
+    return 'no';
+  // A standalone server logs its start twice.
+  if (starts.some((at) => at > (start ?? startedAt) + 2 * SOON_MS && at < to)) return 'no';
+  const restart = starts.find((at) => at > to);
+  if (
+    hasExited &&
+    (await loggedWithin(logs, { from: to, to: Math.min(restart ?? Infinity, to + MAX_STARTUP_MS) }, SOON_MS))
+  )
+    return 'no';
+  if (start !== undefined && start - startedAt < USUAL_STARTUP_MS) return { by: 'start' };
+  return hasExited && restart !== undefined && restart - to < MAX_STARTUP_MS ? { by: 'silence' } : 'possible';
+}
