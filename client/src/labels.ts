@@ -118,3 +118,10 @@ export function unlistedUnreadFiles({ unread = [], logs }: Correlation): UnreadF
   const listedUris = new Set(logs.map(({ uri }) => uri));
   return unread.filter(({ uri }) => !listedUris.has(uri));
 }
+
+/** Names a server briefly: `server 8`, or its name if its myid is unknown. */
+export const serverName = ({ myid, name }: Pick<MemberAt, 'myid' | 'name'>): string =>
+  myid === undefined ? name : t('server {0}', myid);
+
+/** Says why a log belongs to its server, for a tooltip. */
+export const ownerReasonText = (reason: string): string => visibleText(t('Why this server: {0}', reason));

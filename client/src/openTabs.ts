@@ -7,20 +7,17 @@ const SCHEMES = new Set(['file', 'untitled', SLICE_SCHEME, BUNDLE_SCHEME]);
 /**
  * Lists the files in all tabs, including those above 50 MB. For a slice, it lists the log that it is part of.
  *
- * Preview tabs count only if they are Markdown, so that a preview from one correlation does not narrow the
- * scope of the next.
+ * Preview tabs are listed apart unless they are Markdown, so that a preview from one correlation does not
+ * narrow the scope of the next.
  */
-export function filesInTabs(): string[] {
-  const uris = vscode.window.tabGroups.all
-    .flatMap((group) => group.tabs)
-    .flatMap(({ input, isPreview }) =>
-      input instanceof vscode.TabInputText && (!isPreview || /\.(?:md|markdown)$/i.test(input.uri.path))
-        ? input.uri
-        : [],
-    )
-    .filter(({ scheme }) => SCHEMES.has(scheme))
-    .map((uri) => vscode.Uri.parse(sourceUriOf(uri.toString())).toString());
-  return [...new Set(uris)];
+function filesInTabs(): OpenTabs {
+  const [uris, previews] = [new Set<string>(), new Set<string>()];
+  for (const { input, isPreview } of vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)) {
+    if (!(input instanceof vscode.TabInputText) || !SCHEMES.has(input.uri.scheme)) continue;
+    const list = isPreview && !/\.(?:md|markdown)$/i.test(input.uri.path) ? previews : uris;
+    list.add(vscode.Uri.parse(sourceUriOf(input.uri.toString())).toString());
+  }
+  return { uris: [...uris], previews: [...previews] };
 }
 
 /**
@@ -60,6 +57,5 @@ export function syncOpenTabs(server: ServerProcess): vscode.Disposable {
  */
 export async function sendOpenTabs(server: ServerProcess): Promise<void> {
   const client = await server.client();
-  const tabs: OpenTabs = { uris: filesInTabs() };
-  await client.sendNotification(notifications.openTabs, tabs);
+  await client.sendNotification(notifications.openTabs, filesInTabs());
 }

@@ -56,6 +56,8 @@ it('a mark underlines the level, else a separator, else the first word of the me
     underlineRange({ uri: '', line: 0, level: 'ERROR', text: 'Full GC 7 s' }, '[1.0s] Pause Full'),
     [5, 7],
   );
+  // The compact view hides the separator before the uptime.
+  assert.deepEqual(underlineRange({ uri: '', line: 0 }, '10:00: 1.000: [Full GC'), [12, 15]);
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
 });
 

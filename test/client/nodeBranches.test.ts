@@ -33,6 +33,8 @@ function labelOf(row: NodeBranch): string {
       return `node ${row.node.name}`;
     case 'log':
       return `log ${row.uri.split('/').at(-1) ?? ''} ${row.format ?? ''}`;
+    case 'unassigned':
+      return `unassigned ${row.uri}`;
     case 'role':
       return `role ${row.role.role}${row.isOneDay ? '' : ' on its day'}`;
     case 'fact':
@@ -101,7 +103,7 @@ describe('the rows of the Nodes view', () => {
       notes: ['a', 'b'],
       unread: [{ uri: 'file:///z.log', reason: 'its lines have no dates' }],
     });
-    assert.deepEqual(rows, ['others', '  log x.log ', 'reading', 'note', 'note', 'note']);
+    assert.deepEqual(rows, ['others', '  unassigned file:///x.log', 'reading', 'note', 'note', 'note']);
   });
 });
 

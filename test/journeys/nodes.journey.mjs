@@ -12,11 +12,15 @@ export default async (open) => {
   const { page } = workbench;
   await workbench.waitForLanguageMode('ZooKeeper Log');
 
-  // The status bar shows the time zone. Its tooltip describes the line at the cursor, and names the server
-  // once the logs have been read.
-  const atCursor = () => page.locator('.statusbar-item[id$="clockAtCursor"]').getAttribute('aria-label');
+  // The status bar shows the time zone, and the server once the logs have been read. Their tooltips describe
+  // the line at the cursor.
+  const atCursor = () =>
+    page
+      .locator('.statusbar-item[id$="AtCursor"]:visible')
+      .evaluateAll((items) => items.map(({ ariaLabel }) => ariaLabel).join('\n'));
   const status = await eventually(atCursor, (text) => /9 · .*leader/.test(text), 'the node at the cursor');
   assert.match(status, /\+08:00 from GC log[^]*previous log entry: \d+\.\d{3} s/);
+  assert.match(status, /server 9[^]*Why this server: /);
   assert.doesNotMatch(await workbench.statusBarText(), /Δ|leader/);
   await workbench.goToLine(timeout.line + 40);
   await eventually(atCursor, (text) => /9 · .*leader/.test(text) && text !== status, 'another distance');

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type ClocksAnswer, formatDelta, formatSpan, type NodeClock, zoneLabel } from '#protocol';
 import { escapeLabel } from '../labels.ts';
-import { type ClockSettings, serverSettingsKeys } from './clockSettings.ts';
+import { type LogSettings, omitKeys, serverSettingsKeys, type SettingsChange } from './logSettings.ts';
 
 /** A quick pick item that changes the time zone or clock offset of a log. */
 export interface ClockChoice extends vscode.QuickPickItem {
@@ -10,14 +10,8 @@ export interface ClockChoice extends vscode.QuickPickItem {
    * Returns the settings to change and the message to show, or undefined if the user cancels. Absent on a
    * heading.
    */
-  readonly apply?: () => Promise<{ changed: Partial<ClockSettings>; message: string } | undefined>;
+  readonly apply?: () => Promise<SettingsChange | undefined>;
 }
-
-const omitKeys = (
-  settings: Readonly<Record<string, string>>,
-  keys: readonly string[],
-): Record<string, string> =>
-  Object.fromEntries(Object.entries(settings).filter(([key]) => !keys.includes(key)));
 
 /**
  * Returns the choices that apply the time zone or clock offset measured from the messages between servers.
@@ -27,7 +21,7 @@ export function measuredChoices(
   { nodes, reference }: ClocksAnswer,
   uri: vscode.Uri,
   key: string,
-  { zones, clockOffsets }: ClockSettings,
+  { zones, clockOffsets }: LogSettings,
 ): ClockChoice[] {
   const node = nodes.find(({ logs }) => logs.some((log) => log.uri === uri.toString()));
   if (!node) return [];
@@ -108,7 +102,7 @@ function offsetToSet({ skew }: NodeClock): number | undefined {
 }
 
 /** Returns the choice that asks the user to enter an offset. */
-export const offsetChoice = (key: string, { clockOffsets }: ClockSettings): ClockChoice => ({
+export const offsetChoice = (key: string, { clockOffsets }: LogSettings): ClockChoice => ({
   label: `$(watch) ${t('Enter a clock offset…')}`,
   description: t('for example +3.2s (ahead) or -47.5s (behind)'),
   apply: async () => {
@@ -142,7 +136,7 @@ export function zoneChoices(
   key: string,
   zoneInUse: string | undefined,
   zonesOfOtherLogs: readonly string[],
-  { zones }: ClockSettings,
+  { zones }: LogSettings,
 ): ClockChoice[] {
   const configuredZone = zones[key];
   const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;

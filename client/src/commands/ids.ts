@@ -18,6 +18,7 @@ export const WIDER = 'logLens.widenCorrelation';
 export const NARROWER = 'logLens.narrowCorrelation';
 export const COPY_EVIDENCE = 'logLens.copyEvidence';
 export const SET_CLOCK = 'logLens.setClock';
+export const ASSIGN_SERVER = 'logLens.assignServer';
 export const OPEN_AROUND = 'logLens.openAroundThisTime';
 export const EARLIER = 'logLens.earlierSlice';
 export const LATER = 'logLens.laterSlice';

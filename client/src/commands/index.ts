@@ -4,6 +4,7 @@ import type { BundleBranch } from '../bundles.ts';
 import type { Services } from '../services.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
+import { assignServer } from './assignServer.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
 import { correlateAroundTime } from './correlateAroundTime.ts';
 import { copyEvidence, openHit, repeatCorrelation } from './correlatedLogs.ts';
@@ -53,6 +54,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.NARROWER]: (services) => repeatCorrelation(services, 0.5),
   [ids.COPY_EVIDENCE]: (services) => copyEvidence(services),
   [ids.SET_CLOCK]: (services, uri: vscode.Uri | undefined) => setClock(services, uri),
+  [ids.ASSIGN_SERVER]: assignServer,
   [ids.OPEN_AROUND]: (services, argument: SliceArgument) => openAroundThisTime(services, argument),
   [ids.EARLIER]: (services, argument: SliceEndArgument) => stepSlice(services, 'earlier', argument),
   [ids.LATER]: (services, argument: SliceEndArgument) => stepSlice(services, 'later', argument),

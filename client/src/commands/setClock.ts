@@ -6,8 +6,7 @@ import { requestClocks } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
 import { chooseLog } from './chooseLog.ts';
 import { type ClockChoice, measuredChoices, offsetChoice, zoneChoices } from './clockChoices.ts';
-import { clockSettings, settingsKeyOf, storeClockSettings } from './clockSettings.ts';
-import { repeatCorrelation } from './correlatedLogs.ts';
+import { changeLogSettings, logSettings, settingsKeyOf } from './logSettings.ts';
 
 /**
  * Runs "Set the Clock of This Log…": changes its time zone or offset in the settings, and offers to undo
@@ -18,15 +17,8 @@ export async function setClock(services: Services, argument: vscode.Uri | undefi
   if (!uri) return;
   const { writtenOffset } = await services.slices.requestLogInfo(uri);
   const choice = await pickChoice(services, uri, writtenOffset);
-  const previousSettings = clockSettings();
   const change = await choice?.apply?.();
-  if (!change) return;
-  await storeClockSettings(change.changed);
-  await refreshCorrelation(services);
-  const undo = t('Undo');
-  if ((await vscode.window.showInformationMessage(change.message, undo)) !== undo) return;
-  await storeClockSettings(previousSettings);
-  await refreshCorrelation(services);
+  if (change) await changeLogSettings(services, change);
 }
 
 /** Shows the choices. Measured offsets are added once they are known. */
@@ -36,7 +28,7 @@ async function pickChoice(
   writtenOffset: string | undefined,
 ): Promise<ClockChoice | undefined> {
   const key = settingsKeyOf(uri);
-  const settings = clockSettings();
+  const settings = logSettings();
   const zonesFor = (currentZone?: string): ClockChoice[] =>
     writtenOffset === undefined
       ? zoneChoices(key, currentZone, knownZones(services), settings)
@@ -87,20 +79,6 @@ async function pickChoice(
 function knownZones({ correlations }: Services): string[] {
   const logs = correlations.current?.answer.logs ?? [];
   return [...new Set(logs.filter(({ zone }) => !zone.assumed).map(({ zone }) => zone.name))];
-}
-
-/**
- * Repeats the current correlation with the new settings, which the language server picks up by itself. Never
- * rejects: the clock is set even if the log is gone.
- */
-async function refreshCorrelation(services: Services): Promise<void> {
-  if (!services.correlations.current) return;
-  try {
-    await repeatCorrelation(services, 1);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    void vscode.window.showWarningMessage(t('The correlation could not be refreshed: {0}', reason));
-  }
 }
 
 const zoneInUse = ({ nodes }: ClocksAnswer, uri: vscode.Uri): string | undefined =>

@@ -6,11 +6,11 @@ import type { EditorLocation } from '../correlations.ts';
 import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
-import { ASSUMED_ZONE, assumedZoneRow } from './assumedZoneRow.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, rememberLayout, restoreLayout } from './layout.ts';
 import { groupForOtherLogs, moveActiveGroupUp } from './otherLogsGroup.ts';
 import { CORRECT_CLOCK, type PickRow, rowsOf, WORKSPACE_ROW } from './pickRows.ts';
+import { settingRows } from './settingRows.ts';
 
 const OPEN_SLICE: vscode.QuickInputButton = {
   iconPath: new vscode.ThemeIcon('go-to-search'),
@@ -65,7 +65,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const expandedKeys = new Set<string>();
   const rows = (shown: Correlation): PickRow[] => [
     ...rowsOf(shown, expandedKeys, [OPEN_SLICE]),
-    ...assumedZoneRow(shown),
+    ...settingRows(shown, services.incidents.answer),
   ];
   pick.items = rows(answer);
   const initial = initialRow(pick.items, answer);
@@ -93,7 +93,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     updateRows(hasMoved ? undefined : initialKey);
   });
 
-  let clockRow: PickRow | undefined;
+  let commandRow: PickRow | undefined;
   let incidentToShow: Incident | undefined;
   const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
     let accepted: PickRow | undefined;
@@ -112,14 +112,14 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
         // Select the first of the rows that were folded.
         pick.activeItems = pick.items.slice(index).filter(isSelectable).slice(0, 1);
         accepted = undefined;
-      } else if (accepted?.key === ASSUMED_ZONE) {
-        clockRow = accepted;
+      } else if (accepted?.command) {
+        commandRow = accepted;
         pick.hide();
       } else if (accepted?.location || accepted === WORKSPACE_ROW) pick.hide();
       else if (accepted) pick.placeholder = t('No line to open: {0}', accepted.description ?? '');
     });
     pick.onDidTriggerItemButton(({ item, button }) => {
-      if (button === CORRECT_CLOCK) clockRow = item;
+      if (button === CORRECT_CLOCK) commandRow = { ...item, command: SET_CLOCK };
       else sliceRow = item;
       pick.hide();
     });
@@ -135,9 +135,9 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   changeListener.dispose();
   pick.dispose();
   await preview.whenIdle();
-  if (clockRow) {
+  if (commandRow?.command) {
     await restore();
-    await vscode.commands.executeCommand(SET_CLOCK, vscode.Uri.parse(clockRow.uri));
+    await vscode.commands.executeCommand(commandRow.command, vscode.Uri.parse(commandRow.uri));
     return undefined;
   }
   if (incidentToShow) {

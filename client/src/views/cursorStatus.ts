@@ -7,10 +7,11 @@ import {
   formatSpan,
   offsetText,
   requests,
+  visibleText,
   zoneLabel,
 } from '#protocol';
-import { SET_CLOCK } from '../commands/ids.ts';
-import { escapeLabel, memberText } from '../labels.ts';
+import { ASSIGN_SERVER, SET_CLOCK } from '../commands/ids.ts';
+import { escapeLabel, memberText, ownerReasonText, serverName } from '../labels.ts';
 import { isHandledLog, type ServerProcess } from '../languageClient.ts';
 import { timeWithSecondsText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
@@ -22,8 +23,8 @@ const DELAY_MS = 120;
 const WRITTEN_IN_UTC: ReadonlySet<string> = new Set(['packet-capture', 'transaction-log', 'tcpmon-export']);
 
 /**
- * Shows the log's time zone and the duration of a selection in the status bar: `+08:00 from GC log`, `Δ
- * 10.004 s`. Sends one small request after the cursor stops.
+ * Shows the log's server, its time zone and the duration of a selection in the status bar: `server 8`,
+ * `+08:00 from GC log`, `Δ 10.004 s`. Sends one small request after the cursor stops.
  */
 export function cursorStatus(server: ServerProcess, incidents: IncidentsView): vscode.Disposable {
   const items = new CursorStatusItems();
@@ -70,10 +71,9 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
   );
 }
 
-/**
- * The status bar items for the time zone, with details in its tooltip, and for the duration of a selection.
- */
+/** The status bar items, with details in their tooltips. */
 class CursorStatusItems implements vscode.Disposable {
+  readonly #server = createItem('server', 103.3, t('Server of This Log'));
   readonly #clock = createItem('clock', 103.2, t('Clock of This Log'));
   readonly #distance = createItem('distance', 103.1, t('Time Difference at the Cursor'));
   /** The log that the items describe. Undefined while they are hidden. */
@@ -81,14 +81,14 @@ class CursorStatusItems implements vscode.Disposable {
 
   /** With `offsetMinutes`, the time at the cursor is shown in that time zone too. */
   show(answer: CursorAnswer | null, uri: vscode.Uri, offsetMinutes = 0): void {
-    const { member, about: mentionedIds = [], instant, zone, deltaMs, spanMs } = answer ?? {};
+    const { instant, zone, deltaMs, spanMs } = answer ?? {};
     const remark =
       instant === undefined || offsetMinutes === 0
         ? zone?.short
         : `· ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
     this.shownUri = uri.toString();
+    this.#showServer(answer ?? {}, uri);
     const tooltip = [
-      member && `${memberText(member)}${addressOwnersText(mentionedIds)}`,
       deltaMs !== undefined && t('{0}: {1}', t('Time since the previous log entry'), formatExact(deltaMs)),
       zone && t('Time zone: {0} {1}', zoneLabel(zone.name), zone.reason),
       t('Set the clock of this log'),
@@ -106,13 +106,29 @@ class CursorStatusItems implements vscode.Disposable {
     );
   }
 
+  #showServer({ member, reason, isUnassigned, about = [] }: CursorAnswer, uri: vscode.Uri): void {
+    const name = member ? serverName(member) : isUnassigned && t('server unknown');
+    const title = t('Assign this log to a server');
+    const tooltip = [
+      member && `${memberText(member)}${addressOwnersText(about)}`,
+      reason && (member ? ownerReasonText(reason) : visibleText(reason)),
+      title,
+    ];
+    showOrHide(
+      this.#server,
+      name && `$(${member ? 'server' : 'question'}) ${escapeLabel(name)}`,
+      tooltip.filter(Boolean).join('\n'),
+    );
+    this.#server.command = { title, command: ASSIGN_SERVER, arguments: [uri] };
+  }
+
   hide(): void {
     this.shownUri = undefined;
-    for (const item of [this.#clock, this.#distance]) item.hide();
+    for (const item of [this.#server, this.#clock, this.#distance]) item.hide();
   }
 
   dispose(): void {
-    for (const item of [this.#clock, this.#distance]) item.dispose();
+    for (const item of [this.#server, this.#clock, this.#distance]) item.dispose();
   }
 }
 

@@ -36,6 +36,8 @@ export type PickRow = vscode.QuickPickItem & {
   readonly remark?: string | undefined;
   /** On a row that represents folded rows: the key to add to `expandedKeys` when Enter expands it. */
   readonly folded?: string;
+  /** The command that Enter runs on the row's log, instead of opening it. */
+  readonly command?: string;
 };
 
 export const WORKSPACE_ROW: PickRow = {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { type RecordLocation, visibleText } from '#protocol';
-import { OPEN_HIT } from '../commands/ids.ts';
+import { ASSIGN_SERVER, OPEN_HIT } from '../commands/ids.ts';
 
 interface RowOptions {
   readonly icon: vscode.ThemeIcon;
@@ -37,6 +37,14 @@ export function withOpenCommand(
 ): vscode.TreeItem {
   const hit = { byteOffset, ...(line === undefined ? {} : { line }), text: message };
   item.command = { title: t('Open'), command: OPEN_HIT, arguments: [{ kind: 'hit', log: { uri }, hit }] };
+  return item;
+}
+
+/** Makes a row ask for the server of a log. */
+export function withAssignCommand(item: vscode.TreeItem, uri: string): vscode.TreeItem {
+  const title = t('Assign this log to a server');
+  item.command = { title, command: ASSIGN_SERVER, arguments: [uri] };
+  item.tooltip = typeof item.tooltip === 'string' ? `${item.tooltip}\n${title}` : title;
   return item;
 }
 

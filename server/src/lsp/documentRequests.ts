@@ -30,6 +30,7 @@ import {
   parseSliceUri,
   type TroubleLines,
 } from '../protocol/index.ts';
+import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import type { Context } from './context.ts';
 import { documentInLog, withClock } from './documents.ts';
 
@@ -153,6 +154,13 @@ export async function cursorAt(
   const { snapshot } = documentWithClock;
   if (!snapshot.ensembleIfBuilt) background.whenIdle('servers', () => followUp.findServers(snapshot));
   const servers = snapshot.forLog(documentWithClock.log.uri).ensembleIfBuilt;
-  const member = servers?.memberOf(documentWithClock.log.convertedUri ?? documentWithClock.log.uri);
-  return cursor({ ...documentWithClock, member, addresses: servers?.addresses }, params);
+  const uri = documentWithClock.log.convertedUri ?? documentWithClock.log.uri;
+  const member = servers?.memberOf(uri);
+  const owner = servers?.roster.owners.get(uri);
+  return {
+    ...cursor({ ...documentWithClock, member, addresses: servers?.addresses }, params),
+    ...(owner && { reason: reasonText(owner.reason, snapshot.nameOf) }),
+    // Without any server, a GC log may be that of any Java program.
+    ...(servers && owner && !member && servers.members.length > 0 && { isUnassigned: true }),
+  };
 }

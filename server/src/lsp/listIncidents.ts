@@ -2,11 +2,12 @@ import { ProgressType } from 'vscode-languageserver/node';
 import { incidents } from '../features/incidents/incidents.ts';
 import { isSlowToAnalyse, newestIncidents } from '../features/incidents/newestIncidents.ts';
 import type {
-  IncidentsAnswer,
   IncidentsParams,
+  IncidentsWithUnassigned,
   NewestIncidents,
   PartialResultOptions,
 } from '../protocol/index.ts';
+import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
 
@@ -18,7 +19,7 @@ export async function listIncidents(
   { editor, followUp, connection }: Context,
   { partialResultToken, ...params }: IncidentsParams & PartialResultOptions,
   signal: AbortSignal,
-): Promise<IncidentsAnswer> {
+): Promise<IncidentsWithUnassigned> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
   const answered = new AbortController();
   if (partialResultToken !== undefined && isSlowToAnalyse(snapshot))
@@ -26,7 +27,21 @@ export async function listIncidents(
   const answer = await incidents(snapshot, params, { signal }).finally(() => answered.abort());
   void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
   followUp.prepareSessions(snapshot);
-  return answer;
+  const unassigned = findUnassigned(snapshot, answer.notes);
+  return { ...answer, ...(unassigned.length > 0 && { unassigned }) };
+}
+
+/** Pairs the logs whose server is unknown with the notes that say so. */
+function findUnassigned(
+  { ensembleIfBuilt, nameOf }: Snapshot,
+  notes: readonly string[],
+): { uri: string; note: string }[] {
+  const roster = ensembleIfBuilt?.roster;
+  return (roster?.unassignedLogs ?? []).flatMap(({ uri }) => {
+    const reason = reasonText(roster?.owners.get(uri)?.reason, nameOf);
+    const note = notes.find((text) => text.includes(reason) && text.includes(nameOf(uri)));
+    return note === undefined ? [] : { uri, note };
+  });
 }
 
 /**

@@ -14,6 +14,10 @@ export interface CursorParams {
 export interface CursorAnswer {
   /** Absent while the log's server is unknown. */
   member?: MemberAt;
+  /** Present if the servers have been identified, and the log belongs to none of them. */
+  isUnassigned?: true;
+  /** Why the log belongs to that server, or to none. */
+  reason?: string;
   /** Ids of other servers whose addresses appear on the line. */
   about?: number[];
   /** When the record at the cursor was written; absent for one without a date. */

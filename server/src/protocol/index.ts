@@ -26,6 +26,7 @@ export type * from './report.ts';
 export type * from './session.ts';
 export type * from './slice.ts';
 export type * from './timeline.ts';
+export type * from './unassignedLogs.ts';
 export type * from './unread.ts';
 export { awaitedUris, LOGS_PER_PARTIAL_RESULT } from './correlation.ts';
 export { bundleRequests } from './bundle.ts';

@@ -5,6 +5,7 @@ import {
   type Incident,
   type IncidentLine,
   type IncidentsAnswer,
+  type IncidentsWithUnassigned,
   type NewestIncidents,
   otherNotes,
   type Pattern,
@@ -63,6 +64,8 @@ export type IncidentBranch =
   | { readonly kind: 'unread'; readonly files: IncidentsAnswer['unread'] }
   | { readonly kind: 'file'; readonly uri: string; readonly reason: string }
   | { readonly kind: 'omission'; readonly text: string }
+  /** A log whose server is unknown, and the note that says why. */
+  | { readonly kind: 'unassigned'; readonly uri: string; readonly note: string }
   | { readonly kind: 'note'; readonly text: string };
 
 /** With more incidents and problems than this, their evidence starts collapsed. */
@@ -145,7 +148,7 @@ function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
       ? [{ kind: 'patterns', patterns, timeFormat, isCollapsed: hasManyRows || !isUnexplained } as const]
       : []),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
-    ...otherNotes(answer).map((text): IncidentBranch => ({ kind: 'note', text })),
+    ...noteRows(answer),
     ...(unread.length > 0 ? [{ kind: 'unread', files: unread } as const] : []),
   ];
 }
@@ -182,3 +185,10 @@ export function timeFormatOf({ incidents, problems, zoneOffsetMinutes, span }: I
   const days = new Set(instants.map((instant) => dayText(instant, offsetMinutes)));
   return { offsetMinutes, isOneDay: days.size <= 1 };
 }
+
+/** Returns a row for each note. A note on logs of unknown servers gives one row for each log. */
+const noteRows = (answer: IncidentsWithUnassigned): IncidentBranch[] =>
+  otherNotes(answer).flatMap((text): IncidentBranch[] => {
+    const logs = answer.unassigned?.filter(({ note }) => note === text) ?? [];
+    return logs.length > 0 ? logs.map((log) => ({ kind: 'unassigned', ...log })) : [{ kind: 'note', text }];
+  });

@@ -12,7 +12,7 @@ import { OPEN_EVIDENCE, SHOW_PAGE } from '../../commands/ids.ts';
 import { countText, fileAndLine, timeText } from '../../labels.ts';
 import { levelIcon, WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
-import { createRow, folderOf, sentenceRow } from '../rows.ts';
+import { createRow, folderOf, sentenceRow, withAssignCommand } from '../rows.ts';
 import type { IncidentBranch, TimeFormat } from './branches.ts';
 import {
   changeLabel,
@@ -86,6 +86,11 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     }
     case 'omission':
       return sentenceRow(t('Incomplete: {0}', branch.text), WARNING);
+    case 'unassigned': {
+      const item = sentenceRow(branch.note, new vscode.ThemeIcon('question'));
+      item.label = visibleText(t('{0}: {1}', fileAndLine(branch.uri, undefined), t('server unknown')));
+      return withAssignCommand(item, branch.uri);
+    }
     case 'note':
       return sentenceRow(branch.text, new vscode.ThemeIcon('info'));
   }

@@ -69,7 +69,7 @@ function severityOf(entry: Incident | Problem): CauseMark['severity'] {
 }
 
 /**
- * Returns the columns to underline: the level, else the separator after the timestamp, else the first word of
+ * Returns the columns to underline: the level, else the separator before the message, else the first word of
  * the message. Timestamps, ids and GC pauses are avoided, so that the diagnostic does not push their hovers
  * out of view.
  */
@@ -77,7 +77,7 @@ export function underlineRange(
   { level, text = '' }: CauseMark['at'],
   line: string,
 ): readonly [start: number, end: number] {
-  for (const word of [level, /[:\]] /.exec(line)?.[0], text.split(' ', 1)[0]]) {
+  for (const word of [level, /[:\]] (?![\d.,]{1,20}: )\[?/.exec(line)?.[0], text.split(' ', 1)[0]]) {
     const start = word ? line.indexOf(word) : -1;
     if (word && start >= 0) return [start, start + word.length];
   }

@@ -29,7 +29,13 @@ export type NodeBranch =
   | { readonly kind: 'node'; readonly node: Node }
   | { readonly kind: 'conflict'; readonly conflict: NodeConflict }
   | { readonly kind: 'logs'; readonly node: Node }
-  | { readonly kind: 'log'; readonly uri: string; readonly format: string | undefined }
+  | {
+      readonly kind: 'log';
+      readonly uri: string;
+      readonly format: string | undefined;
+      readonly reason: string | undefined;
+    }
+  | { readonly kind: 'unassigned'; readonly uri: string }
   | { readonly kind: 'roles'; readonly node: Node }
   | { readonly kind: 'role'; readonly role: NodeRole; readonly isOneDay: boolean }
   | { readonly kind: 'facts'; readonly node: Node }
@@ -68,6 +74,7 @@ export function children(branch: NodeBranch | undefined, answer: NodesAnswer): N
         kind: 'log',
         uri,
         format: branch.node.formats[index],
+        reason: branch.node.reasons[index],
       }));
     case 'roles': {
       const isOneDay = commonStartDay(branch.node.roles) !== undefined;
@@ -80,7 +87,7 @@ export function children(branch: NodeBranch | undefined, answer: NodesAnswer): N
         ? branch.fact.locations.map((at) => ({ kind: 'location', at }))
         : [];
     case 'others':
-      return branch.uris.map((uri) => ({ kind: 'log', uri, format: undefined }));
+      return branch.uris.map((uri) => ({ kind: 'unassigned', uri }));
     default:
       return [];
   }
@@ -101,7 +108,8 @@ function rootRows(answer: NodesAnswer): NodeBranch[] {
     ),
     ...(others.length > 0 ? [{ kind: 'others', uris: others } as const] : []),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
-    ...notes.map((text): NodeBranch => ({ kind: 'note', text })),
+    // The rows under `others` replace the notes on how to assign those logs.
+    ...notes.filter((text) => !text.includes('--assign')).map((text): NodeBranch => ({ kind: 'note', text })),
     ...(unread.length > 0 ? [{ kind: 'note', text: unreadText(unread) } as const] : []),
   ];
 }

@@ -11,10 +11,10 @@ import {
   visibleText,
   zoneLabel,
 } from '#protocol';
-import { commonStartDay, countText, fileAndLine, timeWithOffsetText } from '../../labels.ts';
+import { commonStartDay, countText, fileAndLine, ownerReasonText, timeWithOffsetText } from '../../labels.ts';
 import { formatIcon, WARNING } from '../icons.ts';
 import { startText } from '../incidents/labels.ts';
-import { createRow, folderOf, sentenceRow, withOpenCommand } from '../rows.ts';
+import { createRow, folderOf, sentenceRow, withAssignCommand, withOpenCommand } from '../rows.ts';
 import type { Fact, NodeBranch } from './branches.ts';
 import { clusterItem, periodItem } from './clusterItems.ts';
 
@@ -54,7 +54,9 @@ export function treeItem(branch: NodeBranch): vscode.TreeItem {
         String(branch.node.logs.length),
       );
     case 'log':
-      return logItem(branch.uri, branch.format);
+      return logItem(branch.uri, branch.format, branch.reason);
+    case 'unassigned':
+      return withAssignCommand(logItem(branch.uri), branch.uri);
     case 'roles':
       return rolesItem(branch.node);
     case 'role':
@@ -78,7 +80,10 @@ export function treeItem(branch: NodeBranch): vscode.TreeItem {
     }
     case 'others': {
       const count = branch.uris.length;
-      const item = createRow(t('Other logs'), { icon: new vscode.ThemeIcon('question'), state: Collapsed });
+      const item = createRow(t('Other logs'), {
+        icon: new vscode.ThemeIcon('question'),
+        state: count > MAX_EXPANDED_ROWS ? Collapsed : Expanded,
+      });
       item.id = 'others';
       item.description = t(count === 1 ? '{0} log, server unknown' : '{0} logs, server unknown', count);
       item.tooltip = t('Neither these logs nor the files near them identify their server.');
@@ -163,12 +168,15 @@ function groupItem(
   return item;
 }
 
-function logItem(uri: string, format: string | undefined): vscode.TreeItem {
+function logItem(uri: string, format?: string, reason?: string): vscode.TreeItem {
   const item = createRow(fileAndLine(uri, undefined), {
     icon: new vscode.ThemeIcon(format === undefined ? 'file' : formatIcon(format)),
   });
   item.description = folderOf(uri);
-  item.tooltip = visibleText(vscode.Uri.parse(uri).fsPath);
+  item.tooltip = [
+    visibleText(vscode.Uri.parse(uri).fsPath),
+    ...(reason ? [ownerReasonText(reason)] : []),
+  ].join('\n');
   return withOpenCommand(item, { uri, line: 0, byteOffset: 0 });
 }
 

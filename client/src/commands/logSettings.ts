@@ -1,0 +1,101 @@
+import { t } from '@vscode/l10n';
+import * as vscode from 'vscode';
+import type { Services } from '../services.ts';
+import { repeatCorrelation } from './correlatedLogs.ts';
+
+/** The configured time zones, clock offsets and servers, by pattern. */
+export interface LogSettings {
+  readonly zones: Readonly<Record<string, string>>;
+  readonly clockOffsets: Readonly<Record<string, string>>;
+  readonly servers: Readonly<Record<string, string | number>>;
+}
+
+/** New values of some settings, and the message that reports them. */
+export interface SettingsChange {
+  readonly changed: Partial<LogSettings>;
+  readonly message: string;
+}
+
+export function logSettings(): LogSettings {
+  const settings = vscode.workspace.getConfiguration('logLens');
+  return {
+    zones: settings.get<Record<string, string>>('zones') ?? {},
+    clockOffsets: settings.get<Record<string, string>>('clockOffsets') ?? {},
+    servers: settings.get<Record<string, string | number>>('servers') ?? {},
+  };
+}
+
+export const omitKeys = <Value>(
+  values: Readonly<Record<string, Value>>,
+  keys: readonly string[],
+): Record<string, Value> => Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)));
+
+/** Changes settings, reports that, and offers to undo it. Undoing keeps later changes for other logs. */
+export async function changeLogSettings(
+  services: Services,
+  { changed, message }: SettingsChange,
+): Promise<void> {
+  const before = logSettings();
+  const after = { ...before, ...changed };
+  await storeDifferences(before, after);
+  await refreshCorrelation(services);
+  const undo = t('Undo');
+  if ((await vscode.window.showInformationMessage(message, undo)) !== undo) return;
+  await storeDifferences(after, before);
+  await refreshCorrelation(services);
+}
+
+/** Writes the entries that differ to the workspace if one is open, or else to the user settings. */
+async function storeDifferences(from: LogSettings, to: LogSettings): Promise<void> {
+  const isGlobal = !vscode.workspace.workspaceFolders;
+  const settings = vscode.workspace.getConfiguration('logLens');
+  for (const name of ['zones', 'clockOffsets', 'servers'] as const) {
+    const keys = Object.keys({ ...from[name], ...to[name] }).filter(
+      (key) => from[name][key] !== to[name][key],
+    );
+    if (keys.length === 0) continue;
+    const { globalValue = {}, workspaceValue = {} } = settings.inspect<LogSettings['servers']>(name) ?? {};
+    // An entry that was made without a workspace also applies in one.
+    const removed = keys.filter((key) => key in globalValue && !(key in to[name]));
+    if (!isGlobal && removed.length > 0) await settings.update(name, omitKeys(globalValue, removed), true);
+    const entries = [
+      ...Object.entries(omitKeys(isGlobal ? globalValue : workspaceValue, keys)),
+      ...Object.entries(to[name]).filter(([key]) => keys.includes(key)),
+    ];
+    await settings.update(name, entries.length > 0 ? Object.fromEntries(entries) : undefined, isGlobal);
+  }
+}
+
+/**
+ * Repeats the current correlation with the new settings, which the language server picks up by itself. Never
+ * rejects: the setting is stored even if the log is gone.
+ */
+async function refreshCorrelation(services: Services): Promise<void> {
+  if (!services.correlations.current) return;
+  try {
+    await repeatCorrelation(services, 1);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    void vscode.window.showWarningMessage(t('The correlation could not be refreshed: {0}', reason));
+  }
+}
+
+/**
+ * Returns a log's key in these settings: its path in the workspace. A bare file name may match other logs
+ * too, so then the full path is used.
+ */
+export function settingsKeyOf(uri: vscode.Uri): string {
+  if (uri.scheme !== 'file') return uri.toString();
+  const relative = vscode.workspace.asRelativePath(uri, false);
+  return relative.includes('/') ? relative : uri.fsPath;
+}
+
+/**
+ * Returns the settings keys of a server's logs: its name if a folder of that name contains them all, or else
+ * one key per log.
+ */
+export function serverSettingsKeys(node: string, uris: readonly string[]): string[] {
+  const logs = uris.map((uri) => vscode.Uri.parse(uri));
+  const isFolder = logs.every(({ path }) => path.includes(`/${node}/`));
+  return isFolder ? [node] : logs.map(settingsKeyOf);
+}

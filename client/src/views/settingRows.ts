@@ -1,0 +1,55 @@
+import { t } from '@vscode/l10n';
+import type { Correlation, IncidentsWithUnassigned } from '#protocol';
+import { ASSIGN_SERVER, SET_CLOCK } from '../commands/ids.ts';
+import { escapeLabel, fileAndLine } from '../labels.ts';
+import type { PickRow } from './pickRows.ts';
+
+/** Returns the quick pick rows that say what is unknown about the logs, and let the user set it. */
+export const settingRows = (
+  answer: Correlation,
+  incidents: IncidentsWithUnassigned | undefined,
+): PickRow[] => [...unknownServerRows(answer, incidents), ...assumedZoneRow(answer)];
+
+/** The Nodes view lists any further logs whose server is unknown. */
+const MAX_UNKNOWN_ROWS = 3;
+
+const unknownServerRows = (answer: Correlation, incidents: IncidentsWithUnassigned | undefined): PickRow[] =>
+  answer.logs
+    .filter(({ uri, member }) => !member && incidents?.unassigned?.some((log) => log.uri === uri))
+    .slice(0, MAX_UNKNOWN_ROWS)
+    .map(({ uri }) => ({
+      key: `server of ${uri}`,
+      label: `$(question)  ${t('Assign to a Server…')}`,
+      description: escapeLabel(t('{0}: {1}', fileAndLine(uri, undefined), t('server unknown'))),
+      location: undefined,
+      uri,
+      command: ASSIGN_SERVER,
+    }));
+
+/** Returns the quick pick row that names the assumed time zone, or none if all zones are known. */
+function assumedZoneRow({ logs, pivot }: Correlation): PickRow[] {
+  const logsWithAssumedZone = [
+    ...(pivot.zone.assumed && pivot.uri !== undefined
+      ? [{ uri: pivot.uri, node: pivot.node, zone: pivot.zone }]
+      : []),
+    ...logs.filter(({ zone, landing }) => zone.assumed && landing !== 'unreadable' && landing !== 'no-time'),
+  ];
+  const [first] = logsWithAssumedZone;
+  if (!first) return [];
+  const name = [first.node, fileAndLine(first.uri, undefined)].filter(Boolean).join('/');
+  const zone = first.zone.name;
+  const description =
+    logsWithAssumedZone.length === 1
+      ? t('No time zone found for {0}. Assuming {1}.', name, zone)
+      : t('No time zone found for {0} logs. Assuming {1}.', logsWithAssumedZone.length, zone);
+  return [
+    {
+      key: 'assumed time zone',
+      label: `$(watch)  ${t('Set the Clock…')}`,
+      description: escapeLabel(description),
+      location: undefined,
+      uri: first.uri,
+      command: SET_CLOCK,
+    },
+  ];
+}

@@ -1,0 +1,7 @@
+import type { IncidentsAnswer } from './incidents.ts';
+
+/** The incidents as an editor gets them, with the logs that the user may assign to a server. */
+export interface IncidentsWithUnassigned extends IncidentsAnswer {
+  /** `note` is the entry of `notes` that names the log. Absent if there are none. */
+  unassigned?: { uri: string; note: string }[];
+}
