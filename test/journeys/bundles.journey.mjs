@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import zlib from 'node:zlib';
 import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
 
 export const name = 'Opens a bundle from the explorer, and correlates from a log in it';
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-bundles-'));
+  const folder = createLogFolder();
   try {
     await writeFolder(folder);
     const workbench = await open({ folder });

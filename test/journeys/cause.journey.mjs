@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { eventually } from './eventually.mjs';
 
 export const name = 'Jumps from an effect to its cause far down in the same log';
@@ -10,7 +10,7 @@ const LOGS = path.join(import.meta.dirname, '../fixtures/stalledDisks/slow');
 const FRAMES = '\tat org.apache.zookeeper.server.quorum.Learner.readPacket(Learner.java:228)\n'.repeat(100);
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-cause-'));
+  const folder = createLogFolder();
   try {
     fs.cpSync(LOGS, folder, { recursive: true });
     const file = path.join(folder, 'zk-1/zookeeper.log');

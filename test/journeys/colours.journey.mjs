@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { event, inIncident } from './incident.mjs';
 import { colourOf } from './colourOf.mjs';
 import { eventually } from './eventually.mjs';
@@ -11,7 +11,7 @@ export const name = 'Colours a log of 30 MB like a small one, although VS Code u
 const MIDDLE_LINE = 100_000;
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-colours-'));
+  const folder = createLogFolder();
   try {
     for (const [format, generate] of Object.entries(LOGS)) {
       fs.mkdirSync(path.join(folder, 'small'), { recursive: true });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
-import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 
 export const name = 'Opens a file at a given line';
 
 export default async (open) => {
-  const folder = createRunFolder();
+  const folder = createLogFolder();
   try {
     fs.writeFileSync(path.join(folder, 'notes.md'), '# What happened\n\nThe second node paused.\n');
     fs.writeFileSync(path.join(folder, 'numbers.json'), '{\n  "pausedMs": 41000\n}\n');
@@ -25,6 +25,6 @@ export default async (open) => {
     await workbench.waitForLanguageMode('JSON');
     await workbench.screenshot('editor');
   } finally {
-    removeRunFolder(folder);
+    fs.rmSync(folder, { recursive: true });
   }
 };

@@ -4,7 +4,7 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
-import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'Leaves other files with log-like names alone, and opens an archive of logs on a click';
@@ -12,7 +12,7 @@ export const name = 'Leaves other files with log-like names alone, and opens an 
 const textFiles = ['snapshot.100000000', 'version-2/log.1', 'version-2/snapshot.123', 'gc.log'];
 
 export default async (open) => {
-  const folder = createRunFolder();
+  const folder = createLogFolder();
   try {
     await writeFolder(folder);
     const workbench = await open({ folder });
@@ -70,7 +70,7 @@ export default async (open) => {
     await workbench.webview().getByText('No supported log was found in sources.tar.gz.').waitFor();
     assert.equal((await workbench.tree('Log Bundles')).filter(({ level }) => level === 1).length, 1);
   } finally {
-    removeRunFolder(folder);
+    fs.rmSync(folder, { recursive: true });
   }
 };
 

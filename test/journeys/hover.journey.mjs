@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { eventually } from './eventually.mjs';
 import { hoverWithoutScrolling } from './hoverSize.mjs';
 import { event, inIncident } from './incident.mjs';
@@ -157,7 +157,7 @@ export default async (open) => {
   await samples.page.setViewportSize(size);
   await checkSampleHovers(samples);
 
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-hover-'));
+  const folder = createLogFolder();
   try {
     writeWorstCase(folder);
     const workbench = await open({ folder, openFile: path.join(LONG_HOST, 'zookeeper.log'), line: 1 });

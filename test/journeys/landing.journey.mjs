@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
 export const name =
   'The target of a jump is readable in a small window, and the starting editor does not scroll';
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-landing-'));
+  const folder = createLogFolder();
   try {
     const recorded = path.join(folder, 'recorded');
     fs.cpSync(path.join(samplesFolder, 'recorded/incident'), recorded, { recursive: true });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { projectRoot } from '../../scripts/editor/releases.mjs';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { colourOf } from './colourOf.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
@@ -30,7 +30,7 @@ function notesText() {
 }
 
 export default async (open) => {
-  const folder = createRunFolder();
+  const folder = createLogFolder();
   try {
     // These file names do not activate the extension.
     for (const server of ['zk-4', 'zk-5']) {
@@ -48,7 +48,7 @@ export default async (open) => {
     await clearsMarksOfPastedText(workbench);
     await correlatesInNotes(workbench);
   } finally {
-    removeRunFolder(folder);
+    fs.rmSync(folder, { recursive: true });
   }
 };
 

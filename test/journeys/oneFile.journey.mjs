@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'Separates five servers in one file, and lists other programs after them';
@@ -32,7 +32,7 @@ Dec 20 02:21:29 host kernel: nvme0: controller is back
 `;
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'compose-'));
+  const folder = createLogFolder();
   try {
     const lines = composeLog();
     fs.writeFileSync(path.join(folder, 'compose.log'), lines.map((line) => `${line}\n`).join(''));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
 
@@ -66,7 +66,7 @@ export default async (open) => {
   await workbench.screenshot('language-status-details');
   await workbench.press('Escape');
 
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-fold-'));
+  const folder = createLogFolder();
   try {
     fs.writeFileSync(path.join(folder, 'notes.txt'), 'a note\n');
     fs.writeFileSync(path.join(folder, 'gc.log'), MULTI_LINE_GC_LOG);

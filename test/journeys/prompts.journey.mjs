@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'Commands prompt only for what is missing, under their own title';
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-prompts-'));
+  const folder = createLogFolder();
   try {
     fs.writeFileSync(path.join(folder, 'data.json'), '{ "no": "log" }\n');
     const workbench = await open({ folder, openFile: 'data.json' });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { eventually } from './eventually.mjs';
 
 export const name = 'Shows logs of 11 and 60 MB in a remote window, without the large-file prompt';
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-remote-'));
+  const folder = createLogFolder();
   try {
     writeLog(folder, 'zk-1', 200);
     const bytes = writeLog(folder, 'zk-2', 120_000);

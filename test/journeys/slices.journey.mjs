@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
 export const name =
   'Correlates from the line numbers of a file above 50 MB, and opens it and raw data in slices';
 
 export default async (open) => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'log-lens-slices-'));
+  const folder = createLogFolder();
   try {
     writeLogs(folder);
     const workbench = await open({ folder, settings: { 'logLens.correlate.scope': 'open' } });

@@ -27,7 +27,7 @@ describe('Settings', () => {
     });
   });
 
-  it('store a measured clock offset, and remove it on Undo', async () => {
+  it('store a measured clock offset for a log in a preview tab, and remove it on Undo', async () => {
     const fixture = (node: string): string =>
       readFileSync(path.join(__dirname, '../../test/fixtures/clocks', `${node}.log`), 'utf8');
     // Shifting the seconds is enough, because the logs cover one minute.
@@ -42,7 +42,7 @@ describe('Settings', () => {
       return answer.nodes.find((clock) => clock.node === 'zk-b');
     };
     const log = logUri('clocks/zk-b/zookeeper.log');
-    await openLog(log);
+    await vscode.window.showTextDocument(log, { preview: true });
     await until('the server', async () => (await vscode.commands.getCommands()).includes('logLens.clocks'));
     await until('the logs to be found', async () => (await node())?.skew?.to !== undefined);
     const before = settings().get('clockOffsets');
