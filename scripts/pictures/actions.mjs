@@ -50,7 +50,6 @@ export async function captureActions(targetFolder, { theme, extension }) {
     await save('landing');
 
     await workbench.runCommand('View: Close All Editors');
-    // Opening the log from its evidence row folds the thread and class names, as `npm start` does.
     await workbench.clickTreeRow('Incidents', 'Server 5 (leader) timed out');
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await eventually(() => workbench.isReadable(SESSION, 0), Boolean, 'the whole session id');

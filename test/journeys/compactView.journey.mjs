@@ -64,9 +64,7 @@ export default async (open) => {
   await waitForLine(7404, /^tcp,LocalAddr=.* \d{10}$/);
   // The choice applies to all logs, and outlasts the extension.
   await workbench.openFile(inIncident(file), line);
-  const loaded = page.waitForEvent('load');
-  await workbench.runCommand('Reload Window');
-  await loaded;
+  await workbench.reload();
   await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
   await workbench.goToLine(line);
   await waitForLine(line, wholeLine);

@@ -13,12 +13,12 @@ export function editorArea(page, input) {
 
   /**
    * Returns the page coordinates of a text (`part` is 'textPoint') or of its line number ('numberPoint').
-   * Moves the cursor and scrolls only if that point is out of view or covered.
+   * Moves the cursor and scrolls only if that point is out of view, hidden or covered.
    */
   const pointAt = async (lineNumber, text, part) => {
     let line = await findLine(lineNumber, text);
     for (let attempt = 0; attempt < 20 && !line?.[part]; attempt++) {
-      if (attempt % 5 === 0) await input.goToLine(lineNumber, columnAfter(line, text));
+      if (attempt % 5 === 0) await input.goToLine(lineNumber, lastColumnOf(line, text));
       if (attempt % 5 === 4) await scrollDownFromTop();
       await page.waitForTimeout(100);
       line = await findLine(lineNumber, text);
@@ -141,8 +141,8 @@ export function editorArea(page, input) {
   };
 }
 
-function columnAfter(line, text) {
-  return line === undefined || line.column < 0 ? 1 : line.column + text.length + 1;
+function lastColumnOf(line, text) {
+  return line === undefined || line.column < 0 ? 1 : line.column + text.length;
 }
 
 function tabs(page, selector) {
@@ -206,7 +206,8 @@ function findLineInPage({ activeEditor, lineNumber, text }) {
   const column = text === undefined ? -1 : renderedText.indexOf(text);
   const reachable = (box, area) => {
     const point = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-    return document.elementFromPoint(point.x, point.y)?.closest(area) ? point : undefined;
+    // Text that the compact view hides has no width.
+    return box.width > 2 && document.elementFromPoint(point.x, point.y)?.closest(area) ? point : undefined;
   };
   return {
     text: renderedText,

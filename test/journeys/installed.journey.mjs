@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { runProgram } from '../../scripts/editor/programs.mjs';
-import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
-import { copyProject } from '../support/projectCopy.mjs';
 import { eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
+import { packagedExtension } from './packagedExtension.mjs';
 
 export const name = 'Works when installed from the .vsix, without the project';
 
@@ -16,8 +14,7 @@ const sizeLimit = 5_000_000;
 export default async (open) => {
   const folder = createRunFolder();
   try {
-    const vsix = path.join(folder, 'log-lens.vsix');
-    await packageInto(vsix);
+    const vsix = await packagedExtension();
     const { size } = fs.statSync(vsix);
     assert.ok(size < sizeLimit, `${size} bytes`);
 
@@ -61,22 +58,4 @@ async function checkSampleOpens(workbench) {
   );
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.screenshot('sample-from-package');
-}
-
-/** Runs `npm run package` in a copy of the project, which is deleted before the package is used. */
-async function packageInto(vsix) {
-  const copy = createRunFolder();
-  try {
-    copyProject(projectRoot, copy);
-    await runProgram('npm', ['run', 'package'], { cwd: copy });
-    fs.copyFileSync(
-      path.join(
-        copy,
-        fs.readdirSync(copy).find((file) => file.endsWith('.vsix')),
-      ),
-      vsix,
-    );
-  } finally {
-    removeRunFolder(copy);
-  }
 }

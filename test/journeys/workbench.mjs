@@ -80,6 +80,13 @@ export async function openWindow(
         if (lineNumber !== undefined) await input.goToLine(lineNumber);
       },
 
+      /** Reloads the window, which restarts the extension. */
+      async reload() {
+        const loaded = page.waitForEvent('load');
+        await input.runCommand('Reload Window');
+        await loaded;
+      },
+
       /** @param {string} key in Playwright's notation, such as Control+Shift+P */
       press: (key) => page.keyboard.press(key),
 
