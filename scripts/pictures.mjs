@@ -93,6 +93,11 @@ async function captureProblems() {
     await page.locator('.markers-panel .marker-message').first().click();
     await page.mouse.move(900, 60);
     await page.waitForTimeout(4_000);
+    await eventually(
+      () => workbench.isReadable('[myid:1]', 0),
+      (isWhole) => !isWhole,
+      'the compact view',
+    );
     await rename(await workbench.screenshot('problems'), path.join(values.to, 'problems.png'));
   } finally {
     await workbench.close();
