@@ -324,11 +324,6 @@ it('a GC log belongs to its server even if the first GC is long after the start'
 describe('logs that cannot be read reliably give no incident, and the answer says why', () => {
   const cases: [string, () => Files, RegExp][] = [
     [
-      'logs joined by cat',
-      () => ({ 'all.log': formatLines(logs().flat(), '') }),
-      /contains logs from servers 1, 2, 3, 4, 5/,
-    ],
-    [
       'the newest line first, with dates that only the configuration explains',
       () => ({
         ...eachServer('zookeeper.log', (lines) =>

@@ -31,7 +31,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
       '  versions   ZooKeeper 3.8.0-5a02a05, JDK 17.0.15  (node8/log/zookeeper.log:4)',
       '  timeouts   tickTime 2000 ms, initLimit 10, syncLimit 5  (node8/log/zookeeper.log:3)',
       '  time zone  +08:00 set by you for "*"',
-      '  logs       node8/log/zookeeper.log',
+      '  logs       node8/log/zookeeper.log  (it states the myid)',
       '  roles      2023-10-24 10:30:00.000 +08:00  starting          0 ms    node8/log/zookeeper.log:1',
       '             2023-10-24 10:30:00.000 +08:00  looking          5.1 s    node8/log/zookeeper.log:7',
       '             2023-10-24 10:30:05.100 +08:00  following   2 min 27 s  epoch 273, available after 0.4 s  node8/log/zookeeper.log:8',

@@ -50,6 +50,10 @@ describe('several servers in one file', () => {
   );
   const forms: Readonly<Record<string, Files>> = {
     'without a prefix': { 'all.log': mixed },
+    'if their logs were joined by cat': { 'all.log': logs.join('') },
+    'if they were joined, and only thread names have the myid': {
+      'all.log': logs.join('').replaceAll(/\[myid:\d+\]/g, '[myid:]'),
+    },
     'despite a line that belongs to no server': {
       'all.log': `${mixed}2026-12-25 05:32:39,800 [myid:] - INFO  [main:QuorumPeerConfig@177] - Reading configuration from: 4.cfg\n`,
     },

@@ -19,6 +19,7 @@ describe("the editor's settings", () => {
       correlate: { scope: 'open', windowSeconds: 0.25, maxPerLog: 7, otherLogs: false },
       zones: { 'zk-8': 'Asia/Shanghai', node3: '+0800', node9: 'utc' },
       clockOffsets: { 'zk-8': '+120ms', node3: -47.5, node9: '-2s' },
+      servers: { 'gc.log': 8, 'export.txt': ' zk-9 ', empty: '', wrong: [] },
       correctClocks: false,
       maskSecrets: false,
       codeLens: { enabled: true },
@@ -26,6 +27,10 @@ describe("the editor's settings", () => {
     };
     assert.deepEqual(parseSettings(section), {
       scope: 'open',
+      servers: [
+        { pattern: 'gc.log', value: '8' },
+        { pattern: 'export.txt', value: 'zk-9' },
+      ],
       windowMs: 250,
       maxPerLog: 7,
       zones: [

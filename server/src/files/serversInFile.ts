@@ -6,6 +6,7 @@ import {
   mainMyid,
   MAX_DISORDER_MS,
   mixesServers,
+  myidOn,
   namesSeveralServers,
   partsIn,
   type Recognised,
@@ -31,12 +32,16 @@ export interface LinesOfServer {
 const MAX_BYTES = 256 << 20;
 /** The limit if only a step back in time suggests a second log, or if the file must be decompressed first. */
 const MAX_BYTES_ON_SUSPICION = 32 << 20;
+/** The limit if all samples state the same myid. The clock of a live log was more likely set back. */
+const MAX_BYTES_WITH_ONE_MYID = 4 << 20;
 const WINDOWS = 8;
 const WINDOW_BYTES = 4 << 10;
 /** How many bytes of a line are needed to identify its server. */
 const LINE_PREFIX_BYTES = 400;
 /** The logger rotated this file, so nobody joined it. */
 const ROTATED = /\.(?:log|out)[._-]\d[\d._-]{0,30}$/;
+/** A compressed file with one of the logger's own names is not decompressed just to look for other servers. */
+const USUAL_NAME = /^(?:zookeeper|server)\.(?:log|out)|-server-|\d{4}-\d\d-\d\d/;
 const [LF, SPACE] = [0x0a, 0x20];
 
 /**
@@ -52,7 +57,8 @@ export async function serversInFile(
   if (source.size > MAX_BYTES) return [];
   const withAllBytes = (source.size > headBytes.length && source.unpack) || ((use) => use(source));
   if (mixesServers(head.lines)) return withAllBytes(splitInterleaved);
-  if (ROTATED.test(head.name) || (source.unpack && source.size > MAX_BYTES_ON_SUSPICION)) return [];
+  const maxUnpackedBytes = USUAL_NAME.test(head.name) ? HEAD_BYTES : MAX_BYTES_ON_SUSPICION;
+  if (ROTATED.test(head.name) || (source.unpack && source.size > maxUnpackedBytes)) return [];
   return withAllBytes(async (whole) =>
     (await mayBeJoined(whole, headBytes, dialect)) ? splitJoined(whole, dialect) : [],
   );
@@ -66,8 +72,9 @@ async function mayBeJoined(source: ByteSource, headBytes: Buffer, dialect: Diale
   const step = Math.max(WINDOW_BYTES, Math.floor((source.size - HEAD_BYTES) / WINDOWS));
   for (let to = source.size - (WINDOWS - 1) * step; to <= source.size; to += step)
     if (to - WINDOW_BYTES >= HEAD_BYTES) windows.push(await bytesAt(source, to - WINDOW_BYTES, WINDOW_BYTES));
-  if (namesSeveralServers(windows.map((bytes) => bytes.toString('latin1')))) return true;
-  if (source.size > MAX_BYTES_ON_SUSPICION) return false;
+  const texts = windows.map((bytes) => bytes.toString('latin1'));
+  if (namesSeveralServers(texts)) return true;
+  if (source.size > (texts.every(myidOn) ? MAX_BYTES_WITH_ONE_MYID : MAX_BYTES_ON_SUSPICION)) return false;
   const stamps = windows.flatMap((bytes) => firstStampIn(bytes, dialect) ?? []);
   return stamps.some((stamp, at) => stamp < (stamps[at - 1] ?? stamp) - MAX_DISORDER_MS);
 }

@@ -32,9 +32,7 @@ export function groupServerLogs(logs: readonly CollectedFile[]): Group[] {
       .flatMap((files) => (isOneLog(files) ? [files] : files.map((file) => [file])))
       .map(groupOf);
     const servers = joinWithinFolder(series, name === undefined);
-    const single = only(servers);
-    if (single && name !== undefined) return { ...groupOf(inFolder), names: [name] };
-    return servers.map((group) => (name === undefined ? group : { ...group, sharedName: name }));
+    return servers.length === 1 && name !== undefined ? { ...groupOf(inFolder), names: [name] } : servers;
   });
 }
 
@@ -84,7 +82,14 @@ function joinWithinFolder(series: readonly Group[], namesDiffer: boolean): Group
       only(possible.filter((other) => label !== '' && labelOf(other) === label)) ??
       only(possible.filter((other) => anyPair(group, other, isCopy))) ??
       (others.length === 1 && !namesDiffer ? only(possible) : undefined) ??
-      only(possible.filter((other) => !isOtherHost(other) && !anyPair(group, other, overlap)))
+      only(
+        possible.filter(
+          (other) =>
+            !isOtherHost(other) &&
+            !anyPair(group, other, overlap) &&
+            (!namesDiffer || label === '' || labelOf(other) === ''),
+        ),
+      )
     );
   });
 }

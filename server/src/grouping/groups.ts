@@ -66,8 +66,6 @@ export interface Group {
   inferredId?: number;
   /** The group's actual myid. Set by the user, or if the id that it states most often is another server's. */
   realId?: number;
-  /** The name of the group's folder, if that folder holds the logs of several servers. */
-  sharedName?: string;
 }
 
 export const newGroup = (names: string[] = []): Group => ({ names, logs: [], otherFiles: [], ownFacts: [] });

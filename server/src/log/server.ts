@@ -14,7 +14,8 @@ export type Role =
 /**
  * The property that a fact describes. `client`, `quorum` and `election` are the `host:port` addresses on
  * which the server listens. `seen` is the host from which it connected to another server. `mode` is its role
- * at an unknown time, from the output of a four-letter word.
+ * at an unknown time, from the output of a four-letter word. `socket` is a connection to its quorum port, as the
+ * local and the remote endpoint.
  */
 export type Trait =
   | 'myid'
@@ -22,6 +23,7 @@ export type Trait =
   | 'quorum'
   | 'election'
   | 'seen'
+  | 'socket'
   | 'host'
   | 'ZooKeeper'
   | 'JDK'

@@ -1,8 +1,11 @@
+import type { LogRecord } from '../log/record.ts';
 import type { RoleChange } from '../log/server.ts';
 
 /** A server logs LOOKING within this time of losing its leader, in ms. */
 const MAX_SHUTDOWN_MS = 10_000;
 
+const MIN_SESSIONS = 5;
+const SESSION_REQUEST = /^(?:Client attempting to|(Established session)) [^/]{1,100}(\/\S{1,60})/;
 const HEAD_BYTES = 64 << 10;
 
 /**
@@ -12,6 +15,8 @@ const HEAD_BYTES = 64 << 10;
 export class MissingLineDetector {
   #losses = 0;
   #joins = 0;
+  /** The addresses of clients that asked for a session, and of those that got one. */
+  readonly #clients = { asking: new Set<string>(), accepted: new Set<string>() };
   #lacksLooking = false;
   #hasOtherLines = false;
   #hasLeaderLines = false;
@@ -29,7 +34,10 @@ export class MissingLineDetector {
     }
   }
 
-  add(change: RoleChange | undefined, stamp: number): void {
+  /** `record` is given if no record is left out. */
+  add(change: RoleChange | undefined, stamp: number, record?: LogRecord): void {
+    const [, isAccepted, client] = SESSION_REQUEST.exec(record?.message ?? '') ?? [];
+    if (client !== undefined) this.#clients[isAccepted ? 'accepted' : 'asking'].add(client);
     this.#lacksLooking ||= stamp - this.#lostAt > MAX_SHUTDOWN_MS;
     this.#hasOtherLines ||= !change || !ROLE_LINES.has(change.kind);
     this.#hasLeaderLines ||= change?.kind === 'met-peer';
@@ -61,6 +69,10 @@ export class MissingLineDetector {
   get hasMissingLines(): boolean {
     // grep prints `--` between matches.
     if (/\n--\r?\n/.test(this.#head)) return true;
+    // In a random sample of lines, hardly any session has both its request and its answer.
+    const { asking, accepted } = this.#clients;
+    const pairs = [...accepted].filter((client) => asking.has(client)).length;
+    if (Math.min(asking.size, accepted.size) >= Math.max(MIN_SESSIONS, 4 * pairs)) return true;
     // One server cannot log as leader and as follower without announcing a role in between.
     const isMixed = this.#hasLeaderLines && this.#losses > 0 && !this.#becameLeader;
     return this.lacksJoins || (this.#joins === 0 && (this.#lacksLooking || isMixed));

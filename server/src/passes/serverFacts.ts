@@ -42,7 +42,7 @@ export interface ServerFacts extends CollectedRoleChanges {
   readonly hasMissingLines: boolean;
   /** Whether every record announces a role or its loss. */
   readonly hasOnlyRoleLines: boolean;
-  /** Whether the myid keeps changing without a restart: the lines of several servers alternate. */
+  /** Whether several servers wrote to it at the same time. */
   readonly isInterleaved: boolean;
   /** The sessions that were committed in what was read, in file order. */
   readonly commits: readonly LoggedCommit[];
@@ -247,7 +247,7 @@ class FactCollector {
     const myid = Number(record.fields['myid']) || (change?.kind === 'start' ? undefined : this.#myid);
     if (this.#myid !== undefined && myid !== undefined && myid !== this.#myid) this.#myidChanges++;
     this.#myid = myid;
-    this.missingLines.add(change, stamp);
+    this.missingLines.add(change, stamp, record);
     if (change) this.#changes.add({ change, stamp, line, offset, after: span?.last });
     if (!span || !Number.isFinite(stamp)) return;
     const session = this.#sharedEvents?.keyOfLine(record.message, false);
@@ -276,9 +276,23 @@ class FactCollector {
       hasOnlyWarnings: !this.#seen.ownInfo && (this.#seen.warning || !this.#seen.foreignInfo),
       hasMissingLines: this.missingLines.hasMissingLines,
       hasOnlyRoleLines: this.missingLines.hasOnlyRoleLines,
-      isInterleaved: this.#myidChanges > MAX_MYID_CHANGES,
+      isInterleaved: this.#myidChanges > MAX_MYID_CHANGES || hasPortForEachMyid([...this.#facts.values()]),
     };
   }
+}
+
+/** Whether three or more myids each came with their own client port, as servers that run side by side do. */
+function hasPortForEachMyid(facts: readonly ServerFact[]): boolean {
+  const count = (wanted: ServerFact['trait']): number =>
+    new Set(
+      facts.flatMap(({ trait, serverId, value }) =>
+        trait === wanted && serverId === undefined && value !== '0'
+          ? value.slice(value.lastIndexOf(':') + 1)
+          : [],
+      ),
+    ).size;
+  // One server may have had a wrong myid, and a second port for TLS.
+  return count('myid') > 2 && count('client') >= count('myid');
 }
 
 /** Equal for the same fact on different lines. */

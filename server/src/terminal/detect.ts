@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename } from 'node:path';
 import { storeStream } from '../files/archives/streamContent.ts';
@@ -61,6 +62,9 @@ async function withPurposeNote(detection: Detection): Promise<Detection> {
 }
 
 async function detectFile(file: string, settings: Settings): Promise<Detection> {
+  // Windows opens a folder as an empty file.
+  if ((await stat(file).catch(() => undefined))?.isDirectory())
+    throw new UsageError(`${file}: ${t('is a directory')}`);
   const nonText = isStream(file) ? undefined : await detectNonText(file);
   if (nonText) return nonText;
   const { first, head, whole } = await readFileStart(file).catch((error: unknown) => {
@@ -92,7 +96,7 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
 /** Finds a log's time zone with the help of the logs next to it, as every command does. */
 async function detectZone(file: string, settings: Settings): Promise<Pick<Detection, 'zone'>> {
   if (isStream(file)) return {};
-  const { snapshot, logs, others } = await openPaths([file], { ...settings, offsets: [] });
+  const { snapshot, logs, others } = await openPaths([file], { ...settings, offsets: [], servers: [] });
   const log = logs[0] ?? others[0];
   const zone =
     log &&

@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
 import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
 import { unreadAmong } from '../features/logs/unread.ts';
 import type { SessionLookup } from '../features/sessions/session.ts';
 import { LogCatalogue } from '../files/catalogue.ts';
 import { discoverNearby, MAX_FILES } from '../files/discover.ts';
 import { pathOfUri } from '../files/fileUris.ts';
+import { folderOwnerOf } from '../files/genericFolder.ts';
 import { isFromOtherProgram, type LogFile, type Unusable, withoutReplaced } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
@@ -97,13 +99,21 @@ export async function openPaths(
     ...parts.filter(isFromOtherProgram),
     ...foreign.flatMap(({ genericLog }) => genericLog ?? []),
   ];
-  for (const offset of settings.offsets) checkOffsetMatchesLog(offset, [...logFiles, ...others]);
+  for (const offset of settings.offsets) checkOffsetMatchesLog(offset, [...logFiles, ...parts, ...others]);
   const nearbyFiles = await catalogue.findAll([...new Set(nearbyUris)].filter((uri) => !logs.has(uri)));
   const foreignUris = new Set(foreign.map(({ uri }) => uri));
   const nearbyForeign = nearbyFiles.unusable.filter(
     ({ problem, uri }) => problem === 'foreign' && !foreignUris.has(uri),
   );
   const nearbyLogs = nearbyFiles.logs.filter(({ uri }) => !logs.has(uri));
+  for (const assignment of settings.servers)
+    checkAssignmentMatchesFile(assignment, [
+      ...logFiles,
+      ...parts,
+      ...foreign,
+      ...nearbyLogs,
+      ...nearbyForeign,
+    ]);
   const neighbours = new Set([...nearbyLogs, ...nearbyForeign].map(({ uri }) => uri));
   const snapshot = new Snapshot(
     { logs: [...logFiles, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },
@@ -249,4 +259,15 @@ function checkOffsetMatchesLog(offset: Settings['offsets'][number], logs: readon
   throw new UsageError(
     `--offset ${offset.pattern}: no log is of that node${nodes ? `; the nodes are ${nodes}` : ''}`,
   );
+}
+
+function checkAssignmentMatchesFile(
+  assignment: Settings['servers'][number],
+  files: readonly { readonly uri: string; readonly path?: string | undefined }[],
+): void {
+  const isUsed = files.some(({ uri, path = resolve(displayPath(uri)) }) =>
+    settingFor([assignment], path, folderOwnerOf(path)),
+  );
+  if (!isUsed && files.length > 0)
+    throw new UsageError(`--assign ${assignment.pattern}: no file has that path`);
 }

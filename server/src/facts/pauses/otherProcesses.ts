@@ -1,6 +1,5 @@
-import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { rotationStem } from '../../workspace/nodes/nodeNames.ts';
+import { otherProgramsIn, rotationStem } from '../../workspace/nodes/nodeNames.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 
 /** The GC logs of one host: those of the server, and those of other processes. */

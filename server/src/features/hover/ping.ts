@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { MIN_PAUSE_MS } from '../../facts/pauses/findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import type { Interval } from '../../log/instant.ts';
 import type { SessionTouch, TimedPing } from '../../log/token.ts';
 import type { Pause } from '../../protocol/correlation.ts';

@@ -1,7 +1,7 @@
 import { readZxid } from '../../cluster/ids.ts';
 import { connectionsAround } from '../../correlation/connections/connectionsAround.ts';
 import { connectionHistory } from '../../facts/links/connectionHistory.ts';
-import { MIN_PAUSE_MS } from '../../facts/pauses/findPauses.ts';
+import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import type { Clock } from '../../log/clock.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
 import { waitUpTo } from '../../reading/promises.ts';

@@ -1,6 +1,11 @@
 import { basename, join, sep } from 'node:path';
-import { type Excerpt, excerptsIn } from '../../formats/notes/excerpts.ts';
-import { onlyQuotedLog, quotationsIn, type QuotedLog } from '../../formats/notes/quotedLogs.ts';
+import {
+  type Excerpt,
+  excerptsIn,
+  onlyQuotedLog,
+  quotationsIn,
+  type QuotedLog,
+} from '../../formats/notes/quotedLogs.ts';
 import { indexSource } from '../../passes/indexLog.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
 import { pathOfUri } from '../fileUris.ts';

@@ -28,6 +28,9 @@ const MIN_RECORDS = 60;
 /** Shorter pieces are too little evidence that a server's rotated files were joined. */
 const MIN_ROTATED_RECORDS = 20;
 
+/** A later start with another myid is more likely another server's, perhaps in another time zone. In ms. */
+const MAX_RESTART_MS = 1_800_000;
+
 const START = 'Reading configuration from: ';
 const HOST = /Server environment:host\.name=([\w.-]{1,253})/;
 
@@ -136,7 +139,9 @@ const rewinds = (log: JoinedLog, next: JoinedLog): boolean =>
 function isOtherServer(log: JoinedLog, next: JoinedLog): boolean {
   const [hasOtherId, hasOtherHost] = [differ(log.myids, next.myids), differ(log.hosts, next.hosts)];
   if (goesBack(log, next)) return hasOtherId || (hasOtherHost && next.last > log.first);
-  return next.isStart ? hasOtherId && hasOtherHost : hasOtherId || next.myids.size > 0;
+  if (!next.isStart) return next.myids.size > 0;
+  const isMuchLater = next.first - log.last > MAX_RESTART_MS && !sharesAny(log.hosts, next.hosts);
+  return hasOtherId && (hasOtherHost || isMuchLater);
 }
 
 /** Whether the next piece ends just where the log begins, as after `cat zookeeper.log zookeeper.log.1`. */

@@ -1,17 +1,21 @@
 import type { Dialect, FileHead, LogPart } from '../../log/format.ts';
-import { only } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import {
   detectGenericLog,
   detect,
   detectAny,
   identifyingTexts,
+  mixesServers,
   partsIn,
+  ServerAttribution,
   type Recognised,
 } from '../detect.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import { type Excerpt, excerptsIn } from './excerpts.ts';
 import { excerptDialect, notesRecognition } from './notesFormat.ts';
+
+export { type Excerpt, excerptsIn };
 
 /** The lines that notes quote from one log. */
 export interface QuotedLog {
@@ -75,6 +79,17 @@ function asFile(
   const head = { name: '', lines, isWhole: true };
   const detected = detectAny(head);
   const hosts = new Set(pieces.flatMap((piece) => piece.host ?? []));
+  if (detected && !detected.parts && mixesServers(lines)) {
+    const servers = new ServerAttribution();
+    for (const line of lines) servers.add(line);
+    return [...listsBy(lines.keys(), (at) => servers.names[at])].map(([name, own]) => ({
+      host: name,
+      recognition: fromLine(firstLine, detected),
+      indent,
+      lineNumbers: own.map((at) => firstLine + at),
+      ...(name !== undefined && { isWhole: true }),
+    }));
+  }
   if (!detected || (hosts.size > 1 && !detected.parts)) return undefined;
   const parts: readonly Partial<LogPart>[] = partsIn(head, detected);
   const logs = (parts.length > 0 ? parts : [{}]).map(
@@ -88,7 +103,11 @@ function asFile(
   );
   const isRead = ({ recognition: { format } }: QuotedLog): boolean =>
     format.isGeneric ?? logs.some(({ recognition }) => recognition.format === format);
-  return pieces.every(isRead) ? logs : undefined;
+  // A few lines of a client can look like a server's.
+  const isClient = detected.format.isGeneric && lines.some(isClientLine) && hosts.size === 0;
+  return pieces.every((piece) => isRead(piece) || (isClient && piece.recognition.format === zookeeper))
+    ? logs
+    : undefined;
 }
 
 /** Moves the line numbers of a recognised excerpt to those of its document. */
@@ -115,8 +134,8 @@ export function onlyQuotedLog(lines: readonly string[]): string | undefined {
   return kept.join('\n');
 }
 
-function isClientLine(line: string): boolean {
-  const parsed = clientReader.parseLine(line, '');
+function isClientLine(line: string, at: number, lines: readonly string[]): boolean {
+  const parsed = clientReader.parseLine(line, lines.slice(at + 1, at + 3).join('\n'));
   return parsed !== undefined && !parsed.isAmbiguous;
 }
 
@@ -156,7 +175,7 @@ function addExcerpt({ firstLine, lines, indent, host }: Excerpt, logs: LogInProg
 /** Recognises an excerpt by its messages if no log layout fits, for example because it has no dates. */
 function recogniseByMessages(lines: readonly string[], firstLine: number): Recognised | undefined {
   const detected = detectAny({ name: '', lines, isWhole: true });
-  return detected && (detected.standIn ?? detected.format === zookeeper)
+  return detected && (detected.standIn ?? (detected.format === zookeeper || lines.some(isClientLine)))
     ? fromLine(firstLine, detected)
     : undefined;
 }

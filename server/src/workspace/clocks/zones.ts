@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { usualZoneOfNotes } from '../../files/excerpts/notesZone.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
+import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments } from '../../log/cached.ts';
 import { type Clock, localClock, utcClock, type ZoneSource } from '../../log/clock.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
@@ -248,7 +249,7 @@ function logsOfSameServer(
 }
 
 const wordsInName = (log: LogFile): string[] =>
-  rotationStem(basename(log.path ?? '')).split(/[._\s]|-(?=\D)|(?<=\D)-/);
+  rotationStem(withoutCopyMark(basename(log.path ?? ''))).split(/[._\s]|-(?=\D)|(?<=\D)-/);
 
 /** Prefers logs that the server process itself writes, because other programs may use another time zone. */
 function preferServerProcess(offsetLogs: readonly LogFile[]): readonly LogFile[] {

@@ -80,6 +80,9 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
   };
 }
 
+/** Lines in one fenced block that are further apart than this were picked from a log, in ms. */
+const MAX_QUOTED_GAP_MS = 86_400_000;
+
 async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> {
   const { facts, changes, commits: _commits, ...rest } = await readOnce(log, 'serverFacts', control);
   // Several myids without a restart mean that the log mixes the lines of several servers.
@@ -87,7 +90,9 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
     writersOf(facts).length > 1 &&
     !rest.unread &&
     !changes.some(({ change }) => change.kind === 'start' || change.kind === 'mode');
-  const hasMissingLines = rest.hasMissingLines || isMixed || isFromExcerpts(log);
+  const hasQuotedGap =
+    log.quoted !== undefined && changes.some(({ stamp, after = stamp }) => stamp - after > MAX_QUOTED_GAP_MS);
+  const hasMissingLines = rest.hasMissingLines || isMixed || isFromExcerpts(log) || hasQuotedGap;
   const isExcerpt = hasMissingLines || rest.hasOnlyWarnings;
   return {
     facts: (isExcerpt ? withAddressOwners(facts) : facts).map((fact) => locatedFact(log, fact)),

@@ -3,6 +3,7 @@ import { folderOwnerOf, isGeneric } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { cachedByText, cachedByArguments } from '../../log/cached.ts';
 
+export { otherProgramsIn } from '../../grouping/hostWords.ts';
 export { isGeneric };
 
 type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'>;

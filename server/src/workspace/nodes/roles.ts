@@ -130,7 +130,10 @@ class RoleTracker {
     const current = this.#current;
     const continues = current !== undefined && (followsLast || at - current.to <= MAX_LOG_GAP_MS);
     this.#previousEnd = continues ? current.to : undefined;
-    if (continues) return this.close(at);
+    if (continues) {
+      this.close(at);
+      return;
+    }
     if (current) this.#begin('unknown', current.to, undefined, t('no log covers this time'));
     this.#begin('unknown', at);
   }

@@ -19,6 +19,7 @@ import { findJvmEvidence } from './jvmEvidence.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
 import { nodeNames, rotationStem } from './nodeNames.ts';
 import { howToAssign, reasonText } from './ownerTexts.ts';
+import { quorumAddressesInSockets } from './quorumSockets.ts';
 import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
 
 export type { RosterNode };
@@ -115,9 +116,11 @@ export async function rosterOf(
   ];
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
   const yielder = new Yielder(control);
+  const quorumAddresses = quorumAddressesInSockets(factsByLog);
   const names = nodeNames(logs);
   const factsOf = ({ uri, fromNeighbours }: LogFile): readonly LocatedFact[] => {
-    const facts = factsByLog.get(uri)?.facts ?? [];
+    const stated = (factsByLog.get(uri)?.facts ?? []).filter(({ trait }) => trait !== 'socket');
+    const facts = stated.concat(quorumAddresses.get(uri) ?? []);
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };

@@ -26,20 +26,10 @@ export function conflictsOf(
   return [
     ...otherIds(group, myid),
     ...sharedIds(group, sameId, myid),
-    ...(group.sharedName === undefined
-      ? []
-      : [
-          {
-            words: t('the logs in {0} come from several servers', group.sharedName),
-            at: firstLocation(group),
-          },
-        ]),
     ...differingAddresses(peerFacts, myid),
     ...TIMINGS.flatMap((trait) => differingTimings(group.ownFacts, trait)),
   ];
 }
-
-const firstLocation = ({ ownFacts }: Group): FileLocation[] => ownFacts.slice(0, 1).map(({ at }) => at);
 
 /** Finds logs or files that state a different id. */
 function otherIds({ ownFacts }: Group, myid: number | undefined): Conflict[] {

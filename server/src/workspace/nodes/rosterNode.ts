@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { isNamedAfter } from '../../cluster/zkList.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { type Group, hostOf, idOf, ownHosts } from '../../grouping/groups.ts';
+import { type Group, hostOf, idOf, ownHosts, valuesOf } from '../../grouping/groups.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { FileLocation, LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from './clusterFiles.ts';
@@ -86,6 +86,7 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
     .filter((row) => addresses.size === 0 && group.names.some((name) => isNamedAfter(name, row)));
   const listedHost = only([...new Set(matchingRows.map(({ clientHost }) => clientHost))]);
   if (listedHost !== undefined) addresses.add(listedHost);
+  if (addresses.size === 0) for (const local of valuesOf(group.ownFacts, 'seen')) addresses.add(local);
   const listedFacts = index.files.flatMap((file) =>
     file.listed.flatMap((row): LocatedFact[] => {
       if (!addresses.has(row.clientHost)) return [];
