@@ -130,6 +130,11 @@ function provenOffsets(
     const { from, to } = skews.ahead(era, reference.era);
     if (Number.isFinite(from + to) && isClockWrong({ from, to }))
       offsets.set(member, Math.round((from + to) / 2));
+    else if (serverClock(member, clocks)?.zone.assumed) {
+      // Messages in one direction give only a bound. If that is a time zone difference, it is the offset.
+      const atLeastMs = Math.max(0, from) + Math.min(0, to);
+      if (isZoneDifference(atLeastMs)) offsets.set(member, Math.round(atLeastMs));
+    }
   }
   // If the reference's time zone is only assumed, a server with a known time zone becomes the reference.
   const referenceMember = members[skews.eras[reference.era]?.node ?? -1];
@@ -142,7 +147,7 @@ function provenOffsets(
   const shiftedOffsets = members.flatMap((member) => {
     const ms = (offsets.get(member) ?? 0) - byMs;
     return !hasKnownZone(member) && (offsets.has(member) || member === referenceMember || isCompared(member))
-      ? [[member, ms] as const]
+      ? [[member, isClockWrong({ from: ms, to: ms }) ? ms : 0] as const]
       : [];
   });
   return { offsets: new Map(shiftedOffsets), reference: knownZoneMember };
