@@ -88,6 +88,16 @@ describe('several servers in one file', () => {
     assert.deepEqual([pivot.line, pivot.member?.myid], [line, 2]);
   });
 
+  it('count once while a tab shows one of them', async () => {
+    const folder = new LogFolder({ 'all.log': logs.join('') });
+    const uri = `${folder.uri('all.log')}#server-2`;
+    const workspace = createWorkspace(folder, UTC);
+    workspace.openUris = [uri];
+    const snapshot = await workspace.snapshot(uri);
+    assert.equal(snapshot.logs.length, 3);
+    assert.deepEqual(summary(await incidents(snapshot)), summary(await separate));
+  });
+
   it('keep their hovers in the original file', async () => {
     const editor = await openEditor({ 'all.log': mixed });
     const text = await editor.hover('all.log', 0, '05:30:07');

@@ -98,6 +98,15 @@ describe('a loose file', () => {
   });
 });
 
+it("a log stays with its host's folder, even if it is named like another server's", async () => {
+  const files = {
+    'oslo/zookeeper.1.log': started(1),
+    'rome/zookeeper.2.log': started(2),
+    'oslo/gc.2.log': ANY_GC,
+  };
+  assert.equal(await ownerOf('gc.2.log', files), '1: it is in the folder of this server');
+});
+
 describe('--assign', () => {
   const files = { 'oslo/zookeeper.log': started(1), 'rome/zookeeper.log': started(2), 'oslo/gc.log': ANY_GC };
 

@@ -57,15 +57,17 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
       : owner;
   yield [host && mayBeInFolder(servers.onHost(host)), 'host', host];
   yield [mayBeInFolder(atAddress), 'address', addresses[0]];
-  const matched = servers.find('file', jvm?.match?.path);
-  if (jvm?.match?.by === 'pause') yield [matched, 'pause', jvm.match.value];
+  // In a host's own folder, a log may be named after the peer that it is about.
+  if (file.kind === 'log' && servers.hasFolderPerHost(name)) yield [inFolder, 'folder'];
   const isApart = !inFolder && servers.isApart(file);
   yield [servers.namedIn(fileName), 'name'];
   yield [isApart ? undefined : servers.otherHostIn(fileName), 'name'];
   yield [inFolder ?? (name && servers.onHost(name)), 'folder'];
   yield [servers.find('id', valuesOf(facts, 'myid')[0]), 'myid'];
-  if (jvm?.match) yield [matched, jvm.match.by, jvm.match.value];
   yield [host && servers.namedIn(host), 'host', host];
   yield [servers.numberedIn(fileName), 'name'];
+  if (jvm?.match) yield [servers.find('file', jvm.match.path), jvm.match.by, jvm.match.value];
+  if (file.kind === 'other' && !file.facts.some(({ serverId }) => serverId))
+    yield [servers.below(folder), 'folder'];
   if (isApart && name !== undefined) yield [servers.namedIn(name) ?? name, 'folder'];
 }

@@ -108,6 +108,17 @@ export class ServerLookup {
     return hostWords(name).find((word) => isInSeries(word) && this.all('word', word).length === 0);
   }
 
+  /** Whether a folder's name may be a host's, and the server logs are in several folders. */
+  hasFolderPerHost(name = ''): boolean {
+    return this.#folders.size > 1 && hostWords(name).length > 0;
+  }
+
+  /** Returns the only server whose logs are anywhere below a folder. */
+  below(folder: string | undefined): Group | undefined {
+    const inside = [...this.#folders].filter((other) => folder !== undefined && other.startsWith(folder));
+    return only([...new Set(inside.flatMap((other) => this.all('folder', other)))]);
+  }
+
   /** Whether a file lies in a folder of its own host, apart from the server logs. */
   isApart({ folder, name }: CollectedFile): boolean {
     if (folder === undefined || name === undefined) return false;

@@ -110,7 +110,7 @@ export class Workspace {
       links,
     } = await this.#walkFolders();
     this.#checkFileLimit(walkedUris.length);
-    const tabs = distinct(this.openUris, this.previewUris, [uri]);
+    const tabs = distinct([...this.openUris, ...this.previewUris, uri].map(wholeFile));
     const openedArchives = distinct(
       this.openBundles,
       tabs.flatMap((tab) => parseBundleUri(tab)?.file ?? []),
@@ -323,3 +323,7 @@ const isUnrelated = ({ uri, problem, genericLog, attachment }: Unusable): boolea
 
 /** Joins lists without duplicates and ''. */
 const distinct = (...lists: (readonly string[])[]): string[] => [...new Set(lists.flat())].filter(Boolean);
+
+/** Removes the fragment that names one of several logs in a file. Other schemes have their own use for it. */
+const wholeFile = (uri: string): string =>
+  uri.startsWith('file:') || parseBundleUri(uri) ? fileOf(uri) : uri;
