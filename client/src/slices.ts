@@ -137,8 +137,10 @@ export class Slices implements vscode.Disposable {
    * too large.
    */
   async documentFor(location: LogLine): Promise<DocumentLine> {
-    const { uri, byte } = location;
-    if (uri.scheme === SLICE_SCHEME) return location;
+    if (location.uri.scheme === SLICE_SCHEME) return location;
+    // The logs that share a file open in one tab.
+    const uri = location.uri.scheme === 'file' ? location.uri.with({ fragment: '' }) : location.uri;
+    const { byte } = location;
     const line = byte === undefined ? location.line : await this.#lineAt(uri, byte);
     const lineInLog = { uri, line };
     const logInfo = await this.requestLogInfo(uri).catch(() => undefined);

@@ -134,6 +134,8 @@ const REQUESTS_BY_DISPLAY: Readonly<
   escaped: [
     ourRequests.detection,
     ourRequests.cursor,
+    ourRequests.compact,
+    ourRequests.trouble,
     ourRequests.inventory,
     ourRequests.owners,
     ourRequests.members,

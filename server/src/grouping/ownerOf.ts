@@ -14,6 +14,8 @@ export function ownerOf(file: CollectedFile, servers: ServerLookup): Decision {
   if (file.assignedTo !== undefined)
     return { owner: serverCalled(file.assignedTo, servers), reason: { by: 'user' } };
   let reason: Reason = { by: 'nothing' };
+  // A server log gets here only if it did not fit the other server logs in its folder.
+  if (file.kind === 'server-log') return { owner: undefined, reason };
   for (const [owner, by, value] of cluesOf(file, servers)) {
     if (owner === undefined) continue;
     const witness =

@@ -135,7 +135,7 @@ export class Workspace {
     this.#checkFileLimit(uris.length);
     // Load the logs in the same folder first, so that `quickSnapshot` can infer the target's time zone from
     // them.
-    if (targetLog && this.#hasManyFiles)
+    if (targetLog && (this.#hasManyFiles || this.#snapshots.length === 0))
       await this.catalogue.findAll(siblingsOf(targetLog, uris), { bundles });
     const { logs, unusable } = await this.catalogue.findAll(uris, { known: examined, bundles });
     const snapshot = this.#snapshotOf({

@@ -71,7 +71,7 @@ export function quotationsIn(excerpts: readonly Excerpt[]): Quotations | undefin
   };
 }
 
-/** Reads an excerpt as a file would be read. Undefined if that misses a format or a server among its `pieces`. */
+/** Reads an excerpt as a file would be read. Undefined if that misses a layout or a server among its `pieces`. */
 function asFile(
   { firstLine, lines, indent, host }: Excerpt,
   pieces: readonly LogInProgress[],
@@ -101,8 +101,14 @@ function asFile(
       isWhole: true as const,
     }),
   );
-  const isRead = ({ recognition: { format } }: QuotedLog): boolean =>
-    format.isGeneric ?? logs.some(({ recognition }) => recognition.format === format);
+  const isRead = ({ recognition: { format }, lineNumbers: [first = 0] }: QuotedLog): boolean =>
+    format.isGeneric ??
+    logs.some(
+      ({ recognition: { format: own, dialect, standIn, repaired } }) =>
+        own === format &&
+        (pieces.length === 1 ||
+          (standIn ?? repaired ?? createHeaderTest(dialect)(lines[first - firstLine] ?? ''))),
+    );
   // A few lines of a client can look like a server's.
   const isClient = detected.format.isGeneric && lines.some(isClientLine) && hosts.size === 0;
   return pieces.every((piece) => isRead(piece) || (isClient && piece.recognition.format === zookeeper))
