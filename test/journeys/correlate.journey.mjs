@@ -10,7 +10,7 @@ export default async (open) => {
   const workbench = await open({ openFile: inIncident(timeout.file), line: timeout.line });
   await workbench.waitForLanguageMode('ZooKeeper Log');
 
-  const hover = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
+  const hover = await workbench.hoverText(timeout.line, '14:17:48', /06:17:48\.213 UTC/);
   assert.match(hover, /2023-10-25 14:17:48\.213 \+08:00 · Wednesday/);
   assert.match(hover, /06:17:48\.213 UTC/);
   assert.match(hover, /Correlate around this line/);
