@@ -155,6 +155,12 @@ describe('a file is not a process', () => {
     );
   });
 
+  it('short logs without a start are split too', async () => {
+    const logOf = (myid: number): string =>
+      serverLog(myid, ...[1, 2, 3, 4, 5].map((minute) => runs(`10:0${minute}:00`)));
+    assert.equal(await ownerOf('#server-2', { 'all.log': logOf(1) + logOf(2) }), '2: it states the myid');
+  });
+
   it('three servers that start side by side in one file are no restarts', async () => {
     const startOf = (myid: number): string =>
       serverLog(

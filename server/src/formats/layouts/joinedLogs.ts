@@ -23,7 +23,7 @@ export interface JoinedLog {
 export const MAX_DISORDER_MS = 1_000;
 /** With more cuts than this, the lines are in no order at all. */
 const MAX_PIECES = 20_000;
-/** A shorter text is an excerpt, whose lines are attributed one by one, unless it holds whole starts. */
+/** A shorter text is an excerpt, whose lines are attributed one by one, unless each log in it is evident. */
 const MIN_RECORDS = 60;
 /** Shorter pieces are too little evidence that a server's rotated files were joined. */
 const MIN_ROTATED_RECORDS = 20;
@@ -86,10 +86,13 @@ export class JoinedLogFinder {
         (hasSeveralServers && next.last <= log.first && !log.isStart),
     );
     const records = logs.reduce((sum, log) => sum + log.records, 0);
-    const isExcerpt = records < MIN_RECORDS && !logs.every(({ isStart }) => isStart);
+    const isExcerpt = records < MIN_RECORDS && !logs.every((log) => log.isStart || statesMyidOften(log));
     return logs.length < 2 || isExcerpt || alternates(logs) ? [] : logs;
   }
 }
+
+const MIN_MYIDS = 5;
+const statesMyidOften = ({ myids }: JoinedLog): boolean => Math.max(...myids.values()) >= MIN_MYIDS;
 
 const emptyLog = (offset: number, line: number, first: number, isStart: boolean): JoinedLog => ({
   offset,

@@ -77,15 +77,16 @@ async function dateAll(
     logs.filter((log) => log.dialect.stepAt && isDated(log)),
     nodeOf,
   );
-  for (const group of listsBy(
-    undated,
-    (log) => nodeOf(log) ?? (log.path ? dirname(log.path) : log.uri),
-  ).values()) {
+  // A server may have been collected twice. The copies of a run must not compete for its start.
+  const names = nodeNames(logs);
+  const folderOf = ({ path, uri }: LogFile): string => (path ? (names.get(path) ?? dirname(path)) : uri);
+  for (const group of listsBy(undated, (log) => `${nodeOf(log)}\n${folderOf(log)}`).values()) {
     const [first] = group;
     if (!first) continue;
     const node = nodeOf(first);
-    // A folder with several servers' logs has no server name, so its logs cannot be used to date each other.
-    const servers = node === undefined ? [] : (serverLogs.get(node) ?? []);
+    const ofServer = node === undefined ? [] : (serverLogs.get(node) ?? []);
+    const nearby = ofServer.filter((log) => folderOf(log) === folderOf(first));
+    const servers = nearby.length > 0 ? nearby : ofServer;
     for (const log of await dateGroup(group, servers, clocks)) datedByUri.set(log.uri, log);
     signal?.throwIfAborted();
   }
