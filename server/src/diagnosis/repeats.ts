@@ -17,13 +17,13 @@ export interface MessageGroup {
 
 /** Collects the relevant messages from all servers; undefined if there are none. */
 export async function collectMessages(
-  { servers, excerptServers }: Cluster,
+  { servers }: Cluster,
   find: (server: Server) => Promise<Messages>,
   isRelevant: (message: Message) => boolean = () => true,
 ): Promise<MessageGroup | undefined> {
   const all: Message[] = [];
   let isSample = false;
-  for (const server of [...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts), ...excerptServers]) {
+  for (const server of servers) {
     const messages = await find(server);
     isSample ||= messages.isSample === true;
     for (const message of messages) if (isRelevant(message)) all.push(message);

@@ -26,14 +26,6 @@ const HOST_LIKE = /^(?:zk|zoo)|^[a-z]+-?\d{1,3}$|\./i;
 
 const QUORUM_ROLES: ReadonlySet<string> = new Set(['looking', 'following', 'leading', 'observing']);
 
-/** Two views of the same cluster. */
-export interface Clusters {
-  /** The view in which `servers` has every server with a log or an excerpt. */
-  readonly all: Cluster;
-  /** The view for reasoning about roles: `servers` has only those with complete logs, not just excerpts. */
-  readonly complete: Cluster;
-}
-
 /**
  * Builds the cluster, and reads each server's lost connections, pauses and failures. Rejects with the
  * signal's reason.
@@ -43,7 +35,7 @@ export async function readCluster(
   datedLogs: readonly DatedLog[],
   nameOf: (uri: string) => string,
   control: TaskControl = {},
-): Promise<Clusters> {
+): Promise<Cluster> {
   const omissions = new Omissions();
   const byUri = new Map(datedLogs.map((datedLog) => [datedLog.log.uri, datedLog]));
   const excerptLogs = findExcerptLogs(ensemble, datedLogs);
@@ -108,49 +100,32 @@ export async function readCluster(
     control,
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
   );
-  const serversWithoutLogs = fromPeers.serversWithoutLogs.map((server) => {
-    const excerptServer = excerptServers.find(({ myid }) => myid === server.myid);
-    return excerptServer
-      ? {
-          ...server,
-          hasOnlyExcerpts: true,
-          gcLogs: excerptServer.gcLogs,
-          pauses: excerptServer.pauses,
-          omissions,
-        }
-      : server;
-  });
+  const inferred = fromPeers.serversWithoutLogs;
   const size = Math.max(
     realMembers.filter((member) => withLogs.length === 0 || isServer(member)).length,
-    servers.length + serversWithoutLogs.length,
+    servers.length + inferred.length,
   );
-  const complete: Cluster = {
+  // The complete logs of others show more of a server's roles than its own excerpt does.
+  const withInferredRoles = excerptServers.map((server): Server => {
+    const { periods = [], peerReports } = inferred.find(({ myid }) => myid === server.myid) ?? {};
+    return periods.length > 0 && peerReports ? { ...server, periods, peerReports } : server;
+  });
+  return {
     name: ensemble.name,
-    ...fromPeers,
-    serversWithoutLogs,
-    excerptServers,
+    servers: [...fromPeers.servers, ...withInferredRoles].sort(
+      (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
+    ),
+    serversWithoutLogs: inferred.filter(({ myid }) => !excerptServers.some((server) => server.myid === myid)),
+    excerptServers: withInferredRoles,
+    followedLeaders: fromPeers.followedLeaders,
     size,
-    voters: size - [...servers, ...serversWithoutLogs].filter((server) => !isVoter(server)).length,
+    voters: size - [...servers, ...inferred].filter((server) => !isVoter(server)).length,
     span: spanOf([...servers, ...excerptServers], excerptLogs.excerpts, ensemble),
     omissions,
     ensemble,
     excerptLogs,
     logs: datedLogs,
   };
-  if (excerptServers.length === 0) return { all: complete, complete };
-  // The complete logs of others show more of a server's roles than its own excerpt does.
-  const inferredServers = excerptServers.map((server) => {
-    const periods = serversWithoutLogs.find(({ myid }) => myid === server.myid)?.periods ?? [];
-    return periods.length > 0 ? { ...server, periods } : server;
-  });
-  const all: Cluster = {
-    ...complete,
-    servers: [...fromPeers.servers, ...inferredServers].sort(
-      (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
-    ),
-    serversWithoutLogs: serversWithoutLogs.filter((server) => !server.hasOnlyExcerpts),
-  };
-  return { all, complete };
 }
 
 function spanOf(

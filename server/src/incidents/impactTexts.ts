@@ -25,13 +25,13 @@ const MIN_NOTICEABLE_MS = 50;
  * stop.
  */
 export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Impact | undefined {
-  const { voters, excerptServers } = cluster;
+  const { voters, servers } = cluster;
   const { kind, noWritesMs, restarts = [] } = incident;
   if (incident.isQuorumUnknown)
     return { short: t('quorum unknown'), sentence: t('The logs do not show whether the quorum was kept.') };
   if (incident.isLeaderless) return { short: t('no leader'), sentence: t('There was no leader.') };
   if (noWritesMs >= MIN_NOTICEABLE_MS) {
-    const isUpperBound = excerptServers.length > 0 || mayHaveElected(incident);
+    const isUpperBound = servers.some(({ hasOnlyExcerpts }) => hasOnlyExcerpts) || mayHaveElected(incident);
     const isOpen = areWritesStillStopped(incident, cluster);
     if (isOpen && isUpperBound)
       return {

@@ -11,7 +11,7 @@ import {
   withUnknownEnd,
 } from '../facts/outages/outages.ts';
 import { findStalls } from '../facts/outages/stalls.ts';
-import { type Clusters, readCluster } from '../facts/readCluster.ts';
+import { readCluster } from '../facts/readCluster.ts';
 import { allServers } from '../facts/roles/leaders.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { instant, type Span } from '../log/instant.ts';
@@ -92,8 +92,7 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
   searches.get(snapshot)?.incidents;
 
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
-  const clusters = await clusterOf(snapshot);
-  const { complete: cluster } = clusters;
+  const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot.nameOf);
   const outages = withoutFinalShutdown(allServers(cluster).flatMap(outagesOf), cluster).sort(
     (a, b) => a.to - b.to,
   );
@@ -102,7 +101,7 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyse = async (requestedSpan: Span): Promise<ClusterIncidents> => {
-    const analysis = await incidentsWithin(requestedSpan, outages, clusters);
+    const analysis = await incidentsWithin(requestedSpan, outages, cluster);
     return { ...analysis, notes: [...ensemble.notes, ...analysis.notes], within };
   };
   async function within({ from = -Infinity, to = Infinity }: Partial<Span>): Promise<ClusterIncidents> {
@@ -123,7 +122,7 @@ const MARGIN_MS = 300_000;
 async function incidentsWithin(
   requestedSpan: Span,
   allOutages: readonly ServerOutage[],
-  { all: withExcerpts, complete: cluster }: Clusters,
+  cluster: Cluster,
 ): Promise<Omit<ClusterIncidents, 'within'>> {
   const fromRoles = selectOutages(requestedSpan, allOutages);
   const roleIncidents = await incidentsOf(
@@ -131,17 +130,17 @@ async function incidentsWithin(
     cluster,
   );
   const excerpts = await findExcerptOutages(
-    withExcerpts,
+    cluster,
     roleIncidents.flatMap(({ outages }) => outages),
   );
   const fromExcerpts = selectOutages(requestedSpan, excerpts.outages);
   const excerptIncidents = withoutPauseEchoes(
-    await incidentsOf(fromExcerpts.analysed, withExcerpts),
+    await incidentsOf(fromExcerpts.analysed, cluster),
     roleIncidents,
   );
   const serverIncidents = await withNotJoined(
     [...mergeRollingRestarts(roleIncidents), ...excerptIncidents],
-    withExcerpts,
+    cluster,
   );
   const omitted = [...fromRoles.omitted, ...fromExcerpts.omitted];
   const totalOutages = fromRoles.count + fromExcerpts.count;
@@ -151,7 +150,7 @@ async function incidentsWithin(
     totalOutages - omitted.length,
   );
   return {
-    cluster: withExcerpts,
+    cluster,
     serverIncidents: serverIncidents.sort((a, b) => a.from - b.from),
     expiryIncidents: await findExpiredSessions(cluster, [...roleIncidents, ...excerptIncidents]),
     notes: excerpts.notes,
@@ -228,7 +227,3 @@ const withWriters = (
     const busiestWriter = isCounted ? await writerBefore(incident.from, cluster) : undefined;
     return withoutDisprovedQuorumLoss(busiestWriter ? { ...incident, busiestWriter } : incident, cluster);
   });
-
-/** Returns the servers of a snapshot, with the trouble that they logged. */
-const clusterOf = async (snapshot: Snapshot): Promise<Clusters> =>
-  readCluster(await snapshot.ensemble(), await snapshot.datedLogs(), snapshot.nameOf);

@@ -20,8 +20,7 @@ export async function withNotJoined(
   cluster: Cluster,
 ): Promise<DiagnosedIncident[]> {
   const waits: JoinWait[] = [];
-  const complete = cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
-  const servers = [...complete, ...cluster.excerptServers];
+  const { servers } = cluster;
   if (servers.length > MAX_SERVERS)
     cluster.omissions.add(
       t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, servers.length),

@@ -11,6 +11,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Evidence } from '../evidence.ts';
+import { allServers } from '../roles/leaders.ts';
 
 export type { RawLine };
 
@@ -80,20 +81,15 @@ async function newestFiles(files: readonly Attachment[]): Promise<readonly Attac
 
 /** Reports that a file was not used, because its server is unknown. */
 export function reportUnassigned({ label }: Pick<AttachedFile, 'label'>, cluster: Cluster): void {
-  if (everyServer(cluster).length > 0)
+  if (allServers(cluster).length > 0)
     cluster.omissions.add(
       t("{0} was not used, because it fits no server. Save it in its server's folder.", label),
     );
 }
 
-const everyServer = ({ servers, serversWithoutLogs, excerptServers }: Cluster): Server[] =>
-  [...servers, ...excerptServers, ...serversWithoutLogs].filter(
-    (server, index, all) => all.findIndex(({ node }) => node === server.node) === index,
-  );
-
 function ownerOf({ uri }: Attachment, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.roster.owners.get(uri)?.node;
-  return everyServer(cluster).find(({ node }) => node === owner?.name);
+  return allServers(cluster).find(({ node }) => node === owner?.name);
 }
 
 /**
@@ -110,7 +106,7 @@ export function serverNamedIn(text: string, cluster: Cluster): Server | undefine
       (knownName = '') => knownName.length > 1 && spacedText.includes(spaceWords(knownName)),
     );
   };
-  return only(everyServer(cluster).filter(isNamed));
+  return only(allServers(cluster).filter(isNamed));
 }
 
 /** Lowercases a text and surrounds each word with spaces, so that `includes` matches whole words. */

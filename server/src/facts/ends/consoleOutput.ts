@@ -24,7 +24,7 @@ export interface ConsoleOutput extends Omit<AttachedFile, 'name' | 'label'> {
  * program's counts only if there is no server log.
  */
 export const consoleOutputs = cached(async (cluster: Cluster): Promise<ConsoleOutput[]> => {
-  const hasLogs = cluster.servers.length + cluster.excerptServers.length > 0;
+  const hasLogs = cluster.servers.length > 0;
   const files = [
     ...(await attachmentsOf(cluster, 'output')),
     ...(await attachmentsOf(cluster, 'unit-status')),

@@ -85,7 +85,7 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
   if (!first) return undefined;
   const span = { from: shift(first.at, -MAX_DROPOUT_GAP_MS), to: shift(first.at, LONG_OUTAGE_MS) };
   return only(
-    cluster.excerptServers.filter((server) => {
+    cluster.servers.filter((server) => {
       const next = troublesBetween(server, span).find(({ category }) =>
         /^(?:leader|learner)-/.test(category),
       );

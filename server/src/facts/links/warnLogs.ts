@@ -1,12 +1,12 @@
 import { isFromExcerpts } from '../../files/logFile.ts';
-// Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
-// they have every error.
 import { type Instant, shift } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { stackTraceOf } from '../messages/stackTrace.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
+// Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
+// they have every error.
 
 /** Whether a log has only warnings and errors, and is not quoted in Markdown notes. */
 export const isWarnLog = (uri: string, { ensemble, logs }: Cluster): boolean =>
@@ -20,11 +20,10 @@ const SAME_EVENT_MS = 1_500;
  * Whether a learner was still registering or syncing when it lost its leader at `at`. A timeout may then only
  * mean that one end was busy.
  */
-export async function wasJoiningAt(at: Instant, { servers, excerptServers }: Cluster): Promise<boolean> {
+export async function wasJoiningAt(at: Instant, { servers }: Cluster): Promise<boolean> {
   const span = { from: shift(at, -SAME_EVENT_MS), to: shift(at, SAME_EVENT_MS) };
   const losses: Message[] = [];
-  for (const server of [...servers, ...excerptServers])
-    losses.push(...(await messagesOf(server, ['learner-lost-leader'], span)));
+  for (const server of servers) losses.push(...(await messagesOf(server, ['learner-lost-leader'], span)));
   const traces = await Promise.all(losses.map((loss) => stackTraceOf(loss)));
   return traces.some((trace) => /(?:sync|register)WithLeader/.test(trace));
 }

@@ -19,12 +19,7 @@ async function clusterOf(
   control: TaskControl,
 ): Promise<Cluster | undefined> {
   if (ensemble.partlyReadLogs.length === 0 && !clusters.has(ensemble)) {
-    const { complete } = await readCluster(
-      ensemble,
-      await snapshot.datedLogs(control),
-      snapshot.nameOf,
-      control,
-    );
+    const complete = await readCluster(ensemble, await snapshot.datedLogs(control), snapshot.nameOf, control);
     clusters.set(ensemble, complete);
   }
   return clusters.get(ensemble);

@@ -55,6 +55,7 @@ export const isInOwnLog = (outage: ServerOutage): boolean =>
 
 /** The periods in which a server was unavailable after it had been available. */
 export function outagesOf(server: Server): ServerOutage[] {
+  if (server.hasOnlyExcerpts && !server.peerReports) return [];
   const outages: ServerOutage[] = [];
   let lostRole: RolePeriod | undefined;
   let start: { readonly from: Instant; readonly period: RolePeriod } | undefined;

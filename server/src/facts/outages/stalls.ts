@@ -27,7 +27,7 @@ export async function findStalls(
       ),
     );
   stalls.push(...(await leadersFrozenToo(cluster, knownOutages)));
-  const hasServerLogs = cluster.servers.length + cluster.excerptServers.length > 0;
+  const hasServerLogs = cluster.servers.length > 0;
   for (const pause of await pausesOfGcOnlyServers(cluster)) {
     const { server, from, to } = pause;
     // If there are server logs too, the GC log of an unknown host may belong to any program.

@@ -15,8 +15,8 @@ export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<Se
 export const explainsOutage = (pause: ServerPause, outage: ServerOutage): boolean =>
   mayBeSameServer(outage.server, pause.server) && coversMostOf(outage, pause);
 
-function serversWithoutOtherLogs({ ensemble, logs, servers, excerptServers, omissions }: Cluster): Server[] {
-  const { timeoutMs = USUAL_TIMING.timeoutMs, pingMs = 0 } = servers[0] ?? excerptServers[0] ?? {};
+function serversWithoutOtherLogs({ ensemble, logs, servers, omissions }: Cluster): Server[] {
+  const { timeoutMs = USUAL_TIMING.timeoutMs, pingMs = 0 } = servers[0] ?? {};
   return ensemble.members.flatMap(({ node, periods }) => {
     if (periods.length > 0) return [];
     const uris = new Set(node.logs.map(({ uri }) => uri));

@@ -25,9 +25,9 @@ export async function freezeByLateNotice(
   outage: ServerOutage,
   cluster: Cluster,
 ): Promise<ServerPause | undefined> {
-  const server = cluster.excerptServers.find(({ node }) => node === outage.server.node);
+  const { server } = outage;
   const timedOutAt = timeoutOfPeers(outage);
-  if (!server || timedOutAt === undefined) return undefined;
+  if (!server.hasOnlyExcerpts || timedOutAt === undefined) return undefined;
   const { timeoutMs, pingMs } = server;
   const { tickTime, syncLimit } = timingsOf(
     cluster.ensemble.memberOf(server.logs[0]?.log.uri ?? ''),

@@ -31,8 +31,7 @@ const STEPPED_DOWN: readonly MessageKind[] = [
  * tried to follow. Empty unless all voters have logs.
  */
 export async function impliedLeaderships(server: Server, cluster: Cluster): Promise<ImpliedLeadership[]> {
-  const complete = cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
-  const peers = [...complete, ...cluster.excerptServers].filter(
+  const peers = cluster.servers.filter(
     (peer) => isVoter(peer) && peer.myid !== undefined && peer.myid !== server.myid,
   );
   const hasAllPeers = new Set(peers.map(({ myid }) => myid)).size === cluster.voters - 1;

@@ -17,15 +17,11 @@ export interface Witness {
  * them.
  */
 const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[] => {
-  const servers = [
-    ...cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
-    ...cluster.excerptServers,
-  ];
   const witnessesIn = (peer: Server): Witness[] =>
     peer.troubles
       .filter((trouble) => peer !== server && isTimeoutOn(peer, trouble, server))
       .map((trouble) => ({ peer, trouble }));
-  return servers.flatMap(witnessesIn).sort((a, b) => a.trouble.at - b.trouble.at);
+  return cluster.servers.flatMap(witnessesIn).sort((a, b) => a.trouble.at - b.trouble.at);
 });
 
 /** Whether a message reports a timeout waiting for a server. */

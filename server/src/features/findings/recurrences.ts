@@ -111,7 +111,7 @@ export async function withComparisons(
  */
 async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
   if (!isUnexplainedFreeze(cause)) return cause;
-  const all = [...allServers(cluster), ...cluster.excerptServers];
+  const all = allServers(cluster);
   const { fix, steps = [] } = await advise(
     (deployment, servers) => !isStandalone(deployment) && recordNextTime(deployment, servers),
     cause.servers.flatMap(({ node }) => all.find((server) => server.node === node) ?? []),

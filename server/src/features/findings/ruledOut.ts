@@ -136,12 +136,11 @@ function fsyncRuledOutText(
   occurrences: readonly Incident[],
   spans: readonly Interval[],
   server: Server,
-  { excerptServers }: Cluster,
+  { servers }: Cluster,
 ): string | undefined {
   const hasCompleteLog =
     server.logs.length > 0 &&
-    !server.hasOnlyExcerpts &&
-    excerptServers.length === 0 &&
+    !servers.some(({ hasOnlyExcerpts }) => hasOnlyExcerpts) &&
     occurrences.every(({ open, endUnknown, cause }) => !open && !endUnknown && !isFreeze(cause));
   const isSlow = occurrences.some(({ to }, index) =>
     troublesBetween(server, { from: spans[index]?.from ?? instant(to), to: instant(to) }).some(

@@ -53,12 +53,9 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
         evidence: [asEvidence(line, titleOf(server))],
       };
     },
-    async problems({ servers, excerptServers }) {
+    async problems({ servers }) {
       const problems: ProblemFinding[] = [];
-      for (const server of [
-        ...servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts),
-        ...excerptServers,
-      ]) {
+      for (const server of servers) {
         const lines = messageGroupOf(await find(server));
         if (!lines) continue;
         problems.push({
