@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { failureGroups } from '../../server/src/cluster/exceptions/readException.ts';
 import { hasChange, parseVersion } from '../../server/src/cluster/version.ts';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
@@ -39,10 +40,11 @@ describe('the table of ZooKeeper settings, scripts and metrics', () => {
 
 describe('a hover on a message or an exception', () => {
   it('never advises changing server data, which is left to the repair procedures', () => {
-    const exceptions = readFileSync(join(SOURCE, 'formats/zookeeper/exceptions.ts'), 'utf8');
     const texts = [
       ...catalogue.flatMap(({ meaning, whatToCheck = '' }) => [meaning, whatToCheck]),
-      ...exceptions.split('\n'),
+      ...failureGroups()
+        .flat()
+        .map((failure) => JSON.stringify(failure)),
     ];
     const changesData =
       /version-2`? (?:folders )?aside|trust\.empty|dedicated disk|zkCleanup|zkTxnLogToolkit/;

@@ -271,7 +271,7 @@ describe("a client's log alone: errors of the application", () => {
   it('explains other error codes', () =>
     checkDiagnosis('client-request/failed', appLog(throws('Unimplemented for /locks')), {
       certainty: 'proven',
-      words: /does not support a request for “\/locks”/,
+      words: /“\/locks” failed with Unimplemented\. The server does not support/,
       evidence: /Unimplemented/,
       fix: /versions/,
     }));
@@ -296,7 +296,7 @@ describe("a client's log alone: errors of the application", () => {
     );
     assert.match(
       await descriptionsOf(fails('No node, path: /tables/a')),
-      /“\/tables\/a” or its parent does not exist/,
+      /“\/tables\/a” failed with NoNode\. The znode or its parent does not exist/,
     );
   });
 
@@ -351,8 +351,8 @@ describe('the exception below "closing socket connection"', () => {
   it('does not count as a closed connection if it is missing or of another kind', async () => {
     const descriptionWith = (exception: string): Promise<string> =>
       descriptionsOf(appLog(tries('10:01:00'), fails('10:01:00', exception)));
-    for (const exception of ['', 'java.lang.NoClassDefFoundError: a/B'])
-      assert.match(await descriptionWith(exception), /^The client could not connect: the cause is unknown/);
+    assert.match(await descriptionWith('java.lang.NoClassDefFoundError: a/B'), /A JAR is missing/);
+    assert.match(await descriptionWith(''), /^The client could not connect: the cause is unknown/);
     assert.match(await descriptionWith('java.io.IOException: Broken pipe'), /during the handshake/);
   });
 });

@@ -358,7 +358,7 @@ describe('a hover on a part of a ZooKeeper message', () => {
     ],
     'an error code': [
       fromClass('PrepRequestProcessor', 'Error:KeeperErrorCode = <|>NoNode for /a/b'),
-      'Error NoNode\nMeaning | The znode does not exist…',
+      'Error NoNode\nMeaning | The znode or its parent does not exist…',
     ],
     'the type of a request': [
       fromClass(

@@ -113,7 +113,18 @@ describe('a hover in a pasted log excerpt', () => {
     assert.equal(hoverOn('reconnect', message), 'Session expired');
     const trace = `org.apache.zookeeper.KeeperException$ConnectionLossException: KeeperErrorCode = ConnectionLoss for /a
 \tat org.apache.zookeeper.ZooKeeper.exists(ZooKeeper.java:1)`;
-    assert.equal(hoverOn('for /a', trace), 'Connection loss');
+    assert.equal(hoverOn('for /a', trace), 'ConnectionLossException');
+    const logged = (logger: string, message: string): string =>
+      `ERROR org.apache.zookeeper.${logger} - ${message}\n${trace}`;
+    assert.equal(hoverOn('watcher', logged('ClientCnxn', 'Error while calling watcher.')), 'Watcher failed');
+    assert.equal(
+      hoverOn('socket', logged('ClientCnxnSocketNIO', 'Unable to open socket to zk:2181')),
+      'Cannot connect',
+    );
+    assert.equal(
+      hoverOn('TGT', logged('Login', 'Failed to refresh TGT: refresh thread exiting now.')),
+      'Kerberos renewal failed',
+    );
   });
 });
 

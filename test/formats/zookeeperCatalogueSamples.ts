@@ -551,6 +551,23 @@ A34 X509AuthenticationProvider ERROR Failed to trust certificate
 A35 X509AuthenticationProvider ERROR Failed to create key manager
 A35 X509AuthenticationProvider ERROR Failed to create trust manager
 A36 EnsembleAuthenticationProvider WARN Unexpected ensemble name: ensemble name: test client ip: 10.0.0.7
+A40 Login WARN No TGT found: will try again at Mon Mar 02 10:00:00 UTC 2026
+A41 Login ERROR The TGT cannot be renewed beyond the next expiry date: Mon Mar 02 10:00:00 UTC 2026
+A42 Login WARN TGT refresh thread time adjusted from : Mon Mar 02 10:00:00 UTC 2026
+A42 Login WARN Not attempting to re-login since the last re-login was attempted.
+A43 Login ERROR next refresh:. is later than expiry.
+A43 Login ERROR nextRefresh:. is in the past: exiting refresh thread.
+A44 Login WARN TGT renewal thread has been interrupted and will exit.
+A44 Login WARN Interrupted while renewing TGT, exiting Login thread
+A44 Login WARN Interrupted during login retry after LoginException.
+A44 Login WARN error while waiting for Login thread to shutdown.
+A45 Login ERROR Failed to refresh TGT.
+A45 Login ERROR Could not refresh TGT for principal.
+A45 Login ERROR Could not renew TGT due to problem running shell command.
+A46 SaslServerCallbackHandler ERROR Failed to set name based on Kerberos authentication rules.
+A37 X509AuthenticationProvider WARN No certificate chain available to authenticate
+A38 X509AuthenticationProvider ERROR Failed to authenticate session 0x100000a1b2c0001 ⇒ sessionId=0x100000a1b2c0001
+S60 MetricsProviderBootstrap ERROR Cannot boot MetricsProvider.
 `
   .trim()
   .split('\n')

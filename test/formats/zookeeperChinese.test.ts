@@ -1,12 +1,10 @@
 import { describe, it } from 'node:test';
+import { OPERATIONS } from '../../server/src/cluster/exceptions/operations.ts';
+import { failureGroups } from '../../server/src/cluster/exceptions/readException.ts';
 import { AUDIT_OPERATIONS } from '../../server/src/formats/zookeeper/auditEvent.ts';
 import { BANNER_LABELS } from '../../server/src/formats/zookeeper/clues.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
 import { compileTemplate } from '../../server/src/formats/zookeeper/catalogue/template.ts';
-import {
-  GENERIC_EXCEPTION_MEANINGS,
-  EXCEPTION_MEANINGS,
-} from '../../server/src/formats/zookeeper/exceptions.ts';
 import { labelOf, LEVEL_MEANINGS, titleOf } from '../../server/src/formats/zookeeper/explain.ts';
 import { THREAD_KINDS } from '../../server/src/formats/zookeeper/threadNames.ts';
 import { USUAL_PORTS } from '../../server/src/formats/zookeeper/words/addresses.ts';
@@ -14,11 +12,7 @@ import {
   NOTIFICATION_FIELDS,
   STATE_MEANINGS,
 } from '../../server/src/formats/zookeeper/words/notification.ts';
-import {
-  ERROR_MEANINGS,
-  SPECIAL_CXIDS,
-  OPERATION_MEANINGS,
-} from '../../server/src/formats/zookeeper/words/requests.ts';
+import { SPECIAL_CXIDS, OPERATION_MEANINGS } from '../../server/src/formats/zookeeper/words/requests.ts';
 import { checkTranslated } from '../support/inChinese.ts';
 
 describe('Chinese translations of ZooKeeper texts', () => {
@@ -41,15 +35,14 @@ describe('Chinese translations of ZooKeeper texts', () => {
     await checkTranslated([...names, ...others, ...auditFields].map(labelOf));
   });
 
-  it('cover the title of every exception, and its meanings on the leader and on a learner', async () => {
-    const all = [...EXCEPTION_MEANINGS, ...Object.values(GENERIC_EXCEPTION_MEANINGS)];
-    const texts = all.flatMap(({ title, meaning, onLeader, onLearner }) => [
-      title,
-      meaning,
-      onLeader,
-      onLearner,
+  it('cover every exception, for each side, and every operation', async () => {
+    const failures = failureGroups().flat();
+    const sides = failures.flatMap((failure) => [failure, failure.leader, failure.learner, failure.client]);
+    await checkTranslated([
+      ...failures.map(({ title }) => title),
+      ...sides.flatMap((texts) => [texts?.meaning, texts?.check]),
+      ...OPERATIONS.map(({ verbPhrase }) => verbPhrase),
     ]);
-    await checkTranslated(texts);
   });
 
   it('cover the title and description of every kind of thread', async () => {
@@ -63,14 +56,7 @@ describe('Chinese translations of ZooKeeper texts', () => {
   });
 
   it('cover levels, votes, requests, errors and ports', async () => {
-    const tables = [
-      LEVEL_MEANINGS,
-      STATE_MEANINGS,
-      OPERATION_MEANINGS,
-      ERROR_MEANINGS,
-      SPECIAL_CXIDS,
-      AUDIT_OPERATIONS,
-    ];
+    const tables = [LEVEL_MEANINGS, STATE_MEANINGS, OPERATION_MEANINGS, SPECIAL_CXIDS, AUDIT_OPERATIONS];
     const fields = Object.values(NOTIFICATION_FIELDS).flatMap(({ title, meaning }) => [title, meaning]);
     await checkTranslated([...tables.flatMap((table) => Object.values(table)), ...fields]);
     await checkTranslated([...USUAL_PORTS.values(), ...Object.values(BANNER_LABELS)]);

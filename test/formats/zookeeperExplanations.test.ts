@@ -179,18 +179,8 @@ describe('explanations of exceptions', () => {
   const leader = headerLine('LearnerHandler-/10.255.0.141:41168', 'LearnerHandler', 'x', 'ERROR');
   const follower = headerLine('QuorumPeer[myid=7]', 'o.a.z.s.q.Follower', 'x');
   const exceptions: [header: string, line: string, title: string | undefined, side?: RegExp][] = [
-    [
-      leader,
-      'java.net.SocketTimeoutException: Read timed out',
-      'Read timeout',
-      /^The leader timed out waiting for/,
-    ],
-    [
-      follower,
-      'java.net.SocketTimeoutException: Read timed out',
-      'Read timeout',
-      /^This server timed out waiting for/,
-    ],
+    [leader, 'java.net.SocketTimeoutException: Read timed out', 'Read timeout', /^The learner went silent/],
+    [follower, 'java.net.SocketTimeoutException: Read timed out', 'Read timeout', /^The leader went silent/],
     [follower, 'java.io.EOFException: null', 'Connection closed by peer', /GOODBYE/],
     [leader, 'java.io.EOFException', 'Connection closed by peer', /^The learner disconnected/],
     [

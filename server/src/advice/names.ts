@@ -56,6 +56,8 @@ export const ZOOKEEPER_NAMES = {
   'ssl.trustStore.location': ['zoo.cfg', '3.5.1'],
   'ssl.trustStore.password': ['zoo.cfg', '3.5.1'],
   reconfigEnabled: ['zoo.cfg', '3.5.3'],
+  extendedTypesEnabled: ['zoo.cfg', '3.5.4'],
+  localSessionsUpgradingEnabled: ['zoo.cfg', '3.5.0'],
   sslQuorum: ['zoo.cfg', '3.5.5'],
   portUnification: ['zoo.cfg', '3.5.5'],
   'ssl.quorum.keyStore.location': ['zoo.cfg', '3.5.5'],

@@ -1,9 +1,16 @@
-import type { Cluster } from '../facts/cluster.ts';
+import { t } from '@vscode/l10n';
+import { sentences } from '../advice/step.ts';
+import type { Cluster, Server } from '../facts/cluster.ts';
 import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
+import { ALL_TIME } from '../facts/messages/messages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
+import { joiningBugs } from './bugs/joiningBugs.ts';
+import { matchBug } from './bugs/matchBug.ts';
+import { withKnownBug } from './bugs/withKnownBug.ts';
 import { isExcerptRule } from './excerptRule.ts';
 import { hedged } from './hedge.ts';
 import type { Diagnosed, ProblemFinding } from './rule.ts';
+import { exceptionProblems, type ReportedFinding } from './rules/exceptions/excerptProblems.ts';
 import { rules } from './rules/index.ts';
 
 /**
@@ -12,16 +19,40 @@ import { rules } from './rules/index.ts';
  */
 export async function diagnoseExcerpts(
   cluster: Cluster,
-  existingFindings: readonly { readonly id: string }[],
+  existingFindings: readonly ReportedFinding[],
 ): Promise<Diagnosed<ProblemFinding>[]> {
   const problems: Diagnosed<ProblemFinding>[] = [];
   const hasCause = existingFindings.some((finding) => !isUnknownCause(finding));
   for (const server of hasCause ? [] : shortExcerpts(cluster))
     for (const rule of rules.filter(isExcerptRule)) {
       const problem = await rule.inExcerpt(server, cluster);
-      if (problem) problems.push(hedged({ id: rule.id, kind: rule.kind, ...problem }));
+      if (problem)
+        problems.push(
+          await withFittingBugs(hedged({ id: rule.id, kind: rule.kind, ...problem }), server, cluster),
+        );
     }
+  problems.push(...(await exceptionProblems(cluster, [...existingFindings, ...problems])));
   // Problems without a cause are listed only if there is nothing else.
   const causes = problems.filter((problem) => !isUnknownCause(problem));
   return causes.length + existingFindings.length > 0 ? causes : problems;
+}
+
+/** Adds the known bug that explains a problem. If its cause is only possible, any bug may be an alternative. */
+async function withFittingBugs(
+  problem: Diagnosed<ProblemFinding>,
+  server: Server,
+  cluster: Cluster,
+): Promise<Diagnosed<ProblemFinding>> {
+  const scope = { cluster, servers: [server], clients: [], span: ALL_TIME };
+  const explained = await withKnownBug(problem, scope);
+  if (explained.knownBug || problem.certainty !== 'possible') return explained;
+  let { text } = problem;
+  for (const bug of joiningBugs.filter(({ needsVersion }) => !needsVersion))
+    if (await matchBug(bug, scope))
+      text = sentences(
+        text,
+        t('Some of these lines also occur with {0}, fixed in {1}.', bug.id, bug.fixedIn.join(t(', '))),
+        bug.summary(),
+      );
+  return { ...problem, text };
 }

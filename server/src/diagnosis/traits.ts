@@ -63,6 +63,7 @@ export const mayDamageData = ({ kind }: Cause): boolean => kind === 'crashed' ||
 
 /** Causes that keep one server from starting, but lose nothing, because the ensemble still has the data. */
 const ONLY_PREVENTS_START = new Set([
+  'data-damaged/exception',
   'data-damaged/missing-acl',
   'data-damaged/no-snapshot',
   'data-damaged/snapshot',

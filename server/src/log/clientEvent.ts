@@ -47,6 +47,8 @@ export type ClientEventKind =
   | 'request-failed'
   /** The application reports that it has no connection, or gave up waiting for one. */
   | 'not-connected'
+  /** A line of a paste names a class of the client library, but has no known message. */
+  | 'library-code'
   /** The line only looks like a failure, as does the exception below it. */
   | 'routine';
 
@@ -73,6 +75,8 @@ export interface ClientLine {
   readonly maxBytes?: number;
   /** `unstated` if the exception that gives the reason is missing, or is not one of the network. */
   readonly failure?: 'refused' | 'unresolved' | 'unreachable' | 'tls' | 'unstated';
+  /** The exception that gives the reason for a failure, without its package. */
+  readonly thrown?: string;
   /** True if the line has the session id 0: the client has no session yet. */
   readonly isSessionless?: true;
   readonly code?: string;

@@ -96,6 +96,10 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`<([\w.:-]{2,200})(?: [^<>\n]{1,200})?>(?! )`, /[^<\n”]+(?=<\/|…|$)/my, hasSecretName),
   form(String.raw`<\w{1,40} (?:key|name)="([\w.-]{2,200})">`, /[^<\n”]+/y, hasSecretName),
   form(String.raw`${NAME}\((?=["'])`, VALUE, hasSecretName),
+  // The start script of Kafka images.
+  form(String.raw`'([\w.-]{2,200})' with (?=')`, VALUE, hasSecretName),
+  // Kafka takes the rest of a badly quoted password for a key.
+  form(String.raw`Value not specified for key (?=')(?!'(?:username|password)')`),
   // --password …, -storepass …
   form(String.raw`(?<![\w-])--?(?!no-|ask-)([a-z][\w.-]{1,80}) {1,8}(?![ -])`, VALUE, hasSecretName),
   form(String.raw`-pass(?:in|out) pass:`),
@@ -142,6 +146,10 @@ const FORMS: readonly SecretForm[] = [
   ),
   form(
     String.raw`(?:\bDigestAuthenticationProvider |\baddauth \w{1,20} |(?:\b|_)auth(?:${QUOTE})?[:=] ?["']?)(?!digest:)${USER}(?!//)`,
+    PASSWORD,
+  ),
+  form(
+    String.raw`\b(?:echo|printf) (?:-n )?["']?${USER}(?=[^\n|]{1,200}\| ?(?:openssl|base64|sha\d{1,3}sum)\b)`,
     PASSWORD,
   ),
   form(String.raw`<identity>${USER}`, /[^<\n”]+/y),

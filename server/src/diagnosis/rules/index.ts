@@ -5,6 +5,7 @@ import { clockRules } from './clocks/index.ts';
 import { dataRules } from './data/index.ts';
 import { diskRules } from './disk/index.ts';
 import { endedRules } from './ended/index.ts';
+import { EXCEPTION_RULES } from './exceptions/index.ts';
 import { internalRules } from './internal/index.ts';
 import { joiningRules } from './joining/index.ts';
 import { membershipRules } from './membership/index.ts';
@@ -33,6 +34,7 @@ export const ruleGroups: Readonly<Record<string, readonly Rule[]>> = {
   Clocks: clockRules,
   Sessions: sessionRules,
   "A client's log alone": clientLogRules,
+  'Other exceptions': Object.values(EXCEPTION_RULES),
   'Cause unknown': unknownRules,
 };
 

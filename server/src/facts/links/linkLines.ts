@@ -1,5 +1,6 @@
 import type { Instant } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import type { LogRecord } from '../../log/record.ts';
 import type { LinkEvent } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -44,6 +45,13 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
     // port check on the quorum port from a lost learner.
     const records = log.size <= MAX_EXCERPT_BYTES ? await allRecords(log) : [];
     for (const row of await scannedRows(datedLog, LINK_KINDS)) {
+      // A line may have been pasted twice, once without its exception.
+      const isFullCopy = ({ stamp, message, fields }: LogRecord): boolean =>
+        stamp === row.stamp &&
+        message === row.message &&
+        fields['thread'] === row.fields['thread'] &&
+        'exception' in fields;
+      if (!row.fields['exception'] && records.some(isFullCopy)) continue;
       const event = log.dialect.servers?.linkEvent(records.find(({ line }) => line === row.line) ?? row);
       if (!event) continue;
       const { side, kind, writer, learner, address } = event;

@@ -1,3 +1,9 @@
+import {
+  type ExceptionReading,
+  readException,
+  type Thrown,
+  thrownIn,
+} from '../../cluster/exceptions/readException.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { sectionOf } from '../../reading/records/block.ts';
@@ -8,6 +14,29 @@ import type { Message } from './messages.ts';
 export const stackTraceOf = cached((message: Message): Promise<string> =>
   readLinesBelow(message).catch(() => ''),
 );
+
+/** The outer class that logged a record, without its package. */
+export const loggingClassOf = ({ fields }: Pick<Message, 'fields'>): string =>
+  String(fields['class'] ?? '')
+    .split('$', 1)
+    .join()
+    .split('.')
+    .at(-1) ?? '';
+
+const exceptionLines = ({ text, exceptions }: Message): string[] => [
+  text,
+  ...exceptions.map(({ type, message }) => (message ? `${type}: ${message}` : type)),
+];
+
+/** Says how a message failed, without reading its stack trace from the log. */
+export const thrownBy = cached((message: Message): Thrown | undefined => thrownIn(exceptionLines(message)));
+
+/** Reads the exception of a message with its stack trace. */
+export const readExceptionOf = async (message: Message): Promise<ExceptionReading | undefined> =>
+  readException(
+    [...exceptionLines(message), ...(await stackTraceOf(message)).split('\n')],
+    loggingClassOf(message),
+  );
 
 async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
   const log = server.logs.find((datedLog) => datedLog.log.uri === uri)?.log;

@@ -1,6 +1,9 @@
+import { GENERAL_FAILURES } from '../../cluster/exceptions/generalFailures.ts';
+import { NETWORK_FAILURES } from '../../cluster/exceptions/networkFailures.ts';
 import { cached } from '../../log/cached.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
+import { thrownBy } from '../messages/stackTrace.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { lastRecordOf } from '../pauses/logSilences.ts';
 import { type PeerAddress, isLoopback, lastAddressIn } from './addresses.ts';
@@ -12,7 +15,6 @@ import {
   filterByKind,
   peerIdOf,
   persists,
-  fullText,
 } from './joinLog.ts';
 import { isRunning, ownRoleAt, serverOnHost, serverWithId } from './peers.ts';
 
@@ -37,10 +39,11 @@ export interface Dials {
 
 /** Classifies a connection failure. The JVM prints operating system errors in the host's language. */
 export function failureOf(message: Message): Dial['failure'] {
-  const text = fullText(message);
-  if (/UnknownHostException|UnresolvedAddressException/.test(text)) return 'unresolved';
-  if (/NoRouteToHost|connect(?:ion)? timed out|is unreachable|连接超时/i.test(text)) return 'blocked';
-  return text.includes('ConnectException') ? 'refused' : 'other';
+  const { failure } = thrownBy(message) ?? {};
+  const { unresolved, noRoute, connectTimeout, linkTimeout, refused } = NETWORK_FAILURES;
+  if (failure === unresolved) return 'unresolved';
+  if (failure === noRoute || failure === connectTimeout || failure === linkTimeout) return 'blocked';
+  return failure === refused || failure === GENERAL_FAILURES.connect ? 'refused' : 'other';
 }
 
 /** How long DNS may stay stale without a fault, in ms. The JVM and Kubernetes each cache for up to 30 s. */

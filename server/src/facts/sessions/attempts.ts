@@ -22,7 +22,9 @@ export function failedAttempts({ events, client }: Disruption, cluster: Cluster)
   const [first] = events;
   const precedingEvent = client?.events.findLast(({ uri, line }) => uri === first?.uri && line < first.line);
   return events.flatMap((event, index) => {
-    const how = event.wasConnected ? undefined : failureOf(event, events[index - 1] ?? precedingEvent);
+    // An excerpt may begin with an attempt, whose session is then assumed to have been connected.
+    const isAttempt = !event.wasConnected || event.kind === 'connect-timeout' || event.failure === 'tls';
+    const how = isAttempt ? failureOf(event, events[index - 1] ?? precedingEvent) : undefined;
     return how ? [{ ...event, how }] : [];
   });
 }

@@ -1,3 +1,5 @@
+import { type Thrown, thrownIn } from '../../cluster/exceptions/readException.ts';
+import { cached } from '../../log/cached.ts';
 import type { ClientLog, ClientNotice } from '../../workspace/clients/clientLog.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cluster } from '../cluster.ts';
@@ -17,3 +19,10 @@ export const clientsWithoutServerLogs = (cluster: Cluster): readonly ClientLog[]
 export async function clientLogsOf(snapshot: Snapshot, signal?: AbortSignal): Promise<readonly ClientLog[]> {
   return (await snapshot.ensemble(signal)).clients ?? [];
 }
+
+const readThrown = cached(({ thrown }: ClientNotice) =>
+  thrown === undefined ? undefined : thrownIn([thrown]),
+);
+
+/** Returns the exception that gives the reason for a client's failure, if its log has one. */
+export const thrownAt = (line: ClientNotice | undefined): Thrown | undefined => line && readThrown(line);

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
+import { isPastedText, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -7,6 +8,7 @@ import { formatMoment } from '../../log/zone.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
+import { hasUnexplainedLines } from './lineNotes.ts';
 
 interface TimeRange {
   readonly from: number;
@@ -21,12 +23,23 @@ interface AnswerCounts {
 }
 
 /** Says which servers and times an answer covers, and what the logs cannot show. */
-export function coverageNotes(cluster: Cluster, counts: AnswerCounts, requestedSpan: TimeRange): string[] {
+export async function coverageNotes(
+  cluster: Cluster,
+  counts: AnswerCounts,
+  requestedSpan: TimeRange,
+): Promise<string[]> {
   const count = counts.incidents;
   const { servers, span } = cluster;
+  if (count + counts.problems === 0 && (await hasUnexplainedLines(cluster)))
+    return [t('No cause was found, but some warnings are not known, so this is no all-clear.')];
   if (!span && count === 0 && clientsWithoutServerLogs(cluster).length > 0)
     return clientNotes(cluster, counts);
   if (!span) return [noSpanNote(cluster, count)];
+  // Who pastes a few lines knows that they are not the whole story.
+  if (isPastedText(cluster) && shortExcerpts(cluster).length > 0)
+    return count + counts.problems > 0
+      ? []
+      : [t('No incident found in these lines. They do not show the state of the ensemble.')];
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
   const withCompleteLogs = servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
   if (count > 0 || withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;

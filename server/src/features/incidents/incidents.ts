@@ -34,6 +34,7 @@ import type {
 } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { nameOfText } from '../../workspace/pastedText.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findChanges, withVerdicts } from '../findings/changes.ts';
@@ -134,9 +135,7 @@ async function incidentsOfEnsemble(
   problems.push(...expiries.problems);
   problems.sort((a, b) => a.from - b.from);
   const patternResult =
-    isBrief &&
-    ((isPastedText(cluster) && described.length === 0) ||
-      (areAllExplained(described) && !hasRestart(described)))
+    isBrief && (isPastedText(cluster) || (areAllExplained(described) && !hasRestart(described)))
       ? { patterns: [], omissions: [] }
       : await findPatterns(cluster, { incidents: described, problems }, { from, to }, control);
   const omissions = omissionNotes(requested, { from, to }, [
@@ -159,7 +158,7 @@ async function incidentsOfEnsemble(
       ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []),
       ...notes,
       ...recurring.notes,
-      ...coverageNotes(cluster, counts, { from, to }),
+      ...(await coverageNotes(cluster, counts, { from, to })),
     ],
     unread: listUnreadFiles(snapshot),
     pending,
@@ -306,7 +305,7 @@ async function remainingProblems(
     const { from, to, count, label, subject, servers, evidence } = problem;
     const words = sentences(problem.text, problem.repair?.text);
     const title =
-      subject === undefined
+      subject === undefined || subject === nameOfText(evidence[0]?.uri ?? '')
         ? servers.length > 0
           ? labelWithServers(label, servers)
           : label

@@ -1,7 +1,14 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
+import { exceptionTexts } from '../../cluster/exceptions/readException.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { textOfRecord } from '../../facts/evidence.ts';
-import { allRecords, isPastedText, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
+import {
+  clientLinesIn,
+  type Excerpt,
+  type ExcerptRecord,
+  excerptsOf,
+} from '../../facts/excerpts/excerptRecords.ts';
 import { whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
@@ -27,11 +34,9 @@ const NOTABLE_KINDS: ReadonlySet<string | undefined> = new Set<MessageKind>([
  * found.
  */
 export async function lineNotes(cluster: Cluster): Promise<string[]> {
-  // A user who pastes a whole server start also wants its warnings explained.
-  const isPasted = isPastedText(cluster);
-  const logs = (isPasted ? cluster.servers : shortExcerpts(cluster)).flatMap((server) => server.logs);
-  const records = (await Promise.all(logs.map(({ log }) => allRecords(log)))).flat();
-  const warnings = records.filter(({ level }) => weightOf(level) >= weightOf('WARN'));
+  const excerpts = await excerptsOf(cluster);
+  const records = excerpts.flatMap(recordsToExplain);
+  const warnings = records.filter(isWarning);
   const others = records.filter(
     (record) =>
       !warnings.includes(record) && (NOTABLE_KINDS.has(record.kind) || whyHarmless(record) !== undefined),
@@ -43,9 +48,8 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
     const meaning =
       reason ??
       whyExpired(record, records) ??
-      whyClosed(record) ??
-      record.explanation ??
-      (isPasted && warnings.includes(record)
+      meaningOf(record) ??
+      (excerpts.length === 1 && warnings.includes(record)
         ? t('This message is not known, so it may or may not matter.')
         : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
@@ -56,6 +60,43 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
   return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ text }) => text)];
 }
+
+const isWarning = ({ level }: LogRecord): boolean => weightOf(level) >= weightOf('WARN');
+
+/** Kafka logs this after a failed SASL configuration, which has its own note. */
+const AUTH_FAILED = /\] Auth failed/;
+
+/** Returns all records of a server, and those warnings of an application that no client rule has read. */
+const recordsToExplain = ({ client, records }: Excerpt): readonly ExcerptRecord[] =>
+  client
+    ? records.filter(
+        (record) =>
+          isWarning(record) &&
+          clientLinesIn(record, client).length === 0 &&
+          !(
+            AUTH_FAILED.test(record.message) &&
+            client.notices.some(({ kind }) => kind === 'sasl-not-configured')
+          ),
+      )
+    : records;
+
+/** Says what a message and its exception mean. */
+function meaningOf(record: ExcerptRecord): string | undefined {
+  const { exception, explanation, kind, namesZooKeeper } = record;
+  const isOwn = exception && (kind !== undefined || namesZooKeeper || exception.actor !== undefined);
+  return (
+    sentences(
+      whyClosed(record) ?? explanation,
+      isOwn && exceptionTexts(exception, exception.actor).meaning,
+    ) || undefined
+  );
+}
+
+/** Whether a short excerpt has a warning that nothing explains, which rules out an all-clear. */
+export const hasUnexplainedLines = async (cluster: Cluster): Promise<boolean> =>
+  (await excerptsOf(cluster))
+    .flatMap(recordsToExplain)
+    .some((record) => isWarning(record) && (whyHarmless(record) ?? meaningOf(record)) === undefined);
 
 /**
  * Warns of a missing client port. From 3.5, a server starts without one. Its server.N line may set one, which

@@ -2,6 +2,8 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { formatSessionId } from '../../cluster/ids.ts';
 import { categoryOf, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
+import { isPasted } from '../../facts/excerpts/shortExcerpts.ts';
+import { capitalised } from '../../facts/names.ts';
 import { enclosingSpan, type Omission } from '../../facts/omissions.ts';
 import { hasServerLogs } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
@@ -102,8 +104,16 @@ export async function expiryProblems(
     ({ droppedUntil }) => droppedUntil !== undefined && droppedUntil >= from,
   );
   const truncatedClients = new Set([...older.map(({ client }) => client), ...partlyReadClients]);
+  // One pause of a process may end one of its sessions, and only disconnect another.
+  const fatalPauses = expiries.filter(({ cause, outcome }) => outcome === 'expired' && isClientPause(cause));
+  const isSideEffect = (loss: DiagnosedDisruption): boolean =>
+    loss.outcome !== 'expired' &&
+    isClientPause(loss.cause) &&
+    fatalPauses.some(
+      (pause) => pause.client === loss.client && pause.from <= loss.to && pause.to >= loss.from,
+    );
   const groups = listsBy(
-    expiries,
+    expiries.filter((expiry) => !isSideEffect(expiry)),
     ({ cause, client, outcome }) => `${cause.id} ${client?.log.uri} ${outcome === 'expired'}`,
   );
   const problems = await mapConcurrently([...groups.values()], 1, async (group): Promise<Problem> => {
@@ -150,7 +160,7 @@ function introSentence(
   count: number,
   isTruncated: boolean,
 ): string | undefined {
-  const name = client?.name ?? '';
+  const name = client && !isPasted(client.log) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired')
     return count > 1 ? t('This happened {0} times. The last one follows.', count) : undefined;
   if (count === 1)

@@ -1,3 +1,4 @@
+import { ANY_CODE_TEXT } from '../../cluster/exceptions/errorCodes.ts';
 import type { ClientEventKind, ClientLibrary } from '../../log/clientEvent.ts';
 
 /**
@@ -32,11 +33,15 @@ const JAVA: readonly ClientMessage[] = [
   ],
   [
     ' timed out, have not heard from server in ',
-    /^\D+(?<ms>\d+)ms for session ?id (?<id>\w+)/,
+    /^\D+(?<ms>\d+) ?ms(?: for session ?id (?<id>\w+))?/,
     'read-timeout',
   ],
-  ['Unable to reconnect to ZooKeeper service, ', /^[^,]+, session (?<id>\w+) has expired/, 'expired'],
-  ['Unable to read additional data from server', /^(?:\S+ ){7}sessionid (?<id>\w+)/, 'connection-closed'],
+  ['Unable to reconnect to ZooKeeper service, ', /^[^,]+, session (?<id>0x\w+)?/, 'expired'],
+  [
+    'Unable to read additional data from server',
+    /^(?:(?:\S+ ){7}session ?id (?<id>\w+))?/,
+    'connection-closed',
+  ],
   // ZooKeeper 3.6 misspells "server" as "sever".
   ['Session 0x', /^Session (?<id>\w+) for ser?ver (?<server>\S+) (?:unexpected error|Closing socket)/],
   ['Socket error occurred: ', /^(?:\S+ ){3}(?<server>\S+) /, undefined, true],
@@ -57,7 +62,7 @@ const JAVA: readonly ClientMessage[] = [
   ['Got user-level KeeperException', /^/, 'routine'],
   [
     'KeeperErrorCode = ',
-    /^\S+ = (?<code>Session \w+|Directory not empty|\w+)(?: for (?<path>\/[^\s"',;)]*))?/,
+    new RegExp(String.raw`^\S+ = (?<code>${ANY_CODE_TEXT}|\w+)(?: for (?<path>/[^\s"',;)]*))?`),
     'request-failed',
   ],
 ];
@@ -134,13 +139,9 @@ const GO: readonly ClientMessage[] = [
 /** ClickHouse ends its own session at any error. */
 const CLICKHOUSE: readonly ClientMessage[] = [
   ['Connected to ZooKeeper at ', /^(?:\S+ ){4}(?<server>\S+) with session_id (?<id>-?\d+)/, 'established'],
-  [
-    'Operation timeout (no response',
-    /^[^(]+\(no response(?: in (?<ms>\d+) ms)?\) for request/,
-    'read-timeout',
-  ],
-  ['Operation timeout (deadline of ', /^\D+(?<ms>\d+) ms already expired/, 'read-timeout'],
-  ['Nothing is received in session timeout of ', /^\D+(?<ms>\d+) ms/, 'read-timeout'],
+  ['Operation timeout (no response', /^[^(]+\(no response(?: in (?<ms>\d+) ms)?\)/, 'read-timeout'],
+  ['Operation timeout (deadline ', /^(?:\D{1,40}(?<ms>\d+) ms)?/, 'read-timeout'],
+  ['Nothing is received in session timeout', /^(?:\D{1,45}(?<ms>\d+) ms)?/, 'read-timeout'],
   [
     'All connection tries failed while connecting to ZooKeeper',
     /^[^.]+(?:\. (?:nodes|Addresses): (?<server>[^\s,\\]+))?/,
@@ -220,10 +221,9 @@ const APPLICATIONS: readonly ClientMessage[] = [
 ];
 
 /** Maps other wordings of an error to its name in the Java client. */
-export const ERROR_CODES: ReadonlyMap<string, string> = new Map([
+export const CODE_WORDINGS: ReadonlyMap<string, string> = new Map([
   ['asked for a password', 'LoginFailed'],
   ['Authentication failed', 'AuthFailed'],
-  ['Directory not empty', 'NotEmpty'],
   ['Expired', 'SessionExpired'],
   ['node already exists', 'NodeExists'],
   ['node does not exist', 'NoNode'],

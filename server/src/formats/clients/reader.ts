@@ -1,6 +1,10 @@
+import { errorCodeOf } from '../../cluster/exceptions/errorCodes.ts';
+import { NETWORK_FAILURES } from '../../cluster/exceptions/networkFailures.ts';
+import { type Thrown, thrownIn } from '../../cluster/exceptions/readException.ts';
+import { isStoreFailure } from '../../cluster/exceptions/securityFailures.ts';
 import { parseSessionId } from '../../cluster/ids.ts';
 import type { ClientLine, ClientReader, ParsedClientLine } from '../../log/clientEvent.ts';
-import { CLIENT_MESSAGES, ERROR_CODES, NETWORK_EXCEPTIONS } from './messages.ts';
+import { CLIENT_MESSAGES, CODE_WORDINGS, NETWORK_EXCEPTIONS } from './messages.ts';
 
 const MAX_TEXT_LENGTH = 300;
 
@@ -40,8 +44,13 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
   const server = addressOf(groups['server'] ?? socket ?? endpoints?.[2]) ?? groups['host'];
   const client = addressOf(groups['client'] ?? endpoints?.[1]);
   const firstWord = /(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '';
+  const thrown =
+    library === 'Java' && (!kind || kind === 'auth-failed')
+      ? thrownIn([rest, ...exceptionLinesIn(below)])
+      : undefined;
   return {
-    ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts)),
+    ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
+    ...(thrown && { thrown: thrown.text }),
     ...(library && { library }),
     ...(session && { session }),
     ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
@@ -50,7 +59,10 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
     ...(connectString && { connectString }),
     ...(version && { version }),
     ...(code && {
-      code: ERROR_CODES.get(code) ?? code.replace(/ \w/, (letter) => letter.trim().toUpperCase()),
+      code:
+        CODE_WORDINGS.get(code) ??
+        errorCodeOf(code)?.name ??
+        code.replace(/ \w/, (letter) => letter.trim().toUpperCase()),
     }),
     ...(path && { path }),
     ...(reason && { reason }),
@@ -104,17 +116,36 @@ function isThrownInClient(below: string): boolean {
 function withoutPrefix(line: string): string {
   const start = line
     .slice(0, 200)
-    .search(/(?<=[\]|:] )(?:java|javax|org\.apache\.zookeeper)\.[\w.$]{1,100}Exception\b/);
+    .search(/(?<=[\]|:] )(?:java|javax|org\.apache\.zookeeper)\.[\w.$]{1,100}(?:Exception|Error)\b/);
   const prefix = line.slice(0, Math.max(0, start));
   return /\b(?:DEBUG|INFO|WARN|ERROR|Caused by)|Exception/.test(prefix) ? line : line.slice(prefix.length);
 }
 
 const EXCEPTION = /^[\w.$]{0,200}(?:Exception|Error)\b/;
 
+/** Returns the exception at the start of `below`, and its causes. */
+function exceptionLinesIn(below: string): string[] {
+  const lines: string[] = [];
+  for (const [text] of below.matchAll(/\S.*/g)) {
+    if (/\bat [\w.$/<>@-]{1,300} ?\(|\.\.\. \d/.test(text)) continue;
+    const line = withoutPrefix(text);
+    if (!line.includes('Caused by: ') && (lines.length > 0 || !EXCEPTION.test(line))) break;
+    lines.push(line);
+  }
+  return lines;
+}
+
+/** Whether an exception shows a fault in the client itself. Failed lookups and TLS handshakes may not be. */
+function isOwnFault({ failure }: Thrown): boolean {
+  return failure?.category === 'tls' ? isStoreFailure(failure) : (failure?.category ?? 'dns') !== 'dns';
+}
+
 /** Derives from a message and its exception why a connection was lost or could not be made. */
 function classifyConnectionLoss(
   text: string,
+  thrown: Thrown | undefined,
 ): Pick<ClientLine, 'kind' | 'ms' | 'bytes' | 'maxBytes' | 'failure'> {
+  if (thrown && isOwnFault(thrown)) return { kind: 'connection-closed', failure: 'unstated' };
   const [, bytes, maxBytes] =
     /Packet len ?(\d+) is out of range/.exec(text) ??
     /with length (\d+), which exceeds max buffer size (\d+)/.exec(text) ??
@@ -130,8 +161,7 @@ function classifyConnectionLoss(
   if (text.includes(' has expired')) return { kind: 'expired' };
   const failure = CONNECT_FAILURES.find(([, pattern]) => pattern.test(text))?.[0];
   if (failure) return { kind: 'connection-refused', failure };
-  if (/SSL(?:Handshake)?Exception|NotSslRecord/.test(text))
-    return { kind: 'connection-closed', failure: 'tls' };
+  if (thrown?.failure?.category === 'tls') return { kind: 'connection-closed', failure: 'tls' };
   if (/error: None|dial tcp|Connect(?:Exception: .{0,30}timed out|Timeout)|connect timed out/.test(text))
     return { kind: 'connect-timeout' };
   // The operating system's error text may be in another language.
@@ -139,12 +169,18 @@ function classifyConnectionLoss(
   if (/i\/o timeout|timed out|Timeout: while|Timeout exceeded while/.test(text))
     return { kind: 'read-timeout' };
   // The Java client logs `Session 0x…` for any exception, so that text alone does not give the reason.
-  const isUnstated = text.startsWith('Session 0x') && !CLOSED.test(text);
+  const isUnstated = thrown
+    ? !isClosed(thrown)
+    : text.startsWith('Session 0x') && !/Unable to read additional|Connection reset/.test(text);
   return { kind: 'connection-closed', ...(isUnstated && { failure: 'unstated' }) };
 }
 
-const CLOSED =
-  /EndOfStream|IOException|SocketException|ClosedChannel|Unable to read additional|Connection reset/;
+function isClosed({ failure }: Thrown): boolean {
+  const { serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally } = NETWORK_FAILURES;
+  return [serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally].some(
+    (other) => other === failure,
+  );
+}
 
 /** From 3.9.3 the Java client does not reconnect after this exception: it ends its session. */
 const ENDS_SESSION = /or SessionTimeoutException\..{0,200}Client session timed out/;

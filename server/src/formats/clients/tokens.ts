@@ -1,7 +1,11 @@
 import { t } from '@vscode/l10n';
+import { errorCodeOf } from '../../cluster/exceptions/errorCodes.ts';
 import type { ClientEventKind } from '../../log/clientEvent.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { exceptionOn } from '../zookeeper/exceptions.ts';
+import { knownMessageIn } from '../tolerant/messages.ts';
+import { suffixStart } from '../tolerant/prefix.ts';
+import { explainException, linesAfter } from '../zookeeper/exceptions.ts';
+import { titleOf } from '../zookeeper/explain.ts';
 import { fillGapsWithExplanation } from '../zookeeper/tokens.ts';
 import { valuesIn } from '../zookeeper/values.ts';
 import { clientIdsOn } from './ids.ts';
@@ -89,34 +93,15 @@ const meanings = (): Partial<Record<ClientEventKind, ClientMeaning>> => ({
   ],
 });
 
-/** The meanings of a client's exceptions, in Java, kazoo and Go. */
-const exceptions = (): readonly (readonly [RegExp, ClientMeaning | undefined])[] => [
-  [/SessionExpired|KeeperErrorCode = Session expired|zk: session has been expired/, meanings().expired],
+const otherMessages = (): readonly (readonly [beginning: string, ClientMeaning | undefined])[] => [
+  ['Unable to open socket to ', meanings()['connection-refused']],
   [
-    /ConnectionLoss|zk: (?:connection closed|could not connect)/,
+    'Error while calling watcher',
     [
-      t('Connection loss'),
+      t('Watcher failed'),
       t(
-        'The client had no connection to a server, or lost it during the request. A write may have been applied all the same. The session may still be valid.',
+        "The application's watcher threw an exception. The session goes on, but that event is not delivered again.",
       ),
-    ],
-  ],
-  [/SessionTimeoutException|ConnectionTimeoutException/, meanings()['read-timeout']],
-  [/EndOfStreamException/, meanings()['connection-closed']],
-  [
-    /NoAuth(?:Exception|Error)|KeeperErrorCode = NoAuth/,
-    [t('Not authorised'), t('The ACL of the znode does not allow this client the operation.')],
-  ],
-  [/AuthFailed(?:Exception|Error)/, meanings()['auth-failed']],
-  [
-    /NoNode(?:Exception|Error)/,
-    [t('No such znode'), t('The znode or its parent does not exist. The connection works.')],
-  ],
-  [
-    /NodeExists(?:Exception|Error)/,
-    [
-      t('Znode exists'),
-      t('The znode exists already. If it is ephemeral, the session that owns it has not ended yet.'),
     ],
   ],
 ];
@@ -139,7 +124,7 @@ const MAX_LINES = 60;
 export function clientTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';
   const ids = clientIdsOn(line);
-  const explained = messageOn(lines, index) ?? exceptionIn(lines, index);
+  const explained = messageOn(lines, index) ?? otherMessageOn(line) ?? exceptionIn(lines, index);
   if (!explained) return ids;
   const values = [...ids, ...valuesIn(line).filter(({ kind }) => kind === 'zxid')].sort(
     (a, b) => a.start - b.start,
@@ -161,10 +146,25 @@ function messageOn(lines: readonly string[], index: number): ExplainedText | und
   const parsed = clientReader.parseLine(line, lines[index + 1]?.trim() ?? '');
   const meaning =
     parsed &&
+    !(parsed.failure === 'unstated' && parsed.thrown) &&
     (!parsed.isAmbiguous || parsed.kind === 'expired' || CLIENT_WORDS.test(line)) &&
     meanings()[parsed.kind];
   const start = parsed ? line.indexOf(parsed.text.slice(0, 10)) : -1;
-  return meaning && start >= 0 ? { start, explanation: toExplanation(meaning) } : undefined;
+  const explanation = meaning
+    ? toExplanation(meaning)
+    : parsed?.failure === 'unstated' && explainException([parsed.thrown ?? ''], 'ClientCnxn');
+  return explanation && start >= 0 ? { start, explanation } : undefined;
+}
+
+/** Explains a message that is no event of a session. Those of `Login` are in the servers' catalogue. */
+function otherMessageOn(line: string): ExplainedText | undefined {
+  const [text, own] = otherMessages().find(([beginning]) => line.includes(beginning)) ?? [];
+  if (text && own) return { start: line.indexOf(text), explanation: toExplanation(own) };
+  const end = suffixStart(line);
+  const known = /\bLogin\b/.test(line) && knownMessageIn(line.slice(0, end), line.slice(end));
+  if (!known) return undefined;
+  const { kind, title = titleOf(kind), meaning } = known.classified.row;
+  return { start: known.start, explanation: toExplanation([t(title), t(meaning)]) };
 }
 
 function exceptionIn(lines: readonly string[], index: number): ExplainedText | undefined {
@@ -172,12 +172,9 @@ function exceptionIn(lines: readonly string[], index: number): ExplainedText | u
   const start = /\sat \S{1,300}\(/.test(` ${line}`) ? undefined : EXCEPTION.exec(line)?.index;
   const nearbyLines = [lines[0] ?? '', ...lines.slice(index, index + MAX_LINES)];
   if (start === undefined || !nearbyLines.some((text) => CLIENT_WORDS.test(text))) return undefined;
-  const text = line.slice(start);
-  const meaning = exceptions().find(([pattern]) => pattern.test(text))?.[1];
-  const explanation = meaning
-    ? toExplanation(meaning)
-    : /^java\.n(?:et|io)\.(?!SocketTimeout)|^javax\./.test(text)
-      ? exceptionOn(text, '')?.explanation
-      : undefined;
+  // Go has codes, but no exceptions.
+  const code = /zk: connection closed/.test(line) ? 'ConnectionLoss' : clientReader.parseLine(line, '')?.code;
+  const text = errorCodeOf(code) ? `${code}Exception` : line.slice(start);
+  const explanation = explainException([text, ...linesAfter(lines, index)], 'ClientCnxn');
   return explanation && { start, explanation };
 }

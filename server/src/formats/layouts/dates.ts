@@ -179,6 +179,8 @@ const TIME_LAST: readonly DateStyle[] = [
   style(String.raw`(\d{1,2})[ /-](${LETTER}{3,9}|\d{0,2}${LETTER}{1,3})\.?[ /-](\d{4})`, 'dmy', '[: ]'),
   // May 17, 2023 03:14:02, and Kibana's May 17, 2023 @ 03:14:02.118
   style(String.raw`([A-Z][a-z]{2,8}) (\d{1,2}),? (\d{4})`, 'mdy', '(?:,| @)? '),
+  // Dubbo's 17/05/23 03:14:02:118
+  style(String.raw`(\d\d)/(\d\d)/(\d\d)`, 'dmy', String.raw` (?=[\d:]{8}:\d{3})`),
   // 23/05/17 03:14:02
   style(String.raw`(\d\d)/(\d\d)/(\d\d)`, 'ymd', ' '),
   // 17.05.2023 03:14:02,118

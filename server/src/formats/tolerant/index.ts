@@ -3,6 +3,7 @@ import { recogniseAttachment } from '../../cluster/attachments.ts';
 import { cached } from '../../log/cached.ts';
 import type { Dialect, FileHead, StandIn } from '../../log/format.ts';
 import { UNDATED } from '../../log/instant.ts';
+import { weightOf } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
 import { clientIdsOn, clientSessionReader } from '../clients/ids.ts';
 import { clientReader } from '../clients/reader.ts';
@@ -89,9 +90,17 @@ export function asOtherPaste(head: FileHead, detected: Recognised | undefined): 
   const isBetter =
     !detected ||
     needsRepair(paste) ||
+    hasOnlyUnknownErrors(paste) ||
     paste.records.some((record) => isMissedHeader(record.first.line, record.header.date, head, detected));
   return { ...(isBetter ? datedPaste(paste, head) : detected), ...standInOf(paste) };
 }
+
+const hasOnlyUnknownErrors = ({ records, lines }: Paste): boolean =>
+  records.some(({ header }) => weightOf(header.level) >= weightOf('WARN')) &&
+  !lines.some(({ fullText }) => {
+    const parsed = clientReader.parseLine(fullText, '');
+    return parsed !== undefined && !parsed.isAmbiguous;
+  });
 
 const isMissedHeader = (
   line: number,
@@ -175,6 +184,8 @@ const essentialsOf = (dialect: Dialect): Dialect => {
   };
 };
 
+const LIBRARY_PACKAGES = ['org.apache.zookeeper.', 'org.apache.curator.'];
+
 function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect {
   const normaliseFollowing = (lines: string): string =>
     lines
@@ -186,8 +197,12 @@ function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect
     ids: clientIdsOn,
     sessions: clientSessionReader,
     clients: {
-      ...clientReader,
-      parseLine: (line, next) => clientReader.parseLine(line, normaliseFollowing(next)),
+      texts: [...clientReader.texts, ...LIBRARY_PACKAGES],
+      parseLine: (line, next) =>
+        clientReader.parseLine(line, normaliseFollowing(next)) ??
+        (LIBRARY_PACKAGES.some((name) => line.includes(name))
+          ? { kind: 'library-code', text: '' }
+          : undefined),
     },
   };
 }

@@ -1,3 +1,4 @@
+import { readException } from '../../cluster/exceptions/readException.ts';
 import { clientReader } from '../clients/reader.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
@@ -58,8 +59,9 @@ const MIN_LOG_SHARE = 0.5;
 /** A single line may be copied with a prompt or a sentence above it and below it. */
 const MAX_SURROUNDING_LINES = 2;
 
+/** Matches the classes of ZooKeeper's client, and those that it shares with the server. */
 const CLIENT_TRACE =
-  /org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.))/;
+  /org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.|Login\b|common\.X509Exception))/;
 
 function isClientFailure(exception: string): boolean {
   const parsed = clientReader.parseLine(exception, '');
@@ -87,7 +89,9 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | unde
   const serverRecords = records.filter(({ header }) => header.writer === 'server').length;
   const hasClient =
     records.some(({ header }) => header.writer === 'client') ||
-    lines.some(({ kind, text }) => kind !== 'text' && (CLIENT_TRACE.test(text) || isClientFailure(text)));
+    lines.some(
+      ({ kind, text, fullText }) => kind !== 'text' && (CLIENT_TRACE.test(fullText) || isClientFailure(text)),
+    );
   const traces = hasClient ? foreignTraceLines(records, lines) : undefined;
   // A truncated first line and the rest of an exception's message also belong to a log.
   const unrecognised = lines.filter(
@@ -103,7 +107,8 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | unde
   const loggedCount = records.filter(({ header }) => header.hasLevel || header.writer).length;
   if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
     return { records, lines, joinCount, writer: 'server' };
-  return hasClient ? { records, lines, joinCount, writer: 'client' } : undefined;
+  const isApplication = hasClient || records.some(isThrownInServer);
+  return isApplication ? { records, lines, joinCount, writer: 'client' } : undefined;
 }
 
 function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
@@ -118,8 +123,19 @@ function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
     else (last?.rest ?? linesBeforeFirstRecord).push(line);
   }
   const headerless = headerlessRecord(linesBeforeFirstRecord);
-  return headerless ? [headerless, ...records] : records;
+  return (headerless ? [headerless, ...records] : records).map(withEmbeddedServer);
 }
+
+/** Marks an application's record as a server's if its exception comes from a server that it embeds. */
+function withEmbeddedServer(record: PastedRecord): PastedRecord {
+  return !record.header.writer && isThrownInServer(record)
+    ? { ...record, header: { ...record.header, writer: 'server' } }
+    : record;
+}
+
+const isThrownInServer = ({ first, rest }: PastedRecord): boolean =>
+  rest.some(({ text }) => text.includes('zookeeper.server.')) &&
+  (readException([first, ...rest].map(({ text }) => text))?.actor ?? 'client') !== 'client';
 
 /**
  * Whether a line starts a record. A bare message below a prefixed line does not, because the server also

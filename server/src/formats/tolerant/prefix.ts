@@ -81,7 +81,7 @@ export const suffixStart = (text: string): number => SUFFIX.exec(text)?.index ??
 /** Matches three words in a row, as in a sentence. */
 const PROSE = /(?:^| )[A-Za-z][a-z']{0,20},? [a-z']{1,20}[,:]? [a-z']{1,20}[,:]?(?: |$)/;
 const SOURCE_CODE = /^\s*(?:\/\/|\/?\*|#|[+"'`])|\w\("/;
-const QUOTE_OR_SEPARATOR = /^[\s>*-]*$|[|\]:>-]\s*$/;
+const QUOTE_OR_SEPARATOR = /^[\s>*-]*$|[|│\]:>-]\s*$/;
 
 /**
  * Whether the text before a message looks like the output of a logger or collector, not like prose or code.

@@ -33,9 +33,9 @@ export type PastedLine = { readonly start: number; readonly text: string } & (
 );
 
 const FRAME =
-  /(?<![^\s|])(?:(?:at )?(?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\((?:[\w$]{1,80}\.(?:java|scala|kt)\b|Native Method|Unknown Source)|\.\.\. \d{1,5} (?:more|common frames))/;
+  /(?<![^\s|│])(?:(?:at )?(?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\((?:[\w$]{1,80}\.(?:java|scala|kt)\b|Native Method|Unknown Source)|\.\.\. \d{1,5} (?:more|common frames))/;
 const EXCEPTION =
-  /(?<![^\s|])(?:Caused by: |Suppressed: )?(?:(?:[a-z]\w{0,40}\.){1,12}[A-Z][\w$]{0,120}(?:Exception|Error)|java\.lang\.Exception|EndOfStreamException)(?=:| at |$)/;
+  /(?<![^\s|│])(?:Caused by: |Suppressed: )?(?:(?:[a-z]\w{0,40}\.){1,12}[A-Z][\w$]{0,120}(?:Exception|Error)|java\.lang\.Exception|EndOfStreamException)(?=:| at |$)/;
 const UNCAUGHT = /Exception in thread "[^"]{1,200}" $/;
 
 /** Finds an exception or stack frame on a line, unless a message precedes it. */

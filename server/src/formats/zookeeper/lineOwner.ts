@@ -41,7 +41,7 @@ const SERVER_CLASSES: ClassNames = {
       SaslQuorumAuthLearner SaslQuorumAuthServer UnifiedServerSocket BlueThrottle FourLetterCommands
       DigestAuthenticationProvider X509AuthenticationProvider IPAuthenticationProvider SASLAuthenticationProvider
       EnsembleAuthenticationProvider KeyAuthAuthenticationProvider Log4jAuditLogger Slf4jAuditLogger
-      TxnLogProposalIterator ReferenceCountedACLCache
+      TxnLogProposalIterator ReferenceCountedACLCache MetricsProviderBootstrap
     `),
   ),
   prefixes: words(

@@ -40,7 +40,7 @@ export function linkEventOf(record: LogRecord, ownAddress: string | undefined): 
       return onLeader('goodbye');
     default:
       if (message.includes(NOT_A_LEARNER)) return onLeader('not-a-learner');
-      return message.startsWith('Learner received UPTODATE') ? onLearner('rejoined') : undefined;
+      return kind === 'serving-began' ? onLearner('rejoined') : undefined;
   }
 }
 

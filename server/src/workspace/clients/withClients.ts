@@ -137,6 +137,7 @@ const NOTICES = new Set<ClientNotice['kind']>([
   'sasl-not-configured',
   'request-failed',
   'not-connected',
+  'library-code',
 ]);
 
 const isNotice = ({ kind }: ClientNotice): boolean => NOTICES.has(kind);

@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
-import { type ClientEvent, hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
+import { exceptionTexts, type Thrown } from '../../../cluster/exceptions/readException.ts';
+import { type ClientEvent, hasServerLogs, thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { type Disruption, lossEvidence, READ_TIMEOUT_SHARE } from '../../../facts/sessions/disruption.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { quoteThrown, searchForException } from '../exceptions/texts.ts';
 
 /**
  * A session timeout up to this length counts as too short, because ordinary GC pauses and network delays
@@ -46,13 +48,7 @@ const checkPauses = (): string =>
 function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | undefined {
   if (loss.kind === 'read-timeout') return describeTimeout(loss, disruption);
   if (loss.kind === 'packet-too-large') return describeImplausibleLength(loss);
-  if (loss.failure === 'unstated')
-    return {
-      label: t('No connection'),
-      text: t('the cause is unknown'),
-      fix: () =>
-        t('Read the exception below that line, which gives the reason. Add it if it is missing here.'),
-    };
+  if (loss.failure === 'unstated') return describeException(thrownAt(loss));
   if (loss.kind === 'connection-closed')
     return {
       label: t('Connection closed'),
@@ -71,6 +67,22 @@ function describe(loss: ClientEvent, disruption: Disruption): SessionTexts | und
         : t('the client was out of contact with the servers for too long'),
     detail: t('These lines do not show why.'),
     fix: () => [checkPauses(), addServerLogs()],
+  };
+}
+
+function describeException(thrown: Thrown | undefined): SessionTexts {
+  if (!thrown)
+    return {
+      label: t('No connection'),
+      text: t('the cause is unknown'),
+      fix: () => t('Add the exception below that line, which gives the reason.'),
+    };
+  const { title, meaning, check } = exceptionTexts(thrown, 'client');
+  return {
+    label: title,
+    text: t('it failed with {0}', quoteThrown(thrown)),
+    detail: meaning ?? t('This exception is not known.'),
+    fix: () => check ?? searchForException(),
   };
 }
 

@@ -9,6 +9,7 @@ import { clientRequestFailed } from './requestFailed.ts';
 import { clientTlsFailed } from './tls.ts';
 import { clientUnreachable } from './unreachable.ts';
 import { clientUnresolved } from './unresolved.ts';
+import { clientZnodeOwned } from './znodeOwned.ts';
 
 /** Rules for a client's log when there is no server log. */
 export const clientLogRules: readonly Rule[] = [
@@ -19,6 +20,7 @@ export const clientLogRules: readonly Rule[] = [
   clientUnreachable,
   clientLost,
   clientNoAuth,
+  clientZnodeOwned,
   clientRequestFailed,
   clientDeadlineExceeded,
   clientNoConnection,

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
+import { excerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import {
   type ClientLog,
   type ClientNotice,
@@ -9,6 +10,7 @@ import {
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
+import { hasFailed } from '../exceptions/excerptProblems.ts';
 import { clientProblem } from './clientProblem.ts';
 
 export const clientNoConnection: Rule = {
@@ -20,10 +22,15 @@ export const clientNoConnection: Rule = {
       "`ConnectionLoss`, `Session expired`, `State change: SUSPENDED` or a timeout of the application, and no line of ZooKeeper's client that gives the reason.",
     fix: "Send `srvr` from the client's host. Add the lines of `ClientCnxn` from the application's log, and the servers' logs.",
   },
-  problems: (cluster) =>
-    clientsWithoutServerLogs(cluster)
+  async problems(cluster) {
+    const explained = (await excerptsOf(cluster)).filter((excerpt) =>
+      excerpt.records.some((record) => hasFailed(record, excerpt) && record.exception.failure?.category),
+    );
+    return clientsWithoutServerLogs(cluster)
       .filter(({ events }) => !events.some(({ kind }) => FAILURES.has(kind)))
-      .flatMap(findProblem),
+      .filter((client) => !explained.some((excerpt) => excerpt.client === client))
+      .flatMap(findProblem);
+  },
 };
 
 const isExpiry = ({ code, state }: ClientNotice): boolean => code === 'SessionExpired' || state === 'LOST';

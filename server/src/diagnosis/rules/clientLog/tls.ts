@@ -1,4 +1,7 @@
 import { t } from '@vscode/l10n';
+import { GENERAL_FAILURES } from '../../../cluster/exceptions/generalFailures.ts';
+import { exceptionTexts } from '../../../cluster/exceptions/readException.ts';
+import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
@@ -16,17 +19,22 @@ export const clientTlsFailed: Rule = {
   whyDisrupted(disruption, cluster) {
     const attempts = failedAttempts(disruption, cluster).filter(({ how }) => how === 'tls');
     if (attempts.length === 0) return undefined;
+    const thrown = thrownAt(attempts[0]);
+    const reason =
+      thrown && thrown.failure !== GENERAL_FAILURES.tls ? exceptionTexts(thrown, 'client') : undefined;
     return {
       certainty: 'proven',
       servers: [],
       label: t('TLS handshake failed'),
       text: t('the TLS handshake with {0} failed', targetNames(attempts)),
-      fix: () => [
-        t(
-          "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",
-        ),
-        t("Add that server's log of the same time, which usually gives the reason."),
-      ],
+      ...(reason?.meaning && { detail: reason.meaning }),
+      fix: () =>
+        reason?.check ?? [
+          t(
+            "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",
+          ),
+          t("Add that server's log of the same time, which usually gives the reason."),
+        ],
       evidence: [clientEvidence(attempts[0], disruption, t('the TLS handshake failed'))],
     };
   },

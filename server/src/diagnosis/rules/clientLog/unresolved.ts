@@ -1,7 +1,9 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean, lookUpHosts } from '../../../advice/inspect.ts';
+import { isSameLine } from '../../../facts/evidence.ts';
 import { addressesOf, failedAttempts, splitAddress } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
+import { findClientBug } from '../internal/client.ts';
 import { attemptEvidence, quotedList } from './attemptTexts.ts';
 
 export const clientUnresolved: Rule = {
@@ -13,10 +15,12 @@ export const clientUnresolved: Rule = {
       "`Unable to resolve address`, `UnknownHostException`, `Cannot resolve` or `no such host` in the client's log.",
     fix: "Look the name up on the client's host. Correct the connect string, or the DNS entry. A container's name resolves only while it runs, and only in its own network.",
   },
-  whyDisrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const allAttempts = failedAttempts(disruption, cluster);
     const attempts = allAttempts.filter(({ how }) => how === 'unresolved');
     if (attempts.length === 0) return undefined;
+    const bug = disruption.client && (await findClientBug(disruption.client, disruption, cluster));
+    if (attempts.some((attempt) => isSameLine(attempt, bug?.signature))) return undefined;
     const hosts = [...new Set(addressesOf(attempts).map((address) => splitAddress(address).host))];
     return {
       certainty: 'proven',

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorRule, pathName } from '../../errorRule.ts';
 
 export const fileLocked = errorRule({
@@ -10,7 +11,7 @@ export const fileLocked = errorRule({
     evidence: 'A write or a start fails with `being used by another process` or `Device or resource busy`.',
     fix: 'Make sure that only one server uses the directory, and exclude it from virus scanners and backup tools. Then [restart](#restart) the server.',
   },
-  pattern: /used by another process|Device or resource busy/,
+  pattern: HOST_FAILURES.fileLocked.pattern,
   describe: ({ reason, name }) => ({
     label: t('File in use'),
     verbPhrase: t('could not access a file that was in use'),

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { directoryNames } from '../../../advice/data.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -16,7 +17,7 @@ export const diskIoError = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Check `dmesg`, and repair or replace the volume that holds `dataDir` and `dataLogDir`. [Restart](#restart) the server once the volume works.',
   },
-  pattern: /Input\/output error|Stale (?:NFS )?file handle|Structure needs cleaning|^SyncFailedException/,
+  pattern: HOST_FAILURES.diskError.pattern,
   isAlsoInConsoleOutput: true,
   async describe(fault) {
     // A write that ran out of memory or space fails with further I/O errors.

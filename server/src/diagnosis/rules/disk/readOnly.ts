@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorRule, pathName } from '../../errorRule.ts';
 
 export const diskReadOnly = errorRule({
@@ -13,7 +14,7 @@ export const diskReadOnly = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Check `dmesg` first: Linux remounts a file system read-only after disk errors, and those need a repair. Otherwise mount the volume read-write; in Kubernetes, check `readOnly` and `readOnlyRootFilesystem`. Then [restart](#restart) the server.',
   },
-  pattern: /Read-only file system/,
+  pattern: HOST_FAILURES.readOnly.pattern,
   isAlsoInConsoleOutput: true,
   describe: ({ reason, name }) => ({
     label: t('Read-only file system'),

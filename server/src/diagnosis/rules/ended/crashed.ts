@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { sentences } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { exitAfter } from '../../../facts/ends/exits.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
@@ -13,6 +14,7 @@ import { failuresIn, type ServerOutage } from '../../../facts/outages/outages.ts
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
+import { errorTexts } from '../exceptions/texts.ts';
 
 export const crashed: Rule = {
   id: 'ended/crashed',
@@ -51,18 +53,21 @@ async function describe(
   const exit = await exitAfter(failure, outage.server);
   const cause = error ?? exit?.error;
   const reason = quoteLog(cause?.reason ?? exceptionOf(failure.text));
+  const { meaning, check } = await errorTexts(cause);
+  const detail = sentences(meaning, exit && t('The process exited with code {0}.', exit.code));
   return {
     certainty: 'proven',
     servers: [outage.server],
     label: hasEnded ? t('Crash') : t('Critical thread died'),
     verbPhrase: hasEnded ? t('crashed: {0}', reason) : t('lost a critical thread: {0}', reason),
     text: reason,
-    ...(exit && { detail: t('The process exited with code {0}.', exit.code) }),
+    ...(detail && { detail }),
     fix: (deployment, servers) => [
-      t(
-        "Read that error and the lines before it in the log of {0}, and search ZooKeeper's issue tracker for it and your version.",
-        serverName(outage.server),
-      ),
+      check ??
+        t(
+          "Read that error and the lines before it in the log of {0}, and search ZooKeeper's issue tracker for it and your version.",
+          serverName(outage.server),
+        ),
       restartIfStillOut(deployment, servers),
     ],
     evidence: [

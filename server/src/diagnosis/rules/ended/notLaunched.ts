@@ -25,6 +25,14 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: () 
       ),
   ],
   [
+    /unable to allocate file descriptor table/,
+    () => t('the limit of open files is too high for this JVM'),
+    () =>
+      t(
+        'Lower the nofile limit of the container or unit, for example with --ulimit nofile=65536:65536. An old JVM allocates a table of that size, so a larger heap does not help.',
+      ),
+  ],
+  [
     /Could not reserve enough space|Initial heap size set to a larger|Invalid (?:maximum|initial) heap size|Too small (?:maximum|initial) heap/,
     () => t('the JVM could not create a heap of that size'),
     () =>

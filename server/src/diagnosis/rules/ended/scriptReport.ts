@@ -1,11 +1,14 @@
 import { t } from '@vscode/l10n';
 import type { Advice } from '../../../advice/step.ts';
-import { quotedLine } from '../../../facts/attachments/attachments.ts';
+import { sentences } from '../../../advice/step.ts';
+import { exceptionTexts, thrownIn } from '../../../cluster/exceptions/readException.ts';
+import { quotedLine, type RawLine } from '../../../facts/attachments/attachments.ts';
 import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
 import { hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
+import { describeError } from '../../errorRule.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
-type Report = readonly [pattern: RegExp, label: string, summary: string, fix: Advice];
+type Report = readonly [pattern: Pick<RegExp, 'test'>, label: string, summary: string, fix: Advice];
 
 const addLog = (): string =>
   t(
@@ -62,36 +65,66 @@ const reports = (): readonly Report[] => [
   ],
 ];
 
+const ERROR_WORD =
+  /(?<![\w/.+-])(?:error|failed|fatal|aborted|cannot|unable|killed|segmentation fault|illegal instruction)\b|\w(?:Exception|Error):/i;
+
+/** Describes an unknown error that directly follows the last banner of the start script. */
+function errorAfterBanner(lines: readonly RawLine[]): Report | undefined {
+  const banner = lines.findLastIndex(({ text }) => text.includes('Using config: '));
+  const text = (banner >= 0 && lines[banner + 1]?.text) || '';
+  const isExplained = /warn|Stopping|SLF4J/i.test(text) || reports().some(([pattern]) => pattern.test(text));
+  if (
+    !ERROR_WORD.test(text) ||
+    isExplained ||
+    lines.slice(banner).some((line) => /STARTED|Mode: /.test(line.text))
+  )
+    return undefined;
+  const thrown = thrownIn([text]);
+  const { meaning, check } = thrown ? exceptionTexts(thrown, 'server') : {};
+  return [
+    { test: (other) => other === text },
+    t('Start failed'),
+    sentences(t('ZooKeeper probably did not start.'), describeError(text), meaning),
+    () =>
+      check ??
+      t(
+        'The error came before the server logged anything. Check the JVM, its options, and the limits of the host or container.',
+      ),
+  ];
+}
+
 export const scriptReport: Rule = {
   id: 'unknown/script-report',
   kind: 'unknown',
   doc: {
     title: 'A script or a four-letter word reports a failure',
     evidence:
-      '`FAILED TO START`, `Error contacting service`, `not currently serving requests`, `not in the whitelist` or `log4j:ERROR setFile` in the console output, and no server log.',
+      '`FAILED TO START`, `Error contacting service`, `not currently serving requests`, `not in the whitelist`, `log4j:ERROR setFile` or an error right after `Using config` in the console output, and no server log.',
     fix: "Add the server's log, which gives the reason.",
   },
   async problems(cluster) {
     const outputs = hasServerLogs(cluster) ? [] : await consoleOutputs(cluster);
     return outputs.flatMap(({ lines, modified, isAboutZooKeeper }) =>
-      reports().flatMap(([pattern, label, summary, fix]): ProblemFinding[] => {
-        const line = isAboutZooKeeper ? lines.find(({ text }) => pattern.test(text)) : undefined;
-        if (!line) return [];
-        const evidence = [quotedLine(line, label, {})];
-        return [
-          {
-            certainty: 'proven',
-            servers: [],
-            label,
-            text: summary,
-            fix,
-            from: modified,
-            to: modified,
-            count: 1,
-            evidence,
-          },
-        ];
-      }),
+      [errorAfterBanner(lines), ...reports()]
+        .filter((report) => report !== undefined)
+        .flatMap(([pattern, label, summary, fix]): ProblemFinding[] => {
+          const line = isAboutZooKeeper ? lines.find(({ text }) => pattern.test(text)) : undefined;
+          if (!line) return [];
+          const evidence = [quotedLine(line, label, {})];
+          return [
+            {
+              certainty: 'proven',
+              servers: [],
+              label,
+              text: summary,
+              fix,
+              from: modified,
+              to: modified,
+              count: 1,
+              evidence,
+            },
+          ];
+        }),
     );
   },
 };

@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { sentences } from '../../../advice/step.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { exceptionOf, failedStarts, startFailuresText } from '../../../facts/outages/failedStarts.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import type { Rule } from '../../rule.ts';
+import { errorTexts } from '../exceptions/texts.ts';
 
 export const startFailed: Rule = {
   id: 'ended/start-failed',
@@ -21,7 +23,9 @@ export const startFailed: Rule = {
     const failures = starts.length > 0 || outage.lostRole.role !== 'unknown' ? starts : errors;
     const last = failures.at(-1);
     if (!last) return undefined;
-    const reason = errors.findLast(({ at }) => at >= last.at)?.reason ?? exceptionOf(last.text);
+    const error = errors.findLast(({ at }) => at >= last.at);
+    const { meaning, check } = await errorTexts(error);
+    const reason = error?.reason ?? exceptionOf(last.text);
     const name = serverName(outage.server);
     return {
       certainty: 'proven',
@@ -29,12 +33,13 @@ export const startFailed: Rule = {
       servers: [outage.server],
       label: t('Failed to start'),
       verbPhrase: t('could not start'),
-      detail: startFailuresText(failures.length, reason),
+      detail: sentences(startFailuresText(failures.length, reason), meaning),
       fix: (deployment, servers) => [
-        t(
-          "Correct what that error names on {0}. If it is unclear, search ZooKeeper's issue tracker for it.",
-          name,
-        ),
+        check ??
+          t(
+            "Correct what that error names on {0}. If it is unclear, search ZooKeeper's issue tracker for it.",
+            name,
+          ),
         restartIfStillOut(deployment, servers),
       ],
       evidence: [asEvidence(last, t('{0} failed to start', name), failures.length)],

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { isPasted } from '../../../facts/excerpts/shortExcerpts.ts';
 import type { ClientLog } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import type { Interval } from '../../../log/instant.ts';
@@ -30,7 +31,9 @@ export const clientError: Rule = {
         servers: [],
         subject: client.name,
         label: t('Client cannot connect'),
-        text: t('The client {0} could not connect.', client.name),
+        text: isPasted(client.log)
+          ? t('The client could not connect.')
+          : t('The client {0} could not connect.', client.name),
         fix: () => undefined,
         from: line.at,
         to: line.at,
@@ -55,7 +58,8 @@ export const clientError: Rule = {
   },
 };
 
-async function findClientBug(
+/** Finds a known bug that keeps a client from connecting. */
+export async function findClientBug(
   client: ClientLog,
   span: Interval,
   cluster: Cluster,

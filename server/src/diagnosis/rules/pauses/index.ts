@@ -5,6 +5,7 @@ import { frozen } from './frozen.ts';
 import { gcPause } from './gcPause.ts';
 import { gcPausesWithoutOutage } from './gcPausesWithoutOutage.ts';
 import { slowPing } from './slowPing.ts';
+import { slowSteps } from './slowSteps.ts';
 import { stillSilent } from './stillSilent.ts';
 
 /** Rules for a process that pauses or freezes. */
@@ -13,6 +14,7 @@ export const pauseRules: readonly Rule[] = [
   slowPing,
   frozen,
   stillSilent,
+  slowSteps,
   gcPausesWithoutOutage,
   cpuStarved,
   applicationPause,

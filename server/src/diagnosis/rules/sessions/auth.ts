@@ -1,7 +1,10 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
+import { exceptionTexts } from '../../../cluster/exceptions/readException.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
+import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import {
   clientEvidence,
   type Disruption,
@@ -11,6 +14,7 @@ import {
 } from '../../../facts/sessions/disruption.ts';
 import { messagesAboutClient, messagesDuring } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
+import { quoteThrown, statesAuthReason } from '../exceptions/texts.ts';
 
 const KINDS = ['client-authentication-failed', 'sasl-not-set-up'] as const;
 
@@ -29,12 +33,16 @@ export const sessionAuth: Rule = {
       ? (await messagesAboutClient(disruption, cluster, KINDS)).messages[0]
       : await rejectionBeforeExpiry(disruption, cluster);
     if (!failure && !rejection) return undefined;
+    const thrown = disruption.events.map(thrownAt).find(statesAuthReason);
+    const reason = thrown && exceptionTexts(thrown, 'client');
     return {
       certainty: failure ? 'proven' : 'possible',
       servers: [],
       label: t('Client authentication failed'),
       text: t('the client failed to authenticate'),
+      ...(thrown && { detail: sentences(t('The error was {0}.', quoteThrown(thrown)), reason?.meaning) }),
       fix: () =>
+        reason?.check ??
         t(
           "Compare the client's authentication scheme and credentials with what the servers accept. The server's log has the reason.",
         ),

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Cluster } from '../../../facts/cluster.ts';
-import type { ClientEvent } from '../../../facts/sessions/clientLogs.ts';
+import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
 import { findCausingGcPauses, hasGcLogAt } from '../../../facts/sessions/clientPauses.ts';
 import {
   clientEvidence,
@@ -11,6 +11,7 @@ import {
   READ_TIMEOUT_SHARE,
 } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { cached } from '../../../log/cached.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
 import type { Certainty } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -27,7 +28,7 @@ export const clientFrozen: Rule = {
   doc: {
     title: 'The client did not run',
     evidence:
-      '`have not heard from server in` much more than two thirds of the session timeout, `Exceeded deadline by`, `We slept`, or a client that notices nothing until after the expiry. No GC pause explains it.',
+      '`have not heard from server in` much more than two thirds of the session timeout, `Exceeded deadline by`, `We slept`, sessions of one process that notice different silences at once, or a client that notices nothing until after the expiry. No GC pause explains it.',
     lookalike:
       'A cut link. A running client notices the silence on time, after two thirds of the session timeout.',
     fix: "Check the client's host for swapping, CPU throttling, a suspended VM or a stopped process. For a JVM without a GC log, turn on GC logging first.",
@@ -36,7 +37,7 @@ export const clientFrozen: Rule = {
     const { client, from } = disruption;
     const freeze = findFreeze(disruption, cluster);
     if (!client || !freeze) return undefined;
-    const { certainty, length, line, since } = freeze;
+    const { certainty, length, line, since, detail } = freeze;
     const gcMs = (await findCausingGcPauses(disruption)).reduce(
       (sum, pause) => sum + pause.to - pause.from,
       0,
@@ -51,6 +52,7 @@ export const clientFrozen: Rule = {
       ...(since !== undefined && { since }),
       label: mayBeGc ? t('Client paused or frozen') : t('Client frozen'),
       text: length === undefined ? summary : t('{0} for {1}', summary, length),
+      ...(detail && { detail }),
       ...(isJava && !mayBeGc && { detail: t('Its GC log has no pause that explains this.') }),
       fix: () =>
         mayBeGc
@@ -72,6 +74,7 @@ interface Freeze {
   readonly line: ClientEvent;
   readonly length?: string;
   readonly since?: Instant;
+  readonly detail?: string;
 }
 
 /**
@@ -87,6 +90,46 @@ function freezeFromLateTimeout(events: readonly ClientEvent[]): Freeze | undefin
   const line = later.find(({ ms = 0 }) => ms > 2 * (first?.ms ?? 0) + RESUME_MS);
   if (isNewClient || !line?.ms) return undefined;
   return { certainty: 'likely', line, length: t('up to {0}', formatDuration(line.ms)) };
+}
+
+/** Sessions that resume from one freeze log within this time of each other, in ms. */
+const SAME_MOMENT_MS = 500;
+/** The Java client pings at least this often, in ms. */
+const MAX_PING_MS = 10_000;
+
+/** Whether a running Java client with a usual session timeout could report this silence. */
+const mayBeOnTime = ({ kind, ms = 0 }: ClientEvent): boolean =>
+  kind === 'expiry-injected'
+    ? // It gives up at 4/3 of the timeout, but only between two attempts to connect.
+      ms < 120_000 || ms % 40_000 < 5_000
+    : (ms + 1) % (READ_TIMEOUT_SHARE * (ms > 20_000 ? 5_000 : 1_000)) < 100;
+
+const silencesOf = cached(({ events }: ClientLog) =>
+  events.filter(({ library, ms, wasConnected }) => library === 'Java' && ms && wasConnected),
+);
+
+/**
+ * Detects a freeze by comparing the sessions of one process. Running sessions notice equal silences at
+ * different moments. Frozen ones notice different silences at the same moment.
+ */
+function freezeOfAllSessions(loss: ClientEvent, client: ClientLog): Freeze | undefined {
+  const { ms = 0, at, session } = loss;
+  if (loss.library !== 'Java' || !loss.wasConnected || mayBeOnTime(loss)) return undefined;
+  const isShared = silencesOf(client).some((other) => {
+    const difference = Math.abs((other.ms ?? 0) - ms);
+    return (
+      Math.abs(other.at - at) <= SAME_MOMENT_MS &&
+      other.session !== session &&
+      difference >= MIN_LATENESS_MS &&
+      difference <= MAX_PING_MS &&
+      !mayBeOnTime(other)
+    );
+  });
+  if (!isShared) return undefined;
+  const detail = t(
+    'Several of its sessions noticed silences of different lengths at the same moment. A running client notices each after two thirds of its timeout.',
+  );
+  return { certainty: 'likely', line: loss, length: t('up to {0}', formatDuration(ms)), detail };
 }
 
 function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefined {
@@ -106,6 +149,8 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
       length: t('at least {0}', formatDuration(reported.ms)),
       since: shift(reported.at, -reported.ms),
     };
+  const shared = !timeoutMs && client && freezeOfAllSessions(loss, client);
+  if (shared) return shared;
   if (!timeoutMs && loss.kind === 'read-timeout') return freezeFromLateTimeout(events);
   if (timeoutMs && loss.kind === 'read-timeout' && loss.ms !== undefined && loss.library !== 'C') {
     const lateMs = loss.ms - READ_TIMEOUT_SHARE * timeoutMs;

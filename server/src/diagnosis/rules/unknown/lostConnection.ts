@@ -1,11 +1,16 @@
 import { t } from '@vscode/l10n';
 import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
+import { sentences } from '../../../advice/step.ts';
+import { exceptionTexts } from '../../../cluster/exceptions/readException.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
-import type { Server } from '../../../facts/cluster.ts';
-import { asEvidence } from '../../../facts/evidence.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
+import { asEvidence, isSameLine } from '../../../facts/evidence.ts';
+import { excerptsOf, recordsOfServer } from '../../../facts/excerpts/excerptRecords.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
-import { serverName } from '../../../facts/names.ts';
+import { serverName, capitalised } from '../../../facts/names.ts';
+import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { allServers } from '../../../facts/roles/leaders.ts';
+import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
@@ -17,7 +22,7 @@ export const lostConnection: Rule = {
     evidence: 'The connection ended, and no other rule applies.',
     fix: 'Add the complete server logs and the GC logs of both ends. [Collect evidence](#collect-evidence) for the next time: the pause monitor logs freezes, and a script records packets and kernel messages.',
   },
-  whyDown(outage, cluster) {
+  async whyDown(outage, cluster) {
     const { server, lostRole, dropout } = outage;
     const { lost, leader } = leaderLinkOf(outage, cluster);
     const { leader: leaderId, keptLeading } = cluster.followedLeaders.get(lostRole) ?? {};
@@ -34,13 +39,16 @@ export const lostConnection: Rule = {
         : reason === undefined
           ? t('lost the connection to the leader')
           : t('disconnected from the leader ({0})', reason);
+    const { detail, check } = keptLeading ? {} : await excerptTexts(outage, dropout?.line ?? lost, cluster);
     const finding: Finding = {
       certainty: 'possible',
       isSymptom: true,
       servers: [],
       label: isLeader ? t('Leader lost') : t('Dropped out'),
       verbPhrase,
+      ...(detail && { detail }),
       fix: (deployment) => [
+        check,
         askForFiles(involved, 'gc', {
           outage,
           cluster,
@@ -63,3 +71,32 @@ export const lostConnection: Rule = {
     };
   },
 };
+
+/** A role that begins later than this may belong to another event, in ms. */
+const MAX_ELECTION_MS = 300_000;
+
+/** Says what the exception of a single short excerpt means, and whether the server then took over. */
+async function excerptTexts(
+  { server, from, dropout }: ServerOutage,
+  loss: LineLocation | undefined,
+  cluster: Cluster,
+): Promise<{ readonly detail?: string; readonly check?: string | undefined }> {
+  const records = (await excerptsOf(cluster)).flatMap((excerpt) => excerpt.records);
+  if (records.length === 0 || records.some(({ uri }) => uri !== loss?.uri)) return {};
+  const exception = records.find((record) => isSameLine(record, loss))?.exception;
+  // With the lines of both ends, or of several learners, the incident says more than one exception can.
+  const sides = dropout?.simultaneous.flatMap(({ leaderLines, learnerLines }) =>
+    [leaderLines[0] ?? [], learnerLines[0] ?? []].flat(),
+  );
+  const { meaning, check } =
+    exception?.failure?.check && (sides?.length ?? 1) === 1 ? exceptionTexts(exception, exception.actor) : {};
+  const next = (await recordsOfServer(server, cluster)).find(
+    ({ kind, at }) => kind === 'serving-began' && at > from && at - from <= MAX_ELECTION_MS,
+  );
+  const takeover =
+    dropout &&
+    next &&
+    /leading|Have quorum/.test(next.message) &&
+    t('{0} then became the leader.', capitalised(serverName(server)));
+  return { detail: sentences(meaning, takeover), check };
+}

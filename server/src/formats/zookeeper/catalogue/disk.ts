@@ -145,7 +145,8 @@ export const disk = [
       '{zxidDecimal}(higestZxid) > {next:zxidDecimal}(next log) for type {transactionType:n}',
     ],
     versions: 'all',
-    meaning: 'A transaction log contains an older transaction after a newer one. Loading continues.',
+    meaning:
+      'A transaction log contains an older transaction after a newer one, usually a duplicate. Loading continues, and digests can differ until the duplicates end.',
     distinctive: true,
   },
   {
@@ -203,9 +204,9 @@ export const disk = [
     ],
     versions: '3.6 and later',
     meaning:
-      "This server's data has diverged from the leader's. Their digests differ after the same transaction.",
+      "The digest of this server's data differs from the one recorded with a transaction. The data has diverged, unless the server was only replaying duplicate transactions at its start.",
     whatToCheck: 'Which servers log this. See [diverged data](causes.md#data-damageddiverged).',
-    landmark: 'Data inconsistent: digest mismatch',
+    landmark: 'Digest mismatch',
     distinctive: true,
     scan: true,
   },

@@ -3,6 +3,7 @@ import { connections } from './connections.ts';
 import { disk } from './disk.ts';
 import { election } from './election.ts';
 import { electionChannel } from './electionChannel.ts';
+import { kerberos } from './kerberos.ts';
 import { learnerAnomalies } from './learnerAnomalies.ts';
 import { learnerLosses } from './learnerLosses.ts';
 import { learners } from './learners.ts';
@@ -34,7 +35,7 @@ export const subjects = [
   { title: 'Client connections', rows: connections },
   { title: 'Disk', rows: disk },
   { title: 'Requests and pauses', rows: requests },
-  { title: 'Authentication and audit', rows: security },
+  { title: 'Authentication and audit', rows: [...security, ...kerberos] },
   { title: 'Configuration', rows: configuration },
   { title: 'Settings', rows: settings },
 ] as const satisfies readonly Subject[];

@@ -287,4 +287,25 @@ export const security = [
     meaning: 'A client expected an ensemble of another name, and was disconnected. Check its connect string.',
     distinctive: true,
   },
+  {
+    id: 'A37',
+    kind: 'client-certificate-missing',
+    title: 'No client certificate',
+    levels: ['WARN'],
+    classes: ['X509AuthenticationProvider'],
+    templates: ['No certificate chain available to authenticate'],
+    versions: '3.9 and later',
+    meaning:
+      'The client presented no certificate, so it has no x509 identity. Check its key store, and that it uses the TLS port.',
+  },
+  {
+    id: 'A38',
+    kind: 'client-certificate-not-accepted',
+    title: 'Certificate rejected',
+    levels: ['ERROR'],
+    classes: ['X509AuthenticationProvider'],
+    templates: ['Failed to authenticate session {session}'],
+    versions: '3.9 and later',
+    meaning: "The client's certificate is missing or not trusted. The line before this one says which.",
+  },
 ] as const satisfies readonly CatalogueRow[];

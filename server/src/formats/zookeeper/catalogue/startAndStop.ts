@@ -259,4 +259,15 @@ export const startAndStop = [
       "A request processor is stopping because the server's role ended. The session tracker may log this late, after the next role has started.",
     scan: 'unlimited',
   },
+  {
+    id: 'S60',
+    kind: 'metrics-provider-failed',
+    title: 'Metrics provider not started',
+    levels: ['ERROR'],
+    classes: ['MetricsProviderBootstrap'],
+    templates: ['Cannot boot MetricsProvider…'],
+    versions: '3.6 and later',
+    meaning:
+      'The metrics provider failed, so the server does not start. Usually its JAR is missing, or its port is in use.',
+  },
 ] as const satisfies readonly CatalogueRow[];

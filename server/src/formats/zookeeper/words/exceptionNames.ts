@@ -8,8 +8,8 @@ export const exceptionRules: readonly WordRule[] = [
     pattern: /(?<![\w.$])((?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable))(?![\w$])/dg,
     explain: (match: RegExpExecArray, { className }: WordContext): Explanation | undefined => {
       const [, name = ''] = match;
-      const message = /^: ?(.{1,400})/.exec(match.input.slice(match.index + name.length))?.[1];
-      return explainException(name, message, className);
+      const message = /^: ?(.{1,400})/.exec(match.input.slice(match.index + name.length))?.[1] ?? '';
+      return explainException([`${name}: ${message}`], className);
     },
   },
 ];

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { ANY_CODE_TEXT, errorCodeOf } from '../../../cluster/exceptions/errorCodes.ts';
 import { OPERATION_NAMES } from '../../../cluster/operations.ts';
 import type { Explanation } from '../../../log/token.ts';
 import { lookUp } from '../../lookUp.ts';
@@ -40,47 +41,6 @@ export const OPERATION_MEANINGS: Readonly<Record<string, string>> = {
   error: 'records a failed request, with only its error code',
   whoAmI: "returns the client's authenticated identities",
 };
-
-/** The texts of KeeperException.getCodeMessage, 3.4 to 3.9, with their meaning. */
-export const ERROR_MEANINGS: Readonly<Record<string, string>> = {
-  NoNode:
-    'The znode does not exist. This is usually normal, because applications use it to test for a znode.',
-  NodeExists: 'The znode already exists. This is normal when several clients race to create it.',
-  BadVersion: 'The znode changed after the client read it. This is normal with concurrent writers.',
-  NoAuth: "The client does not have permission. Check the znode's ACL and how the client authenticates.",
-  'Directory not empty': 'The znode still has children.',
-  NoChildrenForEphemerals: 'An ephemeral znode cannot have children.',
-  InvalidACL: 'The ACL is invalid, or this server does not support its scheme.',
-  AuthFailed: 'The client failed to authenticate.',
-  'Session expired':
-    'The session had already expired when the request arrived. Its ephemeral znodes are deleted.',
-  'Session moved': 'The session has moved to another server, but the request arrived on its old connection.',
-  ConnectionLoss:
-    'The connection was lost before the response arrived. The request may or may not have been executed.',
-  OperationTimeout: 'The request timed out.',
-  BadArguments: 'The request has invalid arguments.',
-  MarshallingError: 'The request could not be parsed. The packet is corrupt or uses another protocol.',
-  Unimplemented: 'This server version does not support the request.',
-  SystemError: 'An internal server error occurred.',
-  RuntimeInconsistency: 'The server detected an inconsistent internal state.',
-  DataInconsistency: 'The server detected inconsistent data.',
-  APIError: 'The request was rejected.',
-  'Invalid callback': 'The client specified an invalid callback.',
-  'Not a read-only call': 'A write was sent to a server that has no quorum and is in read-only mode.',
-  'Ephemeral node on local session':
-    'A local session cannot create ephemeral znodes unless it is upgraded to a global session.',
-  'No such watcher': 'The watch does not exist.',
-  NewConfigNoQuorum: 'The new configuration has no quorum of servers that are connected and up to date.',
-  ReconfigInProgress: 'Another reconfiguration is in progress.',
-  'Reconfig is disabled': 'reconfigEnabled is false, which is the default.',
-  'Session closed because client failed to authenticate':
-    'This server requires clients to authenticate, usually with SASL.',
-  'Quota has exceeded': "The znode's quota is exceeded.",
-  'Op throttled due to high load': 'The server was overloaded, and the request waited too long in the queue.',
-  RequestTimeout: 'The request timed out.',
-};
-
-const codeNames = Object.keys(ERROR_MEANINGS).sort((a, b) => b.length - a.length);
 
 /** Special cxid values, such as -2 for a ping and 0 for the server’s own request. */
 export const SPECIAL_CXIDS: Readonly<Record<string, string>> = {
@@ -145,17 +105,12 @@ export const requestRules: readonly WordRule[] = [
       isZnodePath(path) ? explainZnode(path, t('A znode in the data tree')) : undefined,
   },
   {
-    pattern: new RegExp(`(KeeperErrorCode) = (${codeNames.join('|')})(?![\\w])`, 'dg'),
+    pattern: new RegExp(`(KeeperErrorCode) = (${ANY_CODE_TEXT})(?![\\w])`, 'dg'),
     explain: ([, , code = '']) => explainError(code),
   },
   {
     pattern: /(?<![\w.$])((?:org\.apache\.zookeeper\.)?KeeperException\$(\w{1,40})Exception)(?![\w$])/dg,
-    explain: ([, , name = '']: RegExpExecArray): Explanation | undefined => {
-      const code = codeNames.find(
-        (codeName) => codeName.replace(/ /g, '').toLowerCase() === name.toLowerCase(),
-      );
-      return code === undefined ? undefined : explainError(code);
-    },
+    explain: ([, , name = '']) => errorCodeOf(name) && explainError(errorCodeOf(name)?.text ?? name),
   },
 ];
 
@@ -169,7 +124,7 @@ export function explainOperation(name: string): Explanation | undefined {
 
 /** Explains why a request failed, by the text of its error code. */
 export const explainError = (code: string): Explanation =>
-  meaningOnly(t('Error {0}', code), lookUp(ERROR_MEANINGS, code) ?? '');
+  meaningOnly(t('Error {0}', code), errorCodeOf(code)?.meaning ?? '');
 
 /** Explains the number that a client gave to its request. */
 export const explainCxid = (cxid: string): Explanation => ({

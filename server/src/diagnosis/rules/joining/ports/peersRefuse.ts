@@ -1,9 +1,11 @@
 import { t } from '@vscode/l10n';
 import { findListener } from '../../../../advice/inspect.ts';
 import { checkServing } from '../../../../advice/restart.ts';
+import { NETWORK_FAILURES } from '../../../../cluster/exceptions/networkFailures.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
+import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn, showAddress } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, peersOf } from '../../../../facts/peers/dials.ts';
@@ -13,19 +15,11 @@ import {
   filterByKind,
   peerIdOf,
   elapsedMs,
-  fullText,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
-
-/**
- * Matches "Connection refused" in several languages, because the operating system localises it. The exception
- * type is not enough, because a timeout has the same one.
- */
-const REFUSED =
-  /ConnectException: .{0,40}(?:refus|拒绝|拒絕|拒否|거부|abgelehnt|verweigert|rehusada|recusada|rifiutata|отказано)/;
 
 export const peersRefuse: ExcerptRule = {
   id: 'unreachable-port/refused',
@@ -83,7 +77,9 @@ export const peersRefuse: ExcerptRule = {
       await messagesSinceLastJoin(server, ['peer-unreachable']),
       cluster,
     );
-    const refused = messageGroupOf(dials.filter((dial) => REFUSED.test(fullText(dial))));
+    const refused = messageGroupOf(
+      dials.filter((dial) => thrownBy(dial)?.failure === NETWORK_FAILURES.refused),
+    );
     if (!refused) return undefined;
     const addresses = refused.all.flatMap(({ text }) => lastAddressIn(text) ?? []);
     const ids = [...new Set(refused.all.map(({ fields }) => Number(fields['peerMyid'])))];

@@ -1,20 +1,15 @@
 import { t } from '@vscode/l10n';
 import { listCertificates } from '../../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
+import { isStoreFailure, SECURITY_FAILURES } from '../../../../cluster/exceptions/securityFailures.ts';
+import type { Message } from '../../../../facts/messages/messages.ts';
+import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { serverName } from '../../../../facts/names.ts';
-import {
-  joinLogOf,
-  filterByPattern,
-  filterByKind,
-  persists,
-  startErrors,
-  fullText,
-} from '../../../../facts/peers/joinLog.ts';
+import { joinLogOf, filterByKind, persists, startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, errorSentence, lastLineEvidence } from '../findingParts.ts';
 
-const UNUSABLE_STORE =
-  /(?:Key|Trust)Manager(?:Exception|$)|SSLContextException|[Kk]ey[Ss]tore (?:password|was tampered|format)|trustAnchors/m;
+const hasUnusableStore = (message: Message): boolean => isStoreFailure(thrownBy(message)?.failure);
 
 export const keystore: Rule = {
   id: 'tls/keystore',
@@ -28,14 +23,18 @@ export const keystore: Rule = {
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const { own } = await joinLogOf(outage, cluster);
-    const failures = filterByPattern(
-      filterByKind(own, 'peer-unreachable', 'leader-unreachable', 'election-handshake-failed'),
-      UNUSABLE_STORE,
-    );
-    const errors = persists(failures, outage) ? failures : await startErrors(outage, cluster, UNUSABLE_STORE);
+    const failures = filterByKind(
+      own,
+      'peer-unreachable',
+      'leader-unreachable',
+      'election-handshake-failed',
+    ).filter(hasUnusableStore);
+    const errors = persists(failures, outage)
+      ? failures
+      : (await startErrors(outage, cluster, /^/)).filter(hasUnusableStore);
     const last = errors.at(-1);
     if (!last) return undefined;
-    const store = /TrustManager|trustAnchors/.test(fullText(last)) ? 'trustStore' : 'keyStore';
+    const store = thrownBy(last)?.failure === SECURITY_FAILURES.trustStore ? 'trustStore' : 'keyStore';
     const prefix = `${last.kind === 'start-failed' ? 'ssl' : 'ssl.quorum'}.${store}` as const;
     return {
       certainty: 'proven',

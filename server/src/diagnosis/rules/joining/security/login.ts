@@ -1,16 +1,20 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
+import { exceptionTexts } from '../../../../cluster/exceptions/readException.ts';
+import type { Message } from '../../../../facts/messages/messages.ts';
+import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
+import { statesAuthReason } from '../../exceptions/texts.ts';
 import { errorSentence, failedStartFields } from '../findingParts.ts';
 
-function fixFor(text: string): string {
-  if (/JAAS configuration|login configuration|Configuration Error|No such file/.test(text))
+function fixFor(error: Message): string | undefined {
+  const thrown = thrownBy(error);
+  if (statesAuthReason(thrown)) return exceptionTexts(thrown, 'server').check;
+  if (/JAAS configuration|login configuration|Configuration Error|No such file/.test(fullText(error)))
     return t(
       'Check that java.security.auth.login.config names a readable, valid JAAS file with the sections Server, QuorumServer and QuorumLearner as needed.',
     );
-  if (text.includes('Clock skew'))
-    return t('Synchronize the clocks of the servers and the Kerberos KDC (NTP).');
   return t(
     'Check that the keytab in the JAAS file exists, that the ZooKeeper user can read it, and that it has the principal (klist -kt). Test krb5.conf and the KDC with kinit -kt.',
   );
@@ -39,7 +43,7 @@ export const loginFailed: Rule = {
       label: t('SASL login failed'),
       verbPhrase: t('could not start, because the SASL login (JAAS or Kerberos) failed'),
       detail: errorSentence(last, reason),
-      fix: (deployment, servers) => [fixFor(fullText(last)), restartIfStillOut(deployment, servers)],
+      fix: (deployment, servers) => [fixFor(last), restartIfStillOut(deployment, servers)],
     };
   },
 };

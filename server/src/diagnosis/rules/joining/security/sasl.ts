@@ -1,13 +1,18 @@
 import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
+import { exceptionTexts } from '../../../../cluster/exceptions/readException.ts';
+import type { Message } from '../../../../facts/messages/messages.ts';
+import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { handshakeFailuresOf } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern, persists, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
+import { statesAuthReason } from '../../exceptions/texts.ts';
 import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
 
-function fixFor(reasons: string): string {
-  if (/Clock skew/.test(reasons))
-    return t('Synchronize the clocks of the servers and the Kerberos KDC (NTP).');
+function fixFor(errors: readonly Message[]): string | undefined {
+  const reasons = errors.map(fullText).join();
+  const thrown = errors.map(thrownBy).find(statesAuthReason);
+  if (thrown && !reasons.includes('DIGEST')) return exceptionTexts(thrown, 'server').check;
   if (/GSS|Kerberos|Krb/.test(reasons))
     return t(
       'Check the keytabs (klist -kt), that quorum.auth.kerberos.servicePrincipal matches their principals, and that the KDC is reachable.',
@@ -54,10 +59,7 @@ export const quorumSasl: Rule = {
       label: t('SASL authentication failed'),
       verbPhrase: handshakeVerbPhrase(outage, t('SASL authentication between the servers failed')),
       ...(reason && { detail: errorSentence(reason) }),
-      fix: (deployment, servers) => [
-        fixFor(reasons.map(fullText).join()),
-        restartChangedServers(deployment, servers),
-      ],
+      fix: (deployment, servers) => [fixFor(reasons), restartChangedServers(deployment, servers)],
       evidence: [handshakeEvidence(reasons), handshakeEvidence(outgoing.length > 0 ? outgoing : lines)],
     };
   },

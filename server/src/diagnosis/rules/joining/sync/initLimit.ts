@@ -143,8 +143,7 @@ export const initLimitExceeded: ExcerptRule = {
 /** Whether a server timed out before the end of a sync, where initLimit applies and not syncLimit. */
 async function isJoinTimeout(message: Message): Promise<boolean> {
   const text = fullText(message);
-  if (message.kind === 'init-limit-too-small' || text.includes('Timeout while waiting for epoch'))
-    return true;
+  if (message.kind === 'init-limit-too-small') return true;
   return (
     text.includes('Read timed out') &&
     /\.(?:registerWithLeader|syncWithLeader)\(/.test(await stackTraceOf(message))

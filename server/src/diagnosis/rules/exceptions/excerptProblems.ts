@@ -1,0 +1,117 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
+import { type ExceptionReading, exceptionTexts } from '../../../cluster/exceptions/readException.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
+import { asEvidence, textOfRecord } from '../../../facts/evidence.ts';
+import {
+  clientLinesIn,
+  concernsZooKeeper,
+  type Excerpt,
+  type ExcerptRecord,
+  excerptsOf,
+} from '../../../facts/excerpts/excerptRecords.ts';
+import { whyHarmless } from '../../../facts/messages/harmless.ts';
+import { serverName } from '../../../facts/names.ts';
+import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
+import { clientEvidence } from '../../../facts/sessions/disruption.ts';
+import { FAILURES } from '../../../facts/sessions/episodes.ts';
+import { listsBy } from '../../../log/listsBy.ts';
+import { weightOf } from '../../../log/record.ts';
+import { isUnknownCause } from '../../../protocol/causeTraits.ts';
+import type { IncidentCause } from '../../../protocol/incidents.ts';
+import { serverSentence } from '../../errorRule.ts';
+import type { Diagnosed, ProblemFinding } from '../../rule.ts';
+import { EXCEPTION_RULES } from './index.ts';
+import { failedPhrase, searchForException } from './texts.ts';
+
+/** A finding that is already in the answer. */
+export type ReportedFinding = Pick<IncidentCause, 'id'>;
+
+type FailedRecord = ExcerptRecord & { readonly exception: ExceptionReading };
+
+/** Reports the exceptions of short excerpts that no finding explains, once for each kind of failure. */
+export async function exceptionProblems(
+  cluster: Cluster,
+  reported: readonly ReportedFinding[],
+): Promise<Diagnosed<ProblemFinding>[]> {
+  const excerpts = (await excerptsOf(cluster)).filter(({ records }) => records.length > 0);
+  return excerpts.flatMap((excerpt) => {
+    const { server, client } = excerpt;
+    // A server's further exceptions mostly follow from a cause that is known.
+    if (server && !reported.every(isUnknownCause)) return [];
+    const losses = client?.events.filter(({ kind }) => FAILURES.has(kind)) ?? [];
+    const isExplained = ({ exception: { failure } }: FailedRecord): boolean =>
+      losses.some((loss) => thrownAt(loss)?.failure?.category === failure?.category);
+    const failed = excerpt.records
+      .filter((record) => hasFailed(record, excerpt))
+      .filter(
+        (record) =>
+          !clientLinesIn(record, client).some(
+            (line) => FAILURES.has(line.kind) || line.code === 'LoginFailed',
+          ),
+      );
+    const causes = failed.filter((record) => record.exception.failure?.category && !isExplained(record));
+    // With several logs, the rules have compared both ends, and found the symptoms harmless.
+    const isAlone = excerpts.length === 1 && reported.length + losses.length + causes.length === 0;
+    const symptoms = failed.filter(
+      ({ exception }) => !exception.failure?.severity || (client && exception.failure.check),
+    );
+    const chosen = isAlone ? symptoms.filter((record) => clientLinesIn(record, client).length === 0) : causes;
+    return [...listsBy(chosen, ({ exception: { failure } }) => failure?.category ?? failure).values()].map(
+      (records) => describe(records, excerpt),
+    );
+  });
+}
+
+/** Whether a record has an exception that may matter. */
+export const hasFailed = (record: ExcerptRecord, excerpt: Excerpt): record is FailedRecord =>
+  record.exception !== undefined &&
+  weightOf(record.level ?? 'WARN') >= weightOf(record.exception.failure?.category ? 'INFO' : 'WARN') &&
+  concernsZooKeeper(record, excerpt) &&
+  whyHarmless(record) === undefined &&
+  // Peers and their names come and go while an ensemble starts.
+  !(record.kind === 'peer-unreachable' && recoveryAfter(record, excerpt));
+
+const recoveryAfter = ({ at }: ExcerptRecord, { records }: Excerpt): ExcerptRecord | undefined =>
+  records.find(
+    (other) =>
+      other.at > at &&
+      (other.kind === 'serving-began' || other.message.startsWith('Successfully connected to leader')),
+  );
+
+function nameOf({ exception, fields }: FailedRecord, { server, client }: Excerpt): string {
+  if (exception.actor === 'client') return t('the client');
+  if (server) return serverName({ ...server, myid: Number(fields['myid']) || server.myid });
+  if (exception.actor) return t('the server');
+  return client?.library ? t('the client') : t('the application');
+}
+
+function describe(records: readonly FailedRecord[], excerpt: Excerpt): Diagnosed<ProblemFinding> {
+  const { server, client } = excerpt;
+  const [first, last] = [records[0], records.at(-1)] as [FailedRecord, FailedRecord];
+  const { exception } = first;
+  const actor = exception.actor ?? (server ? 'server' : 'client');
+  const { title, meaning, check } = exceptionTexts(exception, actor);
+  const { id, kind } = EXCEPTION_RULES[exception.failure?.category ?? 'unknown'];
+  const recovery = actor === 'learner' && recoveryAfter(last, excerpt);
+  const evidence = client
+    ? clientEvidence({ ...first, text: textOfRecord(first) }, { client }, title)
+    : asEvidence(first, title);
+  return {
+    id,
+    kind,
+    certainty: 'proven',
+    servers: server && actor !== 'client' ? [server] : [],
+    label: title,
+    text: sentences(
+      serverSentence(nameOf(first, excerpt), failedPhrase(exception)),
+      meaning ?? t('This exception is not known.'),
+      recovery && t('A later attempt succeeded.'),
+    ),
+    fix: () => check ?? searchForException(),
+    from: first.at,
+    to: last.at,
+    count: records.length,
+    evidence: [evidence && records.length > 1 ? { ...evidence, count: records.length } : evidence],
+  };
+}

@@ -1,0 +1,41 @@
+import { t } from '@vscode/l10n';
+import { GENERAL_FAILURES } from '../../../cluster/exceptions/generalFailures.ts';
+import {
+  type ExceptionReading,
+  type ExceptionTexts,
+  exceptionTexts,
+  type Thrown,
+} from '../../../cluster/exceptions/readException.ts';
+import type { Message } from '../../../facts/messages/messages.ts';
+import { readExceptionOf } from '../../../facts/messages/stackTrace.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
+
+const MAX_QUOTE_LENGTH = 160;
+
+/** Quotes an exception. Of a Kerberos error, it quotes only the reason, which follows a long preamble. */
+export function quoteThrown({ text }: Thrown): string {
+  const reason = /Mechanism level: ([^()]*[^() ])/.exec(text)?.[1] ?? text.replace(/\.$/, '');
+  return quoteLog(reason.length > MAX_QUOTE_LENGTH ? `${reason.slice(0, MAX_QUOTE_LENGTH)}…` : reason);
+}
+
+/** Says what failed and how, after the name of the process. */
+export const failedPhrase = (exception: ExceptionReading): string =>
+  exception.operation
+    ? t('{0}: {1}', t(exception.operation.verbPhrase), quoteThrown(exception))
+    : t('logged {0}', quoteThrown(exception));
+
+export const searchForException = (): string =>
+  t("Read the lines before that exception, and search ZooKeeper's issue tracker for it and your version.");
+
+/** Whether an exception says why SASL or Kerberos failed. */
+export const statesAuthReason = (thrown: Thrown | undefined): thrown is Thrown =>
+  thrown?.failure?.category === 'auth' &&
+  (thrown.failure !== GENERAL_FAILURES.sasl || thrown.text.includes('Mechanism level'));
+
+/** Explains the exception of a fatal error. Empty if that would add nothing to quoting it. */
+export async function errorTexts(error: Message | undefined): Promise<Partial<ExceptionTexts>> {
+  const exception = error && (await readExceptionOf(error));
+  return exception?.failure?.check && !exception.failure.severity
+    ? exceptionTexts(exception, exception.actor)
+    : {};
+}

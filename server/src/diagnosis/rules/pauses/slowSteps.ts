@@ -1,0 +1,76 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
+import type { Server } from '../../../facts/cluster.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
+import { type SlowStep, slowStepsOf } from '../../../facts/excerpts/slowSteps.ts';
+import { serverName } from '../../../facts/names.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
+import { formatDuration } from '../../../protocol/spans.ts';
+import { serverSentence } from '../../errorRule.ts';
+import type { ExcerptRule } from '../../excerptRule.ts';
+import type { Finding } from '../../rule.ts';
+
+const MAX_QUOTE_LENGTH = 50;
+
+export const slowSteps: ExcerptRule = {
+  id: 'frozen/slow-steps',
+  kind: 'stood-still',
+  doc: {
+    title: 'A thread stalls between two steps',
+    evidence:
+      'In a short excerpt, one thread takes 10 s or more between steps of a start, a shutdown or a role change that normally follow at once.',
+    lookalike:
+      'Lines of two different events, with those in between left out. Steps count only in their usual order, and one gap makes a stall only possible.',
+    fix: 'Check the GC log, and the host for swapping, CPU throttling and a slow disk. A thread dump shows what the thread waits for.',
+  },
+  async whyDown({ server, from }, cluster) {
+    const steps = await slowStepsOf(server, cluster);
+    const [first, second] = steps;
+    // One slow step after the role ended does not show that the server was slow before.
+    if (!first || !second || second.before.at - first.after.at > server.timeoutMs) return undefined;
+    return Math.abs(first.before.at - from) <= server.timeoutMs ? describe(steps, server) : undefined;
+  },
+  async inExcerpt(server, cluster) {
+    const steps = await slowStepsOf(server, cluster);
+    const [first, last] = [steps[0], steps.at(-1)];
+    if (!first || !last) return undefined;
+    const { verbPhrase, detail, ...finding } = describe(steps, server);
+    const text = sentences(serverSentence(serverName(server), verbPhrase), detail);
+    return { ...finding, text, from: first.before.at, to: last.after.at, count: steps.length };
+  },
+};
+
+function describe(steps: readonly SlowStep[], server: Server): Finding {
+  const { before, after, ms } = steps.reduce((slowest, step) => (step.ms > slowest.ms ? step : slowest));
+  const [from = '', to = ''] = [before, after].map(({ message }) =>
+    quoteLog(message.slice(0, MAX_QUOTE_LENGTH)),
+  );
+  return {
+    certainty: steps.length > 1 ? 'likely' : 'possible',
+    servers: [server],
+    label: t('Stall'),
+    verbPhrase: t('stalled'),
+    detail: sentences(
+      t('It took {0} from {1} to {2}. Such steps normally take milliseconds.', formatDuration(ms), from, to),
+      steps.length > 1 &&
+        t(
+          '{0} steps each took {1} or more.',
+          steps.length,
+          formatDuration(Math.min(...steps.map((step) => step.ms))),
+        ),
+    ),
+    fix: () => [
+      t(
+        'Check the GC log of {0}, and its host for swapping, CPU throttling and a slow disk at that time.',
+        serverName(server),
+      ),
+      t(
+        'If it happens again, take a thread dump. It shows whether the thread waits for the disk, DNS or a socket, or loads a large snapshot.',
+      ),
+    ],
+    evidence: [
+      asEvidence(after, t('{0} later', formatDuration(ms))),
+      asEvidence(before, t('the slowest step began')),
+    ],
+  };
+}

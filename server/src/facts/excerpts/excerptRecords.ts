@@ -1,0 +1,108 @@
+import { type ExceptionReading, readException } from '../../cluster/exceptions/readException.ts';
+import { blockAt } from '../../files/blockCache.ts';
+import { cached } from '../../log/cached.ts';
+import type { Instant } from '../../log/instant.ts';
+import type { LogRecord } from '../../log/record.ts';
+import { sectionOf } from '../../reading/records/block.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import { loggingClassOf } from '../messages/stackTrace.ts';
+import { type ClientLog, type ClientNotice, clientsWithoutServerLogs } from '../sessions/clientLogs.ts';
+import { isPastedText, MAX_EXCERPT_BYTES, shortExcerpts } from './shortExcerpts.ts';
+
+/** A record of a short excerpt, with what its exception shows. */
+export interface ExcerptRecord extends LogRecord {
+  readonly uri: string;
+  readonly at: Instant;
+  readonly exception: ExceptionReading | undefined;
+  /** Whether any of its lines names ZooKeeper. An application also logs the errors of other libraries. */
+  readonly namesZooKeeper: boolean;
+}
+
+/** A log that is short enough for each of its records to be examined. */
+export interface Excerpt {
+  readonly server?: Server;
+  readonly client?: ClientLog;
+  readonly records: readonly ExcerptRecord[];
+}
+
+/** A collector may put a timestamp before each line of a stack trace, which then looks like a record. */
+const CONTINUATION = /(?<![^\s|])(?:at [\w$@/.<>-]{3,300}\(|Caused by: |\.\.\. \d)/;
+
+async function readRecords({ log, clock }: DatedLog): Promise<ExcerptRecord[]> {
+  const { count } = await log.timeIndex();
+  const blocks = await Promise.all(Array.from({ length: count }, (_, index) => blockAt(log, index)));
+  return blocks.flatMap((cachedBlock) => {
+    const { bytes, offset, firstLine } = cachedBlock.block;
+    const { lines } = sectionOf(bytes, offset, firstLine);
+    const records = cachedBlock
+      .records()
+      .filter(
+        ({ stamp, level, message }) =>
+          Number.isFinite(stamp) && (level !== undefined || !CONTINUATION.test(message)),
+      );
+    return records.map((record, index) => {
+      const end = records[index + 1]?.line ?? firstLine + lines.length;
+      const [header = '', ...rest] = lines.slice(record.line - firstLine, end - firstLine);
+      const below = rest.filter((line) => log.isOwn?.(line) !== false);
+      // A JSON layout has the stack trace on the same line.
+      const trace =
+        below.length > 0 ? below : [String(record.fields['exception'] ?? ''), ...(record.causes ?? [])];
+      return {
+        ...record,
+        endLine: end - 1,
+        uri: log.uri,
+        at: clock.toInstant(record.stamp),
+        exception: readException([record.message, ...trace], loggingClassOf(record)),
+        namesZooKeeper: [header, ...below].some((line) => /zookeeper|curator|ClientCnxn/i.test(line)),
+      };
+    });
+  });
+}
+
+/** An unreadable log is reported elsewhere. */
+const recordsOf = async (logs: readonly DatedLog[]): Promise<ExcerptRecord[]> =>
+  (await Promise.all(logs.map((log) => readRecords(log).catch(() => [])))).flat();
+
+/** Reads the servers' logs, or else the clients', if all of them are short. */
+export const excerptsOf = cached((cluster: Cluster): Promise<Excerpt[]> => {
+  // A user who pastes a whole server start also wants its warnings explained.
+  const servers = isPastedText(cluster) ? cluster.servers : shortExcerpts(cluster);
+  const clients = clientsWithoutServerLogs(cluster);
+  const clientBytes = clients.flatMap(({ parts }) => parts).reduce((sum, { log }) => sum + log.size, 0);
+  return Promise.all([
+    ...servers.map(async (server) => ({ server, records: await recordsOf(server.logs) })),
+    ...(clientBytes > MAX_EXCERPT_BYTES ? [] : clients).map(async (client) => ({
+      client,
+      records: await recordsOf(client.parts),
+    })),
+  ]);
+});
+
+/** Returns the records of a server in time order, from all excerpts. One excerpt may mix several servers. */
+export async function recordsOfServer({ node, myid }: Server, cluster: Cluster): Promise<ExcerptRecord[]> {
+  return (await excerptsOf(cluster))
+    .flatMap(({ server, records }) =>
+      records.filter(({ fields }) =>
+        myid !== undefined && fields['myid'] !== undefined ? fields['myid'] === myid : server?.node === node,
+      ),
+    )
+    .sort((a, b) => a.at - b.at);
+}
+
+/** Returns the known client lines in a record. */
+export const clientLinesIn = (record: ExcerptRecord, client: ClientLog | undefined): ClientNotice[] =>
+  [...(client?.events ?? []), ...(client?.notices ?? [])].filter(
+    ({ kind, uri, line }) =>
+      kind !== 'library-code' && uri === record.uri && line >= record.line && line <= record.endLine,
+  );
+
+/** Whether an exception may concern ZooKeeper. A lack of memory or file descriptors hits the whole process. */
+export const concernsZooKeeper = (
+  { exception, namesZooKeeper }: ExcerptRecord,
+  { server }: Excerpt,
+): boolean =>
+  server !== undefined ||
+  namesZooKeeper ||
+  exception?.actor !== undefined ||
+  ['memory', 'file-limit'].includes(exception?.failure?.category ?? '');

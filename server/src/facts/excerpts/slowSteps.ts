@@ -1,0 +1,73 @@
+import { listsBy } from '../../log/listsBy.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import { loggingClassOf } from '../messages/stackTrace.ts';
+import { type ExcerptRecord, recordsOfServer } from './excerptRecords.ts';
+
+/** Two consecutive records of one thread that are much further apart than usual. */
+export interface SlowStep {
+  readonly before: ExcerptRecord;
+  readonly after: ExcerptRecord;
+  readonly ms: number;
+}
+
+/** Steps that one thread logs in this order, without waiting for a peer. Each matches `Class: message`. */
+const SEQUENCES: readonly (readonly RegExp[])[] = [
+  [
+    /: Exception when (?:following|observing) the leader|^Leader: Shutting down/,
+    /: Disconnected from leader/,
+    /: [Ss]hutdown (?:called|Follower|Observer)/,
+    /^(?:Learner|Follower|Observer)ZooKeeperServer: Shutting down/,
+    /^ZooKeeperServer: shutting down/,
+    /^RequestThrottler: Shutting down/,
+    /^SessionTrackerImpl: Shutting down/,
+    /^(?:Leader|Follower|Observer)RequestProcessor: Shutting down/,
+    /^PrepRequestProcessor: Shutting down/,
+    /^ProposalRequestProcessor: Shutting down/,
+    /^CommitProcessor: Shutting down/,
+    /: shutdown of request processor complete/,
+    /^SyncRequestProcessor: Shutting down/,
+    /: Peer state changed: looking/,
+    /: PeerState set to LOOKING/,
+    /: LOOKING$/,
+    /: New election/,
+  ],
+  [/: (?:FOLLOWING|LEADING|OBSERVING)$/, /: Created server with/, /LEADER ELECTION TOOK/],
+  [/: Reading configuration from/, /: autopurge\.snapRetainCount/, /: Starting (?:quorum peer|server)/],
+];
+
+const MIN_GAP_MS = 10_000;
+/** Lines that are further apart may be from different events, unless other steps were slow too. */
+const MAX_SINGLE_GAP_MS = 300_000;
+const MAX_GAP_MS = 3_600_000;
+
+const positionIn = (sequence: readonly RegExp[], record: ExcerptRecord): number =>
+  sequence.findIndex((step) => step.test(`${loggingClassOf(record)}: ${record.message}`));
+
+const isInOrder = ({ before, after }: SlowStep): boolean =>
+  SEQUENCES.some(
+    (sequence) =>
+      positionIn(sequence, before) >= 0 && positionIn(sequence, after) > positionIn(sequence, before),
+  );
+
+/** Finds the slow steps in a short excerpt, in time order. */
+export async function slowStepsOf(server: Server, cluster: Cluster): Promise<SlowStep[]> {
+  const threads = listsBy(await recordsOfServer(server, cluster), ({ fields }) => fields['thread']);
+  const gaps = [...threads.values()]
+    .flatMap((records) =>
+      records.flatMap((after, index) => {
+        const before = records[index - 1];
+        return before ? { before, after, ms: after.at - before.at } : [];
+      }),
+    )
+    .filter(({ ms }) => ms >= MIN_GAP_MS && ms <= MAX_GAP_MS)
+    .sort((a, b) => a.before.at - b.before.at);
+  const slow = gaps.filter(isInOrder);
+  if (slow.length < 2) return slow.filter(({ ms }) => ms <= MAX_SINGLE_GAP_MS);
+  // A patched build has steps of its own.
+  const isLastStep = (record: ExcerptRecord): boolean =>
+    SEQUENCES.some((sequence) => positionIn(sequence, record) === sequence.length - 1);
+  return gaps.filter(
+    (gap) =>
+      slow.includes(gap) || (gap.before === slow.at(-1)?.after && !isLastStep(gap.before) && !gap.after.kind),
+  );
+}
