@@ -1,6 +1,8 @@
 // Generates the "Procedures" section of docs/causes.md: the recommended steps for an example ensemble.
 import { enableGcLog, enablePauseMonitor, recordNextTime } from '../server/src/advice/collect.ts';
-import { moveLogs, purge, resync } from '../server/src/advice/data.ts';
+import { recoverLostData, resync } from '../server/src/advice/dataPlan.ts';
+import { freeSpace, useFasterStorage } from '../server/src/advice/disk.ts';
+import { DISTRIBUTIONS } from '../server/src/advice/distributions.ts';
 import { queryServer } from '../server/src/advice/inspect.ts';
 import { addMember, editServerLines } from '../server/src/advice/members.ts';
 import { ZOOKEEPER_NAMES } from '../server/src/advice/names.ts';
@@ -8,7 +10,7 @@ import { restart } from '../server/src/advice/restart.ts';
 import { flatSteps } from '../server/src/advice/step.ts';
 import { stepText } from '../server/src/protocol/steps.ts';
 
-const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, gcLogs: [] }));
+const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, logs: ['zookeeper.log'], gcLogs: [] }));
 const server1 = servers.slice(0, 1);
 
 /** Builds a deployment of three servers. Each state is `leader`, `up`, or `out` for unavailable. */
@@ -25,11 +27,19 @@ function exampleDeployment(states, version = [3, 8, 4]) {
     client: { host: 'localhost', port: 2181 },
   }));
   const up = members.filter(({ state }) => state !== 'out');
-  return { members, hasQuorumWithout: (out) => up.filter(({ server }) => !out.includes(server)).length > 1 };
+  return {
+    members,
+    hasQuorumWithout: (out) => up.filter(({ server }) => !out.includes(server)).length > 1,
+    canSpare: (out) => out.length < 2,
+  };
 }
 
 const healthy = exampleDeployment(['up', 'up', 'leader']);
 const oneOut = exampleDeployment(['out', 'up', 'leader']);
+const withSurvivor = {
+  ...oneOut,
+  members: oneOut.members.with(0, { ...oneOut.members[0], data: { isSurvivor: true } }),
+};
 
 const numberedSteps = (steps) =>
   flatSteps(steps)
@@ -47,9 +57,25 @@ const firstVersionRows = () =>
     .map(([name, [, ...since]]) => `| \`${name}\` | ${since.join(', ')} |`)
     .join('\n');
 
+const distributionRows = () =>
+  DISTRIBUTIONS.map(
+    ({ name, source, heapSize, heapOptions, jvmOptions }) =>
+      `| ${name} | ${source?.() ?? 'the file that the log names'} | \`${heapSize ?? heapOptions ?? jvmOptions ?? '-Xmx'}\` |`,
+  ).join('\n');
+
 export const proceduresSection = () => `## Procedures
 
 Advice is put together from these procedures, for the installation as it is when the logs end: its version, JDK, paths and ports, and which voters are up. The examples are for three servers of 3.8.4 under systemd. A command is printed only if the files show its values, and ⚠ marks a step that risks data, an outage or security.
+
+### Distributions
+
+Images, operators and managers generate the configuration file, so an edit of it does not last. Advice names the place that does. The distribution is recognised by the paths in the log, and by the output of its start script. Any other pod is referred to its ConfigMap or chart.
+
+| Distribution | Settings go into | Heap |
+| --- | --- | --- |
+${distributionRows()}
+
+Only the advice for Apache ZooKeeper has been followed on real servers, also with an imitation of Confluent's start script. No image, chart, operator or manager was run, nor Kafka's scripts. Their entries come from their source code; Cloudera Manager's comes from exported configurations.
 
 ### Restart
 
@@ -59,29 +85,35 @@ ${numberedSteps(restart(oneOut, 'all'))}
 
 ### Resync
 
-For a server with bad data, while the others have a quorum:
+For a server with bad data, if the intact servers can form a quorum. All findings of an ensemble share one plan. It has a command that moves data only if the logs show whose data is right. In Kubernetes, the pod's volume is replaced instead.
 
 ${numberedSteps(resync(oneOut, server1))}
 
 ### Repair the files
 
-Instead of a resync, if no quorum can supply the data. Some causes have a smaller repair than step 3.
+Instead of a resync, if no quorum can supply the data. Some causes have a smaller repair than step 4.
 
 ${numberedSteps(resync(exampleDeployment(['out', 'out', 'out']), servers))}
 
-### Move the transaction logs
+### Recover lost data
 
-${numberedSteps(moveLogs(healthy, server1))}
+Servers 2 and 3 came back empty, and server 1 has not joined them:
+
+${numberedSteps(recoverLostData(withSurvivor, 0x300000040n))}
+
+### Use faster storage
+
+${numberedSteps(useFasterStorage(healthy, server1))}
 
 ### Free space
 
 From 3.6:
 
-${numberedSteps(purge(oneOut, server1))}
+${numberedSteps(freeSpace(oneOut, server1))}
 
 Before 3.6, or if the version is unknown:
 
-${numberedSteps(purge(exampleDeployment(['out', 'up', 'leader'], [3, 5, 9]), server1))}
+${numberedSteps(freeSpace(exampleDeployment(['out', 'up', 'leader'], [3, 5, 9]), server1))}
 
 ### Change the server list
 

@@ -11,6 +11,7 @@ import { poll } from './wait.mjs';
  * @property {import('./runFault.mjs').Lab} lab
  * @property {string} words the text of the step
  * @property {number} since when the first step of the advice began
+ * @property {string[]} faulty the names of the servers that the cause is about
  * @property {Server[]} servers the servers that the step applies to, in order
  * @property {(ownCommand?: string) => string | undefined} takeCommand returns the step's command once,
  *   and the caller must run it. Returns `ownCommand` if there is none or it was already taken.
@@ -38,6 +39,7 @@ const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=
 export async function followAdvice(cause, lab, faultHandlers) {
   const startedSteps = [];
   const deferred = [];
+  const faulty = cause.servers.map(({ node }) => node);
   if (!cause.steps?.length) return { startedSteps, failure: 'The cause has no steps' };
   for (const [index, step] of cause.steps.entries()) {
     console.log(`  ${index + 1}. ${step.words}${step.risk ? ` [${step.risk}]` : ''}`);
@@ -48,7 +50,7 @@ export async function followAdvice(cause, lab, faultHandlers) {
     try {
       const servers = (step.servers ?? cause.servers).map(({ node }) => lab.ensemble.serverNamed(node));
       const defer = (action) => deferred.push(action);
-      await carryOut(step, { lab, servers, defer, since: startedSteps[0].from }, [
+      await carryOut(step, { lab, servers, faulty, defer, since: startedSteps[0].from }, [
         ...faultHandlers,
         ...sentenceHandlers,
       ]);

@@ -41,6 +41,7 @@ export async function runFault(fault, { installation, folder, keepFolder }) {
     const cause = await findCause(fault, ensemble, join(logs, 'before'));
     result.cause = cause?.id;
     if (cause?.id !== fault.cause) result.failures.push(`The cause is ${fault.cause}`);
+    await fault.afterCollection?.(lab);
     if (cause) await followAndCheck(cause, fault, lab, result);
     result.causeAfterRepair = describeCauseAfterRepair(
       await diagnose(ensemble, join(logs, 'after')),

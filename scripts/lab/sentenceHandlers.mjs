@@ -1,10 +1,10 @@
 // Carries out the repair advice of log-lens in the lab. Each handler matches a sentence of the advice, and
 // does what it says and no more.
-import { CONFIG, SPARE_DISK } from './server.mjs';
+import { CONFIG } from './server.mjs';
 import { poll, waitUntil } from './wait.mjs';
 
 /** The values for the placeholders in commands. @type {Record<string, string>} */
-export const PLACEHOLDERS = { NEW_DIR: SPARE_DISK };
+export const PLACEHOLDERS = { CLIENT_PORT: '2181' };
 const CHECK_SECONDS = 45;
 
 /** The action for a sentence that does not apply to the lab's hosts, or that asks for nothing. */
@@ -36,14 +36,54 @@ async function restart({ servers, words, takeCommand }) {
   }
 }
 
+/**
+ * Returns the servers that a phrase such as `servers 1 and 2` names.
+ * @param {import('./followAdvice.mjs').Task} task
+ * @param {string} names
+ */
+export const serversNamed = ({ lab: { ensemble } }, names) =>
+  names.match(/\d/g)?.map((id) => ensemble.server(Number(id))) ?? ensemble.servers;
+
+/** @param {import('./server.mjs').Server[]} servers */
+async function startIfDown(servers) {
+  for (const server of servers) if (!(await server.isRunning())) await server.start();
+}
+
+/**
+ * Waits until a server serves, and returns what srvr says about its data.
+ * @param {import('./server.mjs').Server} server
+ * @param {string} command
+ */
+export async function readData(server, command = 'echo srvr | nc -w 5 localhost 2181') {
+  const match = await poll(
+    async () => /Zxid: (\w+)\nMode: \w+\nNode count: (\d+)/.exec((await server.run(command)).output),
+    CHECK_SECONDS,
+  );
+  if (!match) throw new Error(`${server.name} reports no Mode`);
+  return { zxid: BigInt(match[1]), count: Number(match[2]) };
+}
+
 /** @type {import('./followAdvice.mjs').SentenceHandler[]} */
 const processHandlers = [
+  {
+    sentence: /^Check that srvr still reports a Mode on (.+), and first bring back any that is down\.$/,
+    async act(task, names) {
+      const command = task.words.includes('Restart') ? undefined : task.takeCommand();
+      await startIfDown(serversNamed(task, names));
+      for (const server of serversNamed(task, names)) await readData(server, command);
+    },
+  },
+  { sentence: /^Start (.+), if still down\.$/, act: (task, names) => startIfDown(serversNamed(task, names)) },
+  {
+    sentence: /^Start any other server that is down\.$/,
+    act: (task) => startIfDown(task.lab.ensemble.servers.filter(({ name }) => !task.faulty.includes(name))),
+  },
   {
     sentence: /^Stop .+, and prevent automatic restarts\.$/,
     act: (task) => runOnEach(task, 'zkServer.sh stop'),
   },
   {
-    sentence: /^Start (?:the server|servers? [\d, and]+|zk\d)\.$/,
+    sentence: /^Start (?:the server|all servers|servers? [\d, and]+|zk\d)\.$/,
     act: (task) => runOnEach(task, 'zkServer.sh start'),
   },
   { sentence: /^Restart (?:the server\b|all servers|servers? \d|zk\d)/, act: restart },
@@ -77,11 +117,11 @@ const processHandlers = [
 /** @type {import('./followAdvice.mjs').SentenceHandler[]} */
 const settingHandlers = [
   {
-    sentence: /^(?:Set|Only then set) ([\w.]+)=(\S+) in (\S+?)(?: on .+|: without .+)\.$/,
+    sentence: /^Set ([\w.]+)=(\S+) in (\S+?) on .+\.$/,
     act({ servers }, key, value, file) {
       for (const server of servers) {
         if (file !== 'zoo.cfg' && !server.read(file)) throw new Error(`${server.name} has no ${file}`);
-        server.set(key, PLACEHOLDERS[value] ?? value);
+        server.set(key, value);
       }
     },
   },
@@ -116,14 +156,46 @@ const settingHandlers = [
 /** @type {import('./followAdvice.mjs').SentenceHandler[]} */
 const dataHandlers = [
   {
-    sentence: /^Go on only if the other servers have a quorum now/,
-    async act({ lab }) {
-      if (!(await lab.ensemble.modes()).includes('leader'))
-        throw new Error('There is no quorum, so the advice ends');
+    sentence: /^Check that srvr still reports no Mode on (.+)\.$/,
+    async act(task, names) {
+      const command = task.takeCommand();
+      for (const server of serversNamed(task, names))
+        if ((await server.run(command)).output.includes('Mode: '))
+          throw new Error(`${server.name} serves, so the advice ends`);
     },
   },
   {
-    sentence: /^(?:Otherwise do not empty any server|Leave the myid file in place|Do not delete the data)\.$/,
+    sentence: /^Go on only if the other servers have a quorum now/,
+    act: ({ lab }) =>
+      waitUntil('there is a quorum', async () => (await lab.ensemble.modes()).includes('leader')),
+  },
+  {
+    sentence: /^It worked if, after a write, Zxid and Node count on .+ keep up with those on the leader\.$/,
+    async act({ lab: { ensemble }, servers, takeCommand }) {
+      const command = takeCommand();
+      for (const server of servers)
+        await waitUntil(`${server.name} keeps up with the leader`, async () => {
+          const leader = ensemble.servers[(await ensemble.modes()).indexOf('leader')];
+          if (!leader) return false;
+          const [expected, own] = [await readData(leader, command), await readData(server, command)];
+          return own.zxid >= expected.zxid && own.count === expected.count;
+        });
+    },
+  },
+  {
+    sentence: /^Compare Zxid and Node count on .+ with their values before the fault\.$/,
+    async act({ lab, servers, words, takeCommand }) {
+      const command = takeCommand();
+      const logged = BigInt(/zxid (0x\w+)/.exec(words)?.[1] ?? 0);
+      for (const server of servers) {
+        const { zxid, count } = await readData(server, command);
+        if (zxid < logged || count < lab.workload.markers.length)
+          throw new Error(`${server.name} has less data than before`);
+      }
+    },
+  },
+  {
+    sentence: /^(?:Otherwise leave the data as it is|Leave the myid file in place|Do not delete the data)\.$/,
     act: nothingToDo,
   },
   // No lab fault unmounts a volume.

@@ -51,7 +51,7 @@ const setStores = {
  * @param {string} line
  * @returns {import('../followAdvice.mjs').SentenceHandler}
  */
-const checkLineStops = (line) => ({
+export const checkLineStops = (line) => ({
   sentence: /^It worked if new logs no longer have these lines\.$/,
   async act({ lab }) {
     const server = lab.ensemble.server(1);

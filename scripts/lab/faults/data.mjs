@@ -1,11 +1,13 @@
 // Faults for the lab: damaged and missing files in ZooKeeper's version-2 folder.
-import { DATA, SPARE_DISK } from '../server.mjs';
-import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
+import { cpSync } from 'node:fs';
+import { DATA, LOGS, SPARE_DISK } from '../server.mjs';
+import { nothingToDo, runOnEach, serversNamed } from '../sentenceHandlers.mjs';
 import { waitUntil } from '../wait.mjs';
 import { restartWith } from './restartWith.mjs';
 
 const VERSION_DIR = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
+const DAMAGE_LOG = 'LC_ALL=C sed -i s/marker-20/damaged!!/ log.*';
 const LOAD_FAILURE = 'Unable to load database on disk';
 
 /**
@@ -38,20 +40,76 @@ export const dataFaults = [
     name: 'damaged-log',
     title: 'A transaction in the log of server 1 has changed bytes',
     cause: 'data-damaged/transaction-log',
-    provoke: damage('LC_ALL=C sed -i s/marker-20/damaged!!/ log.*'),
+    provoke: damage(DAMAGE_LOG),
   },
   {
     name: 'damaged-log-standalone',
     title: 'The same on a standalone server that has a backup',
     cause: 'data-damaged/transaction-log',
     servers: 1,
-    provoke: damage(`cp -a . ${BACKUP} && LC_ALL=C sed -i s/marker-20/damaged!!/ log.*`, 'CRC check failed'),
+    provoke: damage(`cp -a . ${BACKUP} && ${DAMAGE_LOG}`, 'CRC check failed'),
     handlers: [
       {
-        sentence: /^Replace version-2 with your newest backup\.$/,
+        sentence: /^Replace version-2 with a backup from before the damage\.$/,
         act: (task) => runOnEach(task, `rm -r ${VERSION_DIR} && cp -a ${BACKUP} ${VERSION_DIR}`),
       },
       { sentence: /^As a last resort, /, act: nothingToDo },
+    ],
+  },
+  {
+    name: 'damaged-log-second-failure',
+    title: 'The log of server 1 is damaged, and server 2 fails after the logs were collected',
+    cause: 'data-damaged/transaction-log',
+    provoke: damage(DAMAGE_LOG),
+    afterCollection: ({ ensemble }) => ensemble.server(2).stop(),
+  },
+  {
+    name: 'intact-server-down',
+    title: 'Server 1 is behind, server 3 is damaged, and server 2 has the data but is down',
+    cause: 'data-damaged/transaction-log',
+    async provoke({ ensemble, workload }) {
+      const [behind, intact, damaged] = ensemble.servers;
+      await behind.stop();
+      await waitUntil('the others serve', () => intact.mode());
+      await workload.createMarkers(intact, 50);
+      await Promise.all([intact.stop(), damaged.stop()]);
+      await damaged.runOrThrow(`cd ${VERSION_DIR} && ${DAMAGE_LOG.replace('20', '70')}`);
+      await Promise.all([behind.start(), damaged.start()]);
+      await damaged.waitForLog(LOAD_FAILURE);
+    },
+  },
+  {
+    name: 'two-back-empty',
+    title: 'Servers 2 and 3 come back empty and elect a leader, which server 1 refuses',
+    cause: 'data-damaged/lost-writes',
+    async provoke({ ensemble }) {
+      const [survivor, ...emptied] = ensemble.servers;
+      const stopAll = () => Promise.all(ensemble.servers.map((server) => server.stop()));
+      // A server refuses the empty leader only if its own epoch is higher.
+      await stopAll();
+      await ensemble.start();
+      await stopAll();
+      for (const server of emptied) await server.runOrThrow(`rm -r ${VERSION_DIR}`);
+      await ensemble.start(emptied);
+      await survivor.start();
+      await survivor.waitForLog('less than accepted epoch');
+    },
+    handlers: [
+      // The files were deleted by accident, and the lab's clients remember no zxid.
+      {
+        sentence: /^Find out why the data was missing|^Go on only if the reset|^Restart the clients/,
+        act: nothingToDo,
+      },
+      {
+        sentence: /^Replace version-2 on (.+) with that of server (\d), and keep its owner\.$/,
+        async act(task, names, id) {
+          const source = task.lab.ensemble.server(Number(id));
+          for (const server of serversNamed(task, names)) {
+            await server.runOrThrow(`rm -r ${VERSION_DIR}`);
+            cpSync(source.path(VERSION_DIR), server.path(VERSION_DIR), { recursive: true });
+          }
+        },
+      },
     ],
   },
   {
@@ -70,7 +128,8 @@ export const dataFaults = [
     name: 'no-snapshot-all',
     title: 'No server has a snapshot, as after an upgrade from 3.4',
     cause: 'data-damaged/no-snapshot',
-    provoke: damageAll('rm snapshot.*'),
+    // The log of this version's earlier run would show that it is no upgrade.
+    provoke: damageAll(`rm snapshot.* ${LOGS}/zookeeper.log`),
     handlers: [
       {
         sentence: /^Do so only right after an upgrade from 3\.4|^Otherwise it hides lost data/,
@@ -121,10 +180,6 @@ export const dataFaults = [
         (server) => server.write(`${VERSION_DIR}/acceptedEpoch`, '7'),
         'less than accepted epoch',
       ),
-    // The other servers were not emptied.
-    handlers: [
-      { sentence: /^If the other servers were emptied|^Find that out first, and if so, /, act: nothingToDo },
-    ],
   },
   {
     name: 'wiped',

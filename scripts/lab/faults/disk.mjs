@@ -2,14 +2,17 @@
 import { execFileSync } from 'node:child_process';
 import { Session } from '../client.mjs';
 import { hostFile } from '../host.mjs';
-import { nothingToDo } from '../sentenceHandlers.mjs';
-import { DATA, JAVA_ENV } from '../server.mjs';
+import { nothingToDo, readData } from '../sentenceHandlers.mjs';
+import { DATA, JAVA_ENV, SPARE_DISK } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 
 const SLOW_FSYNC = 'fsync-ing the write ahead log';
 
+/** What the operator noted before a standalone server was stopped. */
+let noted = { zxid: 0n, count: 0 };
+
 /** @type {import('./index.mjs').Fault} */
-const slowFsync = {
+export const slowFsync = {
   name: 'slow-fsync',
   title: 'The disk of server 1 takes 1.2 s for each fsync',
   cause: 'disk/slow-fsync',
@@ -22,11 +25,33 @@ const slowFsync = {
     ensemble.server(1).write('/srv/slow-disk', '');
     await ensemble.server(1).waitForLog(SLOW_FSYNC, 5);
   },
-  // This sentence needs no action of its own: the advice's following steps move the logs.
   handlers: [
     {
-      sentence: /^If the disk stays slow, give the transaction logs a disk of their own\.$/,
-      act: nothingToDo,
+      sentence: /^If it stays slow, give .+ a faster volume\.$/,
+      act: ({ lab }) => lab.ensemble.server(1).runOrThrow(`mount -t tmpfs lab ${SPARE_DISK}`),
+    },
+    {
+      sentence: /^Note Zxid and Node count in srvr now\.$/,
+      act: async ({ servers: [server], takeCommand }) => (noted = await readData(server, takeCommand())),
+    },
+    {
+      sentence:
+        /^Copy version-2 and all else in (.+) to the new volume .+ the same path, and start the server\.$/,
+      async act({ servers: [server] }, directories) {
+        await waitUntil('the server has ended', async () => !(await server.isRunning()));
+        for (const [index, path] of directories.match(/\/[\w/]+/g).entries())
+          await server.runOrThrow(
+            `cp -a ${path} ${SPARE_DISK}/${index} && mount --bind ${SPARE_DISK}/${index} ${path}`,
+          );
+        await server.start();
+      },
+    },
+    {
+      sentence: /^It worked if Zxid is no lower than before, and Node count is about the same\.$/,
+      async act({ servers: [server] }) {
+        const { zxid, count } = await readData(server);
+        if (zxid < noted.zxid || count < noted.count) throw new Error('There is less data than before');
+      },
     },
   ],
   async checkRepaired({ ensemble }) {
@@ -95,6 +120,17 @@ export const diskFaults = [
     async prepare(lab) {
       await slowFsync.prepare(lab);
       lab.ensemble.server(1).set('dataLogDir', '/srv/zookeeper/transactions');
+    },
+  },
+  {
+    ...slowFsync,
+    name: 'second-failure',
+    title: 'The disk of server 1 is slow, and server 2 fails after the logs were collected',
+    async afterCollection({ ensemble, workload }) {
+      await ensemble.server(2).stop();
+      // An election that this causes must not be blamed on the advice.
+      const { length } = workload.writes;
+      await waitUntil('writes go on', () => workload.writes.length > length + 1);
     },
   },
   fullDisk,

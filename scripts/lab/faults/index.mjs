@@ -2,6 +2,7 @@ import { clientFaults } from './clients.mjs';
 import { configurationFaults } from './configuration.mjs';
 import { dataFaults } from './data.mjs';
 import { diskFaults } from './disk.mjs';
+import { generatedFaults } from './generated.mjs';
 import { networkFaults } from './network.mjs';
 
 /**
@@ -13,6 +14,7 @@ import { networkFaults } from './network.mjs';
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
+ * @property {(lab: Lab) => Promise<void>} [afterCollection] changes the ensemble after the logs were collected
  * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] carry out the sentences of the advice
  *   that are specific to this fault
  * @property {(lab: Lab) => Promise<string | undefined>} [checkRepaired] describes what is still wrong after
@@ -24,6 +26,7 @@ export const faults = [
   ...diskFaults,
   ...dataFaults,
   ...configurationFaults,
+  ...generatedFaults,
   ...networkFaults,
   ...clientFaults,
 ];

@@ -1,4 +1,5 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { isPastedText } from '../facts/excerpts/shortExcerpts.ts';
 import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
 import { type Deployment, deploymentOf } from './deployment.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
@@ -14,12 +15,16 @@ export async function advise(
   stillOut: readonly Server[] = [],
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
   const deployment = await deploymentOf(cluster, stillOut);
-  const steps = flatSteps(advice(deployment, servers)).map((step) => toProtocolStep(step, deployment));
+  const all = flatSteps(advice(deployment, servers));
+  const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
+  const steps = (immediate.length > 0 && isPastedText(cluster) ? immediate : all).map((step) =>
+    toProtocolStep(step, deployment),
+  );
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 
 function toProtocolStep(
-  { text, command, powershell, risk, forNextTime, servers = [] }: AdviceStep,
+  { text, command, powershell, risk, forNextTime, suspect, servers = [] }: AdviceStep,
   { members }: Deployment,
 ): ShownStep {
   const platformCommand = members.some(({ isWindows }) => isWindows) ? powershell : command;
@@ -28,6 +33,7 @@ function toProtocolStep(
     ...(platformCommand !== undefined && { command: platformCommand }),
     ...(risk && { risk }),
     ...(forNextTime && { forNextTime }),
+    ...(suspect && { suspect }),
     ...(servers.length > 0 && {
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
     }),

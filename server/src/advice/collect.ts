@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { commonValue, membersIn, formatTargets, serversOf, type Deployment } from './deployment.ts';
-import { changeSetting } from './settings.ts';
+import { changeSetting, locateSetting } from './settings.ts';
 import { hostArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
@@ -27,6 +27,7 @@ export const capturePackets = (deployment: Deployment, servers: readonly Server[
     formatTargets(deployment, servers),
   ),
   command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
+  needsNewLogs: true,
   servers,
 });
 
@@ -60,6 +61,7 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
     ),
     command: `(${commands.filter(Boolean).join('; ')})`,
     forNextTime: true,
+    needsNewLogs: true,
     servers,
   };
 }
@@ -82,6 +84,8 @@ export function enableGcLog(deployment: Deployment, servers: readonly Server[]):
       ),
       jdk === undefined && t('That option needs JDK 9 or later.'),
     ),
+    needsNewLogs: true,
+    suspect: 'gc',
     servers: withoutGcLog,
   };
 }
@@ -94,11 +98,12 @@ export function enablePauseMonitor(
   const withoutMonitor = membersIn(deployment, servers).filter(
     ({ settings }) => settings?.values.get('jvm.pause.monitor')?.value !== 'true',
   );
-  return withoutMonitor.length === 0
-    ? undefined
-    : changeSetting(deployment, serversOf(withoutMonitor), 'jvm.pause.monitor', true, {
-        note: t('From the next restart on, it logs every freeze.'),
-      });
+  if (withoutMonitor.length === 0 || !locateSetting(deployment, servers, 'jvm.pause.monitor'))
+    return undefined;
+  const step = changeSetting(deployment, serversOf(withoutMonitor), 'jvm.pause.monitor', true, {
+    note: t('From the next restart on, it logs every freeze.'),
+  });
+  return step && { ...step, needsNewLogs: true };
 }
 
 export const takeThreadDump = (text: string, servers: readonly Server[]): AdviceStep => ({

@@ -1,17 +1,18 @@
 import { t } from '@vscode/l10n';
-import { hasChange } from '../cluster/version.ts';
+import { readZxid } from '../cluster/ids.ts';
 import type { Server } from '../facts/cluster.ts';
+import { isTemporary } from '../facts/setup/installation.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import {
   commonValue,
-  isStandalone,
+  distributionIn,
   formatTargets,
-  unavailableAmong,
+  membersIn,
+  type Targets,
   type Deployment,
   type DeployedServer,
 } from './deployment.ts';
-import { checkServing, start, stop } from './restart.ts';
-import { configName } from './settings.ts';
+import { podCommand, sendSrvr, start, stop } from './restart.ts';
 import { joinCommands, pathArg, shell, windowsPathArg } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
@@ -60,204 +61,159 @@ function dataFolderCommands(
   };
 }
 
-/** Copies the data to a folder next to it, before a step changes it. */
-export const backUp = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
-  text: t(
-    'Copy version-2 in {0} on {1} as a backup.',
-    directoryNames(deployment, servers),
-    formatTargets(deployment, servers),
-  ),
-  ...dataFolderCommands(
-    deployment,
-    servers,
-    (folder) => shell`cp -a ${folder} ${folder}.copy-$(date +%s)`,
-    (folder) => shell`Copy-Item -Recurse ${folder} (${folder} + '.copy-' + (Get-Date).Ticks)`,
-  ),
-});
+const isInTemporaryFolder = (deployment: Deployment, servers: readonly Server[]): boolean =>
+  membersIn(deployment, servers).flatMap(directoriesOf).some(isTemporary);
 
-/** Makes a stopped server start empty. Nothing is deleted. */
-export const moveAside = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
-  text: t(
-    'Move version-2 in {0} on {1} aside, and keep it as a copy. Leave the myid file in place.',
-    directoryNames(deployment, servers),
-    formatTargets(deployment, servers),
-  ),
-  ...dataFolderCommands(
-    deployment,
-    servers,
-    (folder) => shell`mv ${folder} ${folder}.old-$(date +%s)`,
-    (folder) => shell`Rename-Item ${folder} ('version-2.old-' + (Get-Date).Ticks)`,
-  ),
-  risk: 'data',
-});
+/** Says that the paths in a command are from an earlier run, if they are. */
+const pathsNote = (deployment: Deployment, servers: readonly Server[]): string | false =>
+  membersIn(deployment, servers).some(({ hasEarlierDirectories }) => hasEarlierDirectories) &&
+  t('The paths are those of the last successful start.');
 
-/** The precondition for emptying a server. The logs show only the past, so the operator must check it. */
-export const confirmQuorum = (): string =>
-  t(
-    'Go on only if the other servers have a quorum now, and the data that you expect. Otherwise do not empty any server.',
-  );
-
-export interface ResyncOptions {
-  /**
-   * How to repair the files if no quorum can supply the data. It comes after a backup. Defaults to a restore.
-   */
-  readonly repair?: Steps;
-  /** True if the servers are running, but have bad data. */
-  readonly isRunning?: boolean;
-  /** A step to take while the servers are stopped. */
-  readonly whileStopped?: Steps;
-}
-
-/**
- * Builds the steps that replace bad data: a resync from the leader if the other servers have a quorum,
- * otherwise a repair of the files.
- */
-export function resync(
-  deployment: Deployment,
-  servers: readonly Server[],
-  options: ResyncOptions = {},
-): Steps {
-  const broken = options.isRunning ? servers : unavailableAmong(deployment, servers);
-  if (servers.length > 0 && broken.length === 0) return keepDataAdvice(deployment, servers);
-  if (deployment.hasQuorumWithout(broken) === false) return repairSteps(deployment, broken, options.repair);
-  return resyncSteps(deployment, broken, options.whileStopped);
-}
-
-/** The steps of a resync from the leader. Unlike {@link resync}, it does not check that a quorum exists. */
-export const resyncSteps = (
-  deployment: Deployment,
-  servers: readonly Server[],
-  whileStopped?: Steps,
-): Steps => [
-  confirmQuorum(),
-  stop(deployment, servers),
-  whileStopped,
-  moveAside(deployment, servers),
-  start(deployment, servers, t('It gets the data from the leader.')),
-  checkServing(deployment, servers),
-];
-
-/** Advice for servers that were repaired before the logs were collected. */
-export const keepDataAdvice = (deployment: Deployment, servers: readonly Server[]): string =>
-  t('The logs show {0} available again, so leave the data as it is.', formatTargets(deployment, servers));
-
-/** Repairs the files of servers that are still unavailable, after a backup. */
-export function repairInPlace(deployment: Deployment, servers: readonly Server[], repair: Steps): Steps {
-  const broken = unavailableAmong(deployment, servers);
-  return servers.length > 0 && broken.length === 0
-    ? keepDataAdvice(deployment, servers)
-    : repairSteps(deployment, broken, repair);
-}
-
-function repairSteps(deployment: Deployment, servers: readonly Server[], repair: Steps): Steps {
-  const backupStep = backUp(deployment, servers);
-  const reason = isStandalone(deployment)
-    ? t('No other server has this data.')
-    : deployment.hasQuorumWithout(servers) === false &&
-      t('No quorum can supply the data, so do not empty any server.');
-  return [
-    stop(deployment, servers),
-    { ...backupStep, text: sentences(reason, backupStep.text) },
-    repair ?? restore(deployment, servers),
-    start(deployment, servers),
-    checkServing(deployment, servers),
-  ];
-}
-
-export const restore = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
-  text: isStandalone(deployment)
-    ? t('Replace version-2 with your newest backup. Writes since that backup are lost.')
-    : t(
-        'Replace version-2 with that of the server that has the newest intact data, or else with a backup. Later writes are lost.',
-      ),
-  risk: 'data',
-  servers,
-});
-
-/**
- * Moves the transaction logs to another disk. If only dataLogDir is changed, the server starts without its
- * newest data.
- */
-export function moveLogs(deployment: Deployment, allServers: readonly Server[]): Steps {
-  const servers = allServers.slice(0, 1);
-  const stopStep = stop(deployment, servers);
-  const logFolder = commonValue(deployment, servers, ({ dataLogDir }) => fileIn(dataLogDir, 'version-2'));
-  return [
-    {
-      ...stopStep,
-      text: sentences(
-        t('If the disk stays slow, give the transaction logs a disk of their own.'),
-        stopStep.text,
-      ),
-    },
-    {
-      text: t(
-        "Move version-2/log.* to version-2 in a directory NEW_DIR on that disk, which ZooKeeper's user owns. Only then set dataLogDir=NEW_DIR in {0}: without those files, the server loses its newest data.",
-        configName(deployment, servers),
-      ),
-      command: shell`mkdir NEW_DIR/version-2 && chown --reference=${logFolder} NEW_DIR/version-2 && mv ${logFolder}/log.* NEW_DIR/version-2/`,
-      risk: 'data',
-      servers,
-    },
-    start(
-      deployment,
-      servers,
-      allServers.length > 1
-        ? t('Wait until it has rejoined, and then do the same on the next server.')
-        : undefined,
-    ),
-    checkServing(deployment, servers),
-  ];
-}
-
-/** From this release on, a purge counts only valid snapshots among those that it keeps (ZOOKEEPER-3231). */
-const SAFE_PURGE = ['3.6.0'];
-
-/**
- * Frees disk space. zkCleanup.sh is advised only from 3.6 on: a full disk truncates snapshots, and older
- * versions keep those and delete the valid ones.
- */
-export function purge(deployment: Deployment, servers: readonly Server[]): Steps {
-  const isSafe =
-    commonValue(deployment, servers, ({ version }) => version && hasChange(version, SAFE_PURGE)) === true;
-  const freeSpaceText = t(
-    'Free space for {0} on {1}: enlarge the volume, or delete old log files and dumps. Leave version-2 and myid alone.',
-    directoryNames(deployment, servers),
-    formatTargets(deployment, servers),
-  );
-  if (!isSafe)
-    return {
-      text: sentences(
-        freeSpaceText,
-        t(
-          'Before 3.6, zkCleanup.sh and autopurge can delete the valid snapshots and keep truncated ones. Use them only after you copy version-2 to another disk and move the truncated snapshots aside.',
-        ),
-      ),
-      servers,
-    };
+/** Copies the data before a step changes it: to a folder next to it, unless the system clears that. */
+export function backUp(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+  const usesHome = isInTemporaryFolder(deployment, servers);
   return {
     text: sentences(
-      freeSpaceText,
-      t('zkCleanup.sh deletes old snapshots and their transaction logs, and keeps the newest three.'),
+      t(
+        'Copy version-2 in {0} on {1}, so that you can undo the next step.',
+        directoryNames(deployment, servers),
+        formatTargets(deployment, servers),
+      ),
+      pathsNote(deployment, servers),
     ),
-    command: commonValue(deployment, servers, ({ configPath }) => {
-      const directory = /^(.+)\/zoo\.cfg$/.exec(configPath ?? '')?.[1];
-      return shell`ZOOCFGDIR=${pathArg(directory)} zkCleanup.sh -n 3`;
-    }),
+    ...dataFolderCommands(
+      deployment,
+      servers,
+      (folder) =>
+        usesHome
+          ? shell`cp -a ${folder} "$(mktemp -d ~/zookeeper-copy-XXXXXX)"`
+          : shell`cp -a ${folder} ${folder}.copy-$(date +%s)`,
+      (folder) => shell`Copy-Item -Recurse ${folder} (${folder} + '.copy-' + (Get-Date).Ticks)`,
+    ),
+  };
+}
+
+/** Takes the data of stopped servers out of /tmp, which is the default in the sample configurations. */
+export function leaveTemporaryFolder(
+  deployment: Deployment,
+  servers: readonly Server[],
+): AdviceStep | undefined {
+  if (!isInTemporaryFolder(deployment, servers)) return undefined;
+  const directories = directoryNames(deployment, servers);
+  return {
+    text: distributionIn(deployment, servers).source
+      ? t(
+          'Copy {0} to a persistent volume, and mount that at the same path. Files in /tmp do not last.',
+          directories,
+        )
+      : t(
+          'Move {0} out of /tmp, which the system clears, and change the path in the configuration.',
+          directories,
+        ),
     servers,
   };
 }
 
-/** Moves an empty transaction log aside. A full disk can leave one, and the server cannot start with it. */
-export const moveEmptyLog = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
-  text: t(
-    'If the start fails with EOFException, move the log.* file that has 0 bytes out of version-2, and start again. It holds no data.',
-  ),
-  command: commonValue(
+/** Restarts servers without their data, so that they get it from the leader. A copy is kept. */
+export function emptyServers(
+  deployment: Deployment,
+  servers: readonly Server[],
+  { whileStopped, hasCommand }: { readonly whileStopped: Steps; readonly hasCommand: boolean },
+): Steps {
+  const { runsIn, replaceAnnotation, needsDataFolder } = distributionIn(deployment, servers);
+  const names = formatTargets(deployment, servers);
+  if (runsIn === 'pod')
+    return [
+      {
+        text: t('Take a snapshot of each volume (PVC) of {0}.', names),
+        command: podCommand(deployment, servers, 'get', "-o jsonpath='{..claimName}'"),
+        servers,
+      },
+      whileStopped,
+      {
+        text: sentences(
+          replaceAnnotation === undefined
+            ? t(
+                'Delete those PVCs with --wait=false, and then the pod. Do not scale down, which can remove healthy pods.',
+              )
+            : t('Annotate the pod with {0}, which deletes it and its PVC.', replaceAnnotation),
+          t('The new pod needs the same myid, and gets the data from the leader.'),
+        ),
+        command:
+          hasCommand && replaceAnnotation
+            ? podCommand(deployment, servers, 'annotate', replaceAnnotation)
+            : undefined,
+        risk: 'data',
+        servers,
+      },
+    ];
+  const commands = dataFolderCommands(
     deployment,
     servers,
-    ({ dataLogDir }) =>
-      shell`find ${fileIn(dataLogDir, 'version-2')} -name 'log.*' -empty -exec mv {} ${pathArg(dataLogDir)} ';'`,
-  ),
-  servers,
-});
+    (folder) =>
+      joinCommands([
+        shell`mv ${folder} ${folder}.old-$(date +%s)`,
+        ...(needsDataFolder ? [shell`mkdir ${folder} && chown --reference=${folder}/.. ${folder}`] : []),
+      ]),
+    (folder) => shell`Rename-Item ${folder} ('version-2.old-' + (Get-Date).Ticks)`,
+  );
+  return [
+    stop(deployment, servers),
+    whileStopped,
+    {
+      text: sentences(
+        t(
+          'Move version-2 in {0} on {1} aside, and keep it as a copy. Leave the myid file in place.',
+          directoryNames(deployment, servers),
+          names,
+        ),
+        needsDataFolder && t('Create an empty version-2 with the same owner.'),
+        pathsNote(deployment, servers),
+      ),
+      ...(hasCommand && commands),
+      risk: 'data',
+      servers,
+    },
+    leaveTemporaryFolder(deployment, servers),
+    start(deployment, servers, t('It gets the data from the leader.')),
+  ];
+}
+
+/**
+ * The check after a step on data. A Mode proves nothing, because an empty server reports one too. A new
+ * leader's Zxid differs from its followers' until the first write.
+ */
+export const compareWithLeader = (
+  deployment: Deployment,
+  servers: readonly Server[],
+  note?: string | false,
+): AdviceStep =>
+  sendSrvr(
+    deployment,
+    servers,
+    sentences(
+      t(
+        'It worked if, after a write, Zxid and Node count on {0} keep up with those on the leader.',
+        formatTargets(deployment, servers),
+      ),
+      note,
+    ),
+  );
+
+/** The check after a step on data, if no leader with the right data exists to compare with. */
+export const compareData = (
+  deployment: Deployment,
+  targets: Targets,
+  zxid = commonValue(deployment, targets, ({ data }) => data?.zxid),
+): AdviceStep =>
+  sendSrvr(
+    deployment,
+    targets,
+    sentences(
+      t(
+        'Compare Zxid and Node count on {0} with their values before the fault. An empty server has up to 5 znodes.',
+        formatTargets(deployment, targets),
+      ),
+      zxid !== undefined && zxid > 0n && t('The logs show zxid {0}.', readZxid(zxid).zxid),
+    ),
+  );

@@ -6,7 +6,9 @@ import { outagesOf, withoutFinalShutdown } from '../facts/outages/outages.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
 import { allServers } from '../facts/roles/leaders.ts';
 import { type Installation, installationOf } from '../facts/setup/installation.ts';
+import { type DataState, dataStateOf } from '../facts/storage/dataStates.ts';
 import { cached } from '../log/cached.ts';
+import { type Distribution, distributionOf } from './distributions.ts';
 
 /** A server's state at the end of the logs. `out` means down, or running outside the quorum. */
 export type ServerState = 'leader' | 'up' | 'out' | 'unknown';
@@ -15,6 +17,7 @@ export type ServerState = 'leader' | 'up' | 'out' | 'unknown';
 export interface DeployedServer extends Installation {
   readonly server: Server;
   readonly state: ServerState;
+  readonly data?: DataState;
   readonly metrics?: ServerMetrics | undefined;
 }
 
@@ -23,6 +26,8 @@ export interface Deployment {
   readonly members: readonly DeployedServer[];
   /** Whether the available servers would still form a quorum without `servers`. Undefined if unknown. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;
+  /** Whether the other servers could form a quorum if they all ran. True if their number is unknown. */
+  canSpare(servers: readonly Server[]): boolean;
 }
 
 /** The servers that a procedure applies to. An empty list means a server that has no log. */
@@ -31,12 +36,13 @@ export type Targets = readonly Server[] | 'all';
 const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => {
   const metrics = await serverMetrics(cluster);
   const members: DeployedServer[] = [];
-  for (const server of [...allServers(cluster), ...cluster.excerptServers]) {
+  for (const server of allServers(cluster)) {
     if (members.some((member) => isSameServer(member.server, server))) continue;
     members.push({
       ...(await installationOf(server, cluster)),
       server,
       state: stateOf(server, cluster),
+      data: await dataStateOf(server, cluster),
       metrics: metrics.find((entry) => isSameServer(entry.server, server)),
     });
   }
@@ -64,6 +70,7 @@ export async function deploymentOf(cluster: Cluster, stillOut: readonly Server[]
   const at = cluster.span?.to ?? 0;
   return {
     members,
+    canSpare: (servers) => cluster.voters < 2 || isQuorumWithout(servers, at, cluster),
     hasQuorumWithout(servers) {
       const isExcluded = ({ server }: DeployedServer): boolean =>
         servers.some((other) => isSameServer(other, server));
@@ -102,6 +109,20 @@ export function commonValue<Value>(
   const [first, ...others] = membersIn(deployment, targets).map(valueOf);
   return others.every((other) => other === first) ? first : undefined;
 }
+
+const recognise = cached(distributionOf);
+
+/** The distribution of the targets. If their logs show no start, that of the other servers is assumed. */
+export function distributionIn(deployment: Deployment, targets: Targets): Distribution {
+  const members = [...membersIn(deployment, targets), ...deployment.members];
+  return recognise(
+    members.find((member) => member.configPath ?? recognise(member).runsIn) ?? members[0] ?? {},
+  );
+}
+
+/** Whether ZooKeeper's own scripts can be used on the targets. */
+export const hasScripts = (deployment: Deployment, targets: Targets): boolean =>
+  !distributionIn(deployment, targets).lacksScripts;
 
 /** Whether the only server runs without an ensemble. */
 export const isStandalone = ({ members }: Deployment): boolean =>

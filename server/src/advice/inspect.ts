@@ -162,7 +162,10 @@ export function listCertificates(
 }
 
 /** The last step for a fault that caused no outage: check that its lines are gone. */
-export const verifyLogsAreClean = (): string => t('It worked if new logs no longer have these lines.');
+export const verifyLogsAreClean = (): AdviceStep => ({
+  text: t('It worked if new logs no longer have these lines.'),
+  needsNewLogs: true,
+});
 
 /**
  * Builds the steps that test whether packets of the full MTU pass between two servers, and what to do if not.

@@ -1,10 +1,17 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { fileIn } from './data.ts';
-import { commonValue, membersIn, formatTargets, type Deployment, type Targets } from './deployment.ts';
+import {
+  commonValue,
+  distributionIn,
+  membersIn,
+  formatTargets,
+  type Deployment,
+  type Targets,
+} from './deployment.ts';
 import { supports } from './names.ts';
 import { restartIfStillOut, restartChangedServers } from './restart.ts';
-import { configName } from './settings.ts';
+import { configName, fieldName } from './settings.ts';
 import { shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
@@ -27,6 +34,11 @@ export function editServerLines(
   servers: readonly Server[],
   change: string,
 ): AdviceStep {
+  const { source, serverList } = distributionIn(deployment, servers);
+  if (source) {
+    const place = serverList === undefined ? source() : fieldName(deployment, servers, serverList);
+    return { text: sentences(change, t('The list is generated, so change it through {0}.', place)), servers };
+  }
   const dynamic = isDynamic(deployment, servers);
   const file = configName(deployment, servers);
   return {
@@ -59,7 +71,11 @@ export function addMember(deployment: Deployment, servers: readonly Server[], id
     ];
   return [
     sentences(
-      t('If the id is right, add server.{0} to zoo.cfg on all servers instead.', id),
+      t(
+        'If the id is right, add server.{0} to {1} on all servers instead.',
+        id,
+        distributionIn(deployment, servers).source?.() ?? 'zoo.cfg',
+      ),
       dynamic === undefined && withReconfig,
     ),
     restartChangedServers(deployment, servers),

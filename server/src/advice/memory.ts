@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import { commonValue, membersIn, formatTargets, type Deployment } from './deployment.ts';
+import { commonValue, isUp, membersIn, formatTargets, type Deployment } from './deployment.ts';
 import { queryServer } from './inspect.ts';
 import { checkServing, restart } from './restart.ts';
+import { heapName, rolloutNote } from './settings.ts';
 import { type Advice, sentences, type Steps } from './step.ts';
 
 /** Rough heap usage of a znode (without its data) and of a watch, in bytes. */
@@ -11,7 +12,10 @@ const WATCH_BYTES = 150;
 /** Znodes or watches explain a full heap only if they take at least this share of it. */
 const MIN_HEAP_SHARE = 0.1;
 
-/** Raises the heap size, and then finds out what fills the heap. `why` is an optional opening sentence. */
+/**
+ * Raises the heap size. A running server is inspected first, because a restart drops its watches. `why` is an
+ * optional sentence that gives the reason.
+ */
 export function growHeap(
   deployment: Deployment,
   servers: readonly Server[],
@@ -20,14 +24,25 @@ export function growHeap(
 ): Steps {
   const names = formatTargets(deployment, servers);
   const mb = heapMb ?? commonValue(deployment, servers, ({ maxHeapMb }) => maxHeapMb);
+  const heap = heapName(deployment, servers);
   const raiseText =
     mb === undefined
-      ? t('Raise -Xmx on {0}, as far as its host or container has the memory.', names)
-      : t('Raise -Xmx on {0} above its {1} MB, as far as its host or container has the memory.', names, mb);
-  return [
-    { text: sentences(why, raiseText), servers },
-    restart(deployment, servers, [heapContents(deployment, servers, mb), checkServing(deployment, servers)]),
-  ];
+      ? t('Raise {1} on {0}, as far as its host or container has the memory.', names, heap)
+      : t(
+          'Raise {1} on {0} above its {2} MB, as far as its host or container has the memory.',
+          names,
+          heap,
+          mb,
+        );
+  const raise = { text: sentences(why, raiseText, rolloutNote(deployment, servers)), servers };
+  const contents = heapContents(deployment, servers, mb);
+  return commonValue(deployment, servers, isUp)
+    ? [
+        contents,
+        raise,
+        restart(deployment, servers, t('It worked if a full GC leaves the heap well below its maximum.')),
+      ]
+    : [raise, restart(deployment, servers, [contents, checkServing(deployment, servers)])];
 }
 
 /** Says whether znodes or watches fill the heap. Without metrics, says how to find out. */

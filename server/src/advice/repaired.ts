@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { formatTargets } from './deployment.ts';
-import { checkServing } from './restart.ts';
+import { checkServing, sendSrvr } from './restart.ts';
 import type { Advice } from './step.ts';
 
 /**
@@ -30,13 +30,14 @@ export const afterRepair =
 export const afterNewStart =
   (server: Server, startTime: string, fix: Advice): Advice =>
   (deployment, servers) => [
-    {
-      ...checkServing(deployment, [server]),
-      text: t(
+    sendSrvr(
+      deployment,
+      [server],
+      t(
         'The logs end before they show whether the start of {0} at {1} succeeded. Check that first. Go on only if it does not join, and logs the same fault again.',
         formatTargets(deployment, [server]),
         startTime,
       ),
-    },
+    ),
     fix(deployment, servers),
   ];

@@ -3,6 +3,7 @@ import { isVoter, type Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import {
   commonValue,
+  distributionIn,
   isStandalone,
   isUp,
   membersIn,
@@ -13,7 +14,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
-import { joinCommands, hostArg, nameArg, pathArg, shell } from './shell.ts';
+import { hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /**
@@ -24,7 +25,35 @@ export const restart = (
   deployment: Deployment,
   targets: Targets,
   check: Steps = checkServing(deployment, targets),
-): Steps => [restartStep(deployment, targets), check];
+): Steps => [
+  seemsSafe(deployment, targets) && checkOtherVoters(deployment, targets),
+  restartStep(deployment, targets),
+  check,
+];
+
+/** Whether the logs show that each running voter among the targets can be spared. That may no longer be so. */
+function seemsSafe(deployment: Deployment, targets: Targets): boolean {
+  const running = runningVoters(membersIn(deployment, targets));
+  return running.length > 0 && running.every(({ server }) => deployment.hasQuorumWithout([server]));
+}
+
+const runningVoters = (members: readonly DeployedServer[]): DeployedServer[] =>
+  members.filter(({ state, server }) => state !== 'out' && isVoter(server));
+
+/** The check before a running voter is stopped. Another may have failed since the logs were collected. */
+export function checkOtherVoters(deployment: Deployment, targets: Targets): AdviceStep {
+  const [target, ...more] = membersIn(deployment, targets);
+  const others = runningVoters(deployment.members).filter((member) => more.length > 0 || member !== target);
+  const isKnown = seemsSafe(deployment, targets);
+  return sendSrvr(
+    deployment,
+    isKnown ? serversOf(others) : 'all',
+    t(
+      'Check that srvr still reports a Mode on {0}, and first bring back any that is down.',
+      isKnown ? formatTargets(deployment, serversOf(others)) : t('the other servers'),
+    ),
+  );
+}
 
 /**
  * Advises restarting the servers that are still unavailable. A server does not retry after a fatal error,
@@ -42,7 +71,10 @@ export function restartIfStillOut(
     return restart(deployment, targets, check);
   return [
     {
-      text: t('Restart {0}, if still out.', formatTargets(deployment, targets)),
+      text: sentences(
+        t('Restart {0}, if still out.', formatTargets(deployment, targets)),
+        methodText(deployment, targets, 'restart'),
+      ),
       command: launchCommand(deployment, targets, 'restart'),
       servers: targets,
     },
@@ -50,45 +82,88 @@ export function restartIfStillOut(
   ];
 }
 
-/** Advises stopping servers before their files are touched. */
-export function stop(deployment: Deployment, servers: readonly Server[]): AdviceStep {
-  const warning = outageWarning(deployment, membersIn(deployment, servers));
-  const isPod = membersIn(deployment, servers).some(({ launcher }) => launcher?.kind === 'pod');
+/** Advises stopping servers together, before their files are touched. `servers` gives the order. */
+export function stop(
+  deployment: Deployment,
+  targets: Targets,
+  servers: readonly Server[] = serversOf(membersIn(deployment, targets)),
+): AdviceStep {
+  const members = membersIn(deployment, targets);
+  const endsQuorum =
+    targets === 'all' || (runningVoters(members).length > 1 && !deployment.hasQuorumWithout(servers));
+  const warning = endsQuorum ? t('Clients have no service meanwhile.') : outageWarning(deployment, members);
   return {
     text: sentences(
-      t('Stop {0}, and prevent automatic restarts.', formatTargets(deployment, servers)),
-      isPod && t('In Kubernetes, do the next steps from a pod that mounts its volume.'),
+      t('Stop {0}, and prevent automatic restarts.', formatTargets(deployment, targets)),
+      methodText(deployment, targets, 'stop'),
       warning,
     ),
-    command: launchCommand(deployment, servers, 'stop'),
+    command: launchCommand(deployment, targets, 'stop'),
     risk: warning === undefined ? undefined : 'outage',
     servers,
   };
 }
 
 /** Advises starting servers that an earlier step stopped. */
-export const start = (deployment: Deployment, servers: readonly Server[], note?: string): AdviceStep => ({
-  text: sentences(t('Start {0}.', formatTargets(deployment, servers)), note),
-  command: launchCommand(deployment, servers, 'start'),
-  servers,
+export const start = (deployment: Deployment, targets: Targets, note?: string): AdviceStep => ({
+  text: sentences(
+    t('Start {0}.', formatTargets(deployment, targets)),
+    methodText(deployment, targets, 'start'),
+    note,
+  ),
+  command: launchCommand(deployment, targets, 'start'),
+  servers: serversOf(membersIn(deployment, targets)),
 });
+
+type Verb = 'start' | 'stop' | 'restart';
+
+/** Says how the distribution starts or stops one server, where the obvious way fails or loses data. */
+function methodText(deployment: Deployment, targets: Targets, verb: Verb): string | undefined {
+  const { runsIn, name } = distributionIn(deployment, targets);
+  if (runsIn === 'manager') return t('Use {0} for that.', name);
+  if (runsIn === 'container')
+    return verb === 'stop'
+      ? t('Keep its volumes, and work on the files from a container that mounts them.')
+      : t('A changed environment needs a new container, with the same data volumes.');
+  return (
+    runsIn &&
+    {
+      start: t('For that, apply the saved StatefulSet, or start the operator.'),
+      stop: t(
+        'For that, stop any operator, save any StatefulSet and delete it with --cascade=orphan, and then delete the pod. Work on the files from a pod that mounts its PVC.',
+      ),
+      restart: t('dataDir must be on a persistent volume, or the data goes with the pod.'),
+    }[verb]
+  );
+}
+
+/** Builds a step that asks servers for their Mode, Zxid and Node count. Every version allows `srvr`. */
+export function sendSrvr(deployment: Deployment, targets: Targets, text: string): AdviceStep {
+  const members = membersIn(deployment, targets);
+  const known = serversOf(members.filter(({ client }) => client));
+  const host = commonValue(deployment, known, ({ client }) => hostArg(client?.host));
+  const port = commonValue(deployment, known, ({ client }) => client?.port);
+  return {
+    text,
+    // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
+    command: `echo srvr | nc -w 5 ${host ?? (known.length > 0 ? 'HOST' : 'localhost')} ${port ?? 'CLIENT_PORT'}`,
+    servers: serversOf(members),
+  };
+}
 
 /**
  * The step that verifies that servers are available again. A server outside the quorum reports no mode,
- * whatever role it has logged.
+ * whatever role it has logged. There is no step if they already serve, because it would prove nothing.
  */
-export function checkServing(deployment: Deployment, targets: Targets): AdviceStep {
-  // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
-  const srvr = commonValue(
-    deployment,
-    targets,
-    ({ client }) => shell`echo srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
-  );
-  return {
-    text: t('It worked if srvr reports a Mode on {0}.', formatTargets(deployment, targets)),
-    command: srvr ?? 'zkServer.sh status',
-    servers: serversOf(membersIn(deployment, targets)),
-  };
+export function checkServing(deployment: Deployment, targets: Targets): AdviceStep | undefined {
+  const members = membersIn(deployment, targets);
+  return members.length > 0 && members.every(isUp)
+    ? undefined
+    : sendSrvr(
+        deployment,
+        targets,
+        t('It worked if srvr reports a Mode on {0}.', formatTargets(deployment, targets)),
+      );
 }
 
 const RESTART_ORDER = ['out', 'unknown', 'up', 'leader'];
@@ -98,15 +173,13 @@ function restartStep(deployment: Deployment, targets: Targets): AdviceStep {
     (a, b) => RESTART_ORDER.indexOf(a.state) - RESTART_ORDER.indexOf(b.state),
   );
   const warning = outageWarning(deployment, members, targets === 'all');
-  const command = launchCommand(deployment, serversOf(members), 'restart');
   return {
     text: sentences(
       orderText(deployment, targets, members),
       warning,
-      command?.startsWith('kubectl') &&
-        t('dataDir must be on a persistent volume, or the data goes with the pod.'),
+      methodText(deployment, targets, 'restart'),
     ),
-    command,
+    command: launchCommand(deployment, targets, 'restart'),
     risk: warning === undefined ? undefined : 'outage',
     servers: serversOf(members),
   };
@@ -134,7 +207,7 @@ function outageWarning(
   members: readonly DeployedServer[],
   mayHaveUnknownServers = false,
 ): string | undefined {
-  const running = members.filter(({ state, server }) => state !== 'out' && isVoter(server));
+  const running = runningVoters(members);
   if (isStandalone(deployment))
     return running.length > 0 ? t('Clients have no service meanwhile.') : undefined;
   if (running.length === 0 && !(mayHaveUnknownServers && members.length < 2)) return undefined;
@@ -154,25 +227,29 @@ function outageWarning(
  * Returns the command that starts, stops or restarts servers, if the files show how they are launched. A
  * guess is unsafe: zkServer.sh would start a second process next to that of a service manager.
  */
-function launchCommand(
-  deployment: Deployment,
-  servers: readonly Server[],
-  verb: 'start' | 'stop' | 'restart',
-): string | undefined {
-  return commonValue(deployment, servers, ({ launcher, configPath }) => {
-    switch (launcher?.kind) {
-      case 'systemd':
-        return shell`systemctl ${verb} ${nameArg(launcher.unit)}`;
-      case 'script':
-        return joinCommands([`zkServer.sh ${verb}`, pathArg(configPath)], ' ');
-      case 'pod':
-        return verb === 'restart'
-          ? shell`kubectl -n ${nameArg(launcher.namespace)} delete pod ${nameArg(launcher.name)}`
-          : undefined;
-      default:
-        return undefined;
-    }
+function launchCommand(deployment: Deployment, targets: Targets, verb: Verb): string | undefined {
+  const { runsIn, lacksScripts } = distributionIn(deployment, targets);
+  if (runsIn)
+    return runsIn === 'pod' && verb === 'restart' ? podCommand(deployment, targets, 'delete') : undefined;
+  return commonValue(deployment, targets, ({ launcher, configPath }) => {
+    if (launcher?.kind === 'systemd') return shell`systemctl ${verb} ${nameArg(launcher.unit)}`;
+    return launcher && !lacksScripts ? shell`zkServer.sh ${verb} ${pathArg(configPath)}` : undefined;
   });
+}
+
+/** Builds a kubectl command for one pod. For several, it has a placeholder. */
+export function podCommand(
+  deployment: Deployment,
+  targets: Targets,
+  verb: string,
+  options = '',
+): string | undefined {
+  const isOne = targets === 'all' ? isStandalone(deployment) : targets.length === 1;
+  return commonValue(deployment, targets, ({ launcher }) =>
+    launcher?.kind === 'pod'
+      ? shell`kubectl -n ${nameArg(launcher.namespace)} ${verb} pod ${isOne ? nameArg(launcher.name) : 'POD_NAME'} ${options}`?.trim()
+      : undefined,
+  );
 }
 
 /** Advises starting servers that are still down, unless someone took them down on purpose. */
@@ -182,13 +259,16 @@ export function startUnlessStopIntended(deployment: Deployment, servers: readonl
   const down = out.filter((server) => !starting.includes(server));
   const text = t('Unless the stop was intended, start {0}.', formatTargets(deployment, down));
   return [
-    starting.map((server) => ({
-      ...checkServing(deployment, [server]),
-      text: t(
-        'The logs end before {0} has joined again. Check whether it has joined since.',
-        formatTargets(deployment, [server]),
+    starting.map((server) =>
+      sendSrvr(
+        deployment,
+        [server],
+        t(
+          'The logs end before {0} has joined again. Check whether it has joined since.',
+          formatTargets(deployment, [server]),
+        ),
       ),
-    })),
+    ),
     down.length > 0 && [{ ...start(deployment, down), text }, checkServing(deployment, down)],
   ];
 }
@@ -216,5 +296,12 @@ export function restartChangedServers(deployment: Deployment, expected: readonly
 /** Advises restarting all servers, in case the operator made an optional change. */
 export function restartIfChanged(deployment: Deployment): AdviceStep {
   const step = restartStep(deployment, 'all');
-  return { ...step, text: sentences(t('A changed setting needs a restart.'), step.text) };
+  return {
+    ...step,
+    text: sentences(
+      t('A changed setting needs a restart.'),
+      seemsSafe(deployment, 'all') && checkOtherVoters(deployment, 'all').text,
+      step.text,
+    ),
+  };
 }

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import {
   commonValue,
+  distributionIn,
   membersIn,
   formatTargets,
   serversOf,
@@ -11,11 +12,66 @@ import {
 import { type ZooKeeperName, ZOOKEEPER_NAMES, supports, versionNote } from './names.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
-/** Returns the path of the configuration file if it is the same for all targets, and otherwise `zoo.cfg`. */
+/** Names where settings go: what the configuration is generated from, or else the file. */
 export function configName(deployment: Deployment, targets: Targets): string {
   const path = commonValue(deployment, targets, ({ configPath }) => configPath);
-  return path === undefined ? 'zoo.cfg' : quoteLog(path);
+  return distributionIn(deployment, targets).source?.() ?? (path === undefined ? 'zoo.cfg' : quoteLog(path));
 }
+
+/** Names a variable or field of a distribution, with the place that holds it. */
+export function fieldName(deployment: Deployment, targets: Targets, field: string): string {
+  const { source } = distributionIn(deployment, targets);
+  return source ? t('{field} in {place}', { field, place: source() }) : field;
+}
+
+/** Names where JVM options go. */
+export const jvmOptionsName = (deployment: Deployment, targets: Targets): string =>
+  fieldName(deployment, targets, distributionIn(deployment, targets).jvmOptions ?? t('the JVM options'));
+
+/** Names what sets the maximum heap size. */
+export function heapName(deployment: Deployment, targets: Targets): string {
+  const { heapSize, jvmOptions, heapOptions = jvmOptions } = distributionIn(deployment, targets);
+  const option =
+    heapOptions === undefined ? '-Xmx' : t('{field} in {place}', { field: '-Xmx', place: heapOptions });
+  return fieldName(deployment, targets, heapSize ?? option);
+}
+
+/** The keys of zoo.cfg that also work as a system property with the prefix `zookeeper.`. */
+const ALSO_PROPERTY =
+  /^(?:admin\.|ssl\.|4lw\.|multiAddress\.|snapshot\.|(?:cnxTimeout|electionPortBindRetry|extendedTypesEnabled|maxCnxns|serverCnxnFactory|tcpKeepAlive)$)/;
+
+/** Finds what a distribution calls a setting, and where it goes. Undefined if it cannot be changed there. */
+export function locateSetting(
+  deployment: Deployment,
+  targets: Targets,
+  name: ZooKeeperName,
+): { readonly field: string; readonly place: string } | undefined {
+  const { keys, otherKeys, fixedKeys } = distributionIn(deployment, targets);
+  if (ZOOKEEPER_NAMES[name][0] !== 'zoo.cfg')
+    return { field: `-D${name}`, place: jvmOptionsName(deployment, targets) };
+  if (fixedKeys?.test(name)) return undefined;
+  if (keys?.[name] !== undefined || otherKeys === undefined)
+    return { field: keys?.[name] ?? name, place: configName(deployment, targets) };
+  if (otherKeys) return { field: name, place: fieldName(deployment, targets, otherKeys) };
+  return ALSO_PROPERTY.test(name)
+    ? { field: `-Dzookeeper.${name}`, place: jvmOptionsName(deployment, targets) }
+    : undefined;
+}
+
+/** Names a setting with its place, for a sentence such as "Raise …". */
+export function settingName(deployment: Deployment, targets: Targets, name: ZooKeeperName): string {
+  const location = locateSetting(deployment, targets, name);
+  if (!location) return name;
+  const text = t('{field} in {place}', location);
+  return distributionIn(deployment, targets).mayMountConfig && location.field !== name
+    ? t('{0} (or {1} in a mounted zoo.cfg)', text, name)
+    : text;
+}
+
+/** Warns that Kubernetes applies a change by itself, before the advice gets to the restart. */
+export const rolloutNote = (deployment: Deployment, targets: Targets): string | false =>
+  distributionIn(deployment, targets).runsIn === 'pod' &&
+  t('Applying that can restart all pods in turn, which is an outage if no voter can be spared.');
 
 export interface SettingOptions {
   /** A sentence to append: what the change achieves, or what it costs. */
@@ -37,16 +93,28 @@ export function changeSetting(
   { note, risk, skipVersionCheck }: SettingOptions = {},
 ): AdviceStep | undefined {
   if (!skipVersionCheck && supports(deployment, name, targets) === false) return undefined;
-  const [assignment, names] = [`${name}=${value}`, formatTargets(deployment, targets)];
+  const { name: distribution, mayMountConfig } = distributionIn(deployment, targets);
+  const location = locateSetting(deployment, targets, name);
+  if (!location)
+    return { text: t('This needs {0}, for which {1} has no option.', `${name}=${value}`, distribution) };
+  const { field, place } = location;
+  const [assignment, names] = [`${field}=${value}`, formatTargets(deployment, targets)];
+  const rollout = rolloutNote(deployment, targets);
   return {
     text: sentences(
-      ZOOKEEPER_NAMES[name][0] === 'zoo.cfg'
-        ? t('Set {0} in {1} on {2}.', assignment, configName(deployment, targets), names)
-        : t('Add {0} to the JVM options of {1}.', `-D${assignment}`, names),
+      field.startsWith('-D')
+        ? t('Add {0} to {1} of {2}.', assignment, place, names)
+        : t(
+            'Set {0} in {1} on {2}.',
+            assignment,
+            mayMountConfig ? t('{0} (or {1} in a mounted zoo.cfg)', place, name) : place,
+            names,
+          ),
       !skipVersionCheck && versionNote(deployment, name, targets),
       note,
+      rollout,
     ),
-    risk,
+    risk: risk ?? (rollout ? 'outage' : undefined),
     servers: serversOf(membersIn(deployment, targets)),
   };
 }

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import type { Risk } from '../protocol/incidents.ts';
+import type { Risk, Suspect } from '../protocol/incidents.ts';
 import type { Deployment } from './deployment.ts';
 
 /** One thing for the operator to do. We print commands and never run them. */
@@ -15,6 +15,10 @@ export interface AdviceStep {
   readonly risk?: Risk | undefined;
   /** Set if the command does not fix anything, but collects evidence in case the fault happens again. */
   readonly forNextTime?: true;
+  /** Set if the step is about future logs. For a short paste it is left out, since existing logs come first. */
+  readonly needsNewLogs?: true;
+  /** The suspected cause that the step looks into. */
+  readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */
   readonly servers?: readonly Server[] | undefined;
 }

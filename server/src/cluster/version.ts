@@ -7,6 +7,15 @@ export function parseVersion(text: string): Version | undefined {
   return match ? [Number(match[1]), Number(match[2]), Number(match[3])] : undefined;
 }
 
+/**
+ * Whether a version has a vendor's suffix, such as `3.4.5-cdh6.3.2`, `3.4.6-292--1` or `3.5.5.7.1.7.0-551`.
+ * Apache's own suffix is a revision.
+ */
+export const isVendorBuild = (text: string): boolean =>
+  /^\d{1,2}\.\d{1,2}\.\d{1,2}(?:\.\d|-\d{1,4}[-.]|-(?!alpha|beta|snapshot)[a-f]{0,8}[g-z])/i.test(
+    text.trim(),
+  );
+
 export const formatVersion = (version: Version): string => version.join('.');
 
 /** Negative if `a` is older than `b`. */

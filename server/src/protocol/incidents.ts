@@ -102,6 +102,8 @@ export interface Recurrence {
 /** Something that most occurrences of a recurrence share, such as a message that precedes them. */
 export interface CommonTrait {
   words: string;
+  /** For a message or an event: what came before the occurrences, as `words` names it. */
+  subject?: string;
   /** For a message: its text, with numbers, ids and addresses masked. */
   template?: string;
   /** A line that shows it. */
@@ -326,16 +328,20 @@ export type Risk = 'data' | 'outage' | 'security';
 export interface Step {
   words: string;
   /**
-   * For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `NEW_DIR` are
+   * For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `CLIENT_PORT` are
    * placeholders.
    */
   command?: string;
   risk?: Risk;
   /** Set on the step whose script collects evidence of the next occurrence. It is shown once, at the end. */
   forNextTime?: true;
+  /** The suspected cause that the step looks into. A recurrence that rules it out does not have the step. */
+  suspect?: Suspect;
   /** The servers to do it on, in this order. */
   servers?: ServerName[];
 }
+
+export type Suspect = 'gc' | 'disk';
 
 /** A period in which one server was unavailable. */
 export interface Outage extends ServerName {

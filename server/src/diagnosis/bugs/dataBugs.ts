@@ -3,6 +3,7 @@ import { isServing } from '../../facts/cluster.ts';
 import type { Message } from '../../facts/messages/messages.ts';
 import { fullText } from '../../facts/peers/joinLog.ts';
 import { isVersion, lastFullBanner } from '../../facts/setup/banners.ts';
+import { standaloneRunOf } from '../../facts/storage/lostWrites.ts';
 import { instant } from '../../log/instant.ts';
 import { type BugDefinition, lastThrownIn, findMessages, type SearchScope } from './bug.ts';
 
@@ -200,6 +201,7 @@ export const dataBugs: readonly BugDefinition[] = [
     summary: () =>
       t('A follower that caught up and later leads can leave out transactions when it syncs others.'),
     doc: { signature: 'A digest mismatch. The loss itself is not logged', workaround: 'None' },
-    signature: async (scope) => (await findMessages(scope, ['digest-mismatch']))[0],
+    signature: async (scope) =>
+      (await findMessages(scope, ['digest-mismatch'])).find((line) => !standaloneRunOf(line)),
   },
 ];

@@ -1,7 +1,7 @@
-import { hasChange, parseVersion, type Version } from '../../cluster/version.ts';
+import { hasChange, isVendorBuild, parseVersion, type Version } from '../../cluster/version.ts';
 import { type Cluster, isServing } from '../../facts/cluster.ts';
 import { stackTraceOf } from '../../facts/messages/stackTrace.ts';
-import { bannerOf, isVersion, runAt } from '../../facts/setup/banners.ts';
+import { bannerOf, isVersion, lastFullBanner, runAt } from '../../facts/setup/banners.ts';
 import { versionOf } from '../../facts/setup/versions.ts';
 import type { BugDefinition, SearchScope, Signature } from './bug.ts';
 
@@ -13,6 +13,8 @@ export interface BugMatch {
   readonly bug: BugDefinition;
   readonly signature: Signature;
   readonly version: Version | undefined;
+  /** True for a vendor's build, which may have fixes that its version number lacks. */
+  readonly mayHaveBackport: boolean;
   readonly certainty: 'likely' | 'possible';
 }
 
@@ -27,11 +29,14 @@ export async function matchBug(bug: BugDefinition, scope: SearchScope): Promise<
   const versions = exact ? [exact] : adjacent;
   if (versions.some((version) => !isAffected(version, bug))) return undefined;
   if (versions.length === 0 && bug.needsVersion) return undefined;
+  const banner = 'client' in signature ? [] : await lastFullBanner(signature.server, signature.at);
+  const mayHaveBackport = isVendorBuild(banner.findLast(isVersion)?.text.split('=')[1] ?? '');
   return {
     bug,
+    mayHaveBackport,
     signature,
     version: versions[0],
-    certainty: exact && !bug.isAmbiguous ? 'likely' : 'possible',
+    certainty: exact && !bug.isAmbiguous && !mayHaveBackport ? 'likely' : 'possible',
   };
 }
 

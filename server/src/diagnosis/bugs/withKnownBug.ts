@@ -82,12 +82,19 @@ function evidenceOf({ bug, signature }: BugMatch): Evidence {
  * Advises an upgrade to a branch, not to a release. The first release with one fix may have a worse bug, as
  * 3.5.6 and 3.9.3 do.
  */
-function upgradeAdvice({ bug: { id, fixedIn }, signature, version }: BugMatch): string | undefined {
+function upgradeAdvice({
+  bug: { id, fixedIn },
+  signature,
+  version,
+  mayHaveBackport,
+}: BugMatch): string | undefined {
   const fixed = fixedIn.map(parseVersion).filter((release) => release !== undefined);
   const target = version ? fixed.find((release) => compareVersions(release, version) > 0) : fixed[0];
   // If the bug was identified by a logged version, an earlier version already damaged the data, so no upgrade
   // is advised.
   if (!target || ('kind' in signature && isVersion(signature))) return undefined;
+  if (mayHaveBackport)
+    return t("This is a vendor's build, which may already have the fix for {0}. Ask the vendor.", id);
   const branch = target.slice(0, 2).join('.');
   return sentences(
     !version && t('The logs do not show the version, so check it first.'),

@@ -41,6 +41,7 @@ export const bannerOf = cached(async (run: RolePeriod, server: Server): Promise<
       'admin-server-missing',
       'standalone-started',
       'start-failed',
+      'purge-task',
     ],
     { from: run.from, to: until },
   );

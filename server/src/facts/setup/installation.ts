@@ -1,6 +1,9 @@
 import type { Version } from '../../cluster/version.ts';
+import { plainText } from '../../log/copiedText.ts';
+import type { Instant } from '../../log/instant.ts';
+import { bytesAt } from '../../reading/source/byteSource.ts';
 import { attachmentsOf } from '../attachments/attachments.ts';
-import type { Cluster, Server } from '../cluster.ts';
+import { type Cluster, isServing, type Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
 import { lastAddressIn, WILDCARD } from '../peers/addresses.ts';
 import { bannerOf, lastFullBanner, propertyIn, runAt } from './banners.ts';
@@ -26,6 +29,14 @@ export interface Installation {
   readonly dataDir?: string | undefined;
   /** Equal to `dataDir` if zoo.cfg does not set it. */
   readonly dataLogDir?: string | undefined;
+  /** True if the last start failed before it logged the directories, so that they are from an earlier one. */
+  readonly hasEarlierDirectories?: boolean;
+  readonly hasAutopurge?: boolean | undefined;
+  /**
+   * What identifies the distribution: the lines `config=`, `host=`, `dataLogDir=` and `classPath=`, and then
+   * what the start script printed.
+   */
+  readonly signs?: string;
   /** Where a command on its host reaches the client port. */
   readonly client?: { readonly host: string; readonly port: number } | undefined;
   /** False if the AdminServer is turned off or missing. */
@@ -38,8 +49,11 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
   const bannerLines = run ? await bannerOf(run, server) : [];
   const banner = [...(await lastFullBanner(server)), ...bannerLines];
   const settings = settingsOf(server, cluster);
-  const configPath = fieldIn(banner, 'process-started', 'path');
-  const directories = directoriesOf(banner, settings);
+  const scriptOutput = await scriptOutputOf(server, cluster);
+  const configPath =
+    fieldIn(banner, 'process-started', 'path') ?? /^Using config: (.+)/m.exec(scriptOutput)?.[1];
+  const directories = await withEarlierDirectories(directoriesOf(banner, settings), server);
+  const purge = banner.findLast(({ kind }) => kind === 'purge-task');
   const java = /^(?:1\.)?(\d{1,2})/.exec(propertyIn(banner, 'java.version') ?? '')?.[1];
   return {
     version: await versionOf(server, cluster),
@@ -52,10 +66,59 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
     settings,
     configPath,
     ...directories,
+    hasAutopurge: purge
+      ? !purge.text.includes('not scheduled')
+      : Number(settings?.values.get('autopurge.purgeInterval')?.value) > 0 || undefined,
+    signs: [
+      `config=${configPath ?? ''}`,
+      `host=${propertyIn(banner, 'host.name') ?? ''}`,
+      `dataLogDir=${directories.dataLogDir ?? ''}`,
+      `classPath=${propertyIn(banner, 'java.class.path') ?? ''}`,
+      scriptOutput,
+    ].join('\n'),
     client: clientAddress(server, banner, settings),
     adminPort: adminPortOf(banner, settings),
     maxHeapMb: parseInt(propertyIn(banner, 'os.memory.max') ?? '', 10) || undefined,
   };
+}
+
+const SCRIPT_OUTPUT_BYTES = 8 << 10;
+const SCRIPT_OUTPUT_LINES = 100;
+
+/** Reads what a start script printed: before the first record of a container's log, or into a file of its own. */
+async function scriptOutputOf({ logs, node }: Server, cluster: Cluster): Promise<string> {
+  const log = logs.at(-1)?.log;
+  // An unreadable log is reported elsewhere.
+  const head = await log
+    ?.read((source) => bytesAt(source, 0, Math.min(source.size, SCRIPT_OUTPUT_BYTES)))
+    .catch(() => undefined);
+  const files = (await attachmentsOf(cluster, 'output')).filter(({ server }) => server?.node === node);
+  return [
+    plainText(head?.toString() ?? '').split(/^\[?\d{4}-\d\d-\d\d /m, 1)[0],
+    ...files.flatMap(({ lines }) => lines.slice(0, SCRIPT_OUTPUT_LINES).map(({ text }) => text)),
+  ].join('\n');
+}
+
+type Directories = Pick<Installation, 'dataDir' | 'dataLogDir' | 'hasEarlierDirectories'>;
+
+/** Whether the system clears a directory, at a reboot or after some days. */
+export const isTemporary = (directory: string | undefined): boolean =>
+  /^(?:\/private)?\/tmp(?:\/|$)/.test(directory ?? '');
+
+/** The directories that the process which ran at an instant logged. */
+export async function directoriesAt(server: Server, at: Instant): Promise<Directories> {
+  const run = runAt(server, at);
+  return directoriesOf(run ? await bannerOf(run, server) : [], undefined);
+}
+
+/** A member logs dataLogDir only when it joins. The earlier one is assumed if dataDir is unchanged. */
+async function withEarlierDirectories(current: Directories, server: Server): Promise<Directories> {
+  const lastServing = server.periods.findLast(isServing);
+  if (current.dataLogDir !== undefined || !lastServing) return current;
+  const earlier = await directoriesAt(server, lastServing.from);
+  return earlier.dataLogDir !== undefined && earlier.dataDir === current.dataDir
+    ? { ...earlier, hasEarlierDirectories: true }
+    : current;
 }
 
 /**
@@ -82,10 +145,7 @@ function fieldIn(banner: readonly Message[], kind: Message['kind'], name: string
   return value === undefined ? undefined : String(value).trim();
 }
 
-function directoriesOf(
-  banner: readonly Message[],
-  settings: ServerConfig | undefined,
-): Pick<Installation, 'dataDir' | 'dataLogDir'> {
+function directoriesOf(banner: readonly Message[], settings: ServerConfig | undefined): Directories {
   const loggedDirectory = (kind: Message['kind'], name: string): string | undefined =>
     /^(.+)[/\\]version-2(?:[/\\]|$)/.exec(fieldIn(banner, kind, name) ?? '')?.[1];
   const [dataDir, dataLogDir] = ['dataDir', 'dataLogDir'].map((key) => settings?.values.get(key)?.value);

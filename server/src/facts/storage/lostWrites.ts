@@ -1,8 +1,10 @@
 import { parseZxid, readZxid } from '../../cluster/ids.ts';
+import { cached } from '../../log/cached.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
-import { nextPeriod } from '../roles/periods.ts';
+import { lastPeriod, nextPeriod, nextServing } from '../roles/periods.ts';
 
 /** A line that shows the latest zxid in its server's data. */
 export interface ZxidPosition {
@@ -33,7 +35,7 @@ const KINDS = [
  * transaction, so neither the resync of a learner nor the truncation of uncommitted proposals is a rollback.
  * Each server is compared only with its own earlier lines, so clock differences between servers do not matter.
  */
-export async function rollbacksOf(cluster: Cluster): Promise<Rollback[]> {
+export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> => {
   const positions = new Map<Server, ZxidPosition[]>();
   for (const server of cluster.servers) positions.set(server, await positionsOf(server));
   const serversByZxid = serversByFirstZxid([...positions.values()].flat());
@@ -42,16 +44,62 @@ export async function rollbacksOf(cluster: Cluster): Promise<Rollback[]> {
   return [...positions.values()]
     .flatMap((group) => rollbacksAmong(group, isOnQuorum))
     .sort((a, b) => a.resumed.line.at - b.resumed.line.at);
+});
+
+/**
+ * Finds a server that gave up newer transactions to follow a leader, which a server with replaced data had
+ * helped to elect. After any other election, such transactions were never committed. Returns both votes.
+ */
+export async function findOutvotedData({
+  servers,
+}: Cluster): Promise<{ loser: ZxidPosition; winner: ZxidPosition; replaced: Server } | undefined> {
+  const votes = (await Promise.all(servers.map((server) => positionsOf(server))))
+    .flat()
+    .filter(({ line }) => line.kind === 'vote-proposed');
+  for (const replaced of servers) {
+    const losses = [
+      ...(await messagesOf(replaced, ['database-unreadable'])),
+      ...emptyVotesIn(await positionsOf(replaced)),
+    ];
+    for (const joined of new Set(losses.flatMap(({ at }) => nextServing(replaced, at) ?? []))) {
+      const winner = votes.find(({ line }) => {
+        const leadership = nextPeriod(line.server, 'leading', line.at);
+        return leadership && Math.abs(leadership.from - joined.from) < ELECTION_MS && isWinningVote(line);
+      });
+      const loser = votes.find(
+        ({ line, zxid }) =>
+          winner &&
+          zxid > winner.zxid &&
+          readZxid(zxid).counter > 0 &&
+          line.at > joined.from + ELECTION_MS &&
+          readZxid(zxid).epoch < (joined.epoch ?? readZxid(winner.zxid).epoch + 1) &&
+          (nextServing(line.server, joined.from - ELECTION_MS)?.from ?? 0) >= line.at,
+      );
+      if (winner && loser) return { loser, winner, replaced };
+    }
+  }
+  return undefined;
 }
 
-async function positionsOf(server: Server): Promise<ZxidPosition[]> {
-  return (await messagesOf(server, KINDS)).flatMap((line) => {
+/** The servers that elect a leader take their roles within this time, in ms. */
+const ELECTION_MS = 2_000;
+
+/** The votes with which a server that had data came back empty. */
+export const emptyVotesIn = (positions: readonly ZxidPosition[]): Message[] => {
+  const first = positions.findIndex(({ zxid }) => readZxid(zxid).counter > 0);
+  return positions.flatMap(({ line, zxid }, index) =>
+    first >= 0 && index > first && zxid === 0n && line.kind === 'vote-proposed' ? line : [],
+  );
+};
+
+export const positionsOf = cached(async (server: Server): Promise<ZxidPosition[]> =>
+  (await messagesOf(server, KINDS)).flatMap((line) => {
     const field = line.kind === 'learner-synchronising' ? 'maxCommittedLog' : 'zxid';
     const zxid = parseZxid(String(line.fields[field]), 16);
     // A server that could not load its data has the zxid -1.
     return zxid === undefined || zxid >= 1n << 63n ? [] : { line, zxid };
-  });
-}
+  }),
+);
 
 /** The servers that began a transaction log with each zxid. */
 function serversByFirstZxid(positions: readonly ZxidPosition[]): Map<bigint, Set<Server>> {
@@ -98,11 +146,22 @@ function resumptionAt(
   const { line, zxid } = position;
   if (isSync(line)) return { resumed: position, source: 'leader' };
   if (isWinningVote(line)) return { resumed: position, source: 'own' };
-  if (line.kind !== 'transaction-log-created' || !committed) return undefined;
-  // A standalone server does not vote, but names its first transaction log after its next zxid.
-  const [before, now] = [committed.line, line].map(({ server, at }) => periodAt(server, at));
-  const isRestart = before !== now && before?.role === 'standalone' && now?.role === 'standalone';
-  return isRestart && isServing(now) ? { resumed: { line, zxid: zxid - 1n }, source: 'own' } : undefined;
+  const [before, now] = [committed && standaloneRunOf(committed.line), standaloneRunOf(line)];
+  if (!before || !now || before === now || !isServing(now)) return undefined;
+  // A standalone server does not vote. It takes a snapshot of what it loaded, and names its first transaction
+  // log after its next zxid.
+  return {
+    resumed: { line, zxid: line.kind === 'transaction-log-created' ? zxid - 1n : zxid },
+    source: 'own',
+  };
+}
+
+/** The standalone period of the process that logged a line, which may precede that period. */
+export function standaloneRunOf({ server, at }: Message): RolePeriod | undefined {
+  const period = periodAt(server, at);
+  if (period?.role !== 'starting') return period?.role === 'standalone' ? period : undefined;
+  const next = nextPeriod(server, 'standalone', at);
+  return next && lastPeriod(server, 'starting', next.from) === period ? next : undefined;
 }
 
 const isSync = ({ kind }: Message): boolean =>
@@ -126,7 +185,7 @@ const WRITING_MS = 1_000;
 function isCommitted(position: ZxidPosition, isOnQuorum: (position: ZxidPosition) => boolean): boolean {
   const { server, at, kind } = position.line;
   if (kind === 'vote-proposed') return isWinningVote(position.line);
-  const period = periodAt(server, at);
+  const period = standaloneRunOf(position.line) ?? periodAt(server, at);
   if (!period || !isServing(period) || kind === 'truncating-log') return false;
   if (kind !== 'transaction-log-created') return true;
   // A server logs a proposal before it is committed. If no quorum accepts the proposal, the server loses its

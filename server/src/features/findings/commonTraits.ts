@@ -130,6 +130,7 @@ function messageTrait(
       ordinary.total,
       formatDuration(windowMs),
     ),
+    subject,
     template,
     ...(at && { at }),
   };

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
+import { settingName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
@@ -40,8 +41,9 @@ export const connectionsPerHost: Rule = {
             subject.subject ?? names,
           ),
           t(
-            'Only if more than {0} clients really share that address, as behind NAT or a proxy, raise maxClientCnxns.',
+            'Only if more than {0} clients really share that address, as behind NAT or a proxy, raise {1}.',
             limit,
+            settingName(deployment, 'all', 'maxClientCnxns'),
           ),
           restartIfChanged(deployment),
           verifyLogsAreClean(),

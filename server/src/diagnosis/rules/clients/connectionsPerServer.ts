@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean, listConnections } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
-import { configName } from '../../../advice/settings.ts';
+import { settingName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
@@ -31,8 +31,8 @@ export const connectionsPerServer: Rule = {
         fix: (deployment, servers) => [
           listConnections(deployment, servers),
           t(
-            'Spread the clients over all servers, or raise maxCnxns in {0}.',
-            configName(deployment, servers),
+            'Spread the clients over all servers, or raise {0}.',
+            settingName(deployment, servers, 'maxCnxns'),
           ),
           restartIfChanged(deployment),
           verifyLogsAreClean(),

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { formatTargets } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
-import { suggestedMaxBuffer } from '../../../advice/settings.ts';
+import { jvmOptionsName, suggestedMaxBuffer } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
@@ -66,9 +66,10 @@ export const requestTooLargeFix =
   (deployment) => [
     t('Make the client send less at once: smaller znodes, smaller multi calls, or fewer watches to restore.'),
     t(
-      'If it cannot, add -Djute.maxbuffer={0} to the JVM options of {1} and of clients that read this data. Pause such requests until every server has it.',
+      'If it cannot, add -Djute.maxbuffer={0} to {2} of {1}, and to clients that read this data. Pause such requests until every server has it.',
       suggestedMaxBuffer(bytes),
       formatTargets(deployment, 'all'),
+      jvmOptionsName(deployment, 'all'),
     ),
     restartIfChanged(deployment),
     verifyLogsAreClean(),

@@ -1,9 +1,11 @@
 import { t } from '@vscode/l10n';
-import { resync } from '../../../advice/data.ts';
+import { resync } from '../../../advice/dataPlan.ts';
+import { isStandalone } from '../../../advice/deployment.ts';
 import { isServing, periodAt } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/roles/periods.ts';
+import { digestMismatchesOf } from '../../../facts/storage/digestMismatches.ts';
 import { formatServerTime } from '../../repairs.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';
@@ -15,10 +17,12 @@ export const dataDiverged: Rule = {
     title: 'The data of the servers has diverged',
     evidence:
       "`First digest mismatch on txn` or `Digests are not matching` (3.6 and later). The server's data differs from what the leader expected after a transaction, and it goes on serving.",
-    fix: 'Copy `version-2` on every server, and compare their znodes. If most servers log the mismatch, the leader may be the one that is wrong. Only then [resync](#resync) a server with wrong data, one at a time.',
+    lookalike:
+      'Duplicate transactions that a server replays at its start (`highestZxid > next log`). If a count of the mismatches follows while it still loads, the digests matched again, and nothing is reported.',
+    fix: '[Resync](#resync) a follower that disagrees with the majority. If the leader or most servers log the mismatch, first find out whose data is right. A standalone server needs a backup if its znodes are wrong.',
   },
   async problems(cluster) {
-    const mismatches = await collectMessages(cluster, (server) => messagesOf(server, ['digest-mismatch']));
+    const mismatches = await collectMessages(cluster, digestMismatchesOf);
     if (!mismatches) return [];
     const { first, servers } = mismatches;
     const names = formatServerList(servers);
@@ -43,14 +47,11 @@ export const dataDiverged: Rule = {
                 names,
               ),
         fix: (deployment) => [
-          t(
-            'Copy version-2 on every server first. Compare their znodes to find out which data is right: it may be the leader that is wrong.',
-          ),
-          isSingleLearner
-            ? resync(deployment, servers, { isRunning: true })
-            : t(
-                'Only then, and only while the others have a quorum, stop a server with wrong data, move its version-2 aside and start it. Do one server at a time.',
-              ),
+          isStandalone(deployment) &&
+            t(
+              'Check the znodes that were written up to the first mismatch. Go on only if they are still wrong, and the application cannot write them again.',
+            ),
+          resync(deployment, servers, { isRunning: true }),
         ],
       },
     ];

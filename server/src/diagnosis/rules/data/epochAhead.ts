@@ -1,6 +1,8 @@
 import { t } from '@vscode/l10n';
-import { resync } from '../../../advice/data.ts';
+import { resync } from '../../../advice/dataPlan.ts';
+import { readZxid } from '../../../cluster/ids.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
+import { positionsOf } from '../../../facts/storage/lostWrites.ts';
 import { errorRule } from '../../errorRule.ts';
 
 const REFUSAL = /Leaders epoch, (\d{1,10}) is less than accepted epoch, (\d{1,10})/;
@@ -16,11 +18,14 @@ export const epochAhead = errorRule({
   pattern: REFUSAL,
   isOnlyAtJoin: true,
   async describe(fault) {
-    const { outage, reason, name } = fault;
+    const { outage, reason } = fault;
     const attempts = (outage ? await errorsDuring(outage) : []).filter((error) => REFUSAL.test(error.reason));
     // A single refusal is a race between two elections.
     if (attempts.length < 2 && !outage?.isOpen && !outage?.isEndUnknown) return undefined;
     const [, leaderEpoch = '', acceptedEpoch = ''] = REFUSAL.exec(reason) ?? [];
+    const last = outage && (await positionsOf(outage.server)).at(-1);
+    // Data from a later epoch than the leader's may be what the other servers lost.
+    const isDoubtful = !last || readZxid(last.zxid).epoch > Number(leaderEpoch);
     return {
       label: t('Epoch ahead of the leader'),
       verbPhrase: t(
@@ -30,13 +35,7 @@ export const epochAhead = errorRule({
       ),
       verbPhraseForAll: () =>
         t("refused to follow because their acceptedEpoch is higher than the leader's epoch"),
-      fix: (deployment, servers) => [
-        t(
-          'If the other servers were emptied or restored, {0} may hold the only copy of the newest data. Find that out first, and if so, keep its data and restore the others from it.',
-          name,
-        ),
-        resync(deployment, servers),
-      ],
+      fix: (deployment, servers) => resync(deployment, servers, { isDoubtful }),
     };
   },
 });

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { fileIn, resync } from '../../../advice/data.ts';
+import { fileIn } from '../../../advice/data.ts';
+import { resync } from '../../../advice/dataPlan.ts';
 import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { shell } from '../../../advice/shell.ts';
 import type { AdviceStep } from '../../../advice/step.ts';

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { backUp } from '../../../advice/data.ts';
+import { backUp, compareData } from '../../../advice/data.ts';
 import { stop } from '../../../advice/restart.ts';
 import { formatVersion } from '../../../cluster/version.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
@@ -52,6 +52,7 @@ export const logsIgnored: Rule = {
             ),
             risk: 'data',
           },
+          compareData(deployment, servers),
         ],
       },
     ];

@@ -1,15 +1,20 @@
 import { t } from '@vscode/l10n';
-import { backUp } from '../../../advice/data.ts';
-import { isStandalone, serversOf } from '../../../advice/deployment.ts';
-import { checkServing } from '../../../advice/restart.ts';
-import { type Advice, sentences } from '../../../advice/step.ts';
+import { recoverLostData } from '../../../advice/dataPlan.ts';
+import { sentences } from '../../../advice/step.ts';
 import { readZxid } from '../../../cluster/ids.ts';
-import type { Server } from '../../../facts/cluster.ts';
+import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
-import { nextServing } from '../../../facts/roles/periods.ts';
-import { type ZxidPosition, type Rollback, rollbacksOf } from '../../../facts/storage/lostWrites.ts';
-import type { Rule } from '../../rule.ts';
+import { directoriesAt, isTemporary } from '../../../facts/setup/installation.ts';
+import {
+  type ZxidPosition,
+  type Rollback,
+  findOutvotedData,
+  rollbacksOf,
+  standaloneRunOf,
+} from '../../../facts/storage/lostWrites.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
+import type { ProblemFinding, Rule } from '../../rule.ts';
 
 export const lostWrites: Rule = {
   id: 'data-damaged/lost-writes',
@@ -18,18 +23,22 @@ export const lostWrites: Rule = {
     title: 'Committed writes were lost',
     evidence:
       "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
-    fix: 'Keep stopped servers stopped, and copy `version-2` on every server. Check that `dataDir` is unchanged and on a persistent volume. To get the data back, stop all servers and give each the same backup. Then restart the clients.',
+    lookalike:
+      'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader.',
+    fix: '[Recover the data](#recover-lost-data) from a server that has not joined since, from the former `dataDir`, or from a backup. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
   },
   async problems(cluster) {
     const rollbacks = await rollbacksOf(cluster);
     const [first, last] = [rollbacks[0], rollbacks.at(-1)];
-    if (!first || !last) return [];
+    if (!first || !last) return possibleLoss(cluster);
     const ownRollbacks = rollbacks.filter(({ source }) => source === 'own');
     const main = ownRollbacks[0] ?? first;
     const truncated = rollbacks.filter(({ resumed }) => resumed.line.kind === 'truncating-log');
     const servers = serversIn(rollbacks);
-    const notRejoined = cluster.servers.filter(
-      (server) => !servers.includes(server) && !nextServing(server, first.resumed.line.at),
+    const { text, formerDirectory } = await explainLoss(main);
+    const isBeforeEnsemble = rollbacks.every(
+      ({ committed: { line }, resumed }) =>
+        standaloneRunOf(resumed.line) && line.server.periods.findLast(isServing)?.role !== 'standalone',
     );
     return [
       {
@@ -40,7 +49,7 @@ export const lostWrites: Rule = {
         servers,
         label: t('Data lost'),
         text: sentences(
-          t('Committed data was lost.'),
+          text,
           rollbackText(main),
           main.source === 'own' &&
             truncated.length > 0 &&
@@ -49,7 +58,16 @@ export const lostWrites: Rule = {
               capitalised(formatServerList(serversIn(truncated))),
             ),
         ),
-        fix: recoveryFix(notRejoined),
+        fix: (deployment) =>
+          isBeforeEnsemble
+            ? t(
+                'That was while the server ran standalone. It has joined an ensemble since, so leave the data as it is.',
+              )
+            : recoverLostData(
+                deployment,
+                main.committed.zxid,
+                rollbacks.length === servers.length ? formerDirectory : undefined,
+              ),
         evidence: [...evidenceOf(main), evidenceOf(truncated[0] ?? main)[0]],
       },
     ];
@@ -105,44 +123,69 @@ function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] 
   ];
 }
 
-/**
- * Advice to get lost data back. `notRejoined` are the servers that have not joined since the loss, and so may
- * still have the data.
- */
-const recoveryFix =
-  (notRejoined: readonly Server[]): Advice =>
-  (deployment) => {
-    const all = serversOf(deployment.members);
-    const backupStep = backUp(deployment, all);
-    return [
-      notRejoined.map((server) =>
+/** Says why the data was missing, if the directories of the two runs show that. */
+async function explainLoss({
+  committed,
+  resumed,
+}: Rollback): Promise<{ text: string; formerDirectory?: string }> {
+  const { server } = resumed.line;
+  const before = await directoriesAt(server, committed.line.at);
+  const after = await directoriesAt(server, resumed.line.at);
+  const changed = (['dataDir', 'dataLogDir'] as const).filter(
+    (key) => before[key] && after[key] && before[key] !== after[key],
+  );
+  const [key] = changed;
+  if (key)
+    return {
+      text: t(
+        'Committed data was lost when {0} changed from {1} to {2}.',
+        key,
+        quoteLog(before[key] ?? ''),
+        quoteLog(after[key] ?? ''),
+      ),
+      formerDirectory: changed.map((name) => `${name}=${quoteLog(before[name] ?? '')}`).join(t(', ')),
+    };
+  return {
+    text:
+      resumed.zxid === 0n && isTemporary(after.dataDir)
+        ? t('Committed data was lost, possibly because dataDir is in /tmp, which the system clears.')
+        : t('Committed data was lost.'),
+  };
+}
+
+async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {
+  const outvoted = await findOutvotedData(cluster);
+  if (!outvoted) return [];
+  const { loser, winner, replaced } = outvoted;
+  const { server, at } = loser.line;
+  return [
+    {
+      certainty: 'possible',
+      from: at,
+      to: at,
+      count: 1,
+      servers: [server],
+      label: t('Data lost'),
+      text: t(
+        '{0} discarded transactions that were possibly committed. It had reached zxid {1}, but the leader was elected with {2}, after {3} had lost or failed to load its data.',
+        capitalised(serverName(server)),
+        zxidOf(loser),
+        zxidOf(winner),
+        serverName(replaced),
+      ),
+      fix: () => [
         t(
-          'If {0} has not joined since, keep it stopped. It may have the only copy of the data, and discards that when it joins.',
+          'Copy version-2 on {0} to another disk now. Its transaction logs may still have those writes.',
           serverName(server),
         ),
-      ),
-      {
-        ...backupStep,
-        text: sentences(
-          backupStep.text,
-          t('Older snapshots in it may still have the data, until they are purged.'),
+        t(
+          'Open those transaction logs, and read what follows zxid {0}. Have the applications repeat the writes that are still missing. A restore would lose all writes since.',
+          zxidOf(winner),
         ),
-      },
-      t(
-        'Unless this was an intended reset or restore, find out why the data was missing: a volume that is not persistent or not mounted, a changed dataDir or dataLogDir, or deleted files.',
+      ],
+      evidence: [loser, winner].map((vote) =>
+        asEvidence(vote.line, t('{0} had reached zxid {1}', serverName(vote.line.server), zxidOf(vote))),
       ),
-      {
-        text: isStandalone(deployment)
-          ? t(
-              'To get the data back, stop the server, replace version-2 with the newest copy from before the loss, and start it. Writes since that copy are lost.',
-            )
-          : t(
-              'To get the data back, stop all servers, replace version-2 on each with the same newest copy from before the loss, and only then start them. This is an outage, and writes since that copy are lost.',
-            ),
-        risk: 'data',
-        servers: all,
-      },
-      t('Restart the clients. One that has seen a newer zxid than the servers have is refused.'),
-      checkServing(deployment, 'all'),
-    ];
-  };
+    },
+  ];
+}

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { resync } from '../../../advice/data.ts';
+import { resync } from '../../../advice/dataPlan.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../facts/names.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -37,7 +37,9 @@ export const missingAcl: Rule = {
           names,
         ),
         fix: (deployment, servers) => [
-          t('Check that the other servers do not log this too. If they do, a resync does not help.'),
+          t(
+            'Read that znode through each server. Go on only if it still fails. If it fails on all, a resync does not help.',
+          ),
           resync(deployment, servers, { isRunning: true }),
         ],
       },

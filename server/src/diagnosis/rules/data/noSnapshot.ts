@@ -1,10 +1,14 @@
 import { t } from '@vscode/l10n';
-import { repairInPlace, resync } from '../../../advice/data.ts';
-import { formatTargets } from '../../../advice/deployment.ts';
+import { resync } from '../../../advice/dataPlan.ts';
+import { formatTargets, isStandalone } from '../../../advice/deployment.ts';
 import { supports } from '../../../advice/names.ts';
 import { changeSetting } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
-import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
+import { hasChange } from '../../../cluster/version.ts';
+import { type Cluster, isServing } from '../../../facts/cluster.ts';
+import { errorsDuring, type FatalError } from '../../../facts/outages/fatalErrors.ts';
+import { runAt } from '../../../facts/setup/banners.ts';
+import { versionOf } from '../../../facts/setup/versions.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const noSnapshot = errorRule({
@@ -33,33 +37,48 @@ export const noSnapshot = errorRule({
           'found no valid snapshot and could not start, probably because the snapshots are missing or damaged',
         ),
       }),
-      fix: noSnapshotFix,
+      fix: noSnapshotFix(!fault.error || (await mayBeUpgrade(fault.error, fault.cluster))),
     };
   },
 });
 
-const noSnapshotFix: Advice = (deployment, servers) => {
-  const repair = [
-    // ZooKeeper 3.5 logs no version if it fails to start. A logged 3.4 may thus be from before the upgrade.
-    supports(deployment, 'snapshot.trust.empty', servers) !== true &&
+/** Whether the data may be from a version that could run without a snapshot. */
+async function mayBeUpgrade({ server, at }: FatalError, cluster: Cluster): Promise<boolean> {
+  const served = server.periods.findLast(
+    (period) => isServing(period) && period.to <= (runAt(server, at)?.from ?? at),
+  );
+  const version = served && (await versionOf(server, cluster, served.from));
+  return !version || !hasChange(version, ['3.5.3']);
+}
+
+const noSnapshotFix =
+  (isUpgradePossible: boolean): Advice =>
+  (deployment, servers) => {
+    const repair = [
+      // ZooKeeper 3.5 logs no version if it fails to start. A logged 3.4 may thus be from before the upgrade.
+      supports(deployment, 'snapshot.trust.empty', servers) !== true &&
+        t(
+          'Upgrade to 3.5.7 or later first, if the server is older. With the next setting, 3.5.6 starts without its data (ZOOKEEPER-3644).',
+        ),
+      changeSetting(deployment, servers, 'snapshot.trust.empty', true, {
+        skipVersionCheck: true,
+        risk: 'data',
+        note: t(
+          'Do so only right after an upgrade from 3.4. Otherwise it hides lost data, which must come from a quorum or a backup instead. Remove it once version-2 has a snapshot.',
+        ),
+      }),
+    ];
+    return [
       t(
-        'Upgrade to 3.5.7 or later first, if the server is older. With the next setting, 3.5.6 starts without its data (ZOOKEEPER-3644).',
+        'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
+        formatTargets(deployment, servers),
       ),
-    changeSetting(deployment, servers, 'snapshot.trust.empty', true, {
-      skipVersionCheck: true,
-      risk: 'data',
-      note: t(
-        'Do so only right after an upgrade from 3.4. Otherwise it hides lost data, which must come from a quorum or a backup instead. Remove it once version-2 has a snapshot.',
-      ),
-    }),
-  ];
-  return [
-    t(
-      'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
-      formatTargets(deployment, servers),
-    ),
-    deployment.hasQuorumWithout(servers)
-      ? resync(deployment, servers)
-      : repairInPlace(deployment, servers, repair),
-  ];
-};
+      isUpgradePossible &&
+        !isStandalone(deployment) &&
+        deployment.hasQuorumWithout(servers) === undefined &&
+        t(
+          'If every server fails like this right after an upgrade from 3.4, skip the other steps. Copy version-2, upgrade to 3.5.7 or later, and start once with snapshot.trust.empty=true.',
+        ),
+      resync(deployment, servers, { repair: isUpgradePossible ? repair : undefined }),
+    ];
+  };

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { resync } from '../../../advice/data.ts';
+import { resync } from '../../../advice/dataPlan.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { errorsDuring, NO_SNAPSHOT } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
-import { fileIn, restore, resync } from '../../../advice/data.ts';
-import { commonValue, type Deployment } from '../../../advice/deployment.ts';
+import { fileIn } from '../../../advice/data.ts';
+import { restore, resync } from '../../../advice/dataPlan.ts';
+import { commonValue, hasScripts, type Deployment } from '../../../advice/deployment.ts';
 import { supports, versionNote } from '../../../advice/names.ts';
 import { shell } from '../../../advice/shell.ts';
 import { sentences, type AdviceStep } from '../../../advice/step.ts';
@@ -64,6 +65,7 @@ function emptyLogStep(deployment: Deployment, servers: readonly Server[]): Advic
 
 function restoreOrRecover(deployment: Deployment, servers: readonly Server[]): AdviceStep {
   const step = restore(deployment, servers);
+  if (!hasScripts(deployment, servers)) return step;
   if (supports(deployment, 'zkTxnLogToolkit.sh', servers) === false) return step;
   const recover = t(
     'As a last resort, zkTxnLogToolkit.sh -r writes a .fixed file, which must replace the damaged log. It only corrects the checksum, so the damaged transaction stays as it is.',

@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
-import { confirmQuorum, restore } from '../../../advice/data.ts';
-import { formatTargets } from '../../../advice/deployment.ts';
+import { compareData, compareWithLeader } from '../../../advice/data.ts';
+import { confirmQuorum, restore } from '../../../advice/dataPlan.ts';
+import { formatTargets, isStandalone } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
-import { restartIfStillOut } from '../../../advice/restart.ts';
+import { restart } from '../../../advice/restart.ts';
 import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -30,7 +31,7 @@ export const dataWiped = errorRule({
           'Check that dataDir of {0} is unchanged and its volume is mounted. If it was not, only correct that and restart.',
           name,
         ),
-        deployment.hasQuorumWithout(servers) === false
+        isStandalone(deployment) || !deployment.canSpare(servers)
           ? [
               t(
                 'Do not start {0} empty: an empty majority overwrites the data of the rest.',
@@ -38,9 +39,15 @@ export const dataWiped = errorRule({
               ),
               restore(deployment, servers),
             ]
-          : confirmQuorum(),
+          : confirmQuorum(deployment, servers),
         writeMyid(deployment, servers, error.server.myid),
-        restartIfStillOut(deployment, servers),
+        restart(
+          deployment,
+          servers,
+          deployment.canSpare(servers)
+            ? compareWithLeader(deployment, servers)
+            : compareData(deployment, servers),
+        ),
       ],
     };
   },

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { repairInPlace } from '../../../advice/data.ts';
+import { repairInPlace } from '../../../advice/dataPlan.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const directoriesSwapped = errorRule({

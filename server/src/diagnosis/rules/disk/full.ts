@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
-import { moveEmptyLog, purge } from '../../../advice/data.ts';
-import { restartIfStillOut } from '../../../advice/restart.ts';
+import { freeSpace } from '../../../advice/disk.ts';
 import { DISK_FULL } from '../../../facts/messages/troubleMessage.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -12,16 +11,13 @@ export const diskFull = errorRule({
     evidence: 'A write or a start fails with `No space left on device` or `Disk quota exceeded`.',
     lookalike:
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
-    fix: '[Free space](#free-space), and [restart](#restart) the server. If that fails with `EOFException`, move the `log.*` of 0 bytes out of `version-2`. Never delete files in `version-2` by hand.',
+    fix: '[Free space](#free-space), [restart](#restart) the server, and set `autopurge.purgeInterval`. If that fails with `EOFException`, move the `log.*` of 0 bytes out of `version-2`. Never delete files in `version-2` by hand.',
   },
   pattern: DISK_FULL,
   isAlsoInConsoleOutput: true,
   describe: () => ({
     label: t('Disk full'),
     verbPhrase: t('ran out of disk space'),
-    fix: (deployment, servers) => [
-      purge(deployment, servers),
-      restartIfStillOut(deployment, servers, (out) => moveEmptyLog(deployment, out)),
-    ],
+    fix: freeSpace,
   }),
 });

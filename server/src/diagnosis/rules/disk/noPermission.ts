@@ -3,6 +3,9 @@ import { restartIfStillOut } from '../../../advice/restart.ts';
 import { pathArg, shell } from '../../../advice/shell.ts';
 import { errorRule, pathIn, pathName } from '../../errorRule.ts';
 
+/** Matches a Windows path that has lost its backslashes, or in which one became a control character. */
+const UNESCAPED_PATH = /directory [A-Za-z]:(?![\\/])|directory .{0,300}[\t\f]\w/;
+
 export const noPermission = errorRule({
   id: 'disk/no-permission',
   kind: 'disk',
@@ -33,15 +36,17 @@ export const noPermission = errorRule({
           ? t('were denied permission to access a file')
           : t('could not write to the data directory'),
       fix: (deployment, servers) => [
-        {
-          text: t(
-            'Give the user that runs {0} access to {1} (chown -R, or fsGroup in Kubernetes). Check the owner and permissions of each directory above it, and that the volume is not read-only.',
-            name,
-            pathName(reason, deployment, servers),
-          ),
-          command: shell`namei -l ${pathArg(pathIn(reason))}`,
-          servers,
-        },
+        UNESCAPED_PATH.test(reason)
+          ? t('Write dataDir and dataLogDir with forward slashes. A single backslash begins an escape.')
+          : {
+              text: t(
+                'Give the user that runs {0} access to {1} (chown -R, or fsGroup in Kubernetes). Check the owner and permissions of each directory above it, and that the volume is not read-only.',
+                name,
+                pathName(reason, deployment, servers),
+              ),
+              command: shell`namei -l ${pathArg(pathIn(reason))}`,
+              servers,
+            },
         restartIfStillOut(deployment, servers),
       ],
     };

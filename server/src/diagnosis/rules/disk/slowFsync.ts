@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
-import { moveLogs } from '../../../advice/data.ts';
 import { formatTargets } from '../../../advice/deployment.ts';
+import { useFasterStorage } from '../../../advice/disk.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -23,7 +23,7 @@ export const slowFsync: ExcerptRule = {
       '`fsync-ing the write ahead log` took most of tickTime × syncLimit, and the process was not paused meanwhile. Without an outage, five fsyncs of 1 s or more, or three if one took half that timeout, are a problem. In a short excerpt, one is enough.',
     lookalike:
       'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot. Level WARN hides the monitor’s reports below 10 s, so the cause is then only possible, unless a line or a GC during an fsync shows that the process ran.',
-    fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [move the transaction logs](#move-the-transaction-logs) to a disk of their own.',
+    fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [use faster storage](#use-faster-storage) at the same path.',
   },
   async whyDown(outage, cluster) {
     const fsync = findCausingSlowFsync(outage, cluster);
@@ -130,7 +130,7 @@ const slowDiskFix: Advice = (deployment, servers) => [
     command: 'iostat -x 5 3',
     servers,
   },
-  moveLogs(deployment, servers),
+  useFasterStorage(deployment, servers),
 ];
 
 const diskOrCpuFix: Advice = (site, servers) => [

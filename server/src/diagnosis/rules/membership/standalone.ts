@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { backUp, keepDataAdvice, resyncSteps } from '../../../advice/data.ts';
+import { backUp, compareData } from '../../../advice/data.ts';
+import { keepDataAdvice, resyncSteps } from '../../../advice/dataPlan.ts';
 import type { Deployment } from '../../../advice/deployment.ts';
 import { editServerLines } from '../../../advice/members.ts';
-import { checkServing } from '../../../advice/restart.ts';
 import type { Advice, Steps } from '../../../advice/step.ts';
 import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts';
 import { lineOfRole, asEvidence } from '../../../facts/evidence.ts';
@@ -122,19 +122,14 @@ function rejoinSteps(deployment: Deployment, server: Server): Steps {
   if (last?.role !== 'standalone') return keepDataAdvice(deployment, servers);
   return [
     t('Writes that {0} took in standalone mode exist only there. Read out what you need first.', name),
-    deployment.hasQuorumWithout(servers) === false &&
-      t(
-        'Bring the other servers to a quorum first, and check their data. Do not empty any server before that.',
-      ),
-    resyncSteps(
-      deployment,
-      servers,
-      editServerLines(
+    resyncSteps(deployment, servers, {
+      isRunning: true,
+      whileStopped: editServerLines(
         deployment,
         servers,
         t('Restore the server.N lines of {0}, as the other servers have them.', name),
       ),
-    ),
+    }),
   ];
 }
 
@@ -156,5 +151,5 @@ const formEnsemble: Advice = (deployment, servers) => [
   t(
     'Start the server with the data first, and then only as many empty ones as a majority needs. Check the data before you start the rest.',
   ),
-  checkServing(deployment, servers),
+  compareData(deployment, servers),
 ];

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
+import { heapName } from '../../../advice/settings.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
 import { fromEndReports, restartCountDetail } from '../../reportedExits.ts';
 import type { Rule } from '../../rule.ts';
@@ -36,7 +37,9 @@ export const oomKilled: Rule = {
                 'Raise the memory limit of {0} ({1}), or lower {2}.',
                 name,
                 limit,
-                heapMb === undefined ? '-Xmx' : t('-Xmx (its heap may grow to {0} MB)', heapMb),
+                heapMb === undefined
+                  ? heapName(deployment, servers)
+                  : t('{0} (its heap may grow to {1} MB)', heapName(deployment, servers), heapMb),
               ),
         ),
         restart(deployment, servers),

@@ -112,15 +112,11 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
       servers.length > 1
         ? sharedFreezeFix(servers)
         : [
-            hasGcLog
-              ? t(
-                  'Check the host of {0} for swapping, CPU throttling, a VM snapshot or a live migration at that time.',
-                  name,
-                )
-              : t(
-                  'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
-                  name,
-                ),
+            !hasGcLog && { text: t('Add the GC log of {0} to rule out a GC pause.', name), suspect: 'gc' },
+            t(
+              'Check the host of {0} for swapping, CPU throttling, a VM snapshot or a live migration at that time.',
+              name,
+            ),
             !hasGcLog && enableGcLog(deployment, [server]),
           ],
     evidence: [

@@ -3,6 +3,7 @@ import { enableGcLog } from '../../../advice/collect.ts';
 import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { growHeap } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
+import { heapName } from '../../../advice/settings.ts';
 import type { Advice, AdviceStep, Steps } from '../../../advice/step.ts';
 import type { Server, ServerPause } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -37,8 +38,9 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
     if (stalledThread(pause) !== undefined)
       return [
         t(
-          'Give {0} a larger heap (-Xmx) or more GC threads (-XX:ConcGCThreads), so that ZGC keeps up.',
+          'Give {0} a larger heap ({1}) or more GC threads (-XX:ConcGCThreads), so that ZGC keeps up.',
           name,
+          heapName(deployment, servers),
         ),
         restart(deployment, servers),
       ];
@@ -151,7 +153,11 @@ function changeCollector(deployment: Deployment, server: Server, title: string):
           '-XX:+UseZGC',
         )
       : title.includes('G1')
-        ? t('G1 does not keep up. Give {0} a larger heap (-Xmx), or change to ZGC on JDK 15 or later.', name)
+        ? t(
+            'G1 does not keep up. Give {0} a larger heap ({1}), or change to ZGC on JDK 15 or later.',
+            name,
+            heapName(deployment, servers),
+          )
         : t(
             'The collector is too slow for this heap. Replace the collector options of {0} with {1}.',
             name,

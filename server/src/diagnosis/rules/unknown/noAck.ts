@@ -26,7 +26,10 @@ export const noAck: Rule = {
       label: t('Dropped out'),
       verbPhrase: t('kept running but stopped acknowledging writes'),
       fix: (deployment, servers) => [
-        checkKernelLog(t('Check dmesg on {0} for a hung disk.', serverName(outage.server)), servers),
+        {
+          ...checkKernelLog(t('Check dmesg on {0} for a hung disk.', serverName(outage.server)), servers),
+          suspect: 'disk',
+        },
         takeThreadDump(t('If it happens again, a thread dump shows what its SyncThread waits for.'), servers),
         recordNextTime(deployment, servers),
       ],

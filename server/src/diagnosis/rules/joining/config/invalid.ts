@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Deployment } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restartIfStillOut, checkServing } from '../../../../advice/restart.ts';
+import { configName } from '../../../../advice/settings.ts';
 import type { Steps } from '../../../../advice/step.ts';
 import type { Server } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
@@ -36,8 +37,11 @@ function fixFor(text: string, deployment: Deployment, servers: readonly Server[]
           'Create that file, for example from zoo_sample.cfg. Check that Windows has not named it zoo.cfg.txt.',
         )
       : t('Create that file, or start ZooKeeper with the path of an existing zoo.cfg.');
-  if (text.includes('is not set')) return t('Add that setting to zoo.cfg.');
-  return t('Correct that setting in zoo.cfg. A comment must be on a line of its own.');
+  if (text.includes('is not set')) return t('Add that setting to {0}.', configName(deployment, servers));
+  return t(
+    'Correct that setting in {0}. A comment must be on a line of its own.',
+    configName(deployment, servers),
+  );
 }
 
 /**

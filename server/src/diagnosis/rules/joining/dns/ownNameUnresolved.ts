@@ -39,6 +39,8 @@ const fixFor =
     return [
       lookUpHosts(sentences(resolveText, podNameNote(deployment, hosts)), hosts, servers),
       supports(deployment, 'electionPortBindRetry', servers) === true &&
+        // Up to 3.6.2, a retry on that branch never looks the name up again, so the server would hang (ZOOKEEPER-3991).
+        !deployment.members.some(({ version }) => /^3\.6\.[0-2]$/.test(version?.join('.') ?? '')) &&
         changeSetting(deployment, servers, 'electionPortBindRetry', 0, {
           note: t('It then keeps trying while its name does not resolve.'),
         }),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { findListener } from '../../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
-import { configName } from '../../../../advice/settings.ts';
+import { settingName } from '../../../../advice/settings.ts';
 import { boundAddress, startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import { configEvidence, failedStartFields } from '../findingParts.ts';
@@ -51,8 +51,8 @@ export const portInUse: Rule = {
       fix: (deployment, servers) => [
         isAdmin
           ? t(
-              'Set admin.serverPort to a free port in {0}, or set admin.enableServer=false.',
-              configName(deployment, servers),
+              'Set {0} to a free port, or set admin.enableServer=false.',
+              settingName(deployment, servers, 'admin.serverPort'),
             )
           : findListener(
               t(

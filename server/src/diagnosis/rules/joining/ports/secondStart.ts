@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { checkServing } from '../../../../advice/restart.ts';
+import { sendSrvr } from '../../../../advice/restart.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
@@ -43,12 +43,14 @@ export const secondStart: Rule = {
           'A second process failed to start, probably because {0} was already running. That does not interrupt the first process.',
           formatServerList(portConflicts.servers),
         ),
-        fix: (deployment, servers) => [
-          t(
-            'Leave the running server alone. To restart it, stop it first, and wait until its process has ended.',
+        fix: (deployment, servers) =>
+          sendSrvr(
+            deployment,
+            servers,
+            t(
+              'Leave the running server alone. To restart it, stop it first, and wait until its process has ended.',
+            ),
           ),
-          checkServing(deployment, servers),
-        ],
       },
     ];
   },

@@ -1,0 +1,58 @@
+import { cached } from '../../log/cached.ts';
+import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { type Message, messagesOf } from '../messages/messages.ts';
+import { withReason } from '../outages/fatalErrors.ts';
+import { nextServing } from '../roles/periods.ts';
+import { digestMismatchesOf } from './digestMismatches.ts';
+import { emptyVotesIn, positionsOf, rollbacksOf } from './lostWrites.ts';
+
+/** What the logs show about a server's data when they end. */
+export interface DataState {
+  /** Why the data cannot be trusted. A server can serve with `diverged` or `missing-acl`. */
+  readonly fault?: 'damaged' | 'emptied' | 'diverged' | 'missing-acl' | undefined;
+  /** The last zxid that it logged. Its data may be newer. */
+  readonly zxid?: bigint | undefined;
+  /** When it was last seen in a quorum. */
+  readonly servedUntil?: number | undefined;
+  /** True if the ensemble lost committed data that this server may still have. */
+  readonly isSurvivor?: boolean;
+}
+
+/** Load failures that lie in the files, and not in permissions, memory or settings. */
+const DAMAGE =
+  /CRC check|^EOFException|magic number|length = (?:-|\d{9})|No snapshot found|valid snapshots|epoch, |Failed to (?:process transaction|fetch acls)/;
+
+export const dataStateOf = cached(async (server: Server, cluster: Cluster): Promise<DataState> => {
+  const fault = await faultOf(server);
+  const zxid = (await positionsOf(server)).at(-1)?.zxid;
+  const servedUntil = server.periods.findLast(isServing)?.to;
+  const isSurvivor =
+    !fault &&
+    server.logs.length > 0 &&
+    (await rollbacksOf(cluster)).some(
+      ({ resumed }) =>
+        resumed.line.server.node !== server.node &&
+        (servedUntil ?? -Infinity) < resumed.line.at &&
+        (zxid === undefined || zxid > resumed.zxid),
+    );
+  return { fault, zxid, servedUntil, isSurvivor };
+});
+
+async function faultOf(server: Server): Promise<DataState['fault']> {
+  const positions = await positionsOf(server);
+  const hasNotServedSince = (line: Message | undefined): line is Message =>
+    line !== undefined && !nextServing(server, line.at);
+  const lastLoad = positions.findLast(({ line }) => line.kind === 'vote-proposed')?.line.at ?? -Infinity;
+  const failures = (await messagesOf(server, ['database-unreadable', 'start-failed']))
+    .filter((line) => line.at > lastLoad && hasNotServedSince(line))
+    .map(withReason);
+  if (failures.at(-1)?.reason.includes('myid file is missing')) return 'emptied';
+  if (failures.some(({ kind, reason }) => kind === 'database-unreadable' && DAMAGE.test(reason)))
+    return 'damaged';
+  if (hasNotServedSince(emptyVotesIn(positions).at(-1))) return 'emptied';
+  // A snapshot from the leader replaces all data.
+  const replacedAt = positions.findLast(({ line }) => line.kind === 'getting-snapshot')?.line.at ?? -Infinity;
+  const isCurrent = ({ at }: Message): boolean => at > replacedAt;
+  if ((await digestMismatchesOf(server)).some(isCurrent)) return 'diverged';
+  return (await messagesOf(server, ['acl-missing'])).some(isCurrent) ? 'missing-acl' : undefined;
+}
