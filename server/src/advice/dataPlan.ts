@@ -151,7 +151,7 @@ export function confirmQuorum(
 ): AdviceStep {
   const names = (members: readonly DeployedServer[]): string => formatTargets(deployment, serversOf(members));
   const isStopped = deployment.hasQuorumWithout(servers) !== true;
-  const behind = sources.filter((member) => (isStopped || !isUp(member)) && leftEarly(member, deployment));
+  const behind = sources.filter((member) => (isStopped ? leftEarly(member, deployment) : !isUp(member)));
   const current = sources.filter((member) => !behind.includes(member));
   const down = sources.filter(({ server }) => isStopped && server.periods.at(-1)?.role !== 'looking');
   return sendSrvr(
@@ -163,7 +163,14 @@ export function confirmQuorum(
         ? t('Start {0}, if still down.', names(down))
         : t('Start any other server that is down.'),
       current.length > 0
-        ? t('Go on only if the other servers have a quorum now. The right data is on {0}.', names(current))
+        ? sentences(
+            t('Go on only if the other servers have a quorum now.'),
+            !isStopped
+              ? t('The right data is on {0}.', names(current))
+              : current.length > 1
+                ? t('The election picks the newest data among {0}.', names(current))
+                : t('The newest intact data is probably on {0}.', names(current)),
+          )
         : t(
             'Go on only if the other servers have a quorum now, and the Node count and znodes that you expect.',
           ),

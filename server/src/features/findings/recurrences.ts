@@ -3,7 +3,7 @@ import { advise } from '../../advice/advise.ts';
 import { recordNextTime } from '../../advice/collect.ts';
 import { isStandalone } from '../../advice/deployment.ts';
 import { sentences } from '../../advice/step.ts';
-import { isUnexplainedFreeze } from '../../diagnosis/traits.ts';
+import { isUnexplainedFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { outagesOf } from '../../facts/outages/outages.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
@@ -77,8 +77,8 @@ export async function withComparisons(
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const skipped = new Set<DatedLog>();
   const enriched = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
-    const cause = await withRecordingStep(recurrence.cause, cluster);
-    if (rank >= MAX_COMPARED) return { ...recurrence, cause };
+    if (rank >= MAX_COMPARED)
+      return { ...recurrence, cause: await withRecordingStep(recurrence.cause, cluster) };
     const occurrences = recurrence.incidents.map((index) => all[index] as Incident);
     const { skipped: skippedHere, ...findings } = await compareOccurrences(
       occurrences,
@@ -87,7 +87,12 @@ export async function withComparisons(
       control,
     );
     for (const log of skippedHere) skipped.add(log);
-    return { ...recurrence, cause, ...findings };
+    return {
+      ...recurrence,
+      cause: await followFindings(recurrence.cause, findings, cluster),
+      inCommon: findings.inCommon,
+      ruledOut: Object.values(findings.ruledOut).filter((text) => text !== undefined),
+    };
   });
   const names = [...skipped].map(({ log, node }) => [node, nameOf(log)].filter(Boolean).join('/'));
   const notes = [
@@ -106,6 +111,34 @@ export async function withComparisons(
 }
 
 /**
+ * Fits the advice for an open cause to the comparison. It starts with what came before the occurrences, which
+ * replaces the recording, and leaves out what was ruled out.
+ */
+async function followFindings(
+  cause: IncidentCause,
+  { inCommon, ruledOut }: Omit<ComparisonResult, 'skipped'>,
+  cluster: Cluster,
+): Promise<IncidentCause> {
+  if (!cause.steps || !lacksRootCause(cause)) return cause;
+  const subject = inCommon[0]?.subject;
+  const remaining = cause.steps.filter(({ suspect }) => !suspect || !ruledOut[suspect]);
+  const steps =
+    subject === undefined
+      ? remaining
+      : [
+          {
+            words: t(
+              '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
+              subject,
+            ),
+          },
+          ...remaining.filter(({ forNextTime }) => !forNextTime),
+        ];
+  const fitted = { ...cause, steps, fix: sentences(...steps.map(({ words }) => words)) };
+  return subject === undefined ? withRecordingStep(fitted, cluster) : fitted;
+}
+
+/**
  * Adds advice on capturing the next occurrence, if the cause is a freeze that the logs do not explain. The
  * rules for unknown causes already give this advice.
  */
@@ -120,7 +153,10 @@ async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promis
   return { ...cause, fix: sentences(cause.fix, fix), steps: [...(cause.steps ?? []), ...steps] };
 }
 
-type ComparisonResult = Pick<Recurrence, 'inCommon' | 'ruledOut'> & { readonly skipped: readonly DatedLog[] };
+type ComparisonResult = Pick<Recurrence, 'inCommon'> & {
+  readonly ruledOut: Awaited<ReturnType<typeof findRuledOut>>;
+  readonly skipped: readonly DatedLog[];
+};
 
 /**
  * Caches the comparisons, because the tree view, the timeline and the report all ask for the same
@@ -148,7 +184,7 @@ async function compareOccurrences(
     { cluster, otherLogs },
     control,
   );
-  const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : [];
+  const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : {};
   const compared = { inCommon: traits, ruledOut, skipped };
   comparisons(cluster).set(key, compared);
   return compared;

@@ -7,7 +7,7 @@ import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { evenSample } from '../../facts/recurring/precursors.ts';
 import { runAt } from '../../facts/setup/banners.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import type { Incident } from '../../protocol/incidents.ts';
+import type { Incident, Suspect } from '../../protocol/incidents.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -28,20 +28,20 @@ export async function findRuledOut(
   server: Server,
   cluster: Cluster,
   control: TaskControl,
-): Promise<string[]> {
+): Promise<Partial<Record<Suspect, string | undefined>>> {
   const isOriginUnknown = occurrences.every(
     ({ cause, outages }) => outages.length > 0 && lacksRootCause(cause),
   );
-  if (!isOriginUnknown) return [];
+  if (!isOriginUnknown) return {};
   // A fault may begin one timeout before it is noticed.
   const spans = occurrences.map(({ from, to }) => ({
     from: instant(from - server.timeoutMs),
     to: instant(Math.min(to, from + server.timeoutMs)),
   }));
-  return [
-    await gcRuledOutText(spans, server, control),
-    fsyncRuledOutText(occurrences, spans, server, cluster),
-  ].filter((text) => text !== undefined);
+  return {
+    gc: await gcRuledOutText(spans, server, control),
+    disk: fsyncRuledOutText(occurrences, spans, server, cluster),
+  };
 }
 
 async function gcRuledOutText(
