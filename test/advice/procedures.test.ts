@@ -4,64 +4,10 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { hostArg, pathArg, windowsPathArg } from '../../server/src/advice/shell.ts';
 import type { Step } from '../../server/src/protocol/incidents.ts';
-import { diagnose, ensemble, type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
+import { adviceFor, config, environment, failingServers, failsToLoad, stepsOf } from '../support/advice.ts';
+import { ensemble, type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
-
-async function stepsOf(id: string, files: Files): Promise<Step[]> {
-  const { incidents, problems } = await diagnose(files);
-  const causes = [...incidents, ...problems].map(({ cause }) => cause);
-  const cause = causes.find((candidate) => candidate.id === id);
-  assert.ok(cause?.steps, `No ${id}, but ${causes.map((candidate) => candidate.id).join()}`);
-  assert.equal(cause.fix, cause.steps.map(({ words }) => words).join(' '));
-  return cause.steps;
-}
-
-/** Formats the steps for a cause, one per line: `[risk] text $ command`. */
-const adviceFor = async (id: string, files: Files): Promise<string> =>
-  (await stepsOf(id, files))
-    .map(({ words, risk, command }) =>
-      [risk && `[${risk}]`, words, command && `$ ${command}`].filter(Boolean).join(' '),
-    )
-    .join('\n');
-
-const environment = (time: string, ...properties: readonly string[]): string =>
-  properties.map((property) => `${time} INFO ZooKeeperServer: Server environment:${property}`).join('\n');
-
-const failsToLoad = (time: string, error: string, version?: string): string =>
-  [
-    `${time} INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg`,
-    `${time}.200 INFO QuorumPeerMain: Starting quorum peer`,
-    ...(version ? [environment(`${time}.300`, `zookeeper.version=${version}`)] : []),
-    `${time}.400 ERROR QuorumPeer: Unable to load database on disk\njava.io.IOException: ${error}`,
-    `${time}.401 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally`,
-    `java.lang.RuntimeException: Unable to run quorum server\nCaused by: java.io.IOException: ${error}`,
-  ].join('\n');
-
-const SERVER_LINES = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('');
-const config = (more = 'dataDir=/srv/zk\ndataLogDir=/srv/txn\n'): string =>
-  `clientPort=2181\n${SERVER_LINES}${more}`;
-
-/** An ensemble in which the given servers follow, and then fail to start. The others keep running. */
-const failingServers = (ids: readonly number[], error: string, version?: string, cfg = config()): Files => ({
-  ...ensemble(),
-  ...Object.fromEntries(
-    ids.flatMap((id) => [
-      [
-        `zk-${id}/zookeeper.log`,
-        serverLog(
-          id,
-          starts('10:00:00'),
-          follows('10:00:02'),
-          runs('10:01:00'),
-          failsToLoad('10:01:10', error, version),
-          failsToLoad('10:01:20', error, version),
-        ),
-      ],
-      [`zk-${id}/zoo.cfg`, cfg],
-    ]),
-  ),
-});
 
 const OLD_EPOCH_ERROR = 'The current epoch, 1, is older than the last zxid, 8589934597';
 const EPOCH_CAUSE = 'epoch/files-disagree';
@@ -70,18 +16,18 @@ describe('advice to resync a server from the leader', () => {
   it('checks the quorum, stops the server, and moves both directories aside', async () =>
     assert.equal(
       await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
-      `Go on only if the other servers have a quorum now, and the data that you expect. Otherwise do not empty any server.
+      `Check that srvr still reports no Mode on server 1. Start any other server that is down. Go on only if the other servers have a quorum now. The right data is on servers 2 and 3. $ echo srvr | nc -w 5 localhost 2181
 Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in dataDir (“/srv/zk”) and dataLogDir (“/srv/txn”) on server 1 aside, and keep it as a copy. Leave the myid file in place. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
 Start server 1. It gets the data from the leader.
-It worked if srvr reports a Mode on server 1. $ echo srvr | nc -w 5 localhost 2181`,
+It worked if, after a write, Zxid and Node count on server 1 keep up with those on the leader. $ echo srvr | nc -w 5 localhost 2181`,
     ));
 
   it('removes no data if too few other servers are up, and names all failing servers', async () => {
     const advice = await adviceFor(EPOCH_CAUSE, failingServers([1, 2, 3], OLD_EPOCH_ERROR, '3.9.5'));
     assert.match(
       advice,
-      /^Stop servers 1, 2 and 3.*\n.*do not empty any server\. Copy version-2.*\n.*Rename version-2\/currentEpoch /,
+      /^Check .*do not empty any server.*\nStop servers 1, 2 and 3.*\nCopy version-2.*\n.*Rename version-2\/currentEpoch /,
     );
     assert.doesNotMatch(advice, /aside/);
   });
@@ -154,9 +100,10 @@ describe('a suggested command', () => {
   it('quotes a path with a space, and is omitted if the path has a command substitution', async () => {
     assert.match(
       (await commandsWith({}, config('dataDir=/srv/my zk\n'))).join(),
-      /^mv '\/srv\/my zk\/version-2' /,
+      /,mv '\/srv\/my zk\/version-2' /,
     );
     assert.deepEqual(await commandsWith({}, config('dataDir=/srv/$(id)\n')), [
+      'echo srvr | nc -w 5 localhost 2181',
       'echo srvr | nc -w 5 localhost 2181',
     ]);
   });
@@ -295,7 +242,7 @@ describe('advice for a GC pause', () => {
   it('suggests a larger heap if it stays full', async () =>
     assert.match(
       await adviceAfterGc('1000M->980M(1024M)', 'User=2.90s Sys=0.01s'),
-      /^The heap is full: 980 of 1024 MB.* Raise -Xmx/,
+      /^The heap is full: 980 of 1024 MB.* Find out whether znodes.*\nRaise -Xmx.*\nCheck .* servers 2 and 3.*\nRestart server 1\.\nIt worked if a full GC[^\n]*$/,
     ));
 
   it('does not report a full heap if it can still grow', async () =>
@@ -313,8 +260,8 @@ describe('advice for a GC pause', () => {
   it('suggests a faster collector that the JDK has', async () => {
     const adviceOn = (jdk: string): Promise<string> =>
       adviceAfterGc('900M->400M(1024M)', 'User=2.90s Sys=0.01s', `java.version=${jdk}`);
-    assert.match(await adviceOn('1.8.0_472'), /with -XX:\+UseG1GC\.\nRestart server 1/);
-    assert.match(await adviceOn('17.0.15'), /with -XX:\+UseZGC\.\nRestart server 1/);
+    assert.match(await adviceOn('1.8.0_472'), /with -XX:\+UseG1GC\.\nCheck .*\nRestart server 1/);
+    assert.match(await adviceOn('17.0.15'), /with -XX:\+UseZGC\.\nCheck .*\nRestart server 1/);
   });
 });
 

@@ -199,7 +199,7 @@ describe('damaged data', () => {
       certainty: 'proven',
       words: /snapshots are damaged/,
       evidence: /Invalid snapshot/,
-      fix: /^Go on only if the other servers have a quorum.* keep it as a copy/,
+      fix: /^Check that srvr still.* Go on only if the other servers have a quorum.* keep it as a copy/,
     });
     await checkNoDiagnosis('data-damaged/no-snapshot', crashLoop(NO_SNAPSHOT, SKIPPED));
   });
@@ -254,7 +254,7 @@ describe('damaged data', () => {
         certainty: 'proven',
         words: /damaged/,
         evidence: /CRC/,
-        fix: /No other server has this data\. Copy version-2.*zkTxnLogToolkit/,
+        fix: /No other server has this data\..* Copy version-2.*zkTxnLogToolkit/,
       },
     );
   });

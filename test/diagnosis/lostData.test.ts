@@ -46,7 +46,7 @@ describe('the rule for lost writes', () => {
       words:
         /^Committed data was lost\. Server 3 had reached at least zxid 0x100000200, but became the leader with an empty database\. Server 1 then discarded/,
       evidence: /Truncating log/,
-      fix: /Copy version-2.*stop all servers/,
+      fix: /Stop all servers.* Copy version-2.* Replace version-2 on all servers/,
     });
   });
 
@@ -80,7 +80,7 @@ describe('the rule for lost writes', () => {
       certainty: 'proven',
       words: /empty database/,
       evidence: /proposed zxid=0x0/,
-      fix: /^If server 1 has not joined since, keep it stopped/,
+      fix: /^Check .* server 1\. It may have the only copy.* do not start it.* on servers 2 and 3 with that of server 1/,
     });
   });
 

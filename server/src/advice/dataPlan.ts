@@ -194,9 +194,9 @@ export function repairInPlace(deployment: Deployment, servers: readonly Server[]
   const text = sentences(
     stillFailsText(deployment, broken),
     t('Otherwise leave the data as it is.'),
-    !isStandalone(deployment) &&
-      !deployment.canSpare(broken) &&
-      t('No quorum can supply the data, so do not empty any server.'),
+    isStandalone(deployment)
+      ? t('No other server has this data.')
+      : !deployment.canSpare(broken) && t('No quorum can supply the data, so do not empty any server.'),
   );
   return [sendSrvr(deployment, broken, text), repairSteps(deployment, broken, repair)];
 }
@@ -246,7 +246,7 @@ export function recoverLostData(deployment: Deployment, zxid: bigint, formerDire
   const check = sentences(
     survivor && stillFailsText(deployment, [survivor.server]),
     survivor
-      ? t('It may have the only copy of the data, and discards that when it joins.')
+      ? t('It may have the only copy of the data, and would discard that on joining, so do not start it yet.')
       : t('Check in srvr that the Node count is still too low.'),
     formerDirectory === undefined &&
       (leaveTemporary

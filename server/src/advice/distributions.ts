@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
 import type { Installation } from '../facts/setup/installation.ts';
-import type { ZooKeeperName } from './names.ts';
 
 /** A way in which ZooKeeper is packaged and run. Only the procedures read this: no rule knows a distribution. */
 export interface Distribution {
@@ -12,7 +11,7 @@ export interface Distribution {
   /** What the configuration file is generated from. Absent if the operator edits the file itself. */
   readonly source?: () => string;
   /** The names that settings have in `source`. */
-  readonly keys?: Partial<Record<ZooKeeperName, string>>;
+  readonly keys?: Readonly<Record<string, string>>;
   /** The field of `source` that takes any other setting, or false if there is none. Absent if `source` does. */
   readonly otherKeys?: string | false;
   /** Matches the settings that the distribution does not let the operator change. */
@@ -35,7 +34,7 @@ export interface Distribution {
 }
 
 const environment = (): string => t("the container's environment");
-const sameNames = (...names: readonly ZooKeeperName[]): Distribution['keys'] =>
+const sameNames = (...names: readonly string[]): Distribution['keys'] =>
   Object.fromEntries(names.map((name) => [name, name]));
 
 const KAFKA_SCRIPTS = {

@@ -4,7 +4,7 @@ import { commonValue, isUp, membersIn, formatTargets, type Deployment } from './
 import { queryServer } from './inspect.ts';
 import { checkServing, restart } from './restart.ts';
 import { heapName, rolloutNote } from './settings.ts';
-import { type Advice, sentences, type Steps } from './step.ts';
+import { type Advice, flatSteps, sentences, type Steps } from './step.ts';
 
 /** Rough heap usage of a znode (without its data) and of a watch, in bytes. */
 const ZNODE_BYTES = 400;
@@ -14,7 +14,7 @@ const MIN_HEAP_SHARE = 0.1;
 
 /**
  * Raises the heap size. A running server is inspected first, because a restart drops its watches. `why` is an
- * optional sentence that gives the reason.
+ * optional opening sentence.
  */
 export function growHeap(
   deployment: Deployment,
@@ -34,15 +34,18 @@ export function growHeap(
           heap,
           mb,
         );
-  const raise = { text: sentences(why, raiseText, rolloutNote(deployment, servers)), servers };
+  const raise = { text: sentences(raiseText, rolloutNote(deployment, servers)), servers };
   const contents = heapContents(deployment, servers, mb);
-  return commonValue(deployment, servers, isUp)
+  const steps = commonValue(deployment, servers, isUp)
     ? [
         contents,
         raise,
         restart(deployment, servers, t('It worked if a full GC leaves the heap well below its maximum.')),
       ]
     : [raise, restart(deployment, servers, [contents, checkServing(deployment, servers)])];
+  return flatSteps(steps).map((step, index) =>
+    index === 0 ? { ...step, text: sentences(why, step.text) } : step,
+  );
 }
 
 /** Says whether znodes or watches fill the heap. Without metrics, says how to find out. */

@@ -25,7 +25,9 @@ const DAMAGE =
 export const dataStateOf = cached(async (server: Server, cluster: Cluster): Promise<DataState> => {
   const fault = await faultOf(server);
   const zxid = (await positionsOf(server)).at(-1)?.zxid;
-  const servedUntil = server.periods.findLast(isServing)?.to;
+  const last = server.periods.findLastIndex(isServing);
+  // A role lasts until the next start, although the process may have ended right after its last line.
+  const servedUntil = last < 0 ? undefined : (server.periods[last + 1]?.silentSince ?? server.periods[last]?.to);
   const isSurvivor =
     !fault &&
     server.logs.length > 0 &&

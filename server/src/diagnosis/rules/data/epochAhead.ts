@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { resync } from '../../../advice/dataPlan.ts';
 import { readZxid } from '../../../cluster/ids.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
-import { positionsOf } from '../../../facts/storage/lostWrites.ts';
+import { emptyVotesIn, positionsOf } from '../../../facts/storage/lostWrites.ts';
 import { errorRule } from '../../errorRule.ts';
 
 const REFUSAL = /Leaders epoch, (\d{1,10}) is less than accepted epoch, (\d{1,10})/;
@@ -18,14 +18,15 @@ export const epochAhead = errorRule({
   pattern: REFUSAL,
   isOnlyAtJoin: true,
   async describe(fault) {
-    const { outage, reason } = fault;
+    const { outage, reason, cluster } = fault;
     const attempts = (outage ? await errorsDuring(outage) : []).filter((error) => REFUSAL.test(error.reason));
     // A single refusal is a race between two elections.
     if (attempts.length < 2 && !outage?.isOpen && !outage?.isEndUnknown) return undefined;
     const [, leaderEpoch = '', acceptedEpoch = ''] = REFUSAL.exec(reason) ?? [];
     const last = outage && (await positionsOf(outage.server)).at(-1);
-    // Data from a later epoch than the leader's may be what the other servers lost.
-    const isDoubtful = !last || readZxid(last.zxid).epoch > Number(leaderEpoch);
+    const all = await Promise.all(cluster.servers.map((server) => positionsOf(server)));
+    // Its data may be what the other servers lost.
+    const isDoubtful = !last || readZxid(last.zxid).epoch > Number(leaderEpoch) || all.some((positions) => emptyVotesIn(positions).length > 0);
     return {
       label: t('Epoch ahead of the leader'),
       verbPhrase: t(
