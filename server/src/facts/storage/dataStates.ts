@@ -1,3 +1,4 @@
+import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
@@ -25,9 +26,7 @@ const DAMAGE =
 export const dataStateOf = cached(async (server: Server, cluster: Cluster): Promise<DataState> => {
   const fault = await faultOf(server);
   const zxid = (await positionsOf(server)).at(-1)?.zxid;
-  const last = server.periods.findLastIndex(isServing);
-  // A role lasts until the next start, although the process may have ended right after its last line.
-  const servedUntil = last < 0 ? undefined : (server.periods[last + 1]?.silentSince ?? server.periods[last]?.to);
+  const servedUntil = await lastSeenServing(server);
   const isSurvivor =
     !fault &&
     server.logs.length > 0 &&
@@ -39,6 +38,23 @@ export const dataStateOf = cached(async (server: Server, cluster: Cluster): Prom
     );
   return { fault, zxid, servedUntil, isSurvivor };
 });
+
+/** The end of a process may be estimated from its peers. Only its own last record shows that it still ran. */
+async function lastSeenServing({ periods, logs }: Server): Promise<number | undefined> {
+  const index = periods.findLastIndex(isServing);
+  const [last, next] = [periods[index], periods[index + 1]];
+  const start = next?.startsAtLastRecord && next.location;
+  const dated = logs.find(({ log }) => log.uri === start?.uri);
+  const record =
+    start && dated && (await recordOnLine(dated.log, (start.line ?? 0) - 1).catch(() => undefined));
+  return (
+    last &&
+    Math.min(
+      last.to,
+      record && Number.isFinite(record.stamp) ? dated.clock.toInstant(record.stamp) : Infinity,
+    )
+  );
+}
 
 async function faultOf(server: Server): Promise<DataState['fault']> {
   const positions = await positionsOf(server);

@@ -1,5 +1,6 @@
 import { parseZxid, readZxid } from '../../cluster/ids.ts';
 import { cached } from '../../log/cached.ts';
+import { shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
@@ -156,9 +157,16 @@ function resumptionAt(
   };
 }
 
-/** The standalone period of the process that logged a line, which may precede that period. */
-export function standaloneRunOf({ server, at }: Message): RolePeriod | undefined {
+/** The period in which a line was logged. The last line of a process also begins its `down` period. */
+function periodOf({ server, at }: Message): RolePeriod | undefined {
   const period = periodAt(server, at);
+  return period?.role === 'down' ? periodAt(server, shift(at, -1)) : period;
+}
+
+/** The standalone period of the process that logged a line, which may precede that period. */
+export function standaloneRunOf(line: Message): RolePeriod | undefined {
+  const { server, at } = line;
+  const period = periodOf(line);
   if (period?.role !== 'starting') return period?.role === 'standalone' ? period : undefined;
   const next = nextPeriod(server, 'standalone', at);
   return next && lastPeriod(server, 'starting', next.from) === period ? next : undefined;
@@ -185,7 +193,7 @@ const WRITING_MS = 1_000;
 function isCommitted(position: ZxidPosition, isOnQuorum: (position: ZxidPosition) => boolean): boolean {
   const { server, at, kind } = position.line;
   if (kind === 'vote-proposed') return isWinningVote(position.line);
-  const period = standaloneRunOf(position.line) ?? periodAt(server, at);
+  const period = standaloneRunOf(position.line) ?? periodOf(position.line);
   if (!period || !isServing(period) || kind === 'truncating-log') return false;
   if (kind !== 'transaction-log-created') return true;
   // A server logs a proposal before it is committed. If no quorum accepts the proposal, the server loses its

@@ -26,7 +26,10 @@ export const epochAhead = errorRule({
     const last = outage && (await positionsOf(outage.server)).at(-1);
     const all = await Promise.all(cluster.servers.map((server) => positionsOf(server)));
     // Its data may be what the other servers lost.
-    const isDoubtful = !last || readZxid(last.zxid).epoch > Number(leaderEpoch) || all.some((positions) => emptyVotesIn(positions).length > 0);
+    const isDoubtful =
+      !last ||
+      readZxid(last.zxid).epoch > Number(leaderEpoch) ||
+      all.some((positions) => emptyVotesIn(positions).length > 0);
     return {
       label: t('Epoch ahead of the leader'),
       verbPhrase: t(

@@ -4,6 +4,7 @@ import { confirmQuorum, restore } from '../../../advice/dataPlan.ts';
 import { formatTargets, isStandalone } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
 import { restart } from '../../../advice/restart.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -17,7 +18,7 @@ export const dataWiped = errorRule({
       'A volume that is not mounted, or a changed `dataDir`. The log cannot show which, so check both before you write a new `myid`.',
     fix: 'Check that the data volume is mounted. If the data is gone and the other servers have a quorum, write the `myid` file again and [restart](#restart) the server, which syncs from the leader. Never start a majority empty: it would overwrite the data of the rest.',
   },
-  pattern: /myid file is missing/,
+  pattern: SERVER_FAILURES.noMyid.pattern,
   describe({ error, name }) {
     if (!error || !wasAvailableBefore(error)) return undefined;
     return {
