@@ -2,11 +2,11 @@ import * as vscode from 'vscode';
 import { hasClientLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
-import { MERGED_SCHEME } from './views/merged.ts';
+import { MERGED_SCHEME } from './views/allLogs/view.ts';
 
 /** The languages that VS Code gives an application's log. */
 const LANGUAGES = new Set(['log', 'plaintext']);
-/** The merged logs get their hovers from the original logs. */
+/** All Logs gets its hovers from the original logs. */
 const IGNORED_SCHEMES = new Set(['output', MERGED_SCHEME]);
 /** The visible lines are checked after scrolling has paused for this long. */
 const SCROLL_DELAY_MS = 200;

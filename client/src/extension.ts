@@ -16,6 +16,9 @@ import type { Services } from './services.ts';
 import { serveSlices } from './sliceFiles.ts';
 import { Slices } from './slices.ts';
 import { markSmallLogs } from './smallLogs.ts';
+import { markAllLogs } from './views/allLogs/marks.ts';
+import { provideForAllLogs } from './views/allLogs/providers.ts';
+import { AllLogs } from './views/allLogs/view.ts';
 import { CompactView } from './views/compact/view.ts';
 import { showCorrelatedLogs, VIEW_ID } from './views/correlatedLogs.ts';
 import { markCorrelatedLines } from './views/correlationMarks.ts';
@@ -25,9 +28,9 @@ import { Follow } from './views/follow.ts';
 import { causeDiagnostics } from './views/incidents/diagnostics.ts';
 import { incidentsView } from './views/incidents/view.ts';
 import { inventoryStatus } from './views/inventoryStatus.ts';
-import { MergedLogs } from './views/merged.ts';
 import { badgeLogs } from './views/nodes/badges.ts';
 import { nodesView } from './views/nodes/view.ts';
+import { NotedLines } from './views/notedLines.ts';
 import { IncidentPage } from './views/page/panel.ts';
 import { registerSliceNavigation } from './views/sliceNavigation.ts';
 import { markTrouble } from './views/troubleMarks.ts';
@@ -43,11 +46,12 @@ export function activate(context: vscode.ExtensionContext): void {
   const bundles = new BundleView(server, context.workspaceState, dist);
   const nodes = nodesView(server);
   const incidents = incidentsView(server);
-  const follow = new Follow(server);
-  const merged = new MergedLogs(server, slices);
+  const allLogs = new AllLogs(server, incidents, context.workspaceState);
+  const notes = new NotedLines(server, incidents, allLogs, context);
+  const follow = new Follow(server, allLogs);
   const page = new IncidentPage(server, incidents);
   const compact = new CompactView(server, incidents, context.globalState);
-  const views = { correlations, slices, bundles, nodes, incidents, follow, merged, viewId: VIEW_ID };
+  const views = { correlations, slices, bundles, nodes, incidents, follow, allLogs, notes, viewId: VIEW_ID };
   const services: Services = { server, ...views, page, compact, dist };
   context.subscriptions.push(
     log,
@@ -59,7 +63,14 @@ export function activate(context: vscode.ExtensionContext): void {
     incidents,
     causeDiagnostics(incidents),
     follow,
-    merged,
+    allLogs,
+    markAllLogs(allLogs),
+    provideForAllLogs(allLogs, slices),
+    notes,
+    // Next to server logs, a plain text may be a log too, such as `messages`.
+    incidents.onDidAnswer(() =>
+      vscode.commands.executeCommand('setContext', 'logLens.hasServers', Boolean(incidents.answer?.servers)),
+    ),
     page,
     compact,
     markTrouble(server),

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { messageSpan } from './messageSpan.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
-import type { Services } from './services.ts';
 import { locationInLog, type LogLine, type Slices } from './slices.ts';
+import type { CompactView } from './views/compact/view.ts';
 import { highlightJumpTarget } from './views/jumpDecorations.ts';
 
 /**
@@ -10,7 +10,7 @@ import { highlightJumpTarget } from './views/jumpDecorations.ts';
  * `message` helps to find the message if the compact view is off. Returns the document that was opened.
  */
 export async function openAt(
-  { slices, compact }: Pick<Services, 'slices' | 'compact'>,
+  { slices, compact }: { readonly slices: Slices; readonly compact: CompactView },
   location: LogLine & { readonly message?: string },
   options: OpenOptions = {},
 ): Promise<vscode.Uri> {

@@ -1,10 +1,11 @@
 import * as vscode from 'vscode';
 
 /** The reading methods of a file system provider. */
-export type ReadOnlyFiles = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'>;
+export type ReadOnlyFiles = Pick<vscode.FileSystemProvider, 'stat' | 'readDirectory' | 'readFile'> &
+  Partial<Pick<vscode.FileSystemProvider, 'onDidChangeFile'>>;
 
 /**
- * Serves files that never change and cannot be written. `readOnlyMessage` is shown on an attempt to edit one.
+ * Serves files that cannot be written. `readOnlyMessage` is shown on an attempt to edit one.
  */
 export function serveReadOnly(
   scheme: string,
@@ -13,8 +14,8 @@ export function serveReadOnly(
 ): vscode.Disposable {
   const neverFired = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   const provider: vscode.FileSystemProvider = {
-    ...files,
     onDidChangeFile: neverFired.event,
+    ...files,
     watch: () => new vscode.Disposable(() => undefined),
     createDirectory: (uri) => throwReadOnly(uri),
     writeFile: (uri) => throwReadOnly(uri),

@@ -9,6 +9,8 @@ import {
   type IncidentsAnswer,
   type LogHits,
   type MembersParams,
+  type MergedLog,
+  type MergedParams,
   type NewestIncidents,
   type NodesAnswer,
   type NodesParams,
@@ -111,18 +113,51 @@ export async function requestMembers(
   return client.sendRequest<Correlation | null>(requests.members, params);
 }
 
+/** Requests the rows of All Logs, with progress. Undefined if cancelled. Rejects with the server's message. */
+export function requestMerged(
+  server: ServerProcess,
+  params: MergedParams,
+  cancel: vscode.CancellationTokenSource,
+): Promise<MergedLog | undefined> {
+  return withProgress(t('Reading logs…'), async (token, report) => {
+    token.onCancellationRequested(() => cancel.cancel());
+    await sendOpenTabs(server);
+    const client = await server.client();
+    const progressToken = `merged ${++requestCount}`;
+    const listener = client.onProgress(SHARE_PROGRESS, progressToken, report);
+    try {
+      const answer = await client.sendRequest<MergedLog>(
+        requests.merged,
+        { ...params, progressToken },
+        cancel.token,
+      );
+      return cancel.token.isCancellationRequested ? undefined : answer;
+    } catch (error) {
+      if (cancel.token.isCancellationRequested) return undefined;
+      throw error;
+    } finally {
+      listener.dispose();
+    }
+  });
+}
+
+const SHARE_PROGRESS = new ProgressType<number>();
+
 /**
  * Runs `work`, and shows progress with a cancel button if it is slow. Returns undefined as soon as the user
  * cancels.
  */
 export async function withProgress<Result>(
   title: string,
-  work: (token: vscode.CancellationToken) => Promise<Result>,
+  work: (token: vscode.CancellationToken, report: (share: number) => void) => Promise<Result>,
 ): Promise<Result | undefined> {
   const cancel = new vscode.CancellationTokenSource();
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
+  let bar: vscode.Progress<{ message: string }> | undefined;
+  const report = (share: number): void => bar?.report({ message: `${Math.floor(100 * share)}%` });
   const show = (done: Promise<void>, stop: () => void): void => {
-    void vscode.window.withProgress(options, (_progress, token) => {
+    void vscode.window.withProgress(options, (progress, token) => {
+      bar = progress;
       token.onCancellationRequested(() => {
         stop();
         cancel.cancel();
@@ -131,7 +166,7 @@ export async function withProgress<Result>(
     });
   };
   try {
-    return await withDelayedProgress(() => work(cancel.token), show);
+    return await withDelayedProgress(() => work(cancel.token, report), show);
   } finally {
     cancel.dispose();
   }

@@ -3,11 +3,12 @@ import type { BundleView } from './bundles.ts';
 import type { Correlations } from './correlations.ts';
 import type { ServerProcess } from './languageClient.ts';
 import type { Slices } from './slices.ts';
+import type { AllLogs } from './views/allLogs/view.ts';
 import type { CompactView } from './views/compact/view.ts';
 import type { Follow } from './views/follow.ts';
 import type { IncidentsView } from './views/incidents/view.ts';
-import type { MergedLogs } from './views/merged.ts';
 import type { NodesView } from './views/nodes/view.ts';
+import type { NotedLines } from './views/notedLines.ts';
 import type { IncidentPage } from './views/page/panel.ts';
 
 /** The extension's services, which are passed to every command. */
@@ -20,7 +21,8 @@ export interface Services {
   readonly incidents: IncidentsView;
   readonly compact: CompactView;
   readonly follow: Follow;
-  readonly merged: MergedLogs;
+  readonly allLogs: AllLogs;
+  readonly notes: NotedLines;
   readonly page: IncidentPage;
   /** The extension's folder with the webview pages and sample archives. */
   readonly dist: Uri;

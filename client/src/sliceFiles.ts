@@ -46,7 +46,7 @@ export function serveSlices(slices: Slices): vscode.Disposable {
 const SNIFFED_BYTES = 512;
 
 /** Encodes a text with a byte order mark, so that `files.encoding` does not change its columns. */
-function encodeWithBom(text: string): Uint8Array {
+export function encodeWithBom(text: string): Uint8Array {
   const hasNoZeroByte = !text.slice(0, SNIFFED_BYTES).includes('\0');
   return Buffer.from(`\ufeff${text}`, hasNoZeroByte ? 'utf8' : 'utf16le');
 }

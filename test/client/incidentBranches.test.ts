@@ -248,7 +248,7 @@ describe('the incident page', () => {
     const bar = pageBar(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] });
     assert.deepEqual(
       [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, texts]) => texts),
-      ['Summary', '‹', 'Timeline', 'Correlate', 'Copy'],
+      ['Summary', '‹', 'Timeline', 'All Logs', 'Correlate', 'Copy'],
     );
     assert.match(bar, /2 of 2/);
   });

@@ -17,8 +17,6 @@ import {
   type NamedLog,
   type RecordsAnswer,
   requests,
-  type SearchPastAnswer,
-  type SearchPastParams,
   type LogDisplayInfo,
   type SliceAnswer,
   type SliceParams,
@@ -412,7 +410,6 @@ describe('in a slice', () => {
     const { client, folder, answer, at } = await inSlice();
     const state = (): Promise<SliceState> =>
       client.connection.sendRequest(requests.sliceState, { slice: answer.uri, isEnd: false });
-    const search: SearchPastParams = { uri: answer.uri, line: at, text: 'Expiring', hours: 1 };
     const replacements = [
       // Rotated: the same size, but other lines.
       Buffer.from(LARGE_LOG.replaceAll('4000ms', '6000ms')),
@@ -431,7 +428,10 @@ describe('in a slice', () => {
       await assert.rejects(client.execute('logLens.records', { uri: answer.uri }), isRefused);
       await assert.rejects(requestSlice(client, { slice: answer.uri }), isRefused);
       await assert.rejects(requestSlice(client, { slice: answer.uri, step: 'later' }), isRefused);
-      await assert.rejects(client.connection.sendRequest(requests.searchPast, search), isRefused);
+      await assert.rejects(
+        client.connection.sendRequest(requests.line, { uri: answer.uri, line: at }),
+        isRefused,
+      );
     }
     rmSync(folder.at('node1/zookeeper.log'));
     const gone = await state();
@@ -440,153 +440,6 @@ describe('in a slice', () => {
     await assert.rejects(
       client.execute('logLens.correlate', { uri: answer.uri, line: at }),
       refusedWith(/cannot be read: no such file/),
-    );
-  });
-});
-
-describe('a search back in time', () => {
-  async function search(
-    client: Client,
-    params: SearchPastParams,
-  ): Promise<SearchPastAnswer & { pages: number }> {
-    let page: SearchPastAnswer = await client.connection.sendRequest(requests.searchPast, params);
-    const matches = [...page.matches];
-    let pages = 1;
-    for (; page.next; pages++) {
-      const { block } = page.next;
-      page = await client.connection.sendRequest(requests.searchPast, { ...params, next: page.next });
-      assert.ok(!page.next || page.next.block < block, 'every page goes on');
-      matches.push(...page.matches);
-    }
-    return { ...page, matches, pages };
-  }
-
-  it('finds exactly the lines of the previous hour, latest first', async () => {
-    const folder = logs();
-    const client = await editorWith({ folders: [folder] });
-    const uri = folder.uri('node1/zookeeper.log');
-    const line = LINES.findIndex((text) => text.includes('10:20:00,000'));
-    const found = await search(client, { uri, line, text: 'following the leader', hours: 1 });
-    const expected = LINES.flatMap((text, at) =>
-      at <= line && text.includes('following the leader') ? [at] : [],
-    );
-    assert.ok(expected.length === 12);
-    assert.deepEqual(
-      found.matches.map((match) => match.line),
-      expected.reverse(),
-    );
-    assert.equal(found.to, Date.UTC(2023, 9, 24, 2, 20));
-    assert.equal(found.zoneOffsetMinutes, 480);
-    assert.ok(found.matches.every((match) => match.text === LINES[match.line]));
-    const tenth = await search(client, { uri, line, text: 'following the leader', hours: 0.1 });
-    assert.deepEqual(
-      tenth.matches.map((match) => match.line),
-      expected.filter((at) => LINES[at]! >= '2023-10-24 10:14:00,000'),
-    );
-  });
-
-  it('dates a continuation line by its record, and returns pages', async () => {
-    const folder = logs();
-    const client = await editorWith({ folders: [folder] });
-    const uri = folder.uri('node1/zookeeper.log');
-    const frames = await search(client, {
-      uri,
-      line: LINES.length - 1,
-      text: 'SocketInputStream.read(',
-      hours: 1,
-    });
-    assert.equal(frames.matches.length, RECORDS / 1_000);
-    assert.deepEqual(
-      frames.matches.map(({ instant }) => instant).reverse(),
-      frames.matches.map((_, trace) => Date.UTC(2023, 9, 24, 2) + (trace * 1_000 + INDEX_OF_TRACE) * 100),
-    );
-    const many = await search(client, { uri, line: LINES.length - 1, text: 'session 0x', hours: 24 });
-    assert.equal(many.matches.length, RECORDS - RECORDS / 1_000);
-    assert.deepEqual(
-      many.matches.map(({ line }) => line),
-      many.matches.map(({ line }) => line).sort((a, b) => b - a),
-    );
-    // A page covers at least 4 MiB, which is more than the large log.
-    const wide = Array.from({ length: 500 }, (_, at) =>
-      zookeeperLine(time(at), `wide ${'x'.repeat(10_000)}`),
-    );
-    const wideUri = folder.write('wide.log', wide.join(''));
-    const paged = await search(client, { uri: wideUri, line: wide.length - 1, text: 'wide', hours: 1 });
-    assert.ok(paged.pages > 1);
-    assert.deepEqual(
-      paged.matches.map(({ line }) => line),
-      [...wide.keys()].reverse(),
-    );
-  });
-
-  it('is case-sensitive only if the search text has capital letters', async () => {
-    const folder = logs();
-    const client = await editorWith({ folders: [folder] });
-    const uri = folder.uri('node1/zookeeper.log');
-    const count = async (text: string): Promise<number> =>
-      (await search(client, { uri, line: 1_000, text, hours: 1 })).matches.length;
-    assert.equal(await count('following the leader'), 1);
-    assert.equal(await count('exception when'), 1);
-    assert.equal(await count('Exception when'), 1);
-    assert.equal(await count('EXCEPTION when'), 0);
-    assert.equal(await count('no such words'), 0);
-    folder.write('other.log', zookeeperLine('10:00:00,000', 'Änderung, Δ and 日本 eXit'));
-    for (const [text, found] of [
-      ['änderung', 1],
-      ['Änderung', 1],
-      ['ÄNDERUNG', 0],
-      ['δ', 1],
-      ['日本 exit', 1],
-      ['exit', 1],
-      ['eXit', 1],
-      ['Exit', 0],
-      ['exitt', 0],
-      ['eexit', 0],
-    ] as const) {
-      const params = { uri: folder.uri('other.log'), line: 0, text, hours: 1 };
-      assert.equal((await search(client, params)).matches.length, found, text);
-    }
-  });
-
-  it('starts from a slice, finds records that are out of order, and truncates long lines', async () => {
-    const folder = new LogFolder({
-      'zookeeper.log':
-        zookeeperLine('10:00:00,000', 'rare: too early by an hour') +
-        zookeeperLine('11:59:00,000', 'rare: written late') +
-        zookeeperLine('11:30:00,000', `${'x'.repeat(2_000)} rare ${'y'.repeat(2_000)}`) +
-        zookeeperLine('12:00:00,000', 'here') +
-        zookeeperLine('11:59:59,000', 'rare: after in the file, before in time') +
-        zookeeperLine('12:00:01,000', 'rare: later'),
-    });
-    const client = await editorWith({ folders: [folder] });
-    const { uri } = await requestSlice(client, { source: folder.uri('zookeeper.log'), at: { line: 3 } });
-    const found = await search(client, { uri, line: 3, text: 'rare', hours: 1 });
-    assert.deepEqual(
-      found.matches.map(({ line }) => line),
-      [4, 2, 1],
-    );
-    const long = found.matches[1]?.text ?? '';
-    assert.ok(long.length <= 502 && long.includes(' rare '), long);
-    assert.equal(found.source, folder.uri('zookeeper.log'));
-    await assert.rejects(
-      search(client, { uri, line: 3, text: ' ', hours: 1 }),
-      refusedWith(/Enter the text to search for/),
-    );
-  });
-
-  it('reports a log that changes during the search', async () => {
-    const folder = logs();
-    const client = await editorWith({ folders: [folder] });
-    const params = {
-      uri: folder.uri('node1/zookeeper.log'),
-      line: LINES.length - 1,
-      text: 'session',
-      hours: 1,
-    };
-    const next = { block: 3, bytesDone: 0, fingerprint: 'another' };
-    await assert.rejects(
-      client.connection.sendRequest(requests.searchPast, { ...params, next }),
-      refusedWith(/changed during the search/),
     );
   });
 });

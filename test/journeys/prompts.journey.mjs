@@ -22,7 +22,6 @@ export default async (open) => {
 
     for (const [command, expectedTitle] of [
       ['Set the Clock of This Log…', 'Set the Clock of a Log'],
-      ['Search in the Past Hour…', 'Search in the Past Hour'],
       ['Open Around This Time', 'Open Around This Time'],
     ]) {
       await workbench.runCommand(command);

@@ -103,22 +103,14 @@ export default async (open) => {
     await workbench.runCommand('Show in the Whole Log');
     await eventually(tabName, (tab) => tab === 'zookeeper.log', 'the whole log');
 
-    // Searching the past hour from a slice also finds lines outside it.
+    // Searching from a slice also finds lines outside it.
     await openMenu(workbench, await lineInView(workbench), 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
     await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'a slice again');
-    await workbench.runCommand('Search in the Past Hour…');
-    await workbench.fillInput('marked');
-    await workbench.press('Enter');
-    const rows = await eventually(
-      workbench.pickItems,
-      (items) => items.some(({ label }) => /Search one more hour back/.test(label)),
-      'the end of the search',
-    );
-    assert.deepEqual(
-      rows.slice(0, -1).map(({ description }) => description.includes('marked')),
-      [true, true],
-    );
+    await workbench.runCommand('Search or Filter All Logs…');
+    await workbench.page.getByPlaceholder('Type a text').fill('marked');
+    await workbench.page.locator('.monaco-list-row', { hasText: 'Show only lines with' }).click();
+    await eventually(workbench.statusBarText, (text) => /\b2 of [\d,]+ records/.test(text), 'both matches');
     await waitForAnimations(workbench);
     await workbench.screenshot('slice-search');
     await workbench.press('Escape');

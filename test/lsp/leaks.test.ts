@@ -52,7 +52,7 @@ it(`${REQUEST_COUNT} requests leak neither memory nor file descriptors`, async (
     () => connection.sendRequest('textDocument/semanticTokens/full', { textDocument }),
     () => client.execute('logLens.incidents'),
     () => client.execute('logLens.session', { id: '0x80000af480856bb' }),
-    () => connection.sendRequest(requests.merged, { from: around - 5_000, to: around + 5_000, around }),
+    () => connection.sendRequest(requests.merged, { filter: { hidesRoutine: true }, at: around }),
     () => connection.sendRequest(requests.timeline),
     // A log that is created and deleted.
     async (round) => {

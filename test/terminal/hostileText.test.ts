@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
 import { describe, it } from 'node:test';
+import { layOut } from '../../client/src/views/allLogs/layout.ts';
+import type { MergedLog } from '../../server/src/protocol/merged.ts';
 import { requests } from '../../server/src/lsp/requests.ts';
 import { bundleRequests } from '../../server/src/protocol/bundle.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
@@ -141,7 +143,8 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.members,
     ourRequests.zone,
     ourRequests.logs,
-    ourRequests.searchPast,
+    ourRequests.line,
+    ourRequests.notes,
     ourRequests.timeline,
     ourRequests.charts,
     ourRequests.timelineLine,
@@ -163,6 +166,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     'textDocument/semanticTokens/full',
     'textDocument/semanticTokens/range',
     ourRequests.slice,
+    ourRequests.noteEntry,
     bundleRequests.close,
     bundleRequests.stat,
     bundleRequests.read,
@@ -185,7 +189,6 @@ describe('hostile log text stays harmless in an editor', () => {
     const uri = folder.uri('node9/zookeeper.log');
     const textDocument = { uri };
     await client.open(uri, files['node9/zookeeper.log']);
-    const [from, to] = [AT, TO].map((time) => Date.parse(time));
 
     const correlation = (await client.execute('logLens.correlate', { time: AT })) as Correlation;
     assertHarmless(await ask<string>(ourRequests.evidence, { correlation, all: true }));
@@ -196,8 +199,8 @@ describe('hostile log text stays harmless in an editor', () => {
     }
 
     assertPlainPage(await ask<string>(ourRequests.report, { about: {}, format: 'html' }));
-    const { text } = await ask<{ text: string }>(ourRequests.merged, { from, to, around: from });
-    assertVisible(text, ourRequests.merged);
+    const { lines } = layOut(await ask<MergedLog>(ourRequests.merged, { filter: {} }), {}, []);
+    assertVisible(lines.map(({ text }) => text).join('\n'), ourRequests.merged);
     const answer = (await client.execute('logLens.incidents', {})) as IncidentsAnswer;
     const subjects: PageSubject[] = [
       { session: '0x2001776d0d90000' },

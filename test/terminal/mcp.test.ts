@@ -16,11 +16,11 @@ describe('log-lens mcp on the sample incident', () => {
   before(async () => (assistant = await Assistant.start(['samples/incident'])));
   after(() => assistant.close());
 
-  it('offers six read-only tools, each with a schema and a description of when to use it', async () => {
+  it('offers seven read-only tools, each with a schema and a description of when to use it', async () => {
     const offered = await assistant.client.listTools();
     assert.deepEqual(
       offered.tools.map(({ name }) => name),
-      ['incidents', 'correlate', 'nodes', 'session', 'records', 'search'],
+      ['incidents', 'correlate', 'nodes', 'session', 'records', 'search', 'merge'],
     );
     for (const { title, description = '', inputSchema, annotations } of offered.tools) {
       assert.ok(title);

@@ -152,7 +152,6 @@ describe('log-lens merge', { concurrency: 2 }, () => {
 
   const usageErrors: [string[], RegExp][] = [
     [['merge'], /specify log files/],
-    [['merge', folder.path], /specify a time range, such as --from/],
     [['merge', folder.path, '--from', 'yesterday'], /--from yesterday: expected a time such as/],
     [['merge', folder.path, '--to', '2023-10-24T10:00:00'], /--to .*: cannot determine the time zone/],
     [

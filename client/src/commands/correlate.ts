@@ -6,6 +6,7 @@ import { isHandledLog } from '../languageClient.ts';
 import { editorLineOf, isInView } from '../openAt.ts';
 import { requestCorrelation } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
+import { isAllLogs } from '../views/allLogs/view.ts';
 import { pickCorrelatedLog } from '../views/correlationPick.ts';
 import { addJumpOrigin } from '../views/jumpDecorations.ts';
 import { editorIn } from '../views/layout.ts';
@@ -32,7 +33,10 @@ export async function correlateAroundThisLine(
     );
     return;
   }
-  const params = { uri: origin.uri.toString(), line: origin.line, ...unsyncedText(origin.uri) };
+  const row = isAllLogs(origin) ? services.allLogs.anchorAt(origin.line) : undefined;
+  const params: CorrelateParams = row
+    ? { uri: row.uri, line: row.line, scope: 'workspace' }
+    : { uri: origin.uri.toString(), line: origin.line, ...unsyncedText(origin.uri) };
   await correlateAndPick(services, params, origin);
 }
 

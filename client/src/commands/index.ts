@@ -4,6 +4,8 @@ import type { BundleBranch } from '../bundles.ts';
 import type { Services } from '../services.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
+import { addToNotes } from './addToNotes.ts';
+import { filterAllLogs, filterByTemplate, goToWarning, showAllLogs } from './allLogs.ts';
 import { assignServer } from './assignServer.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
 import { correlateAroundTime } from './correlateAroundTime.ts';
@@ -21,13 +23,11 @@ import {
 } from './hoverLinks.ts';
 import { copyIncident, correlateIncident } from './incidents.ts';
 import { goBack, stepThroughLogs } from './jump.ts';
-import type { LineArgument } from './lineTime.ts';
-import { mergeAround } from './mergeAround.ts';
+import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { openSampleIncident, openTcpmonSample } from './openSample.ts';
 import { saveReport } from './saveReport.ts';
-import { type SearchArgument, searchPastHour } from './searchPast.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
 import { showInTimeline, showTimeline } from './showTimeline.ts';
@@ -79,13 +79,20 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.SHOW_TIMELINE]: (services, target?: FindingTarget) =>
     showTimeline(services, toIncidentRow(services, target)),
   [ids.SHOW_IN_TIMELINE]: (services, argument: LineArgument) => showInTimeline(services, argument),
-  [ids.MERGE_AROUND]: (services, argument: Parameters<typeof mergeAround>[1]) =>
-    mergeAround(services, argument),
+  [ids.SHOW_ALL_LOGS]: showAllLogs,
+  [ids.FILTER_LOGS]: filterAllLogs,
+  [ids.HIDE_LIKE]: (services, argument: LineArgument) => filterByTemplate(services, 'unlike', argument),
+  [ids.ONLY_LIKE]: (services, argument: LineArgument) => filterByTemplate(services, 'like', argument),
+  [ids.UNDO_FILTER]: (services) => services.allLogs.undo(),
+  [ids.GROW_ALL_LOGS]: (services, side: 'earlier' | 'later') => services.allLogs.grow(side),
+  [ids.NEXT_WARNING]: (services) => goToWarning(services, 'later'),
+  [ids.PREVIOUS_WARNING]: (services) => goToWarning(services, 'earlier'),
+  [ids.ADD_TO_NOTES]: addToNotes,
   [ids.TOGGLE_FOLLOW]: (services) => services.follow.toggle(),
   [ids.TOGGLE_COMPACT]: (services) => services.compact.toggle(),
   [ids.SAVE_REPORT]: (services, branch?: IncidentBranch, target?: vscode.Uri) =>
     saveReport(services, branch, target),
   [ids.OPEN_SAMPLE]: (services) => openSampleIncident(services),
   [ids.OPEN_TCPMON_SAMPLE]: (services) => openTcpmonSample(services),
-  [ids.SEARCH_PAST]: (services, argument: SearchArgument) => searchPastHour(services, argument),
+  [ids.SEARCH_PAST]: filterAllLogs,
 };

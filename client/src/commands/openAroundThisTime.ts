@@ -125,7 +125,7 @@ const paramsAround = ({ uri, line, byte }: LogLine): SliceParams => ({
 });
 
 /** Asks for a time in the active log, or in one that the user chooses. `title` names the calling command. */
-export async function askForLogAndTime(
+async function askForLogAndTime(
   services: Services,
   argument: SliceArgument,
   title: string,

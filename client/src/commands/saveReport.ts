@@ -15,7 +15,7 @@ export const saveReport = (
 
 /** Writes a report. Asks where to save it unless `target` is given. */
 export async function saveReportAbout(
-  { server }: Services,
+  { server, notes }: Services,
   about: ReportSubject,
   target?: vscode.Uri,
 ): Promise<void> {
@@ -23,6 +23,7 @@ export async function saveReportAbout(
   if (!file) return;
   const params: ReportParams = {
     about,
+    notesUri: notes.file?.toString(),
     format: isMarkdown(file) ? 'markdown' : 'html',
   };
   const text = await withProgress(t('Writing the report…'), async (token) => {

@@ -1,10 +1,12 @@
-import type { EnsembleChoice } from '#protocol';
+import { t } from '@vscode/l10n';
+import type { ChartedMessage, EnsembleChoice } from '#protocol';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { TimelinePanel } from '../views/timeline/panel.ts';
 import type { TimelineTarget } from '../webview/messages.ts';
+import { showAllLogs } from './allLogs.ts';
 import { correlateAndPick } from './correlate.ts';
-import { type LineArgument, requestLineTime } from './lineTime.ts';
+import { type LineArgument, requestLogLine } from './logLine.ts';
 import { saveReportAbout } from './saveReport.ts';
 
 /** Opens the timeline, at an incident if one is given. */
@@ -16,13 +18,19 @@ export function showTimeline(services: Services, branch: IncidentBranch | undefi
   return Promise.resolve();
 }
 
-/** Opens the timeline at the time of a line. */
+/** Opens the timeline at the time of a line, with a lane for the lines like it. */
 export async function showInTimeline(services: Services, argument: LineArgument): Promise<void> {
-  const { instant, node, uri } = await requestLineTime(services.server, argument);
-  openPanel(services, { type: 'instant', instant, node }, { uri });
+  const { instant, node, uri, template } = await requestLogLine(services, argument);
+  if (instant === undefined) throw new Error(t('This line has no timestamp.'));
+  openPanel(services, { type: 'instant', instant, node }, { uri }, { template, uri });
 }
 
-function openPanel(services: Services, target: TimelineTarget | undefined, choice: EnsembleChoice): void {
+function openPanel(
+  services: Services,
+  target: TimelineTarget | undefined,
+  choice: EnsembleChoice,
+  message?: ChartedMessage,
+): void {
   const actions = {
     correlate: (from: number, to: number) =>
       correlateAndPick(
@@ -30,8 +38,8 @@ function openPanel(services: Services, target: TimelineTarget | undefined, choic
         { time: new Date((from + to) / 2).toISOString(), windowMs: Math.max(1, (to - from) / 2) },
         undefined,
       ),
-    merge: (from: number, to: number) => services.merged.show({ from, to, around: from }),
+    merge: (around: number) => showAllLogs(services, { around }),
     report: (from: number, to: number) => saveReportAbout(services, { from, to }),
   };
-  TimelinePanel.show(services, services.dist, actions, target, choice);
+  TimelinePanel.show(services, services.dist, actions, target, choice).addMessage(message);
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type Correlation, type Incident, pageTargetOf } from '#protocol';
-import { OPEN_AROUND, SET_CLOCK, SHOW_PAGE } from '../commands/ids.ts';
+import { type Correlation, pageTargetOf } from '#protocol';
+import { OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
 import type { EditorLocation } from '../correlations.ts';
 import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
@@ -25,6 +25,16 @@ const SHOW_INCIDENT: vscode.QuickInputButton = {
     return t('Show the cause and what to do');
   },
 };
+
+const ALL_LOGS: vscode.QuickInputButton = {
+  iconPath: new vscode.ThemeIcon('list-flat'),
+  get tooltip() {
+    return t('All Logs');
+  },
+};
+
+const buttonsOf = ({ incident }: Correlation): vscode.QuickInputButton[] =>
+  incident ? [ALL_LOGS, SHOW_INCIDENT] : [ALL_LOGS];
 
 /** The delay before a row is previewed, so that holding an arrow key does not open every log. */
 const PREVIEW_DELAY_MS = 80;
@@ -60,7 +70,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   pick.placeholder = placeholder(answer);
   pick.matchOnDescription = true;
   pick.matchOnDetail = true;
-  pick.buttons = answer.incident ? [SHOW_INCIDENT] : [];
+  pick.buttons = buttonsOf(answer);
   keepOrder(pick);
   const expandedKeys = new Set<string>();
   const rows = (shown: Correlation): PickRow[] => [
@@ -77,7 +87,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const updateRows = (key = current?.key): void => {
     const latest = correlations.current?.answer ?? answer;
     pick.title = correlationTitle(latest);
-    pick.buttons = latest.incident ? [SHOW_INCIDENT] : [];
+    pick.buttons = buttonsOf(latest);
     pick.items = rows(latest);
     pick.activeItems = pick.items.filter((row) => row.key === key).slice(0, 1);
     current = pick.activeItems[0] ?? pick.items.find(isSelectable);
@@ -94,7 +104,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   });
 
   let commandRow: PickRow | undefined;
-  let incidentToShow: Incident | undefined;
+  let buttonCommand: [command: string, argument: object] | undefined;
   const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
     let accepted: PickRow | undefined;
     let sliceRow: PickRow | undefined;
@@ -123,8 +133,12 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
       else sliceRow = item;
       pick.hide();
     });
-    pick.onDidTriggerButton(() => {
-      incidentToShow = correlations.current?.answer.incident;
+    pick.onDidTriggerButton((button) => {
+      const { incident, pivot } = correlations.current?.answer ?? answer;
+      buttonCommand =
+        button === SHOW_INCIDENT && incident
+          ? [SHOW_PAGE, pageTargetOf(incident)]
+          : [SHOW_ALL_LOGS, { around: pivot.instant, uri: pivot.uri, line: pivot.line }];
       pick.hide();
     });
     pick.onDidHide(() => resolve([accepted, sliceRow]));
@@ -140,9 +154,9 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     await vscode.commands.executeCommand(commandRow.command, vscode.Uri.parse(commandRow.uri));
     return undefined;
   }
-  if (incidentToShow) {
+  if (buttonCommand) {
     await restore();
-    await vscode.commands.executeCommand(SHOW_PAGE, pageTargetOf(incidentToShow));
+    await vscode.commands.executeCommand(...buttonCommand);
     return undefined;
   }
   if (rowToSlice?.location) {

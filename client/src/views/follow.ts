@@ -2,19 +2,27 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type CorrelateParams, type Correlation } from '#protocol';
 import { TOGGLE_FOLLOW } from '../commands/ids.ts';
-import { isHandledLog, type ServerProcess } from '../languageClient.ts';
+import { fileOf } from '../correlations.ts';
+import type { ServerProcess } from '../languageClient.ts';
+import { editorLineOf } from '../openAt.ts';
 import { requestCorrelationSilently } from '../serverRequests.ts';
-import { firstLineShown } from '../slices.ts';
+import { lineOf } from './allLogs/layout.ts';
+import { type AllLogs, isAllLogs } from './allLogs/view.ts';
 
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
 const DELAY_MS = 80;
+/** For this long after a cursor move or our own scrolling, a change of the view is a result of that. */
+const ECHO_MS = 600;
 
 /**
- * Scrolls the other visible logs to the record nearest in time to the cursor. It moves neither their cursors
- * nor the focus, which avoids a feedback loop.
+ * Scrolls the other visible logs to the time at the cursor, or at the middle of a log that the user scrolls. It
+ * moves neither their cursors nor the focus.
  */
 export class Follow implements vscode.Disposable {
   readonly #server: ServerProcess;
+  readonly #allLogs: AllLogs;
+  readonly #movedAt = new WeakMap<vscode.TextEditor, number>();
+  readonly #revealed = new WeakMap<vscode.TextEditor, number>();
   readonly #item = vscode.window.createStatusBarItem('logLens.follow', vscode.StatusBarAlignment.Right, 103);
   readonly #mark = vscode.window.createTextEditorDecorationType({
     isWholeLine: true,
@@ -25,7 +33,8 @@ export class Follow implements vscode.Disposable {
   #timer: NodeJS.Timeout | undefined;
   #latestRequest = 0;
 
-  constructor(server: ServerProcess) {
+  constructor(server: ServerProcess, allLogs: AllLogs) {
+    this.#allLogs = allLogs;
     this.#server = server;
     this.#item.name = t('Follow in Other Logs');
     this.#item.command = TOGGLE_FOLLOW;
@@ -33,7 +42,16 @@ export class Follow implements vscode.Disposable {
     this.#item.tooltip = t('The other visible logs scroll to the time at the cursor. Click to stop.');
     this.#listeners = vscode.Disposable.from(
       vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
+        this.#movedAt.set(textEditor, performance.now());
         if (this.#isOn && textEditor === vscode.window.activeTextEditor) this.#followSoon(textEditor);
+      }),
+      vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor, visibleRanges: [visible] }) => {
+        const isEcho = performance.now() - (this.#movedAt.get(textEditor) ?? -Infinity) < ECHO_MS;
+        if (!this.#isOn || !visible || isEcho) return;
+        const middle = (visible.start.line + visible.end.line) >> 1;
+        // A busy window reports our own scrolling late.
+        if (Math.abs(middle - (this.#revealed.get(textEditor) ?? NaN)) <= 1) return;
+        this.#followSoon(textEditor, middle);
       }),
     );
   }
@@ -63,42 +81,46 @@ export class Follow implements vscode.Disposable {
     for (const editor of vscode.window.visibleTextEditors) editor.setDecorations(this.#mark, []);
   }
 
-  #followSoon(editor: vscode.TextEditor): void {
+  #followSoon(editor: vscode.TextEditor, line = editor.selection.active.line): void {
+    if (!mayBeLog(editor)) return;
     clearTimeout(this.#timer);
     const request = ++this.#latestRequest;
     this.#timer = setTimeout(() => {
-      this.#follow(editor, request).catch(() => undefined);
+      // The request fails for a text that is not a dated log.
+      this.#follow(editor, line, request).catch(() => undefined);
     }, DELAY_MS);
   }
 
-  async #follow(editor: vscode.TextEditor, request: number): Promise<void> {
-    const others = visibleLogEditors().filter((other) => other !== editor);
-    if (!isHandledLog(editor.document) || others.length === 0) return;
-    const { document, selection } = editor;
-    const params: CorrelateParams = {
-      uri: document.uri.toString(),
-      line: selection.active.line,
-      scope: 'workspace',
-      maxPerLog: 1,
-    };
+  async #follow(editor: vscode.TextEditor, line: number, request: number): Promise<void> {
+    const others = vscode.window.visibleTextEditors.filter((other) => other !== editor && mayBeLog(other));
+    const { document } = editor;
+    const start = isAllLogs(document) ? this.#allLogs.anchorAt(line) : { uri: document.uri.toString(), line };
+    if (!start || others.length === 0) return;
+    const params: CorrelateParams = { uri: start.uri, line: start.line, scope: 'workspace', maxPerLog: 1 };
     const answer = await requestCorrelationSilently(this.#server, params);
     if (request !== this.#latestRequest || !this.#isOn) return;
-    for (const other of others) this.#reveal(other, answer);
+    editor.setDecorations(this.#mark, [new vscode.Range(line, 0, line, 0)]);
+    for (const other of others) if (other.document !== document) this.#reveal(other, answer);
   }
 
-  #reveal(editor: vscode.TextEditor, { logs }: Correlation): void {
-    for (const { uri, nearest } of logs) {
-      const firstLine = firstLineShown(editor.document.uri, uri);
-      if (firstLine === undefined || nearest?.line === undefined) continue;
-      const line = nearest.line - firstLine;
-      if (line < 0 || line >= editor.document.lineCount) continue;
-      const range = editor.document.lineAt(line).range;
-      editor.setDecorations(this.#mark, [range]);
-      editor.revealRange(range, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
-      return;
-    }
+  #reveal(editor: vscode.TextEditor, { logs, pivot }: Correlation): void {
+    const { layout, merged } = this.#allLogs;
+    const [line] = isAllLogs(editor.document)
+      ? [lineOf(layout, merged.sources, { ...pivot, at: pivot.instant })]
+      : [pivot, ...logs.map(({ uri, nearest }) => ({ uri, line: nearest?.line }))].flatMap((place) =>
+          place.uri === undefined || place.line === undefined
+            ? []
+            : (editorLineOf(editor, { uri: fileOf(place.uri), line: place.line }) ?? []),
+        );
+    if (line === undefined) return;
+    const range = new vscode.Range(line, 0, line, 0);
+    this.#movedAt.set(editor, performance.now());
+    this.#revealed.set(editor, line);
+    editor.setDecorations(this.#mark, [range]);
+    editor.revealRange(range, vscode.TextEditorRevealType.InCenter);
   }
 }
 
-const visibleLogEditors = (): vscode.TextEditor[] =>
-  vscode.window.visibleTextEditors.filter(({ document }) => isHandledLog(document));
+/** Any file may be a dated log, whatever its language. Output channels and notes scroll for other reasons. */
+const mayBeLog = ({ viewColumn, document }: vscode.TextEditor): boolean =>
+  viewColumn !== undefined && document.languageId !== 'markdown';

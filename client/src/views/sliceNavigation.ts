@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { SLICE_SCHEME, sourceUriOf, visibleText } from '#protocol';
-import { EARLIER, LATER, SEARCH_PAST, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
+import { EARLIER, FILTER_LOGS, LATER, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
 import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../slices.ts';
 
 /**
@@ -63,7 +63,7 @@ function lenses(
       ? label(first, t('Start of {0}', escapeIcons(name)))
       : button(first, `$(arrow-up) ${t('Earlier')}`, EARLIER),
     ...(isText ? [button(first, t('Show in the Whole Log'), SHOW_IN_WHOLE_LOG)] : []),
-    button(first, t('Search in the Past Hour…'), SEARCH_PAST),
+    button(first, t('Search All Logs…'), FILTER_LOGS),
     isEnd
       ? label(last, t('End of {0}', escapeIcons(name)))
       : button(last, `$(arrow-down) ${t('Later')}`, LATER),

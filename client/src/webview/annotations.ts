@@ -108,18 +108,22 @@ function paintTitle(
   return 0;
 }
 
-/** Paints a flag for each change, with as much of its text as fits. */
-export function paintChanges(brush: Brush, changes: readonly Change[], { y }: PictureRow): void {
+/** Paints a flag for each change or note, with as much of its text as fits. */
+export function paintFlags(
+  brush: Brush,
+  flags: readonly Pick<Change, 'instant' | 'words'>[],
+  { kind, y }: PictureRow,
+): void {
   const { context, theme, viewport } = brush;
   useFont(brush, 'strong');
-  paintLabel(brush, t('Changes'), y + 10);
-  for (const [index, { instant, words }] of changes.entries()) {
+  paintLabel(brush, kind === 'notes' ? t('Noted lines') : t('Changes'), y + 10);
+  for (const [index, { instant, words }] of flags.entries()) {
     const x = Math.round(xOf(viewport, instant));
     if (x < plotLeft(viewport) || x > viewport.width) continue;
-    context.fillStyle = theme.green;
+    context.fillStyle = kind === 'notes' ? theme.yellow : theme.green;
     context.fillRect(x, y + 5, 8, 9);
     useFont(brush, 'plain');
-    const nextX = Math.min(viewport.width, xOf(viewport, changes[index + 1]?.instant ?? Infinity));
+    const nextX = Math.min(viewport.width, xOf(viewport, flags[index + 1]?.instant ?? Infinity));
     const text = truncateToFit(context, words, nextX - x - 16);
     if (text !== '') paintTextOnBackground(brush, text, x + 12, y + 10);
   }

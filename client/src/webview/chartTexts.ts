@@ -1,14 +1,16 @@
 import { t } from '@vscode/l10n';
 import type { ChartModel, EventSeries } from './model.ts';
 
-/** Returns a chart's title: `Heap after GC`, or the name of a field. */
+const MAX_NAME_LENGTH = 60;
+
+/** Returns a chart's title: `Heap after GC`, the name of a field, or a message. */
 export const chartName = ({ name }: Pick<ChartModel, 'name'>): string =>
   ({
     'heap-after-gc': t('Heap after GC'),
     transactions: t('Transactions'),
     'sent-again': t('TCP retransmissions'),
     silent: t('No quorum traffic'),
-  })[name] ?? name;
+  })[name] ?? (name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH)}…` : name);
 
 export const eventSeriesTitle = ({ is }: EventSeries): string =>
   is === 'disk-slow' ? t('Slow disk') : t('Expired sessions');

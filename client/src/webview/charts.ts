@@ -77,11 +77,17 @@ export function paintChart(
   context.beginPath();
   context.rect(plotLeft(viewport), row.y, plotWidth(viewport), row.height);
   context.clip();
-  const paint = chart.isSum ? paintBars : chart.name === 'silent' ? paintRamps : paintLine;
+  const paint = painterOf(chart);
   for (const { columns } of others) paint(brush, columns, GREY, plot);
   paint(brush, highlighted.columns, chart.clients ? GREY : theme.blue, plot);
   paintShares(brush, highlighted, plot);
   context.restore();
+}
+
+function painterOf({ isSum, name, template }: ChartModel): typeof paintLine {
+  if (isSum) return paintBars;
+  if (template !== undefined) return paintStems;
+  return name === 'silent' ? paintRamps : paintLine;
 }
 
 const clientColours = ({ theme }: Brush): string[] => [theme.blue, theme.yellow, theme.purple, theme.green];
@@ -131,6 +137,12 @@ function paintBars(brush: Brush, columns: readonly PixelColumn[], colour: string
     const height = max === 0 ? 0 : Math.max(2, plot.heightOf(max));
     brush.context.fillRect(x, plot.bottom - height, width, height);
   }
+}
+
+/** Paints the number of each message by itself, because there is no value between two messages. */
+function paintStems({ context }: Brush, columns: readonly PixelColumn[], colour: string, plot: Plot): void {
+  context.fillStyle = colour;
+  for (const { x, max } of columns) context.fillRect(x - 1, plot.bottom, 3, -Math.max(2, plot.heightOf(max)));
 }
 
 /** Stacks the shares of clients within the bars, the busiest at the bottom. */

@@ -5,6 +5,7 @@ import { clientsIn, disruptionAt } from './clients.ts';
 import { countBefore } from './counts.ts';
 import { outcomeText, roleText } from './labels.ts';
 import { MARK_WIDTH, msPerPixel, type Viewport } from './layout.ts';
+import type { TimelineNote } from './messages.ts';
 import { type ChartModel, type LaneModel, laneName, serverName, type TimelineModel } from './model.ts';
 import { problemAt, problemTitle } from './problems.ts';
 import type { PictureRow } from './rows.ts';
@@ -42,6 +43,9 @@ export function incidentAt({ incidents }: TimelineModel, at: number, viewport: V
   );
 }
 
+export const noteAt = ({ noted }: TimelineModel, at: number, viewport: Viewport): TimelineNote | undefined =>
+  noted.find(({ instant }) => Math.abs(instant - at) <= 2 * toleranceMs(viewport));
+
 /** Describes an instant in a row. Returns undefined if the row shows nothing there. */
 export function detailsAt(
   model: TimelineModel,
@@ -63,6 +67,10 @@ export function detailsAt(
     case 'changes': {
       const near = model.changes.filter(({ instant }) => Math.abs(instant - at) <= 2 * tolerance);
       return near.length > 0 ? { title: t('Change'), sentences: near.map(({ words }) => words) } : undefined;
+    }
+    case 'notes': {
+      const note = noteAt(model, at, viewport);
+      return note && { title: t('Noted lines'), since: note.instant, sentences: [note.words] };
     }
     case 'clients':
       return undefined;

@@ -27,7 +27,7 @@ export function listenToInput(currentPage: () => TimelinePage | undefined): void
     all: (page) => page.showAll(),
     'zoom-range': zoomToRange,
     correlate: (page) => page.runRangeAction('correlate'),
-    merge: (page) => page.runRangeAction('merge'),
+    'all-logs': (page) => page.showAllLogs(),
     report: (page) => page.runRangeAction('report'),
   };
   for (const [id, action] of Object.entries(buttons))

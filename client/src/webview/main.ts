@@ -1,5 +1,6 @@
 import { config, t } from '@vscode/l10n';
-import { visibleText } from '#protocol';
+import { type Chart, visibleText } from '#protocol';
+import { chartName } from './chartTexts.ts';
 import { listenToInput } from './input.ts';
 import type { TimelineTarget, ToExtension, ToPage } from './messages.ts';
 import { decodeTimeline, type TimelineModel } from './model.ts';
@@ -26,6 +27,10 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       return;
     case 'charts':
       page?.showCharts(data.charts);
+      listMessages(data.charts);
+      return;
+    case 'notes':
+      page?.showNotes(data.notes);
       return;
     case 'timeline': {
       if (!data.timeline) {
@@ -84,6 +89,20 @@ function listEnsembles({ ensembles }: TimelineModel): void {
   elementById('ensemble').replaceChildren(
     ...all.map((name) => new Option(visibleText(name), name, false, name === shown)),
   );
+}
+
+/** Gives each message that has a lane a button to remove it. */
+function listMessages(charts: readonly Chart[]): void {
+  const buttons = charts.flatMap(({ name, template }) => {
+    if (template === undefined) return [];
+    const button = document.createElement('button');
+    button.textContent = `${chartName({ name })} ✕`;
+    button.title = t('Remove the lane of {0}', name);
+    button.addEventListener('click', () => vscodeApi.postMessage({ type: 'removeMessage', template }));
+    return button;
+  });
+  elementById('messages').hidden = buttons.length === 0;
+  elementById('messages').replaceChildren(...buttons);
 }
 
 function showPendingTarget(): void {

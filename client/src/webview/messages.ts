@@ -10,6 +10,9 @@ export interface ServerInstant {
 
 export type LineToOpen = LineLocation & { readonly text?: string };
 
+/** A line that the user's notes quote. `words` is the comment, or else the line. */
+export type TimelineNote = LineLocation & { readonly instant: number; readonly words: string };
+
 /** Messages from the page to the extension. */
 export type ToExtension =
   | { readonly type: 'ready' }
@@ -18,6 +21,7 @@ export type ToExtension =
   | { readonly type: 'openLine'; readonly line: LineToOpen }
   /** Shows the page of an incident, or the summary. */
   | { readonly type: 'details'; readonly target: PageTarget }
+  | { readonly type: 'removeMessage'; readonly template: string }
   | { readonly type: 'ensemble'; readonly name: string }
   /** Requests the most relevant line at an instant, for the tooltip. */
   | { readonly type: 'requestLine'; readonly serverInstant: ServerInstant }
@@ -27,6 +31,7 @@ export type ToExtension =
 export type ToPage =
   | { readonly type: 'timeline'; readonly timeline: (Timeline & ChosenEnsemble) | null }
   | { readonly type: 'charts'; readonly charts: readonly Chart[] }
+  | { readonly type: 'notes'; readonly notes: readonly TimelineNote[] }
   /** The translations of the page's texts. */
   | { readonly type: 'texts'; readonly texts: Record<string, string> }
   /** The answer to `requestLine`. */

@@ -9,6 +9,7 @@ import {
   unpackTimes,
 } from '#protocol';
 import { Pauses } from './counts.ts';
+import type { TimelineNote } from './messages.ts';
 import { distributeOverRows } from './span.ts';
 
 const MAX_PROBLEM_ROWS = 5;
@@ -19,6 +20,7 @@ export interface TimelineModel extends Omit<Timeline, 'lanes' | 'counted'>, Chos
   readonly problemRows: readonly (readonly Problem[])[];
   readonly counted: readonly EventSeries[];
   readonly charts: readonly ChartModel[];
+  readonly noted: readonly TimelineNote[];
 }
 
 /** The times of one type of event in the whole ensemble, such as expired sessions. */
@@ -52,6 +54,7 @@ export const decodeTimeline = (timeline: Timeline): TimelineModel => ({
   ...timeline,
   counted: timeline.counted.map(({ is, times }) => ({ is, times: unpackTimes(times, timeline.from) })),
   charts: [],
+  noted: [],
   problemRows: distributeOverRows(timeline.problems, MAX_PROBLEM_ROWS),
   lanes: timeline.lanes.map((lane) => ({
     ...lane,

@@ -1,6 +1,6 @@
 import { clientsIn, disruptionAt } from './clients.ts';
 import { nearestTime } from './counts.ts';
-import { detailsAt, incidentAt, type QuotedLine, toleranceMs } from './details.ts';
+import { detailsAt, incidentAt, noteAt, type QuotedLine, toleranceMs } from './details.ts';
 import { elementById } from './elements.ts';
 import { instantAt, plotLeft } from './layout.ts';
 import type { LaneDisruption } from './model.ts';
@@ -46,6 +46,7 @@ function click(page: TimelinePage, { kind, index }: PictureRow): void {
   if (kind === 'server') page.openLineAtCursor(false);
   else if (kind === 'problem')
     page.showProblem(problemAt(page.model, index, page.cursor ?? NaN, toleranceMs(page.viewport)));
+  else if (kind === 'notes') page.openLine(noteAt(page.model, page.cursor ?? NaN, page.viewport));
   else if (kind === 'client') page.openLine(disruptionIn(page, index)?.at);
   else if (kind === 'incidents' && page.cursor !== undefined)
     page.showIncident(incidentAt(page.model, page.cursor, page.viewport));

@@ -8,7 +8,7 @@ import { summaryText } from './labels.ts';
 import { adjacentEvents } from './laneEvents.ts';
 import { AXIS_HEIGHT, type Viewport } from './layout.ts';
 import { fillLegend } from './legend.ts';
-import type { LineToOpen, ServerInstant, ToExtension } from './messages.ts';
+import type { LineToOpen, ServerInstant, TimelineNote, ToExtension } from './messages.ts';
 import { type ChartModel, decodeCharts, laneName, type TimelineModel } from './model.ts';
 import { paintOverlay } from './overlay.ts';
 import { densityOf, OVERVIEW_HEIGHT, paintOverview } from './overview.ts';
@@ -105,6 +105,11 @@ export class TimelinePage {
   showCharts(charts: readonly Chart[]): void {
     this.#charts = decodeCharts(charts, this.model.from);
     this.#orderCharts();
+    this.refresh();
+  }
+
+  showNotes(noted: readonly TimelineNote[]): void {
+    this.model = { ...this.model, noted };
     this.refresh();
   }
 
@@ -285,7 +290,15 @@ export class TimelinePage {
     });
   }
 
-  runRangeAction(type: 'correlate' | 'merge' | 'report'): void {
+  /** Opens All Logs at the selected range or incident, or else at the middle of the view. */
+  showAllLogs(): void {
+    const { from, to } = this.view;
+    const selected = (this.range ?? this.model.incidents[this.incident ?? -1])?.from ?? NaN;
+    const at = from <= selected && selected <= to ? selected : (from + to) / 2;
+    this.#post({ type: 'merge', span: { from: at, to: at } });
+  }
+
+  runRangeAction(type: 'correlate' | 'report'): void {
     if (this.range) this.#post({ type, span: this.range });
   }
 

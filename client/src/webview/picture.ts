@@ -1,4 +1,4 @@
-import { paintBands, paintChanges, paintIncidents } from './annotations.ts';
+import { paintBands, paintFlags, paintIncidents } from './annotations.ts';
 import { type Brush, countMarks, paintLabel, useFont } from './brush.ts';
 import { paintChart, paintEventSeries } from './charts.ts';
 import { clientsIn, paintClient, paintClientsTitle } from './clients.ts';
@@ -50,7 +50,8 @@ export function paintPicture(brush: Brush, axis: CanvasRenderingContext2D, scene
     const [client, events, chart] = [clients[index], model.counted[index], model.charts[index]];
     if (kind === 'incidents') paintIncidents(brush, model.incidents, row);
     else if (kind === 'problem') paintProblems(brush, model, row);
-    else if (kind === 'changes') paintChanges(brush, model.changes, row);
+    else if (kind === 'changes') paintFlags(brush, model.changes, row);
+    else if (kind === 'notes') paintFlags(brush, model.noted, row);
     else if (kind === 'server' && lane && laneMarks) paintLane(brush, lane, laneMarks, maxCount, y);
     else if (kind === 'clients') paintClientsTitle(brush, clients.length, clientRowCount(model), row);
     else if (kind === 'client' && client) paintClient(brush, client, row);

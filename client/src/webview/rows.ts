@@ -8,6 +8,7 @@ import { isSessionLost, type TimelineModel } from './model.ts';
 const HEIGHTS = {
   incidents: 24,
   changes: 20,
+  notes: 20,
   problem: 20,
   server: 64,
   clients: 19,
@@ -39,19 +40,23 @@ export interface PictureRow {
 /** Lays out the rows of a timeline, from top to bottom. */
 export function rowsOf(model: TimelineModel): PictureRow[] {
   const clients = clientRowCount(model);
-  const counts: [PictureRow['kind'], number][] = [
+  // The messages that the user chose are the first charts. They go on top, where they are always in view.
+  const messages = model.charts.filter(({ template }) => template !== undefined).length;
+  const counts: [kind: PictureRow['kind'], end: number, first?: number][] = [
     ['incidents', 1],
     ['problem', model.problemRows.length],
     ['changes', Math.min(1, model.changes.length)],
+    ['notes', Math.min(1, model.noted.length)],
+    ['chart', messages],
     ['server', model.lanes.length],
     ['clients', Math.min(1, clients)],
     ['client', clients],
     ['counted', model.counted.length],
-    ['chart', model.charts.length],
+    ['chart', model.charts.length, messages],
   ];
   const rows: PictureRow[] = [];
-  for (const [kind, count] of counts)
-    for (let index = 0; index < count; index++)
+  for (const [kind, end, first = 0] of counts)
+    for (let index = first; index < end; index++)
       rows.push({ kind, index, y: bottomOf(rows), height: HEIGHTS[kind] });
   return rows;
 }

@@ -1,5 +1,5 @@
 import { countBefore } from './counts.ts';
-import { msPerPixel, plotLeft, type Viewport, xOf } from './layout.ts';
+import { MARK_WIDTH, msPerPixel, plotLeft, type Viewport, xOf } from './layout.ts';
 import type { ChartLineModel, ChartModel } from './model.ts';
 
 /** The values of a line chart within one pixel, or one bar of a bar chart. A bar's sum is in `max`. */
@@ -98,6 +98,11 @@ export function valueAt(
   at: number,
   viewport: Viewport,
 ): number | undefined {
+  if (!chart.isSum && chart.template !== undefined) {
+    const reach = MARK_WIDTH * msPerPixel(viewport);
+    const near = line.values.slice(countBefore(line.times, at - reach), countBefore(line.times, at + reach));
+    return near.length === 0 ? undefined : near.reduce((a, b) => Math.max(a, b));
+  }
   if (!chart.isSum) {
     const value = line.values[countBefore(line.times, at + 1) - 1];
     return chart.name === 'silent' && value === 0 ? undefined : value;

@@ -64,6 +64,12 @@ export function fillTable(page: TableSource): void {
       description: words,
       onClick: () => page.moveCursor(instant, 0),
     })),
+    ...model.noted.map((note) => ({
+      at: note.instant,
+      subject: t('Noted lines'),
+      description: note.words,
+      onClick: () => page.openLine(note),
+    })),
     ...model.lanes.flatMap((lane, index) =>
       lane.roles.map((role) => ({
         at: role.from,

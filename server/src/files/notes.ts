@@ -39,3 +39,9 @@ async function readNote(uri: string): Promise<Note | 'none'> {
   const text = await readText(fileURLToPath(uri), MAX_BYTES);
   return text === undefined || text.includes('\0') ? 'none' : { uri, lines: plainText(text).split('\n') };
 }
+
+const MAX_MARKDOWN_BYTES = 4 << 20;
+
+/** Reads Markdown notes from disk. Returns '' if they are too large. Rejects with an I/O error. */
+export const readNotes = async (uri: string): Promise<string> =>
+  (await readText(fileURLToPath(uri), MAX_MARKDOWN_BYTES)) ?? '';

@@ -13,7 +13,6 @@ import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { clocks } from '../features/clocks/clocks.ts';
 import { correlate } from '../features/correlate/correlate.ts';
 import { areIncidentsKnown, withWhatHappenedAround } from '../features/correlate/correlateInEnsemble.ts';
-import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
 import { locationsInOtherLogs } from '../features/correlate/locationsInOtherLogs.ts';
 import { inventory } from '../features/logs/inventory.ts';
 import { readRecords } from '../features/logs/records.ts';
@@ -28,7 +27,6 @@ import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disrup
 import { explainSessionId, type SessionLookup } from '../features/sessions/session.ts';
 import { sessions } from '../features/sessions/sessions.ts';
 import { sessionSymbols } from '../features/sessions/sessionSymbols.ts';
-import { searchPast } from '../features/slices/searchPast.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
 import { namedLogs } from '../features/slices/sliceState.ts';
 import { isLog } from '../files/logFile.ts';
@@ -51,8 +49,6 @@ import {
   type RecordsAnswer,
   type RecordsParams,
   type ReportParams,
-  type SearchPastAnswer,
-  type SearchPastParams,
   type SessionAnswer,
   type SessionParams,
   type SessionsAnswer,
@@ -65,6 +61,7 @@ import { FileNames } from '../workspace/fileNames.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
+import { lineInLog } from './mergeRequests.ts';
 
 // Handlers for requests about all logs. Each takes one snapshot and passes it down.
 
@@ -76,8 +73,7 @@ async function correlateLine(
 ): Promise<Correlation> {
   editor.documents.keepSentText(params);
   const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
-  const onDisk = await withLineOnDisk(snapshot, (uri) => editor.documents.lines(uri), params, signal);
-  const inLog = await fromSliceToLog(snapshot, onDisk, signal);
+  const inLog = await lineInLog(editor, snapshot, params, signal);
   // Reading the logs for incidents may correct their clocks.
   if (params.provisional === false) await readServerLogs(snapshot);
   const answer = await correlate(snapshot, inLog, editor.workspace.openUris, { signal });
@@ -134,15 +130,6 @@ export async function recordsBetween(
   return readRecords(snapshot, await fromSliceToLog(snapshot, params, signal), signal);
 }
 
-export async function searchEarlierLines(
-  { editor }: Context,
-  params: SearchPastParams,
-  signal: AbortSignal,
-): Promise<SearchPastAnswer> {
-  const snapshot = await editor.workspace.snapshot(logUriOf(params), signal);
-  return searchPast(snapshot, await fromSliceToLog(snapshot, params, signal), { signal });
-}
-
 /** Answers an assistant's tool call as `log-lens mcp` does, from the editor's logs. */
 export function answerAssistant(
   { editor: { workspace } }: Context,
@@ -179,11 +166,11 @@ export async function listNodes(
 /** Renders the incident report. */
 export async function reportText(
   { editor }: Context,
-  { about, format }: ReportParams,
+  { about, format, notesUri }: ReportParams,
   signal: AbortSignal,
 ): Promise<string> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  const content = await buildReport(snapshot, about, { signal });
+  const content = await buildReport(snapshot, about, { signal }, { notesUri, texts: editor.documents });
   const pathOf = (uri: string): string => editor.workspace.shownPath(uri);
   if (format === 'ticket') return asMarkdown(reportTicketOf(content, pathOf), 3);
   return (format === 'html' ? asHtml : asMarkdown)(reportPageOf(content, pathOf));

@@ -2,7 +2,6 @@ import { type CodeActionParams } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
 import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../features/logs/bundle.ts';
-import { mergeLogs } from '../features/logs/merged.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice } from '../features/slices/slice.ts';
@@ -13,11 +12,11 @@ import {
   type BundleParams,
   type BundleReadParams,
   bundleRequests,
+  type ChartsParams,
   commands,
   type EnsembleChoice,
   type EvidenceParams,
   type LogDisplayInfoParams,
-  type MergedParams,
   type PageParams,
   type RecogniseParams,
   requests as customRequests,
@@ -54,9 +53,9 @@ import {
   otherLogsAt,
   recordsBetween,
   reportText,
-  searchEarlierLines,
 } from './logRequests.ts';
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
+import { describeLine, listNotes, mergeLogs, writeNote } from './mergeRequests.ts';
 
 /**
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
@@ -103,7 +102,6 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.members]: request(addServers, null),
   [customRequests.zone]: request(findCommonZone, null),
   [customRequests.logs]: request(listLogs),
-  [customRequests.searchPast]: request(searchEarlierLines),
   [customRequests.ask]: request(answerAssistant),
   [customRequests.evidence]: request(
     async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
@@ -119,13 +117,14 @@ export const requests: Readonly<Record<string, Request>> = {
     editorPage(params, editor.workspace, signal),
   ),
   [customRequests.report]: request(reportText),
-  [customRequests.merged]: request(async ({ editor }, params: MergedParams, signal) =>
-    mergeLogs(await editor.workspace.snapshot(undefined, signal), params, { signal }),
-  ),
+  [customRequests.merged]: request(mergeLogs),
+  [customRequests.line]: request(describeLine),
+  [customRequests.notes]: request(listNotes),
+  [customRequests.noteEntry]: request(writeNote),
   [customRequests.timeline]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
     timeline(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
   ),
-  [customRequests.charts]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
+  [customRequests.charts]: request(async ({ editor }, choice: ChartsParams, signal) =>
     charts(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
   ),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>

@@ -1,4 +1,15 @@
+import type { EnsembleChoice } from './ensembleChoice.ts';
 import type { PackedTimes } from './packedTimes.ts';
+
+export interface ChartsParams extends EnsembleChoice {
+  messages?: readonly ChartedMessage[];
+}
+
+/** A message that the user chose to draw, and the log in which they found it. */
+export interface ChartedMessage {
+  template: string;
+  uri: string;
+}
 
 /** Values that are drawn over time, with a line for each server. */
 export interface Chart {
@@ -7,6 +18,8 @@ export interface Chart {
    * quorum connection), or the name of a record field.
    */
   name: string;
+  /** Present for a message that the user chose. */
+  template?: string;
   unit: string;
   /** True if each value is an amount per second, so that several seconds add up. */
   isSum: boolean;

@@ -17,7 +17,8 @@ export type * from './detection.ts';
 export type * from './documentUris.ts';
 export * from './incidents.ts';
 export type * from './member.ts';
-export type * from './merged.ts';
+export * from './merged.ts';
+export type * from './notes.ts';
 export type * from './recordLocation.ts';
 export type * from './ensembleChoice.ts';
 export * from './nodes.ts';
@@ -28,6 +29,7 @@ export type * from './slice.ts';
 export type * from './timeline.ts';
 export type * from './unassignedLogs.ts';
 export type * from './unread.ts';
+export { asciiPunctuation } from './asciiPunctuation.ts';
 export { awaitedUris, LOGS_PER_PARTIAL_RESULT } from './correlation.ts';
 export { bundleRequests } from './bundle.ts';
 export {

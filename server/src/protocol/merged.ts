@@ -1,28 +1,95 @@
-/** Asks for the records of all logs between two instants, in order of true time. */
-export interface MergedParams {
-  from: number;
-  to: number;
-  /** The instant from which time differences are measured. */
-  around: number;
+import type { LineLocation } from './incidents.ts';
+
+/** A text or regular expression. It matches a record if it matches one of the record's lines. */
+export interface TextPattern {
+  text: string;
+  isRegExp?: boolean;
+  ignoresCase?: boolean;
 }
 
-/** The records of all logs as one text, with one line per record. */
+/** The levels that a filter can ask for, lowest first. A record without a level counts as INFO. */
+export const FILTER_LEVELS = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'] as const;
+
+/** Which records to keep. Fields combine with "and", and the items of a list with "or". */
+export interface LogFilter {
+  hidesRoutine?: boolean;
+  /** The lowest level. */
+  level?: (typeof FILTER_LEVELS)[number] | undefined;
+  /** Servers or hosts, by myid, name or address. */
+  servers?: string[];
+  /** URIs of logs. */
+  logs?: string[];
+  grep?: TextPattern[];
+  hide?: TextPattern[];
+  /** Templates of messages: see {@link LogLineAnswer.template}. */
+  like?: string[];
+  unlike?: string[];
+}
+
+/** Returns the level that a user named in any case, or undefined if there is none like it. */
+export const parseLevel = (name: string): LogFilter['level'] =>
+  FILTER_LEVELS.find((level) => level === name.toUpperCase().replace('WARNING', 'WARN'));
+
+/** Whether a filter asks for particular messages. */
+export const isSearch = ({ grep = [], like = [] }: LogFilter): boolean => grep.length + like.length > 0;
+
+/** Asks for the records of all logs, in order of true time. */
+export interface MergedParams {
+  filter: LogFilter;
+  /** The instant to start from, if not all rows fit. The default is the end of the logs. */
+  at?: number | undefined;
+  /** Set to continue an answer at its `from` or `to`. */
+  side?: 'earlier' | 'later';
+  /** Receives the share of the logs that has been read, from 0 to 1, as `$/progress`. */
+  progressToken?: string;
+}
+
 export interface MergedLog {
-  text: string;
-  /** The URIs of the merged logs. */
-  uris: string[];
-  /** For each line of the text: an index into `uris`, and the 0-based line in that log. */
-  places: [log: number, line: number][];
-  /** The line of the text that is nearest to `around`. */
-  nearest: number;
-  /** The number of characters before the message on each line. */
-  prefixLength: number;
-  /** For each line of the text, the column of its message in the log. -1 if the text is not from the log. */
-  columns: number[];
-  /** Semantic tokens of the text, using the legend that the server announces to our own extension. */
-  tokens: number[];
-  /** Set if there are more records than are shown: the last instant that is complete. */
-  cutAt?: number;
-  /** Sentences that give the time zone, and say which logs were left out and why. */
+  sources: MergedSource[];
+  rows: MergedRow[];
+  /** The time that was read, without `to` itself. Each is absent if the logs end on that side. */
+  from?: number | undefined;
+  to?: number | undefined;
+  /** The number of records in that time, before filtering. */
+  total: number;
+  /** The UTC offset in which to show times. */
+  zoneOffsetMinutes: number;
+  /** Sentences about corrected clocks, and about the logs that were left out. */
   notes: string[];
+}
+
+/** One of the merged logs. */
+export interface MergedSource {
+  uri: string;
+  /** Its path, for display. */
+  name: string;
+  /** The myid or name of its server, or ''. */
+  server: string;
+  /** True for a ZooKeeper server log. */
+  isServerLog: boolean;
+  hasWholeSeconds: boolean;
+}
+
+/** One record, on one line. */
+export interface MergedRow {
+  at: number;
+  /** An index into `sources`. */
+  source: number;
+  line: number;
+  level?: string | undefined;
+  /** The message, and its exception. */
+  text: string;
+  /** The column at which `text` begins in the log. -1 if it is not from the log. */
+  column: number;
+  /** For a flood of one message: the number of records, and the line of the last. */
+  flood?: { count: number; lastLine: number };
+}
+
+/** The record on a line of any log. The location is that of its first line, in the log that is analysed. */
+export interface LogLineAnswer extends LineLocation {
+  /** Absent if it has no date. */
+  instant?: number | undefined;
+  node?: string | undefined;
+  /** Its message, with `…` in place of numbers, ids and addresses. */
+  template: string;
 }

@@ -35,7 +35,7 @@ export const requests = {
   evidence: 'logLens/evidence',
   /** The incident report, as text to share. */
   report: 'logLens/report',
-  /** The records of all logs between two instants. */
+  /** The records of all logs that a filter keeps. */
   merged: 'logLens/merged',
   /** The data for the timeline of the whole cluster. */
   timeline: 'logLens/timeline',
@@ -51,8 +51,12 @@ export const requests = {
   showing: 'logLens/showing',
   /** The logs in the workspace, by name. */
   logs: 'logLens/logs',
-  /** The lines before a given line that contain a text. */
-  searchPast: 'logLens/searchPast',
+  /** The record on a line of any log, with its time and template. */
+  line: 'logLens/line',
+  /** The log lines that the user's notes quote. */
+  notes: 'logLens/notes',
+  /** The Markdown that quotes some lines in the notes. */
+  noteEntry: 'logLens/noteEntry',
   /** The summary, an incident, a problem, a session or some log lines as a page for the editor. */
   page: 'logLens/page',
   /** A question that an assistant asks through a tool; the answer is text. */

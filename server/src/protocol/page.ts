@@ -60,5 +60,9 @@ export interface EditorPage {
   style: string;
 }
 
-/** The client's commands that a page links to. Their arguments are `{uri, line}` and `{text}`. */
-export const PAGE_COMMANDS = { openLine: 'logLens.openEvidence', copy: 'logLens.copyText' } as const;
+/** The client's commands that a page links to. Their arguments are `{uri, line}`, `{text}` and `{around}`. */
+export const PAGE_COMMANDS = {
+  openLine: 'logLens.openEvidence',
+  copy: 'logLens.copyText',
+  allLogs: 'logLens.mergeAround',
+} as const;

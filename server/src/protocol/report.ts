@@ -10,6 +10,7 @@ import type {
   ServerName,
   PauseOrFreeze,
 } from './incidents.ts';
+import type { NotedLine, NotesParams } from './notes.ts';
 import type { ClientLane } from './session.ts';
 import type { RoleSpan } from './timeline.ts';
 import type { UnreadFile } from './unread.ts';
@@ -27,7 +28,7 @@ export interface ReportSubject {
 }
 
 /** Asks for a report as the text of a file. */
-export interface ReportParams {
+export interface ReportParams extends NotesParams {
   about: ReportSubject;
   /** A `ticket` is Markdown with only the incident. */
   format: 'html' | 'markdown' | 'ticket';
@@ -55,6 +56,8 @@ export interface Report {
   patterns: Pattern[];
   ensembles: EnsembleName[];
   changes: Change[];
+  /** The lines that the user's notes quote. Absent if there are none. */
+  noted?: NotedLine[];
   servers: ReportedServer[];
   /** The clients whose own logs show a disruption in this period. */
   clients: ClientLane[];

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { FILTER_LEVELS, type LogFilter, parseLevel, type TextPattern } from '../protocol/merged.ts';
 import { canonicalZone } from '../log/zone.ts';
 import { TRANSLATED, useLanguage } from '../language.ts';
 import { DEFAULT_SETTINGS, parseOffset, type Settings } from '../workspace/settings.ts';
@@ -28,6 +29,8 @@ export interface Arguments {
   readonly usesCache: boolean;
   /** Whether to print the duration and the bytes read for each step. */
   readonly timings: boolean;
+  /** The filter options of `merge`. Absent if none was given. */
+  readonly filter?: LogFilter;
   readonly settings: Settings;
 }
 
@@ -53,6 +56,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
     format,
     usesCache: values['no-cache'] !== true,
     timings: values.timings ?? false,
+    ...parseFilter(values),
     settings: {
       ...DEFAULT_SETTINGS,
       zones: values.zone === undefined ? [] : [{ pattern: '*', value: parseZone(values.zone) }],
@@ -77,6 +81,11 @@ function parseOptions(argv: readonly string[]): {
     language?: string;
     offset?: string[];
     assign?: string[];
+    'hide-routine'?: boolean;
+    level?: string;
+    server?: string[];
+    grep?: string[];
+    hide?: string[];
     json?: boolean;
     schema?: boolean;
     all?: boolean;
@@ -103,6 +112,11 @@ function parseOptions(argv: readonly string[]): {
         language: { type: 'string' },
         offset: { type: 'string', multiple: true },
         assign: { type: 'string', multiple: true },
+        'hide-routine': { type: 'boolean' },
+        level: { type: 'string' },
+        server: { type: 'string', multiple: true },
+        grep: { type: 'string', multiple: true },
+        hide: { type: 'string', multiple: true },
         json: { type: 'boolean' },
         schema: { type: 'boolean' },
         all: { type: 'boolean' },
@@ -132,6 +146,16 @@ function escapeNegativeValues(argv: readonly string[]): string[] {
     else args.push(argument);
   }
   return args;
+}
+
+function parseFilter(values: ReturnType<typeof parseOptions>['values']): Pick<Arguments, 'filter'> {
+  const { 'hide-routine': hidesRoutine = false, server: servers = [], grep = [], hide = [] } = values;
+  if (!hidesRoutine && values.level === undefined && servers.length + grep.length + hide.length === 0)
+    return {};
+  const level = parseLevel(values.level ?? 'trace');
+  if (!level) throw new UsageError(`--level ${values.level}: use ${FILTER_LEVELS.join(', ').toLowerCase()}`);
+  const toPattern = (text: string): TextPattern => ({ text, isRegExp: true });
+  return { filter: { hidesRoutine, level, servers, grep: grep.map(toPattern), hide: hide.map(toPattern) } };
 }
 
 function parseIncidentNumber(text: string): number {

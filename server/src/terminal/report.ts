@@ -74,6 +74,12 @@ const withOneBasedLines = (content: Report): Report => ({
   incidents: content.incidents.map((incident) => ({ ...incident, ...toOneBasedIncident(incident) })),
   ...toOneBasedFindings(content),
   changes: content.changes.map(toOneBasedLocation),
+  ...(content.noted && {
+    noted: content.noted.map(({ original, ...entry }) => ({
+      ...toOneBasedLocation(entry),
+      ...(original && { original: toOneBasedLocation(original) }),
+    })),
+  }),
   clients: content.clients.map(({ name, disruptions }) => ({
     name,
     disruptions: disruptions.map(withOneBasedLocation),

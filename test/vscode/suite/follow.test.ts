@@ -32,7 +32,24 @@ describe('Follow in Other Logs', function () {
       await until('the other log to follow', () => stamps().length > 0);
       assert.equal(activeLine(), `${timeout.file}:${timeout.line}`);
       assert.equal(other().selection.active.line, cursor);
+
+      // Scrolling leads too, also in a log without a language of ours.
+      await vscode.languages.setTextDocumentLanguage(document, 'bat');
+      const firstLine = (): number => other().visibleRanges[0]?.start.line ?? 0;
+      const before = firstLine();
+      let target = activeEditor.document.lineCount - 100;
+      const scrolling = setInterval(() => {
+        activeEditor.revealRange(
+          new vscode.Range(++target, 0, target, 0),
+          vscode.TextEditorRevealType.InCenter,
+        );
+      }, 1_000);
+      await until('the other log to scroll', () => firstLine() > before + 50).finally(() =>
+        clearInterval(scrolling),
+      );
+      assert.equal(activeLine(), `${timeout.file}:${timeout.line}`);
     } finally {
+      await vscode.languages.setTextDocumentLanguage(document, 'zookeeper-log');
       await vscode.commands.executeCommand('logLens.toggleFollow');
     }
   });

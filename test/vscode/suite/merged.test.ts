@@ -2,13 +2,13 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { activeLine, knownEvent, logUri, openLog, until } from './incident';
 
-describe('Merged logs', function () {
+describe('All Logs', function () {
   this.timeout(120_000);
   const timeout = knownEvent('first.readTimedOut');
 
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
-  it('are in time order, and link to the original lines', async () => {
+  it('is in time order, and leads to the original lines', async () => {
     const editor = await openLog(logUri(timeout.file));
     editor.selection = new vscode.Selection(timeout.line - 1, 0, timeout.line - 1, 0);
     await vscode.commands.executeCommand('logLens.mergeAround');
@@ -17,7 +17,7 @@ describe('Merged logs', function () {
     const line = mergedEditor.document.lineAt(mergedEditor.selection.active.line).text;
     assert.match(
       line,
-      /^14:17:48\.213 +0\.000 s {2}server 9 +zookeeper\.log:228 +ERROR {2}Unexpected exception .* \| .*Read timed out$/,
+      /^14:17:48\.213 {2}9 +ERROR +Unexpected exception .* \| Read timed out \(SocketTimeoutException\)$/,
     );
     const times = mergedEditor.document.getText().match(/^\d\d:\d\d:\d\d\.\d{3}/gm) ?? [];
     assert.ok(times.length > 20);
@@ -41,21 +41,15 @@ describe('Merged logs', function () {
     );
     assert.equal(sessionHovers.length, 1);
 
-    const colours = await vscode.commands.executeCommand<vscode.SemanticTokens | undefined>(
-      'vscode.provideDocumentSemanticTokens',
-      mergedEditor.document.uri,
-    );
-    assert.ok((colours?.data.length ?? 0) > 100);
+    // A filter keeps the cursor on its record.
+    const { lineCount } = document;
+    await vscode.commands.executeCommand('logLens.showOnlyLinesLikeThis');
+    const atCursor = (): string => document.lineAt(mergedEditor.selection.active.line).text;
+    await until('the filter', () => document.lineCount < 20 && /^14:17:48\.213 .*timed out/.test(atCursor()));
+    await vscode.commands.executeCommand('logLens.undoFilter');
+    await until('all rows', () => document.lineCount === lineCount && atCursor() === line);
 
-    const links = await vscode.commands.executeCommand<vscode.DocumentLink[]>(
-      'vscode.executeLinkProvider',
-      mergedEditor.document.uri,
-    );
-    const link = links.find(({ range }) => range.start.line === mergedEditor.selection.active.line);
-    const [command = '', argument = ''] = (link?.target?.toString(true) ?? '')
-      .replace(/^command:/, '')
-      .split('?');
-    await vscode.commands.executeCommand(command, ...(JSON.parse(decodeURIComponent(argument)) as unknown[]));
+    await vscode.commands.executeCommand('editor.action.revealDefinition');
     await until('the line', () => activeLine() === `${timeout.file}:${timeout.line}`);
   });
 });

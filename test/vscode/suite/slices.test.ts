@@ -202,24 +202,46 @@ describe('Slices of a log above 50 MB', function () {
     assert.equal(slice().selection.active.line, selection.active.line);
   });
 
-  it('open at a match of the search in the past hour', async () => {
+  it('open at a match of a search in All Logs', async () => {
     const [target = 0, from = 0] = MARKED;
     const editor = await openAround(from);
     const at = editor.document.lineAt(editor.selection.active.line).range.end;
     editor.selection = new vscode.Selection(at.translate(0, -'marked'.length), at);
     const done = run('searchPastHour');
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
-    await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
-    // The only match, because the cursor's own line is left out.
-    await until('the line to be previewed', () => {
-      const shown = vscode.window.visibleTextEditors.find(({ document: { uri } }) => uri.scheme === SCHEME);
+    const accepting = setInterval(
+      () => void vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem'),
+      500,
+    );
+    await done;
+    clearInterval(accepting);
+    const matches = vscode.window.activeTextEditor ?? assert.fail('no editor');
+    const first = matches.document.positionAt(matches.document.getText().search(/marked$/m));
+    matches.selection = new vscode.Selection(first, first);
+    await vscode.commands.executeCommand('editor.action.revealDefinition');
+    await until('the match', () => {
+      const shown = vscode.window.activeTextEditor;
       return shown?.document.lineAt(shown.selection.active.line).text === line(target);
     });
-    await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
-    await done;
     const found = slice();
     assert.equal(found.document.lineAt(found.selection.active.line).text, line(target));
     assert.notEqual(found.document.uri.toString(), editor.document.uri.toString());
+  });
+
+  it('lead to All Logs, which grows at either end and keeps the cursor on its record', async () => {
+    await openAround(70_000);
+    await run('mergeAround');
+    const editor = vscode.window.activeTextEditor ?? assert.fail('no editor');
+    const { document } = editor;
+    const atCursor = (): string => document.lineAt(editor.selection.active.line).text;
+    const record = atCursor();
+    for (const [side, end] of [
+      ['earlier', /Records before .*/],
+      ['later', /Records from .*/],
+    ] as const) {
+      const remark = end.exec(document.getText())?.[0] ?? assert.fail(`nothing is ${side}`);
+      await run('growAllLogs', side);
+      await until(`${side} rows`, () => !document.getText().includes(remark) && atCursor() === record);
+    }
   });
 
   it('open around a record in the Correlated Logs view, and around an entered time', async () => {

@@ -1,6 +1,12 @@
 import { t } from '@vscode/l10n';
 import { type EditorPage, type IncidentsAnswer, type PageTarget, pageTargetOf } from '#protocol';
-import { COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_PAGE, SHOW_TIMELINE } from '../../commands/ids.ts';
+import {
+  COPY_INCIDENT,
+  CORRELATE_INCIDENT,
+  SHOW_ALL_LOGS,
+  SHOW_PAGE,
+  SHOW_TIMELINE,
+} from '../../commands/ids.ts';
 import { findingsOf, indexOfTarget, needsIncidents, SUMMARY } from './subjects.ts';
 
 /** The commands that the bar above a page links to. */
@@ -46,14 +52,18 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
       `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: findings.length })} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
     link(t('Timeline'), SHOW_TIMELINE, finding && 'kind' in finding ? target : SUMMARY),
     ...(finding && 'kind' in finding
-      ? [link(t('Correlate'), CORRELATE_INCIDENT, target), link(t('Copy'), COPY_INCIDENT, target)]
+      ? [
+          link(t('All Logs'), SHOW_ALL_LOGS, { around: finding.from }),
+          link(t('Correlate'), CORRELATE_INCIDENT, target),
+          link(t('Copy'), COPY_INCIDENT, target),
+        ]
       : []),
   ];
   return `<nav aria-label="${t('Incidents')}">${parts.filter(Boolean).join('')}</nav>`;
 }
 
 /** `label` and `name` are our own texts, so they are not escaped. */
-function link(label: string, command: string, target: PageTarget, name?: string): string {
+function link(label: string, command: string, target: object, name?: string): string {
   const query = encodeURIComponent(JSON.stringify([target]));
   return `<a href="command:${command}?${query}"${name === undefined ? '' : ` aria-label="${name}" title="${name}"`}>${label}</a>`;
 }

@@ -24,13 +24,14 @@ export function timelineHtml(webview: vscode.Webview, dist: vscode.Uri): string 
 <label id="ensembles" hidden><span id="ensemble-count"></span><select id="ensemble"></select></label>
 <span id="span" role="status">${t('Reading logs…')}</span>
 <nav>
-${button('previous', t('‹ Previous'), t('Previous incident (P)'))}${button('next', t('Next ›'), t('Next incident (N)'))}${button('details', t('Details'), t('Show the cause and what to do'))}
+${button('previous', t('‹ Previous'), t('Previous incident (P)'))}${button('next', t('Next ›'), t('Next incident (N)'))}${button('details', t('Details'), t('Show the cause and what to do'))}${button('all-logs', t('All Logs'))}
 ${button('in', '+', t('Zoom in (W)'))}${button('out', '−', t('Zoom out (S)'))}${button('all', t('All'), t('Show the full time range (0)'))}
 <button id="as-table" aria-pressed="false" title="${t('Show as a table (T)')}">${t('Table')}</button>
 </nav>
 </header>
 <p id="announcement" role="status"></p>
-<div id="range" hidden>${button('zoom-range', t('Zoom to Selection (F)'))}${button('correlate', t('Correlate'))}${button('merge', t('Merge All Logs'))}${button('report', t('Save Report…'))}</div>
+<div id="range" hidden>${button('zoom-range', t('Zoom to Selection (F)'))}${button('correlate', t('Correlate'))}${button('report', t('Save Report…'))}</div>
+<div id="messages" hidden></div>
 <canvas id="overview" aria-hidden="true"></canvas>
 <div id="stage" tabindex="0" role="application" aria-label="${help}">
 <canvas id="axis" aria-hidden="true"></canvas><canvas id="picture" aria-hidden="true"></canvas><canvas id="overlay" aria-hidden="true"></canvas><div id="tip" hidden></div>

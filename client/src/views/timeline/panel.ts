@@ -2,6 +2,8 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type Chart,
+  type ChartedMessage,
+  type ChartsParams,
   type ChosenEnsemble,
   type CursorAnswer,
   type CursorParams,
@@ -31,6 +33,8 @@ export interface RangeActions {
   report(from: number, to: number): Promise<void>;
 }
 
+const MAX_MESSAGES = 4;
+
 /** The timeline in an editor tab. There is at most one. */
 export class TimelinePanel {
   static #instance: TimelinePanel | undefined;
@@ -42,7 +46,7 @@ export class TimelinePanel {
     actions: RangeActions,
     target: TimelineTarget | undefined,
     choice: EnsembleChoice,
-  ): void {
+  ): TimelinePanel {
     // The page keeps its time range, which would not fit another ensemble.
     const shown = TimelinePanel.#instance && TimelinePanel.#instance.#shownEnsemble;
     if (TimelinePanel.#instance && shown !== undefined && shown !== choice.ensemble)
@@ -51,6 +55,7 @@ export class TimelinePanel {
     panel.#choice = choice;
     panel.#panel.reveal();
     if (target) panel.#showTarget(target);
+    return panel;
   }
 
   readonly #services: Services;
@@ -58,6 +63,7 @@ export class TimelinePanel {
   readonly #panel: vscode.WebviewPanel;
   readonly #disposables: vscode.Disposable[] = [];
   #isReady = false;
+  #messages: readonly ChartedMessage[] = [];
   #choice: EnsembleChoice = {};
   /** Set only if the logs come from several ensembles. */
   #shownEnsemble: string | undefined;
@@ -85,11 +91,29 @@ export class TimelinePanel {
       vscode.workspace.onDidChangeConfiguration((change) => {
         if (this.#isReady && change.affectsConfiguration('logLens.timeline')) void this.#sendCharts();
       }),
+      services.notes.onDidChange(() => this.#sendNotes()),
       services.bundles.onDidChange(() => this.#isReady && void this.#sendTimeline()),
       services.server.onDidLearnMore(({ uris }) => {
         if (this.#isReady && uris.length > 0) void this.#sendTimeline();
       }),
     );
+  }
+
+  /** Gives a message a lane. The oldest makes room if there are too many. */
+  addMessage(message: ChartedMessage | undefined): void {
+    if (!message) return;
+    const others = this.#messages.filter(({ template }) => template !== message.template);
+    this.#messages = [...others, message].slice(-MAX_MESSAGES);
+    if (this.#isReady) void this.#sendCharts();
+  }
+
+  #sendNotes(): void {
+    const notes = this.#services.notes.all.flatMap(({ original, comment, text }) =>
+      original?.instant === undefined
+        ? []
+        : { ...original, instant: original.instant, words: visibleText(comment || text) },
+    );
+    this.#post({ type: 'notes', notes });
   }
 
   #showTarget(target: TimelineTarget): void {
@@ -113,6 +137,9 @@ export class TimelinePanel {
       case 'ensemble':
         this.#choice = { ensemble: message.name };
         return this.#sendTimeline();
+      case 'removeMessage':
+        this.#messages = this.#messages.filter(({ template }) => template !== message.template);
+        return this.#sendCharts();
       case 'details':
         return this.#services.page.show(message.target).then(() => undefined);
       case 'requestLine':
@@ -134,6 +161,7 @@ export class TimelinePanel {
     this.#isReady = true;
     if (vscode.l10n.bundle) this.#post({ type: 'texts', texts: vscode.l10n.bundle });
     this.#post({ type: 'timeline', timeline });
+    this.#sendNotes();
     if (this.#pendingTarget) this.#post(this.#pendingTarget);
     this.#pendingTarget = undefined;
     if (timeline) await this.#sendCharts();
@@ -143,8 +171,10 @@ export class TimelinePanel {
   async #sendCharts(): Promise<void> {
     const client = await this.#services.server.client();
     const ensemble = this.#shownEnsemble;
-    const charts = await client.sendRequest<Chart[]>(requests.charts, this.#choice);
-    if (ensemble === this.#shownEnsemble) this.#post({ type: 'charts', charts });
+    const params: ChartsParams = { ...this.#choice, messages: this.#messages };
+    const charts = await client.sendRequest<Chart[]>(requests.charts, params);
+    if (ensemble === this.#shownEnsemble && params.messages === this.#messages)
+      this.#post({ type: 'charts', charts });
   }
 
   async #lineAt(serverInstant: ServerInstant): Promise<TimelineLine | null> {

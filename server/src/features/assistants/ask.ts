@@ -10,6 +10,7 @@ import { maskedNote } from '../render/secrets.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
 import { validateInput, type ToolInput, stringArgument } from './input.ts';
+import { mergeAnswer } from './mergeAnswer.ts';
 import { nodesAnswer } from './nodesAnswer.ts';
 import { recordsAnswer } from './recordsAnswer.ts';
 import { searchAnswer } from './searchAnswer.ts';
@@ -25,6 +26,7 @@ const toolHandlers: Readonly<Record<ToolName, (context: ToolContext, input: Tool
     session: sessionAnswer,
     records: recordsAnswer,
     search: searchAnswer,
+    merge: mergeAnswer,
   };
 
 const isTool = (name: string): name is ToolName => Object.hasOwn(tools, name);

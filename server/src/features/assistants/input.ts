@@ -8,7 +8,7 @@ import { mostCommonZone } from '../servers/cluster.ts';
 import type { ArgumentSchema, Tool } from './tools.ts';
 
 /** A tool's arguments, validated against its schema. */
-export type ToolInput = Readonly<Record<string, string | number | undefined>>;
+export type ToolInput = Readonly<Record<string, string | number | boolean | undefined>>;
 
 /**
  * Validates arguments against a tool's schema. Throws {@link CannotAnswer} with the mistake and the valid
@@ -20,7 +20,7 @@ export function validateInput(tool: Tool, rawInput: unknown): ToolInput {
   if (typeof input !== 'object' || Array.isArray(input))
     throw new CannotAnswer(t('The arguments must be a JSON object.'));
   const validNames = Object.keys(properties).join(', ');
-  const values: Record<string, string | number> = {};
+  const values: Record<string, string | number | boolean> = {};
   for (const [name, value] of Object.entries(input)) {
     const argument = Object.hasOwn(properties, name) ? properties[name] : undefined;
     if (!argument) throw new CannotAnswer(t('Unknown argument {0}. Valid arguments: {1}.', name, validNames));
@@ -35,7 +35,15 @@ export function validateInput(tool: Tool, rawInput: unknown): ToolInput {
   return values;
 }
 
-function validateArgument(name: string, value: unknown, { type, minimum }: ArgumentSchema): string | number {
+function validateArgument(
+  name: string,
+  value: unknown,
+  { type, minimum }: ArgumentSchema,
+): string | number | boolean {
+  if (type === 'boolean') {
+    if (typeof value === 'boolean' || value === 'true' || value === 'false') return String(value) === 'true';
+    throw new CannotAnswer(t('The argument {0} must be one of: {1}.', name, 'true, false'));
+  }
   if (type === 'string') {
     // A larger number, such as a decimal session id, was rounded when the JSON was parsed.
     if (typeof value === 'string' || Number.isSafeInteger(value)) return String(value);

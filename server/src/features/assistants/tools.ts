@@ -1,6 +1,6 @@
 /** The schema of one argument. */
 export interface ArgumentSchema {
-  readonly type: 'string' | 'integer';
+  readonly type: 'string' | 'integer' | 'boolean';
   readonly description: string;
   readonly minimum?: number;
 }
@@ -110,6 +110,26 @@ export const tools = {
       to: { type: 'string', description: `Only records at or before this time. ${TIME_HINT}` },
     },
     ['text'],
+  ),
+  merge: tool(
+    'Merge and filter all ZooKeeper logs',
+    'Lists the records of all logs in time order, on one clock and without routine. Use it when the cause of an incident is unknown: read from a minute before the incident, and look for a rare message. The filters combine with "and".',
+    {
+      from: { type: 'string', description: `Only records at or after this time. ${TIME_HINT}` },
+      to: { type: 'string', description: `Only records at or before this time. ${TIME_HINT}` },
+      hideRoutine: {
+        type: 'boolean',
+        description:
+          'Whether to hide probes, orderly sessions, short GCs and other routine. The default is true, unless grep is given.',
+      },
+      level: { type: 'string', description: 'Only this level and above, such as warn or error.' },
+      server: {
+        type: 'string',
+        description: 'Only the logs of these servers: ids (myid), names or addresses, separated by commas.',
+      },
+      grep: { type: 'string', description: 'Only records with a line that matches this regular expression.' },
+      hide: { type: 'string', description: 'No records with a line that matches this regular expression.' },
+    },
   ),
 } as const satisfies Readonly<Record<string, Tool>>;
 

@@ -58,14 +58,15 @@ export async function withWhatHappenedAround(
     const incidents =
       (isKnown ? incidentsIfReady(ensembleSnapshot) : undefined) ??
       (await findIncidents(ensembleSnapshot, control));
+    const otherLogs = await ensembleSnapshot.dateOtherLogs();
     if (ensembles.length === 1)
-      return withDisruption(await withWhatHappened(answer, incidents, control), answer.incident);
+      return withDisruption(await withWhatHappened(answer, incidents, otherLogs, control), answer.incident);
     const filtered = withoutOtherEnsembles(
       answer,
       await ensembleSnapshot.ensemble(),
       await snapshot.ensemble(),
     );
-    const result = await withWhatHappened(filtered, incidents, control);
+    const result = await withWhatHappened(filtered, incidents, otherLogs, control);
     const { incident } = result;
     if (incident) {
       const words = withEnsembleName(ensembleSnapshot.ensembleName, incident.words);

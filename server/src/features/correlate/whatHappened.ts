@@ -11,10 +11,12 @@ import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
+import { findTriggers } from './triggers.ts';
 
 /** The effects of an incident are still logged for this long after it. */
 const AFTERMATH_MS = 10_000;
@@ -31,6 +33,7 @@ const LOOK_BACK_MS = 300_000;
 export async function withWhatHappened(
   answer: Correlation,
   incidents: ClusterIncidents,
+  otherLogs: readonly DatedLog[] = [],
   control: TaskControl = {},
 ): Promise<Correlation> {
   const { cluster } = incidents;
@@ -65,9 +68,11 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
+  const starts = nearbyIncidents.serverIncidents.map(({ from }) => from);
+  const triggers = await findTriggers(extended, [...otherLogs, ...cluster.logs], starts);
   const lines = await chooseKeyLines(
     extended,
-    { cluster, at, window: windowSpan, span, pauses: loggedPauses },
+    { cluster, at, window: windowSpan, span, pauses: loggedPauses, triggers },
     control,
   );
   // With thousands of logs, sending the answer takes as long as building it.

@@ -104,7 +104,7 @@ export async function semanticTokens(
 }
 
 /** Encodes tokens as LSP requires: each relative to the previous one. */
-export class TokenList {
+class TokenList {
   readonly data: number[] = [];
   readonly #isOwnClient: boolean;
   #line = 0;
@@ -115,16 +115,14 @@ export class TokenList {
     this.#isOwnClient = isOwnClient;
   }
 
-  /** Appends a token. `shift` moves it to the right. */
-  add(line: number, { start, end, kind }: Colour, shift = 0): void {
+  add(line: number, { start, end, kind }: Colour): void {
     const type = this.#isOwnClient
       ? COLOUR_KINDS.indexOf(kind)
       : STANDARD_TYPES.indexOf(STANDARD_TYPE_BY_KIND[kind]);
-    const from = start + shift;
     const isOnNewLine = line > this.#line;
-    this.data.push(line - this.#line, isOnNewLine ? from : from - this.#start, end - start, type, 0);
+    this.data.push(line - this.#line, isOnNewLine ? start : start - this.#start, end - start, type, 0);
     this.#line = line;
-    this.#start = from;
+    this.#start = start;
   }
 }
 

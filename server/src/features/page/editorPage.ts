@@ -15,6 +15,7 @@ import {
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
+import { withAllLogsSteps } from './allLogsStep.ts';
 import { findingPage } from './findingPage.ts';
 import { roleChartAround } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
@@ -43,7 +44,7 @@ export async function editorPage(
   const zonedStyle = outputStyleFor(zone, nameOf);
   // Times omit the time zone, because the date under the page's title already shows it.
   const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
-  const { shown, notes } = await prepareForDisplay(about, snapshot);
+  const { shown, notes } = await prepareForDisplay(withAllLogsSteps(about), snapshot);
   let page: Page;
   if ('summary' in shown) page = summaryPage(shown.summary, zone, style);
   else if ('recurrence' in shown) page = recurrencePage(shown.answer, shown.recurrence, style);

@@ -27,6 +27,9 @@ export interface Quote {
   readonly brief?: string | undefined;
 }
 
+/** A step that an editor's page offers as a link. */
+export type LinkedStep = Step & { readonly link?: string };
+
 export type LabelledField = { readonly label: string } &
   /** If present, `steps` or `list` is shown instead of `text`, which has the same content. */
   (
@@ -107,4 +110,6 @@ export const locationAndCount = ({ location, count = 1, atLeast, isDecoded }: Qu
 
 /** Splits log text into the message and its exception, which the log has on separate lines. */
 export const splitAtException = (text: string): string[] =>
-  text.split(/ … (?=Caused by: )|(?<!Caused by:) (?:· )?(?=[a-z]{2,8}\.[\w.$]{1,120}(?:Exception|Error)\b)/);
+  text.split(
+    /\n| … (?=Caused by: )|(?<!Caused by:) (?:· )?(?=[a-z]{2,8}\.[\w.$]{1,120}(?:Exception|Error)\b)/,
+  );

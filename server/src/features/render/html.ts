@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeHtml } from './escapeHtml.ts';
 import {
@@ -7,6 +6,7 @@ import {
   type Cell,
   type Entry,
   type LabelledField,
+  type LinkedStep,
   type Page,
   splitAtException,
   locationAndCount,
@@ -103,8 +103,9 @@ function renderFieldValue(field: LabelledField, links: Links | undefined): strin
     : `<ol>${steps.map((step) => `<li>${step}</li>`).join('\n')}</ol>`;
 }
 
-function renderStep(step: Step, links: Links | undefined): string {
-  const { command } = step;
+function renderStep(step: LinkedStep, links: Links | undefined): string {
+  const { command, link } = step;
+  if (links && link !== undefined) return `<a href="${escapeHtml(link)}">${sentence(step.words)}</a>`;
   if (command === undefined) return sentence(stepText(step));
   const copy = links
     ? `<a href="${escapeHtml(links.toCopy(command))}" aria-label="${escapeHtml(t('Copy {0}', command))}">${t('Copy')}</a>`

@@ -78,6 +78,7 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
       { text: scope.join(' · ') },
       ...omissionBlocks(report),
       ...(summary.length > 0 ? [{ summary }] : []),
+      ...notedSection(report, style),
       ...sections.flatMap((section) => [
         ...(report.sections ? [{ heading: t('Ensemble {0}', section.ensembles[0]?.name ?? '') }] : []),
         ...(section.servers.length > 0 ? [{ svg: drawPicture({ ...section, zone }) }] : []),
@@ -128,6 +129,21 @@ const incidentSection = (report: Report, style: OutputStyle, hasHeading: boolean
         ...incidentBlocks(report, style),
         ...occurrenceTables(report, style),
       ];
+
+/** Quotes the lines that the user noted. One that no log has is located in the notes. */
+const notedSection = ({ noted = [] }: Report, { nameOf, time }: OutputStyle): OutputBlock[] =>
+  quoteSection(
+    t('Noted lines'),
+    noted.map(({ comment, text, original, ...entry }) => {
+      const { uri, line } = original ?? entry;
+      return {
+        location: `${nameOf(uri)}:${line + 1}`,
+        time: original?.instant === undefined ? undefined : time(original.instant),
+        note: comment,
+        text,
+      };
+    }),
+  );
 
 const evidenceSection = (fields: readonly LabelledField[]): OutputBlock[] =>
   fields.flatMap((field) => ('quotes' in field ? quoteSection(field.label, field.quotes) : []));

@@ -26,6 +26,7 @@ import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { summarise } from '../findings/summary.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
 import { withLaterOmissions } from '../incidents/omissions.ts';
+import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn } from '../servers/serverRoles.ts';
@@ -36,6 +37,8 @@ import { joinReports } from './joinReports.ts';
 /** The margin before and after an incident: a share of its length, with a minimum. */
 const MARGIN_SHARE = 0.15;
 const MIN_MARGIN_MS = 1_000;
+/** The report on one incident has the noted lines from this long before it, because a trigger comes first. */
+const NOTE_LEAD_MS = 600_000;
 
 /**
  * Builds a report: what happened, what each server logged, and the evidence. Rejects with {@link
@@ -45,6 +48,7 @@ export async function buildReport(
   snapshot: Snapshot,
   about: ReportSubject,
   control: TaskControl = {},
+  notesAccess: NotesAccess = {},
 ): Promise<Report> {
   const latest = await incidentsIn(snapshot, {}, control);
   // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
@@ -88,7 +92,14 @@ export async function buildReport(
   }
   const [first, ...more] = reports;
   if (!first) throw new CannotAnswer(t('The logs do not cover that time.'));
-  return ensembleSnapshots.length === 1 ? first : joinReports([first, ...more], all);
+  const report = ensembleSnapshots.length === 1 ? first : joinReports([first, ...more], all);
+  const { from, to } = requested ? { from: report.from - NOTE_LEAD_MS, to: report.to } : requestedSpan;
+  const noted = (await notedLines(snapshot, notesAccess, control)).filter(
+    ({ original: { instant: at } = {} }) => at === undefined || (from <= at && at <= to),
+  );
+  if (noted.length === 0) return report;
+  const { shown, notes } = await prepareForDisplay(noted, snapshot);
+  return { ...report, noted: shown, notes: [...new Set([...report.notes, ...notes])] };
 }
 
 const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>

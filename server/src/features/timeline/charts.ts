@@ -4,26 +4,29 @@ import { readMeasureSeries } from '../../files/measureSeries.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { HEAP_AFTER_GC, RETRANSMISSIONS, TRANSACTIONS } from '../../log/measure.ts';
-import type { Chart } from '../../protocol/charts.ts';
-import type { EnsembleChoice } from '../../protocol/ensembleChoice.ts';
+import type { Chart, ChartsParams } from '../../protocol/charts.ts';
 import { packTimes } from '../../protocol/packedTimes.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { chosenEnsemble } from './chosenEnsemble.ts';
+import { messageChart } from './messageChart.ts';
 import { silenceChart } from './silenceChart.ts';
 
 /**
- * Answers `logLens/charts` with heap, transactions, retransmissions, the user's chosen fields and network
- * silence. Rejects with the signal's reason.
+ * Answers `logLens/charts` with heap, transactions, retransmissions, the user's chosen fields and messages,
+ * and network silence. Rejects with the signal's reason.
  */
 export async function charts(
   snapshot: Snapshot,
   control: TaskControl = {},
-  choice: EnsembleChoice = {},
+  choice: ChartsParams = {},
 ): Promise<Chart[]> {
-  const { cluster } = await findIncidents(await chosenEnsemble(snapshot, choice, control), control);
+  const ensemble = await chosenEnsemble(snapshot, choice, control);
+  const { cluster } = await findIncidents(ensemble, control);
   const result: Chart[] = [];
+  for (const message of choice.messages ?? [])
+    if (cluster.span) result.push(await messageChart(message, cluster.span, ensemble, control));
   for (const name of new Set([HEAP_AFTER_GC, TRANSACTIONS, RETRANSMISSIONS, ...snapshot.settings.charted])) {
     const chart = await chartOf(name, cluster, control);
     if (chart.lines.length + chart.leftOut.length > 0) result.push(chart);

@@ -19,6 +19,10 @@ export interface LogToRead {
   read<Result>(use: (source: ByteSource) => Promise<Result>): Promise<Result>;
   /** Merges the decoded lines of a block that form one record. Absent if no merging is needed. */
   readonly gather?: (records: LogRecord[]) => LogRecord[];
+  /** The blocks to read, if not all in the time range are needed. */
+  readonly blocks?: readonly number[];
+  /** Chooses the headers of a block whose records are needed. Each is then parsed by itself. */
+  readonly select?: (block: Block) => readonly number[];
 }
 
 /**
@@ -35,7 +39,7 @@ export async function* recordsBetween(
 ): AsyncGenerator<readonly RecordLines[]> {
   const { timeIndex, dialect } = log;
   const memory = dialect.memory?.();
-  const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
+  const blocks = log.blocks?.slice() ?? blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
   const minOf = (at: number): number => timeIndex.min[blocks[at] ?? -1] ?? Infinity;
   blocks.sort((a, b) => (timeIndex.min[a] ?? 0) - (timeIndex.min[b] ?? 0) || a - b);
   let waiting: RecordLines[] = [];
@@ -61,23 +65,33 @@ export async function* recordsBetween(
  */
 function recordsIn(
   block: Block,
-  { dialect, gather }: LogToRead,
+  log: LogToRead,
   { from, to }: { readonly from: Stamp; readonly to: Stamp },
   memory: object | undefined,
 ): RecordLines[] {
   const isIn = (stamp: number): boolean => stamp >= from && stamp <= to;
   const first = block.stamps.findIndex(isIn);
   if (first < 0) return [];
-  const last = block.stamps.findLastIndex(isIn);
+  const records = log.select
+    ? log.select(block).flatMap((header) => parseHeaders(block, log, header, header, memory))
+    : parseHeaders(block, log, first, block.stamps.findLastIndex(isIn), memory);
+  return records.filter(({ record }) => isIn(record.stamp));
+}
+
+function parseHeaders(
+  block: Block,
+  { dialect, gather }: LogToRead,
+  first: number,
+  last: number,
+  memory: object | undefined,
+): RecordLines[] {
   const start = block.starts[first] ?? 0;
   const end = block.starts[last + 1] ?? block.bytes.length;
   const firstLine = block.firstLine + (block.headerLines[first] ?? 0);
   const section = sectionOf(block.bytes.subarray(start, end), block.offset + start, firstLine);
   const decoded = dialect.read(section, memory);
-  return (gather?.(decoded) ?? decoded)
-    .filter(({ stamp }) => isIn(stamp))
-    .map((record) => ({
-      record,
-      lines: section.lines.slice(record.line - firstLine, record.endLine - firstLine + 1),
-    }));
+  return (gather?.(decoded) ?? decoded).map((record) => ({
+    record,
+    lines: section.lines.slice(record.line - firstLine, record.endLine - firstLine + 1),
+  }));
 }

@@ -1,9 +1,4 @@
-import type { LogRecord } from '../../log/record.ts';
-import { visibleText } from '../../protocol/visibleText.ts';
-
-/** Returns a key that is equal for each server's copy of a transaction, or undefined for other records. */
-export const transactionKey = ({ kind, stamp, message }: LogRecord): string | undefined =>
-  kind === 'transaction' ? `${stamp} ${message}` : undefined;
+import { visibleText } from './visibleText.ts';
 
 const ASCII_REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
   [/[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g, ' '],

@@ -1,0 +1,112 @@
+import { t } from '@vscode/l10n';
+import * as vscode from 'vscode';
+import { type NoteEntryParams, requests } from '#protocol';
+import { escapeLabel } from '../labels.ts';
+import type { Services } from '../services.ts';
+import { isAllLogs } from '../views/allLogs/view.ts';
+import { type LineArgument, lineOfArgument, requestLogLine } from './logLine.ts';
+
+/** A line beyond the end of any document. VS Code moves it to the end. */
+const LAST_LINE = 2 ** 30;
+const STATUS_MESSAGE_MS = 5_000;
+
+/** Runs "Add to Notes": appends the selected lines and a comment to the user's Markdown notes. */
+export async function addToNotes(services: Services, argument: LineArgument): Promise<void> {
+  const { server, notes } = services;
+  const ranges = rangesOf(services, argument);
+  const log = vscode.Uri.parse((await requestLogLine(services, argument)).uri);
+  let file = notes.file ?? (await chooseNotes(services, log));
+  let comment = file && (await askForComment(file));
+  while (comment === OTHER_FILE) {
+    file = await chooseNotes(services, log);
+    comment = file && (await askForComment(file));
+  }
+  if (!file || comment === undefined) return;
+  const params: NoteEntryParams = { notesUri: file.toString(), ranges, comment };
+  await append(file, await (await server.client()).sendRequest<string>(requests.noteEntry, params));
+  await notes.useFile(file);
+  vscode.window.setStatusBarMessage(
+    `$(check) ${escapeLabel(t('Added to {0}', nameOf(file)))}`,
+    STATUS_MESSAGE_MS,
+  );
+}
+
+const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativePath(file);
+
+/** Returns the selected lines of a log, or one line for each selected row of All Logs. */
+function rangesOf(services: Services, argument: LineArgument): NoteEntryParams['ranges'] {
+  const editor = vscode.window.activeTextEditor;
+  if (editor && !editor.selection.isSingleLine && !(argument && 'lineNumber' in argument)) {
+    const { start, end } = editor.selection;
+    const endLine = end.character === 0 ? end.line - 1 : end.line;
+    if (!isAllLogs(editor.document))
+      return [{ uri: editor.document.uri.toString(), line: start.line, endLine }];
+    const { layout, merged } = services.allLogs;
+    const rows = layout.lines.slice(start.line, endLine + 1).flatMap(({ row }) => row ?? []);
+    if (rows.length > 0)
+      return rows.map(({ source, line }) => ({
+        uri: merged.sources[source]?.uri ?? '',
+        line,
+        endLine: line,
+      }));
+  }
+  const location = lineOfArgument(services, argument);
+  return location ? [{ ...location, endLine: location.line }] : [];
+}
+
+const OTHER_FILE = Symbol('another file');
+
+function askForComment(file: vscode.Uri): Promise<string | typeof OTHER_FILE | undefined> {
+  const input = vscode.window.createInputBox();
+  input.title = t('Add to {0}', nameOf(file));
+  input.placeholder = t('Comment (optional)');
+  input.ignoreFocusOut = true;
+  input.buttons = [{ iconPath: new vscode.ThemeIcon('go-to-file'), tooltip: t('Another File…') }];
+  return new Promise<string | typeof OTHER_FILE | undefined>((resolve) => {
+    input.onDidAccept(() => resolve(input.value));
+    input.onDidTriggerButton(() => resolve(OTHER_FILE));
+    input.onDidHide(() => resolve(undefined));
+    input.show();
+  }).finally(() => input.dispose());
+}
+
+/** Asks where the notes are: in a Markdown file next to the logs, a new one, or any other. */
+async function chooseNotes({ notes }: Services, log: vscode.Uri): Promise<vscode.Uri | undefined> {
+  const folder =
+    (vscode.workspace.getWorkspaceFolder(log) ?? vscode.workspace.workspaceFolders?.[0])?.uri ??
+    (log.scheme === 'file' ? vscode.Uri.joinPath(log.with({ fragment: '' }), '..') : undefined);
+  const usual = folder && vscode.Uri.joinPath(folder, 'notes.md');
+  const existing = (await notes.refresh()).files;
+  const rows = [...new Set([usual?.toString() ?? [], existing].flat())].map((uri) => {
+    const file = vscode.Uri.parse(uri);
+    return {
+      label: escapeLabel(nameOf(file)),
+      description: existing.includes(uri) ? '' : t('new file'),
+      file,
+    };
+  });
+  const title = t('Where are your notes?');
+  const row = await vscode.window.showQuickPick([...rows, { label: t('Another File…'), file: undefined }], {
+    title,
+  });
+  if (!row || row.file) return row?.file;
+  const [file] =
+    (await vscode.window.showOpenDialog({ title, filters: { Markdown: ['md', 'markdown'] } })) ?? [];
+  // The dialog accepts any typed name, and a log must never be written.
+  if (file && !/\.(?:md|markdown)$/i.test(file.path)) throw new Error(t('Notes must be a Markdown file.'));
+  return file;
+}
+
+/** Appends through the editor, so that it can be undone. The file is saved unless it had unsaved changes. */
+async function append(file: vscode.Uri, text: string): Promise<void> {
+  const document = (): vscode.TextDocument | undefined =>
+    vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
+  const wasDirty = document()?.isDirty;
+  const [creation, edit] = [new vscode.WorkspaceEdit(), new vscode.WorkspaceEdit()];
+  creation.createFile(file, { ignoreIfExists: true });
+  edit.insert(file, new vscode.Position(LAST_LINE, 0), text);
+  const exists = document() !== undefined || (await vscode.workspace.applyEdit(creation));
+  if (!exists || !(await vscode.workspace.applyEdit(edit)))
+    throw new Error(t('Cannot write {0}. Check its permissions, or choose another file.', nameOf(file)));
+  if (!wasDirty) await document()?.save();
+}

@@ -1,0 +1,93 @@
+import { t } from '@vscode/l10n';
+import * as vscode from 'vscode';
+import { isError, isSearch, type LogFilter, type LogLineAnswer } from '#protocol';
+import type { Services } from '../services.ts';
+import { pickFilter } from '../views/allLogs/filterPick.ts';
+import { withTemplate } from '../views/allLogs/filters.ts';
+import type { Anchor } from '../views/allLogs/layout.ts';
+import { isAllLogs } from '../views/allLogs/view.ts';
+import type { IncidentBranch } from '../views/incidents/branches.ts';
+import { type LineArgument, requestLogLine } from './logLine.ts';
+
+/** Where to open All Logs: at a line, at a row of the Incidents view, or at an instant. */
+export type AllLogsTarget =
+  | LineArgument
+  | IncidentBranch
+  | (Omit<Anchor, 'at'> & { readonly around: number });
+
+const anchorOf = ({ uri, line, instant }: LogLineAnswer): Anchor => ({ uri, line, at: instant });
+
+/** Runs "Show All Logs". It ends a search, which would hide what happened around the target. */
+export async function showAllLogs(services: Services, target: AllLogsTarget): Promise<void> {
+  const { allLogs, incidents } = services;
+  let anchor: Anchor | undefined;
+  if (target && 'around' in target) anchor = { ...target, at: target.around };
+  else if (target && 'kind' in target)
+    anchor = 'incident' in target ? { at: target.incident.from } : undefined;
+  else anchor = await requestLogLine(services, target).then(anchorOf, unlessCancelled);
+  const { filter } = allLogs;
+  await allLogs.show(
+    anchor ?? { at: incidents.answer?.incidents.at(-1)?.from },
+    isSearch(filter) ? { ...filter, grep: [], like: [] } : filter,
+  );
+}
+
+/** Ignores the error of a cursor that is not in a log. */
+function unlessCancelled(error: unknown): undefined {
+  if (error instanceof vscode.CancellationError) throw error;
+  return undefined;
+}
+
+/** Runs "Hide Lines Like This" and "Show Only Lines Like This". */
+export async function filterByTemplate(
+  services: Services,
+  list: 'like' | 'unlike',
+  argument: LineArgument,
+): Promise<void> {
+  const line = await requestLogLine(services, argument);
+  await services.allLogs.show(anchorOf(line), withTemplate(services.allLogs.filter, list, line.template));
+}
+
+const MAX_SELECTION_LENGTH = 200;
+
+/** Runs "Search or Filter All Logs…". A button in All Logs passes the filter to set. */
+export async function filterAllLogs(
+  services: Services,
+  argument: LineArgument | { readonly filter: LogFilter },
+): Promise<void> {
+  const { allLogs } = services;
+  if (argument && 'filter' in argument) return allLogs.show(allLogs.cursor, argument.filter);
+  const editor = vscode.window.activeTextEditor;
+  const text = editor?.selection.isSingleLine
+    ? editor.document.getText(editor.selection).slice(0, MAX_SELECTION_LENGTH)
+    : '';
+  const line = await requestLogLine(services, argument).catch(unlessCancelled);
+  const anchor = line ? anchorOf(line) : allLogs.cursor;
+  if (!editor || !isAllLogs(editor.document)) await allLogs.show(anchor);
+  if (!allLogs.editor) return;
+  const filter = await pickFilter(allLogs.filter, {
+    sources: allLogs.merged.sources,
+    template: line?.template,
+    text,
+  });
+  if (filter) await allLogs.show(anchor, filter);
+}
+
+const STATUS_MESSAGE_MS = 3_000;
+
+/** Moves the cursor of All Logs to the next or previous warning or error, and loads more rows to find one. */
+export async function goToWarning({ allLogs }: Services, side: 'earlier' | 'later'): Promise<void> {
+  for (let { editor } = allLogs; editor; { editor } = allLogs) {
+    const cursor = editor.selection.active.line;
+    const warnings = allLogs.layout.lines.map(({ row }) => row?.level === 'WARN' || isError(row?.level));
+    const line =
+      side === 'later' ? warnings.indexOf(true, cursor + 1) : warnings.slice(0, cursor).lastIndexOf(true);
+    if (line >= 0) {
+      editor.selection = new vscode.Selection(line, 0, line, 0);
+      editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+      return;
+    }
+    if (!(await allLogs.grow(side))) break;
+  }
+  vscode.window.setStatusBarMessage(t('No further warning in these rows'), STATUS_MESSAGE_MS);
+}

@@ -1,0 +1,91 @@
+import { t } from '@vscode/l10n';
+import * as vscode from 'vscode';
+import { isError } from '#protocol';
+import { FILTER_LOGS } from '../../commands/ids.ts';
+import { escapeLabel } from '../../labels.ts';
+import { type AllLogs, isAllLogs } from './view.ts';
+
+const SERVER_COLOURS = [
+  'charts.blue',
+  'charts.green',
+  'charts.purple',
+  'terminal.ansiCyan',
+  'symbolIcon.classForeground',
+  'terminal.ansiMagenta',
+  'foreground',
+];
+/** How many lines beyond the visible ones are coloured. */
+const MARGIN_LINES = 100;
+const MAX_STATUS_LENGTH = 70;
+
+const style = (colour: string, more: vscode.DecorationRenderOptions = {}): vscode.TextEditorDecorationType =>
+  vscode.window.createTextEditorDecorationType({ color: new vscode.ThemeColor(colour), ...more });
+
+/** Colours the servers, levels and incidents of All Logs, and says in the status bar what is hidden. */
+export function markAllLogs(allLogs: AllLogs): vscode.Disposable {
+  const servers = SERVER_COLOURS.map((colour) => style(colour, { fontWeight: 'bold' }));
+  const [quiet, warning, error] = [
+    style('descriptionForeground'),
+    style('list.warningForeground'),
+    style('list.errorForeground'),
+  ];
+  const incident = style('editor.foreground', {
+    fontWeight: 'bold',
+    isWholeLine: true,
+    backgroundColor: new vscode.ThemeColor('diffEditor.removedLineBackground'),
+    overviewRulerColor: new vscode.ThemeColor('editorOverviewRuler.errorForeground'),
+  });
+  const status = vscode.window.createStatusBarItem('logLens.allLogs', vscode.StatusBarAlignment.Left);
+  status.name = t('All Logs');
+  status.command = FILTER_LOGS;
+
+  const colourVisibleLines = (editor: vscode.TextEditor): void => {
+    const { layout, merged } = allLogs;
+    const names = [...new Set(merged.sources.map(({ server }) => server))].sort();
+    const ranges = new Map([...servers, quiet, warning, error].map((type) => [type, [] as vscode.Range[]]));
+    const first = Math.max(0, (editor.visibleRanges[0]?.start.line ?? 0) - MARGIN_LINES);
+    const shown = layout.lines.slice(first, (editor.visibleRanges.at(-1)?.end.line ?? 0) + MARGIN_LINES);
+    const { server, label, message } = layout.columns;
+    for (const [index, { text, row, incident: isIncident }] of shown.entries()) {
+      const add = (type = quiet, from = 0, to = text.length): void =>
+        void ranges.get(type)?.push(new vscode.Range(first + index, from, first + index, to));
+      if (row) {
+        add(quiet, 0, server);
+        add(servers[names.indexOf(merged.sources[row.source]?.server ?? '') % servers.length], server, label);
+        add(isError(row.level) ? error : row.level === 'WARN' ? warning : quiet, label, message);
+      } else if (!isIncident) add();
+    }
+    for (const [type, ofType] of ranges) editor.setDecorations(type, ofType);
+  };
+  const update = (): void => {
+    const { lines, summary } = allLogs.layout;
+    const editors = vscode.window.visibleTextEditors.filter(({ document }) => isAllLogs(document));
+    for (const editor of editors) {
+      colourVisibleLines(editor);
+      editor.setDecorations(
+        incident,
+        lines.flatMap((line, index) =>
+          line.incident ? new vscode.Range(index, 0, index, line.text.length) : [],
+        ),
+      );
+    }
+    const text = escapeLabel(summary.join(' · '));
+    status.text = `$(filter) ${text.length > MAX_STATUS_LENGTH ? `${text.slice(0, MAX_STATUS_LENGTH)}…` : text}`;
+    status.tooltip = text;
+    if (editors.length > 0) status.show();
+    else status.hide();
+  };
+  return vscode.Disposable.from(
+    ...servers,
+    quiet,
+    warning,
+    error,
+    incident,
+    status,
+    allLogs.onDidChange(update),
+    vscode.window.onDidChangeVisibleTextEditors(update),
+    vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => {
+      if (isAllLogs(textEditor.document)) colourVisibleLines(textEditor);
+    }),
+  );
+}

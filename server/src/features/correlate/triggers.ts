@@ -1,0 +1,113 @@
+import { messageRates } from '../../facts/routine/messageRates.ts';
+import { routineTest } from '../../facts/routine/routine.ts';
+import { messageTemplate } from '../../facts/routine/template.ts';
+import { isFromOtherProgram } from '../../files/logFile.ts';
+import { blocksInSpans, recordsInSpans } from '../../files/recordsInSpans.ts';
+import { instant, type Span } from '../../log/instant.ts';
+import type { LogRecord } from '../../log/record.ts';
+import type { Correlation } from '../../protocol/correlation.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { hasDates } from '../merge/sources.ts';
+
+/** A rare message shortly before trouble began. That is a coincidence in time, and proves no cause. */
+export interface Trigger {
+  readonly dated: DatedLog;
+  readonly record: LogRecord;
+  readonly at: number;
+  /** How likely a message this frequent is to come this close by chance. */
+  readonly chance: number;
+}
+
+const LOOK_BACK_MS = 30_000;
+/** The start of the trouble is uncertain by about a tick. */
+const SLACK_MS = 2_000;
+/** A message that comes more often than this is usual, however close it is. */
+const MIN_PERIOD_MS = 30_000;
+const MAX_CHANCE = 0.25;
+/** Keeps a message that occurs once in a long log from outranking one that is much closer. */
+const MAX_PERIOD_MS = 3_600_000;
+/** How much less a message counts if it is not from the host at fault. */
+const OTHER_HOST_FACTOR = 4;
+const MAX_LOGS = 40;
+/** In a dense log, the look back is halved until it fits this many blocks. */
+const MAX_BLOCKS = 8;
+/** The known messages that announce heavy work. Rules look at the other known ones. */
+const WORK_KINDS = new Set([
+  'snapshot-started',
+  'purge-task',
+  'four-letter-word',
+  'reconfiguration-requested',
+]);
+
+/** Finds the rare messages before the incident or timeout of a correlation, the most striking first. */
+export async function findTriggers(
+  answer: Correlation,
+  logs: readonly DatedLog[],
+  incidentStarts: readonly number[],
+): Promise<Trigger[]> {
+  const onset = onsetOf(answer);
+  if (!onset) return [];
+  const isElsewhere = ({ node }: DatedLog): boolean => node !== (answer.incident?.first ?? answer.pivot).node;
+  const candidates = logs
+    .filter((dated) => hasDates(dated) && (isFromOtherProgram(dated.log) || dated.log.dialect.catalogue))
+    .filter(({ log, clock }) => {
+      const range = log.timeIndexIfBuilt?.()?.range;
+      return (
+        range &&
+        clock.toInstant(range.min) <= onset.to &&
+        clock.toInstant(range.max) >= onset.from - LOOK_BACK_MS
+      );
+    })
+    .sort((a, b) => Number(isElsewhere(a)) - Number(isElsewhere(b)))
+    .slice(0, MAX_LOGS);
+  // An unreadable log is reported with the correlation's logs.
+  const found = await mapConcurrently(candidates, 1, (dated) =>
+    triggersIn(dated, onset, incidentStarts).catch(() => []),
+  );
+  const rank = ({ chance, dated }: Trigger): number => chance * (isElsewhere(dated) ? OTHER_HOST_FACTOR : 1);
+  return found.flat().sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the period in which the trouble began: the incident's start, and that of the timeout on the line. */
+function onsetOf({ incident, window, pivot }: Correlation): Span | undefined {
+  const isTimeout = pivot.instant - window.from > window.to - pivot.instant + 1;
+  const isAtStart = !incident || window.from - incident.from < LOOK_BACK_MS;
+  const starts = [incident?.from ?? [], isTimeout && isAtStart ? window.from : []].flat();
+  if (starts.length === 0) return undefined;
+  return { from: Math.min(...starts), to: Math.min(pivot.instant, Math.max(...starts) + SLACK_MS / 2) };
+}
+
+async function triggersIn(
+  dated: DatedLog,
+  onset: Span,
+  incidentStarts: readonly number[],
+): Promise<Trigger[]> {
+  const { log, clock } = dated;
+  const timeIndex = await log.timeIndex();
+  const spans = [1, 2, 4, 8, 16]
+    .map((divisor) => [
+      {
+        from: clock.toStamp(instant(onset.from - LOOK_BACK_MS / divisor)),
+        to: clock.toStamp(instant(onset.to)),
+      },
+    ])
+    .find((candidate) => blocksInSpans(timeIndex, candidate).length <= MAX_BLOCKS);
+  if (!spans) return [];
+  const isRoutine = await routineTest(dated, () => Promise.resolve(incidentStarts));
+  const latest = new Map<string, LogRecord>();
+  for await (const records of recordsInSpans(log, timeIndex, spans))
+    for (const record of records) {
+      // What a server logs as it starts or joins is rare, and belongs to that event.
+      if (record.kind === 'serving-began' || record.kind === 'epoch-began') latest.clear();
+      if ((record.kind === undefined || WORK_KINDS.has(record.kind)) && !isRoutine(record))
+        latest.set(messageTemplate(record), record);
+    }
+  const rates = latest.size > 0 ? await messageRates(log) : undefined;
+  return [...latest].flatMap(([template, record]) => {
+    const at = clock.toInstant(record.stamp);
+    const periodMs = Math.min(MAX_PERIOD_MS, rates?.get(template)?.periodMs ?? Infinity);
+    const chance = (Math.max(0, onset.from - at) + SLACK_MS) / periodMs;
+    return periodMs >= MIN_PERIOD_MS && chance <= MAX_CHANCE ? { dated, record, at, chance } : [];
+  });
+}

@@ -1,0 +1,69 @@
+import { t } from '@vscode/l10n';
+import { CannotAnswer } from '../../correlation/pivot.ts';
+import { messageTemplate } from '../../facts/routine/template.ts';
+import { recordOnLine } from '../../files/blockCache.ts';
+import { isLog } from '../../files/logFile.ts';
+import type { Instant } from '../../log/instant.ts';
+import type { LogRecord } from '../../log/record.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
+import type { LogLineAnswer } from '../../protocol/merged.ts';
+import { recordsBetween } from '../../reading/records/recordsBetween.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { resolveLine } from '../../workspace/resolveLine.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { leadIn, logToRead } from '../merge/filteredRecords.ts';
+import { allDatedLogs, hasDates } from '../merge/sources.ts';
+
+/** A record in the log that is analysed. `line` is the requested one, which may be below the record's first. */
+export interface LocatedRecord extends DatedLog {
+  readonly record: LogRecord;
+  readonly line: number;
+  readonly at: Instant | undefined;
+}
+
+/** Finds the record on a line of any log. Rejects with {@link CannotAnswer} or the signal's reason. */
+export async function locateRecord(
+  snapshot: Snapshot,
+  { uri, line: requested }: LineLocation,
+  control: TaskControl,
+): Promise<LocatedRecord> {
+  const file = snapshot.findAny(uri);
+  if (file && isLog(file)) {
+    const { log, line } = await resolveLine(snapshot, file, requested, control);
+    const dated = (await allDatedLogs(snapshot, control)).find((other) => other.log.uri === log.uri);
+    // Editors show an empty line after the last one.
+    const record =
+      dated && ((await recordOnLine(dated.log, line)) ?? (await recordOnLine(dated.log, line - 1)));
+    if (record) return { ...dated, record, line, at: instantOf(record, dated) };
+  }
+  throw new CannotAnswer(t('Put the cursor on a line of a log first.'));
+}
+
+export const instantOf = (record: LogRecord, dated: DatedLog): Instant | undefined =>
+  hasDates(dated) && Number.isFinite(record.stamp) ? dated.clock.toInstant(record.stamp) : undefined;
+
+/** Answers `logLens/line`. Rejects like {@link locateRecord}. */
+export async function logLine(
+  snapshot: Snapshot,
+  location: LineLocation,
+  control: TaskControl,
+): Promise<LogLineAnswer> {
+  const located = await locateRecord(snapshot, location, control);
+  const { log, node, record, at } = located;
+  const template = messageTemplate(log.dialect.catalogue ? record : await amongNeighbours(located));
+  return { uri: log.uri, line: record.line, instant: at, node, template };
+}
+
+/** Reads a record again as a merge does. The message of a socket sample or a GC depends on the lines before. */
+async function amongNeighbours({ log, record }: LocatedRecord): Promise<LogRecord> {
+  const timeIndex = await log.timeIndex();
+  const span = { from: leadIn(timeIndex, record.stamp), to: record.stamp };
+  for await (const batch of recordsBetween(logToRead(log, timeIndex), span)) {
+    const found = batch.findLast(
+      (other) => other.record.line <= record.line && record.line <= other.record.endLine,
+    );
+    if (found) return found.record;
+  }
+  return record;
+}

@@ -1,0 +1,112 @@
+import { t } from '@vscode/l10n';
+import { readingProblem } from '../../files/logFile.ts';
+import { countBelow } from '../../log/bisect.ts';
+import { stamp } from '../../log/instant.ts';
+import { offsetMinutes } from '../../log/zone.ts';
+import { isSearch, type MergedLog, type MergedParams, type MergedRow } from '../../protocol/merged.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { listUnreadFiles } from '../logs/unread.ts';
+import { mostCommonZone } from '../servers/cluster.ts';
+import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
+import { mergedRecords } from './mergedRecords.ts';
+import { withFilter } from './recordFilter.ts';
+import { rowsOf } from './rows.ts';
+import { type MergeSource, mergeSources, serverLabel } from './sources.ts';
+
+/** When an answer is long enough. A block of the time index has 32 KiB. */
+const LIMITS = {
+  rows: 50_000,
+  /** Logs of up to this many blocks in total are read whole. */
+  wholeBlocks: 1_024,
+  /** In larger logs, reading stops at these rows unless the filter is a search: at first, and to continue. */
+  firstRows: 120,
+  moreRows: 2_000,
+  /** It also stops after parsing this many records. */
+  parsed: 200_000,
+  /** The blocks in the first step outwards. Steps grow while they find few rows. */
+  stepBlocks: 32,
+};
+const MAX_STEP_BLOCKS = 512;
+const FEW_ROWS = 2_000;
+
+/**
+ * Answers `logLens/merged`. It reads outwards from an instant, in steps, until the logs end or the answer is
+ * long enough. `progress` receives a share from 0 to 1. Rejects with `CannotAnswer` or the signal's reason.
+ */
+export async function allLogs(
+  snapshot: Snapshot,
+  { filter: options, at, side }: MergedParams,
+  { signal, progress }: TaskControl = {},
+  limits = LIMITS,
+): Promise<MergedLog> {
+  const { sources, notes } = await mergeSources(snapshot, { signal });
+  const noteSkipped = (uri: string, reason: string): void =>
+    void notes.push(t('{0} was skipped: {1}.', snapshot.nameOf(uri), reason));
+  for (const { uri, reason } of listUnreadFiles(snapshot))
+    if (!sources.some(({ log }) => log.uri === uri)) noteSkipped(uri, reason);
+  const onUnreadable = ({ log }: MergeSource, error: unknown): void =>
+    noteSkipped(log.uri, readingProblem(error));
+  const indexes = new Map(sources.map((source, index) => [source, index]));
+  const zone = mostCommonZone(await snapshot.ensemble(signal));
+
+  return withFilter(options, sources, snapshot, async (filter) => {
+    const starts = blockStarts(sources.filter((source) => filter.includes(source)));
+    const readsAll = starts.length <= limits.wholeBlocks || isSearch(options) || options.level !== undefined;
+    const wantedRows = readsAll ? limits.rows : side ? limits.moreRows : limits.firstRows;
+    const origin = at ?? starts.at(-1) ?? 0;
+    let [from, to] = [origin, origin];
+    let rows: MergedRow[] = [];
+    const read = (start: number, end: number): Promise<MergedRow[]> => {
+      const span = { from: start, to: justBefore(end), leadsIn: true };
+      const batches = mergedRecords(sources, span, filter, { signal, onUnreadable });
+      return rowsOf(batches, indexes, options.hidesRoutine === true);
+    };
+    const goesBack = (): boolean => side !== 'later' && from > -Infinity;
+    const goesOn = (): boolean => side !== 'earlier' && to < Infinity;
+    const isEnough = (): boolean =>
+      rows.length >= wantedRows || (!readsAll && filter.counts.parsed >= limits.parsed);
+    for (let step = limits.stepBlocks; (goesBack() || goesOn()) && !isEnough();) {
+      const first = countBelow(starts, from) - step;
+      const start = !goesBack() ? from : first > 0 ? (starts[first] ?? from) : -Infinity;
+      const end = goesOn() ? (starts[countBelow(starts, to + 1) + step] ?? Infinity) : to;
+      const countBefore = rows.length;
+      if (from === to) rows = await read(start, end);
+      else
+        rows = (start < from ? await read(start, from) : []).concat(
+          rows,
+          to < end ? await read(to, end) : [],
+        );
+      [from, to] = [start, end];
+      if (readsAll)
+        progress?.((countBelow(starts, to) - countBelow(starts, from)) / Math.max(1, starts.length));
+      if (readsAll && rows.length - countBefore < FEW_ROWS) step = Math.min(MAX_STEP_BLOCKS, 2 * step);
+    }
+    return {
+      sources: sources.map((source) => ({
+        uri: source.log.uri,
+        name: asciiPunctuation(snapshot.nameOf(source.log.uri)),
+        server: serverLabel(source, snapshot),
+        hasWholeSeconds: source.log.dialect.resolution >= 1000,
+        isServerLog: source.log.dialect.catalogue !== undefined,
+      })),
+      rows,
+      ...(from > -Infinity && { from }),
+      ...(to < Infinity && { to }),
+      total: filter.counts.parsed + filter.counts.skipped,
+      zoneOffsetMinutes: offsetMinutes(zone, origin),
+      notes: [...new Set(notes)].map(asciiPunctuation),
+    };
+  });
+}
+
+/** Returns the largest number below an instant, so that consecutive steps share no record. */
+const justBefore = (at: number): number => (at === Infinity ? at : at - (Math.abs(at) * Number.EPSILON) / 2);
+
+/** Returns the instant at which each block of some logs begins, in order. */
+const blockStarts = (sources: readonly MergeSource[]): Float64Array =>
+  Float64Array.from(
+    sources.flatMap(({ timeIndex, clock }) =>
+      Array.from(timeIndex.min.filter(Number.isFinite), (min) => clock.toInstant(stamp(min))),
+    ),
+  ).sort();

@@ -1,0 +1,117 @@
+import type { Instant } from '../../log/instant.ts';
+import type { LogRecord } from '../../log/record.ts';
+import type { RecordLines } from '../../reading/records/recordsBetween.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import { filteredRecords, type MergeSpan } from './filteredRecords.ts';
+import type { RecordFilter } from './recordFilter.ts';
+import type { MergeSource } from './sources.ts';
+
+/** A record among those of all logs. */
+export interface MergedRecord extends RecordLines {
+  readonly source: MergeSource;
+  readonly at: Instant;
+  /** The number of servers that store it, if it is a transaction. Otherwise 1. */
+  readonly servers: number;
+}
+
+interface MergeOptions extends TaskControl {
+  /** Whether a transaction appears once for each server that stores it. */
+  readonly keepsCopies?: boolean;
+  /** Called when a log can no longer be read. The merge goes on without it. */
+  readonly onUnreadable: (source: MergeSource, error: unknown) => void;
+}
+
+const BATCH_RECORDS = 200;
+
+/**
+ * Streams the records of all logs that a filter keeps, in time order. Ties keep the order of the logs. Rejects
+ * with the signal's reason.
+ */
+export async function* mergedRecords(
+  sources: readonly MergeSource[],
+  span: MergeSpan,
+  filter: RecordFilter,
+  options: MergeOptions,
+): AsyncGenerator<readonly MergedRecord[]> {
+  const yielder = new Yielder(options);
+  const cursors: RecordCursor[] = [];
+  for (const source of sources) {
+    const cursor = new RecordCursor(source, filteredRecords(source, span, filter, yielder), options);
+    await cursor.advance();
+    if (cursor.next) cursors.push(cursor);
+  }
+  let batch: MergedRecord[] = [];
+  while (cursors.length > 0) {
+    const cursor = cursors.reduce((a, b) => (b.instant < a.instant ? b : a));
+    if (!cursor.next) break;
+    const { record, lines } = cursor.next;
+    const hasCopies = record.kind === 'transaction' && !options.keepsCopies;
+    const servers = hasCopies ? await skipCopies(record, cursor, cursors) : 1;
+    batch.push({ record, lines, source: cursor.source, at: cursor.instant as Instant, servers });
+    if (batch.length === BATCH_RECORDS) {
+      yield batch;
+      batch = [];
+      await yielder.yieldIfDue();
+    }
+    const pendingRead = cursor.advance();
+    if (pendingRead) await pendingRead;
+  }
+  yield batch;
+}
+
+/** Steps through the records of one log. */
+class RecordCursor {
+  readonly source: MergeSource;
+  readonly #batches: AsyncGenerator<readonly RecordLines[]>;
+  readonly #options: MergeOptions;
+  #batch: readonly RecordLines[] = [];
+  #index = -1;
+  /** The next record and its instant, which is Infinity at the end. */
+  next: RecordLines | undefined;
+  instant = Infinity;
+
+  constructor(source: MergeSource, batches: AsyncGenerator<readonly RecordLines[]>, options: MergeOptions) {
+    this.source = source;
+    this.#batches = batches;
+    this.#options = options;
+  }
+
+  /** Steps to the next record. Returns a promise only if that must be read first. */
+  advance(): Promise<void> | undefined {
+    this.#index++;
+    if (this.#index >= this.#batch.length) return this.#readBatch();
+    this.#updateNext();
+    return undefined;
+  }
+
+  #updateNext(): void {
+    this.next = this.#batch[this.#index];
+    this.instant = this.next ? this.source.clock.toInstant(this.next.record.stamp) : Infinity;
+  }
+
+  async #readBatch(): Promise<void> {
+    [this.#batch, this.#index] = [[], 0];
+    try {
+      const next = await this.#batches.next();
+      if (!next.done) this.#batch = next.value;
+    } catch (error) {
+      if (typeof (error as NodeJS.ErrnoException).code !== 'string') throw error;
+      this.#options.onUnreadable(this.source, error);
+    }
+    this.#updateNext();
+  }
+}
+
+/** Skips the copies of a transaction in the other logs. Returns how many servers store it. */
+async function skipCopies(
+  { kind, stamp, message }: LogRecord,
+  first: RecordCursor,
+  cursors: readonly RecordCursor[],
+): Promise<number> {
+  const copies = cursors.filter(
+    ({ next }) =>
+      next?.record.stamp === stamp && next.record.kind === kind && next.record.message === message,
+  );
+  for (const copy of copies) if (copy !== first) await copy.advance();
+  return new Set(copies.map(({ source }) => source.node ?? source.log.uri)).size;
+}

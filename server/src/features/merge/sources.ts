@@ -1,0 +1,84 @@
+import { t } from '@vscode/l10n';
+import { CannotAnswer } from '../../correlation/pivot.ts';
+import { folderOwnerOf } from '../../files/genericFolder.ts';
+import { readingProblem } from '../../files/logFile.ts';
+import { clockErrorNotes } from '../../log/clock.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
+import { partlyReadNotes } from '../../workspace/partlyRead.ts';
+import { readServerLogs } from '../../workspace/readServerLogs.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+
+/** A log that can be merged. */
+export interface MergeSource extends DatedLog {
+  readonly timeIndex: TimeIndex;
+}
+
+export const hasDates = ({ log: { dialect }, clock }: DatedLog): boolean =>
+  clock.undated === undefined && dialect.timeBase !== 'uptime' && dialect.timeBase !== 'none';
+
+/** Returns every log with its clock, including those of other programs. Rejects with the signal's reason. */
+export async function allDatedLogs(snapshot: Snapshot, control: TaskControl): Promise<DatedLog[]> {
+  // Identifying the servers also measures their clocks.
+  await readServerLogs(snapshot);
+  await snapshot.ensemble(control.signal);
+  return [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
+}
+
+/** Indexes all dated logs. `notes` names the others, and wrong clocks. Rejects with the signal's reason. */
+export async function mergeSources(
+  snapshot: Snapshot,
+  { signal }: TaskControl,
+): Promise<{ sources: MergeSource[]; notes: string[] }> {
+  const logs = (await allDatedLogs(snapshot, { signal })).filter(({ log }) => !log.dialect.describesState);
+  const notes = clockErrorNotes(logs.map(({ clock }) => clock));
+  const sources = await mapConcurrently(logs, 1, async (dated) => {
+    const name = snapshot.nameOf(dated.log.uri);
+    try {
+      if (hasDates(dated)) return { ...dated, timeIndex: await dated.log.timeIndex({ signal }) };
+      notes.push(t('{0}: skipped: its records have no dates', name));
+    } catch (error) {
+      signal?.throwIfAborted();
+      notes.push(t('{0} was skipped: {1}.', name, readingProblem(error)));
+    }
+    return [];
+  });
+  return { sources: sources.flat(), notes: [...notes, ...partlyReadNotes(snapshot)] };
+}
+
+/** Finds the server on whose host a log was written. Another program's log has only that server's name. */
+export function serverOf({ log: { uri }, node }: DatedLog, snapshot: Snapshot): RosterNode | undefined {
+  const ensemble = snapshot.forLog(uri).ensembleIfBuilt;
+  return (ensemble?.memberOf(uri) ?? ensemble?.members.find((member) => member.node.name === node))?.node;
+}
+
+/** Returns the shortest name of a log's server: its myid if it has one. */
+export function serverLabel(dated: DatedLog, snapshot: Snapshot): string {
+  const label = String(serverOf(dated, snapshot)?.myid ?? dated.node ?? '');
+  const { ensembleName } = snapshot.forLog(dated.log.uri);
+  return ensembleName === undefined ? label : `${ensembleName}/${label}`;
+}
+
+/** Finds the logs of a server or host, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
+export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
+  const found = logs.filter((dated) => {
+    const { myid, aliases = [], addresses = [] } = serverOf(dated, snapshot) ?? {};
+    const folder = folderOwnerOf(dated.log.path ?? '');
+    return [
+      serverLabel(dated, snapshot),
+      myid?.toString(),
+      dated.node,
+      folder,
+      ...aliases,
+      ...addresses,
+    ].some((known) => known?.toLowerCase() === name.toLowerCase());
+  });
+  if (found.length > 0) return found;
+  const labels = new Set(logs.map((dated) => serverLabel(dated, snapshot)).filter(Boolean));
+  throw new CannotAnswer(
+    t('No log belongs to server {0}. Servers: {1}.', name, [...labels].join(', ') || '-'),
+  );
+}

@@ -1,0 +1,61 @@
+import { t } from '@vscode/l10n';
+import { CannotAnswer } from '../../correlation/pivot.ts';
+import { serverName } from '../../facts/names.ts';
+import { fileOf } from '../../files/partAt.ts';
+import { formatMoment } from '../../log/zone.ts';
+import type { NoteEntryParams } from '../../protocol/notes.ts';
+import { visibleText } from '../../protocol/visibleText.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { locateRecord } from '../logs/logLine.ts';
+import { serverOf } from '../merge/sources.ts';
+import { mostCommonZone } from '../servers/cluster.ts';
+import { formatEntry } from './entries.ts';
+import { notesText, type NotesAccess, quotableLines } from './notedLines.ts';
+
+const MAX_LINES = 500;
+
+/** Answers `logLens/noteEntry` with the text to append. Rejects with {@link CannotAnswer} or the signal's reason. */
+export async function newEntries(
+  snapshot: Snapshot,
+  { notesUri, ranges, comment, texts }: NoteEntryParams & NotesAccess,
+  control: TaskControl = {},
+): Promise<string> {
+  if (ranges.reduce((sum, { line, endLine }) => sum + endLine - line + 1, 0) > MAX_LINES)
+    throw new CannotAnswer(t('Select at most {0} lines for a note.', MAX_LINES));
+  const entries = await mapConcurrently(ranges, 1, async (range) => {
+    const located = await locateRecord(snapshot, range, control);
+    const { log, node, record, line, at } = located;
+    const ensemble = await snapshot.ensemble(control.signal);
+    const myid = serverOf(located, snapshot)?.myid;
+    const label = [
+      node === undefined ? snapshot.nameOf(log.uri) : serverName({ node, myid }),
+      ...(at === undefined ? [] : [formatMoment(at, mostCommonZone(ensemble)).replace('.000 ', ' ')]),
+    ];
+    // The quote begins with the record's first line, whose timestamp finds it again, and has its exception.
+    const exceptionLine = record.line + Number(record.fields['exception'] !== undefined);
+    const quote = await quotableLines(
+      log,
+      record.line,
+      Math.max(exceptionLine, line + range.endLine - range.line),
+    );
+    const target = relativeUri(fileOf(log.uri), notesUri);
+    return formatEntry(
+      { comment: range === ranges[0] ? comment : '', target, line: record.line, quote },
+      visibleText(label.join(' · ')),
+    );
+  });
+  const end = `\n\n${await notesText(notesUri, texts)}`.replaceAll('\r', '');
+  return (end.endsWith('\n\n') ? '' : end.endsWith('\n') ? '\n' : '\n\n') + entries.join('\n');
+}
+
+/** The parts of `file:///folder` between slashes. */
+const ROOT_PARTS = 4;
+
+/** Makes a URI relative to another, if they share a folder. */
+function relativeUri(uri: string, base: string): string {
+  const [parts, folders] = [uri.split('/'), base.split('/').slice(0, -1)];
+  const shared = parts.findIndex((part, index) => part !== folders[index]);
+  return shared < ROOT_PARTS ? uri : '../'.repeat(folders.length - shared) + parts.slice(shared).join('/');
+}

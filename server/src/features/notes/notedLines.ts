@@ -1,0 +1,100 @@
+import { blockAt, recordOnLine } from '../../files/blockCache.ts';
+import type { OpenTexts } from '../../files/catalogue.ts';
+import type { LogFile } from '../../files/logFile.ts';
+import { readNotes } from '../../files/notes.ts';
+import { fileOf } from '../../files/partAt.ts';
+import { plainText } from '../../log/copiedText.ts';
+import type { NotedLine, NotesParams } from '../../protocol/notes.ts';
+import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import { sectionOf } from '../../reading/records/block.ts';
+import { blockOfLine } from '../../reading/records/recordAt.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { instantOf } from '../logs/logLine.ts';
+import { allDatedLogs } from '../merge/sources.ts';
+import { entriesIn, type NoteEntry } from './entries.ts';
+
+/** Where notes are found in an editor. `texts` has their unsaved state. */
+export interface NotesAccess extends NotesParams {
+  readonly texts?: OpenTexts;
+}
+
+/** Returns the text of notes, or '' if they cannot be read. */
+export const notesText = async (uri: string, texts: OpenTexts | undefined): Promise<string> =>
+  texts?.unsaved(uri)?.text ?? readNotes(uri).catch(() => '');
+
+/** Finds the entries of all notes, and the line that each quotes. Rejects with the signal's reason. */
+export async function notedLines(
+  snapshot: Snapshot,
+  { notesUri, texts }: NotesAccess = {},
+  control: TaskControl = {},
+): Promise<NotedLine[]> {
+  const noted: NotedLine[] = [];
+  for (const uri of new Set([snapshot.notes, notesUri ?? []].flat())) {
+    const entries = entriesIn(await notesText(uri, texts));
+    const logs = entries.length > 0 ? await allDatedLogs(snapshot, control) : [];
+    await mapConcurrently(entries, 1, async (entry) => {
+      control.signal?.throwIfAborted();
+      const { comment, quote, linkLine } = entry;
+      const original = await findQuote(entry, logs);
+      noted.push({ uri, line: linkLine, comment, text: quote.join('\n'), ...(original && { original }) });
+    });
+  }
+  const timeOf = ({ original }: NotedLine): number => original?.instant ?? Number.MAX_VALUE;
+  return noted.sort((a, b) => timeOf(a) - timeOf(b));
+}
+
+/** Reads the lines `from` to `to` of a log, without what an editor would change in notes. */
+export async function quotableLines(log: LogFile, from: number, to: number): Promise<string[]> {
+  const timeIndex = await log.timeIndex();
+  const first = blockOfLine(timeIndex, from);
+  let lines: string[] = [];
+  for (let index = first; index <= blockOfLine(timeIndex, to); index++)
+    lines = lines.concat(sectionOf((await blockAt(log, index)).block.bytes, 0, 0).lines);
+  const firstLine = timeIndex.lines[first] ?? 0;
+  return lines.slice(from - firstLine, to - firstLine + 1).map(quotable);
+}
+
+const quotable = (line: string): string =>
+  plainText(line).replaceAll('\0', '').replaceAll('\r', ' ').trimEnd();
+
+/** Finds a quoted line, also after its log was moved or rotated. Logs with a similar path are tried first. */
+async function findQuote(entry: NoteEntry, logs: readonly DatedLog[]): Promise<NotedLine['original']> {
+  const linked = entry.target.split('/').reverse();
+  const similarity = ({ log }: DatedLog): number => {
+    const parts = fileOf(log.uri).split('/').reverse();
+    // A folder weighs more than the name, which rotation changes.
+    return linked.reduce((sum, part, index) => sum + (part === parts[index] ? 1 + index : 0), 0);
+  };
+  const ranked = logs.filter(({ log }) => !log.quoted).map((dated) => ({ dated, score: similarity(dated) }));
+  for (const { dated } of ranked.sort((a, b) => b.score - a.score)) {
+    // An unreadable log is reported elsewhere.
+    const line = await lineIn(dated.log, entry).catch(() => undefined);
+    const record = line === undefined ? undefined : await recordOnLine(dated.log, line);
+    if (record && record.line === line)
+      return { uri: dated.log.uri, line, instant: instantOf(record, dated) };
+  }
+  return undefined;
+}
+
+/** How many blocks with a quote's timestamp are searched in one log. */
+const MAX_BLOCKS = 64;
+
+async function lineIn(log: LogFile, { line, quote: [first = ''] }: NoteEntry): Promise<number | undefined> {
+  const text = quotable(first);
+  const bytes = new TextEncoder().encode(text);
+  const stamp = log.dialect.headerFinder(line).stampAt(bytes, 0, bytes.length);
+  if ((await quotableLines(log, line, line))[0] === text) return line;
+  const timeIndex = await log.timeIndex();
+  for (const index of blocksWhere(timeIndex, (min, max) => min <= stamp && stamp <= max).slice(
+    0,
+    MAX_BLOCKS,
+  )) {
+    const [from = 0, end = 0] = timeIndex.lines.subarray(index, index + 2);
+    const found = (await quotableLines(log, from, end - 1)).indexOf(text);
+    if (found >= 0) return from + found;
+  }
+  return undefined;
+}

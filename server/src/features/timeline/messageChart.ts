@@ -1,0 +1,82 @@
+import type { Span } from '../../log/instant.ts';
+import { addTo, listsBy } from '../../log/listsBy.ts';
+import type { LogRecord } from '../../log/record.ts';
+import type { Chart, ChartedMessage } from '../../protocol/charts.ts';
+import { packTimes } from '../../protocol/packedTimes.ts';
+import { visibleText } from '../../protocol/visibleText.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { mergedRecords } from '../merge/mergedRecords.ts';
+import { withFilter } from '../merge/recordFilter.ts';
+import { type MergeSource, mergeSources } from '../merge/sources.ts';
+import { isDecodedFormat } from '../render/decodedFormats.ts';
+
+/** A server with more records of the message is named as too large. */
+const MAX_POINTS = 200_000;
+
+/** Draws the records with one template: their number if they have one, or else how many there are. */
+export async function messageChart(
+  { template, uri }: ChartedMessage,
+  span: Span,
+  snapshot: Snapshot,
+  { signal }: TaskControl,
+): Promise<Chart> {
+  const { sources: all } = await mergeSources(snapshot, { signal });
+  const formatOf = (source: MergeSource | undefined): string => source?.log.recognition.format.id ?? '';
+  const format = formatOf(all.find(({ log }) => log.uri === uri));
+  // Decoding is slow, and another format cannot have the message.
+  const sources = all.filter((source) => formatOf(source) === format || !isDecodedFormat(formatOf(source)));
+  const points = new Map<string, { at: number; quantity: Quantity | undefined }[]>();
+  const leftOut = new Set<string>();
+  for (const [node, logs] of listsBy(sources, (source) => source.node ?? snapshot.nameOf(source.log.uri)))
+    await withFilter({ like: [template] }, logs, snapshot, async (filter) => {
+      const onUnreadable = (): void => void leftOut.add(node);
+      for await (const batch of mergedRecords(logs, span, filter, { signal, onUnreadable })) {
+        for (const { at, record } of batch) addTo(points, node, { at, quantity: quantityIn(record) });
+        if (filter.counts.kept <= MAX_POINTS) continue;
+        leftOut.add(node);
+        points.delete(node);
+        return;
+      }
+    });
+  const quantities = [...points.values()].flat().map(({ quantity }) => quantity);
+  const unit = quantities[0]?.unit ?? '';
+  const isSum =
+    quantities.some((other) => other?.unit !== unit) || quantities.every((other) => other?.value === 0);
+  return {
+    name: visibleText(template),
+    template,
+    unit: isSum ? 'times' : unit,
+    isSum,
+    lines: [...points].map(([node, ofNode]) => ({
+      node,
+      times: packTimes(
+        ofNode.map(({ at }) => at),
+        span.from,
+      ),
+      values: ofNode.map(({ quantity }) => (isSum ? 1 : (quantity?.value ?? 0))),
+    })),
+    leftOut: [...leftOut],
+  };
+}
+
+interface Quantity {
+  readonly value: number;
+  readonly unit: string;
+}
+
+/** A number that stands alone, unlike those in addresses, times and process ids, and its unit. */
+const NUMBER =
+  /(?<=^|[ =(]|[a-z]:)(\d{1,12}(?:\.\d{1,9})?)(?: ?([mnu]?s|[kKMG]i?B|bytes|%))?(?=$|[ ,;)]|\.$|\. )/g;
+/** The text before a number that names something, and measures nothing. */
+const NAME_BEFORE = /(?:id|session|port|server|peer|learner|channel to)[ :=]{1,3}$/i;
+
+/** Finds what a message measures: its duration, or else its first number with a unit, or else its last number. */
+function quantityIn({ message, fields: { durationMs } }: LogRecord): Quantity | undefined {
+  if (typeof durationMs === 'number') return { value: durationMs, unit: 'ms' };
+  const numbers = [...message.matchAll(NUMBER)].filter(
+    ({ index }) => !NAME_BEFORE.test(message.slice(Math.max(0, index - 16), index)),
+  );
+  const [, value, unit = ''] = numbers.find((match) => match[2]) ?? numbers.at(-1) ?? [];
+  return value === undefined ? undefined : { value: Number(value), unit };
+}

@@ -1,0 +1,80 @@
+import { ProgressType } from 'vscode-languageserver/node';
+import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
+import { logLine } from '../features/logs/logLine.ts';
+import { allLogs } from '../features/merge/allLogs.ts';
+import { newEntries } from '../features/notes/newEntries.ts';
+import { notedLines } from '../features/notes/notedLines.ts';
+import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
+import {
+  type LineLocation,
+  type LogLineAnswer,
+  type MergedLog,
+  type MergedParams,
+  type NoteEntryParams,
+  type NotesAnswer,
+  type NotesParams,
+  sourceUriOf,
+} from '../protocol/index.ts';
+import { mapConcurrently } from '../reading/promises.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
+import type { Context } from './context.ts';
+import type { Editor } from './editor.ts';
+
+// Handlers for All Logs and for notes.
+
+const SHARE_READ = new ProgressType<number>();
+
+export async function mergeLogs(
+  { editor, connection }: Context,
+  params: MergedParams,
+  signal: AbortSignal,
+): Promise<MergedLog> {
+  const { progressToken } = params;
+  const progress = (share: number): void => {
+    if (progressToken !== undefined) void connection.sendProgress(SHARE_READ, progressToken, share);
+  };
+  return allLogs(await editor.workspace.snapshot(undefined, signal), params, { signal, progress });
+}
+
+export async function describeLine(
+  { editor }: Context,
+  location: LineLocation,
+  signal: AbortSignal,
+): Promise<LogLineAnswer> {
+  const snapshot = await editor.workspace.snapshot(sourceUriOf(location.uri), signal);
+  return logLine(snapshot, await lineInLog(editor, snapshot, location, signal), { signal });
+}
+
+export async function listNotes(
+  { editor }: Context,
+  params: NotesParams,
+  signal: AbortSignal,
+): Promise<NotesAnswer> {
+  const snapshot = await editor.workspace.snapshot(undefined, signal);
+  const noted = await notedLines(snapshot, { ...params, texts: editor.documents }, { signal });
+  return { files: [...snapshot.notes], noted };
+}
+
+export async function writeNote(
+  { editor }: Context,
+  params: NoteEntryParams,
+  signal: AbortSignal,
+): Promise<string> {
+  const snapshot = await editor.workspace.snapshot(undefined, signal);
+  const ranges = await mapConcurrently(params.ranges, 1, async (range) => {
+    const { uri, line } = await lineInLog(editor, snapshot, range, signal);
+    return { uri, line, endLine: line + range.endLine - range.line };
+  });
+  return newEntries(snapshot, { ...params, ranges, texts: editor.documents }, { signal });
+}
+
+/** Translates a line of a document, which may be a slice or outdated, to its log on disk. */
+export async function lineInLog<Params>(
+  { documents }: Editor,
+  snapshot: Snapshot,
+  params: Params,
+  signal: AbortSignal,
+): Promise<Params> {
+  const onDisk = await withLineOnDisk(snapshot, (uri) => documents.lines(uri), params, signal);
+  return fromSliceToLog(snapshot, onDisk, signal);
+}

@@ -1,0 +1,165 @@
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
+import { unknownCauseLogs } from '../support/unknownCause.mjs';
+import { eventually } from './eventually.mjs';
+import { packagedExtension } from './packagedExtension.mjs';
+
+export const name = 'Finds an unknown cause in All Logs, and keeps it in the notes and the report';
+
+const TRIGGER = 'replacing firewall rules, 4100';
+const COMMENT = 'Before every dropout?';
+
+export default async (open) => {
+  const runFolder = createRunFolder();
+  try {
+    const folder = path.join(runFolder, 'logs');
+    for (const [file, text] of Object.entries(unknownCauseLogs())) {
+      fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+      fs.writeFileSync(path.join(folder, file), text);
+    }
+    const extension = await packagedExtension();
+    const themed = (theme) => ({
+      extension,
+      folder,
+      settings: { 'files.autoSave': 'off', 'workbench.colorTheme': `Default ${theme} Modern` },
+    });
+    await investigate(await open(themed('Dark')));
+
+    const chinese = await open({ ...themed('Light'), language: 'zh-cn' });
+    await openFromIncident(chinese, /打开“?所有日志/);
+    await waitForMarks(chinese, 1);
+    await chinese.screenshot('all-logs-light-chinese');
+  } finally {
+    removeRunFolder(runFolder);
+  }
+};
+
+/** One click on the first step of the incident shows the trigger and the timeout on one screen. */
+async function openFromIncident(workbench, step) {
+  const { page } = workbench;
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
+  await page.locator('.monaco-list-row', { hasText: '#1 ' }).click();
+  await workbench.webview().getByRole('link', { name: step }).click();
+  for (const text of [TRIGGER, 'Read timed out'])
+    await eventually(() => workbench.isReadable(text, 0), Boolean, `"${text}" in view`);
+}
+
+const waitForMarks = ({ page }, count) =>
+  eventually(
+    () => page.locator('.glyph-margin-widgets [class*="TextEditorDecorationType"]').count(),
+    (found) => found === count,
+    `${count} marks in the gutter`,
+  );
+
+async function investigate(workbench) {
+  const { page, folder } = workbench;
+  const row = (text) => page.locator('.view-line', { hasText: text }).first();
+  const clickRow = (text) => row(text).click({ position: { x: 40, y: 8 } });
+  const waitForStatus = (pattern) =>
+    eventually(workbench.statusBarText, (text) => pattern.test(text), `the status ${pattern}`);
+  const waitForFile = (file, pattern) =>
+    eventually(
+      () => fs.promises.readFile(path.join(folder, file), 'utf8').catch(() => ''),
+      (text) => pattern.test(text),
+      `${pattern} in ${file}`,
+    );
+  const openFilter = async () => {
+    await workbench.runCommand('Search or Filter All Logs…');
+    await page.locator('.quick-input-title', { hasText: 'Filter All Logs' }).waitFor();
+  };
+  await openFromIncident(workbench, /Open All Logs/);
+  await workbench.screenshot('all-logs-opened');
+
+  // Hide a message.
+  await clickRow(/10:02:09.*Pushed/);
+  await openFilter();
+  await workbench.screenshot('all-logs-filter');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Hide Lines Like This' }).click();
+  await waitForStatus(/18 of 472 records · routine hidden · not "Pushed/);
+
+  // A search includes routine, and can be undone.
+  await openFilter();
+  await workbench.fillInput('/(/');
+  await page.locator('.quick-input-list', { hasText: 'Unterminated group' }).waitFor();
+  await workbench.fillInput('started session');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Show only lines with' }).click();
+  await waitForStatus(/30 of 472 records/);
+  await page.locator('.codelens-decoration a', { hasText: 'Undo Filter' }).click();
+  await waitForStatus(/18 of 472 records/);
+
+  // Note the trigger.
+  await clickRow(TRIGGER);
+  await workbench.runCommand('Add to Notes');
+  await workbench.choosePickItem('notes.md');
+  await page.getByPlaceholder('Comment (optional)').fill(COMMENT);
+  await workbench.press('Enter');
+  await waitForFile('notes.md', /^Before every dropout\?\n\[server 1 .*\]\(zk-1\/messages#L8\)\n/);
+  await waitForMarks(workbench, 1);
+  await page.mouse.move(700, 10);
+  await workbench.screenshot('all-logs');
+
+  // The filter and the mark survive a reload. The keys go to the timeout, and correlate it.
+  await workbench.reload();
+  await waitForStatus(/18 of 472 records · routine hidden · not "Pushed/);
+  await waitForMarks(workbench, 1);
+  await workbench.waitForLanguageMode('Log');
+  await clickRow(TRIGGER);
+  await workbench.press('Control+Alt+n');
+  await eventually(
+    async () => workbench.lineText((await workbench.cursorPosition()).line),
+    (text) => text?.includes('Read timed out'),
+    'the cursor on the timeout',
+  );
+  await workbench.press('Control+Alt+k');
+  await eventually(
+    workbench.pickItems,
+    (items) => JSON.stringify(items).includes(TRIGGER),
+    'the trigger as a key line',
+  );
+  await workbench.screenshot('all-logs-correlate');
+  await page.locator('.quick-input-titlebar [aria-label="All Logs"]').click();
+  await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'All Logs alone');
+
+  await workbench.runCommand('Save Report…');
+  await eventually(
+    () => page.locator('.quick-input-widget input:visible').first().inputValue(),
+    (value) => value.endsWith('incidents.html'),
+    'the name of the report',
+  );
+  await workbench.press('Enter');
+  await waitForFile('incidents.html', /Before every dropout\?.*zk-1\/messages:8.*replacing firewall rules/);
+
+  // The syslog itself has the mark. Its message gets a lane, below the note.
+  await workbench.openFile('zk-1/messages', 8);
+  await waitForMarks(workbench, 1);
+  await workbench.runCommand('Show in Timeline');
+  const timeline = workbench.webview();
+  const lane = timeline.getByRole('button', { name: /fwreload/ });
+  await lane.waitFor();
+  await timeline.locator('#all').click();
+  await timeline.locator('table', { hasText: COMMENT }).waitFor({ state: 'attached' });
+  await workbench.screenshot('all-logs-timeline');
+  await lane.click();
+  await lane.waitFor({ state: 'detached' });
+
+  // Deleting the entry removes the mark, and a new note leaves unsaved text unsaved.
+  await workbench.openFile('notes.md', 1);
+  await workbench.press('Control+a');
+  await page.keyboard.insertText('Draft');
+  await workbench.openFile('zk-1/messages', 2);
+  await waitForMarks(workbench, 0);
+  await workbench.runCommand('Add to Notes');
+  await page.getByPlaceholder('Comment (optional)').press('Enter');
+  await waitForMarks(workbench, 1);
+  await workbench.openFile('notes.md', 1);
+  await row('Started Session 71').waitFor();
+  await workbench.press('Control+z');
+  await row('Started Session 71').waitFor({ state: 'detached' });
+  assert.equal(await workbench.lineText(1), 'Draft');
+  assert.ok(fs.readFileSync(path.join(folder, 'notes.md'), 'utf8').startsWith(COMMENT));
+  await workbench.runCommand('Revert File');
+  await row(COMMENT).waitFor();
+}

@@ -1,0 +1,1 @@
+export function unknownCauseLogs(jobs?: readonly number[]): Record<string, string>;
