@@ -113,7 +113,7 @@ describe('a correlation far from any incident', () => {
       'GC pauses by server',
       '7 logs have nothing near this time',
     ]);
-    assert.equal(sections.get('What happened'), '  No incident found around this time.');
+    assert.equal(sections.get('What happened'), '  No outage found around this time.');
     const rows = sections.get('7 logs have nothing near this time')?.split('\n') ?? [];
     assert.match(
       rows[0] ?? '',

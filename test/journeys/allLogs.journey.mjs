@@ -28,7 +28,7 @@ export default async (open) => {
     await investigate(await open(themed('Dark')));
 
     const chinese = await open({ ...themed('Light'), language: 'zh-cn' });
-    await openFromIncident(chinese, /打开“?所有日志/);
+    await openFromIncident(chinese, /打开所有日志/);
     await waitForMarks(chinese, 1);
     await chinese.screenshot('all-logs-light-chinese');
   } finally {
@@ -107,7 +107,7 @@ async function investigate(workbench) {
   await waitForMarks(workbench, 1);
   await workbench.waitForLanguageMode('Log');
   await clickRow(TRIGGER);
-  await workbench.press('Control+Alt+n');
+  await workbench.press('Control+Alt+w');
   await eventually(
     async () => workbench.lineText((await workbench.cursorPosition()).line),
     (text) => text?.includes('Read timed out'),

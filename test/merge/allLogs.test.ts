@@ -56,7 +56,7 @@ describe('All Logs', () => {
       '14 of 468 records | routine hidden | not "Pushed metrics in ... ms" | times in UTC',
     );
     assert.deepEqual(lines.slice(-6, -1), [
-      '              ... 2 min 8 s',
+      '... 2 min 8 s',
       '10:02:10      1  messages  zk-1 fwreload[900]: replacing firewall rules, 4100 entries',
       '10:02:11.250  -- Incident 1: Cause unknown | server 1 --',
       '10:02:21.250  3  ERROR     Unexpected exception in LearnerHandler | Read timed out (SocketTimeoutException)',

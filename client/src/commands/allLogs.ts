@@ -63,8 +63,8 @@ export async function filterAllLogs(
     : '';
   const line = await requestLogLine(services, argument).catch(unlessCancelled);
   const anchor = line ? anchorOf(line) : allLogs.cursor;
-  if (!editor || !isAllLogs(editor.document)) await allLogs.show(anchor);
-  if (!allLogs.editor) return;
+  // If the stored filter no longer works, the pick is the way to remove it.
+  if (!editor || !isAllLogs(editor.document)) await allLogs.show(anchor).catch(() => undefined);
   const filter = await pickFilter(allLogs.filter, {
     sources: allLogs.merged.sources,
     template: line?.template,

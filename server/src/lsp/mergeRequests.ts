@@ -33,7 +33,10 @@ export async function mergeLogs(
   const progress = (share: number): void => {
     if (progressToken !== undefined) void connection.sendProgress(SHARE_READ, progressToken, share);
   };
-  return allLogs(await editor.workspace.snapshot(undefined, signal), params, { signal, progress });
+  const snapshot = await editor.workspace.snapshot(undefined, signal);
+  const noted = await notedLines(snapshot, { texts: editor.documents }, { signal });
+  const pinned = noted.flatMap(({ original }) => original ?? []).concat(params.filter.pinned ?? []);
+  return allLogs(snapshot, { ...params, filter: { ...params.filter, pinned } }, { signal, progress });
 }
 
 export async function describeLine(

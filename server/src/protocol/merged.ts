@@ -13,6 +13,8 @@ export const FILTER_LEVELS = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'
 /** Which records to keep. Fields combine with "and", and the items of a list with "or". */
 export interface LogFilter {
   hidesRoutine?: boolean;
+  /** Records that never count as routine. */
+  pinned?: LineLocation[];
   /** The lowest level. */
   level?: (typeof FILTER_LEVELS)[number] | undefined;
   /** Servers or hosts, by myid, name or address. */

@@ -228,11 +228,12 @@ describe('Slices of a log above 50 MB', function () {
   });
 
   it('lead to All Logs, which grows at either end and keeps the cursor on its record', async () => {
-    await openAround(70_000);
+    await openAround(321_000);
     await run('mergeAround');
     const editor = vscode.window.activeTextEditor ?? assert.fail('no editor');
     const { document } = editor;
     const atCursor = (): string => document.lineAt(editor.selection.active.line).text;
+    await until('the routine line that it was opened from', () => atCursor().endsWith('marked'));
     const record = atCursor();
     for (const [side, end] of [
       ['earlier', /Records before .*/],

@@ -87,6 +87,7 @@ function conditionRows(filter: LogFilter, { sources, template }: FilterChoices):
         .map((level) => row(level === 'WARN' ? 'warning' : 'error', t('{0} and above', level), { level })),
       ...[...new Set(sources.map(({ server }) => server))]
         .filter((server) => server !== '' && !servers.includes(server))
+        .sort()
         .map((server) => row('server', serverText(server), { servers: [...servers, server] })),
       ...sources
         .filter(({ uri }) => !logs.includes(uri))

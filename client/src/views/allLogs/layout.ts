@@ -66,8 +66,7 @@ export function layOut(
     ...conditionsOf(filter, sources).map(({ label }) => label),
   ];
   const lines: DocumentLine[] = [];
-  const remark = (text: string, indent = 0): void =>
-    void lines.push({ text: ' '.repeat(indent) + asciiPunctuation(text) });
+  const remark = (text: string): void => void lines.push({ text: asciiPunctuation(text) });
   remark([...summary, t('times in {0}', offsetText(zoneOffsetMinutes))].join(' · '));
   for (const note of notes.slice(0, MAX_NOTES)) remark(note);
   if (notes.length > MAX_NOTES) remark(t('… {0} more', notes.length - MAX_NOTES));
@@ -78,7 +77,7 @@ export function layOut(
     const day = dayText(at, zoneOffsetMinutes);
     if (previous === undefined || day !== dayText(previous, zoneOffsetMinutes)) remark(day);
     else if (at - previous >= MIN_GAP_MS && !lines.at(-1)?.row?.flood)
-      remark(`… ${formatSpan(Math.round((at - previous) / 1000) * 1000)}`, TIME_WIDTH);
+      remark(`… ${formatSpan(Math.round((at - previous) / 1000) * 1000)}`);
     previous = at;
   };
   let next = incidents.filter((incident) => incident.from < from).length;

@@ -160,7 +160,9 @@ export class AllLogs implements vscode.Disposable {
   }
 
   async #load(state: ViewState): Promise<boolean> {
-    const merged = await this.#ask({ filter: state.filter, at: state.anchor.at });
+    const { at, uri, line } = state.anchor;
+    const pinned = uri === undefined || line === undefined ? [] : [{ uri, line }];
+    const merged = await this.#ask({ filter: { ...state.filter, pinned }, at });
     if (!merged) return false;
     if (!this.#incidents.answer) await this.#incidents.refresh();
     void this.#storage.update(STATE_KEY, state);

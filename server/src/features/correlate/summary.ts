@@ -49,8 +49,8 @@ export function whatHappenedBlocks(
   if (!incident)
     list.push(
       omissions
-        ? t('No incident found around this time, but the analysis is incomplete.')
-        : t('No incident found around this time.'),
+        ? t('No outage found around this time, but the analysis is incomplete.')
+        : t('No outage found around this time.'),
     );
   return [
     { heading: t('What happened') },

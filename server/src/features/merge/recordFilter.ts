@@ -80,12 +80,13 @@ export class RecordFilter {
   async keep(log: DatedLog, batch: readonly RecordLines[]): Promise<readonly RecordLines[]> {
     this.counts.parsed += batch.length;
     if (!this.includes(log)) return [];
-    const { hidesRoutine, level = 'TRACE', like = [], unlike = [] } = this.#options;
+    const { hidesRoutine, pinned = [], level = 'TRACE', like = [], unlike = [] } = this.#options;
     const isRoutine = hidesRoutine ? await this.#routineTest(log) : undefined;
     const candidates = batch.filter(
       ({ record }) =>
         weightOf(record.level) >= weightOf(level) &&
-        !isRoutine?.(record) &&
+        (!isRoutine?.(record) ||
+          pinned.some(({ uri, line }) => line === record.line && uri === log.log.uri)) &&
         (like.length === 0 || like.includes(messageTemplate(record))) &&
         (unlike.length === 0 || !unlike.includes(messageTemplate(record))),
     );

@@ -3,6 +3,8 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { readingProblem } from '../../files/logFile.ts';
 import { clockErrorNotes } from '../../log/clock.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
+import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -28,13 +30,22 @@ export async function allDatedLogs(snapshot: Snapshot, control: TaskControl): Pr
   return [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
 }
 
-/** Indexes all dated logs. `notes` names the others, and wrong clocks. Rejects with the signal's reason. */
+/** Indexes all dated logs. `notes` names the others, and doubtful clocks. Rejects with the signal's reason. */
 export async function mergeSources(
   snapshot: Snapshot,
   { signal }: TaskControl,
 ): Promise<{ sources: MergeSource[]; notes: string[] }> {
   const logs = (await allDatedLogs(snapshot, { signal })).filter(({ log }) => !log.dialect.describesState);
   const notes = clockErrorNotes(logs.map(({ clock }) => clock));
+  const assumed = logs.filter(({ log, clock }) => clock.zone.assumed && log.dialect.timeBase === 'local');
+  for (const [zone, inZone] of listsBy(assumed, ({ clock }) => zoneLabel(clock.zone.name))) {
+    const single = only(inZone);
+    notes.push(
+      single
+        ? t('No time zone found for {0}. Assuming {1}.', snapshot.nameOf(single.log.uri), zone)
+        : t('No time zone found for {0} logs. Assuming {1}.', inZone.length, zone),
+    );
+  }
   const sources = await mapConcurrently(logs, 1, async (dated) => {
     const name = snapshot.nameOf(dated.log.uri);
     try {
