@@ -102,13 +102,13 @@ describe('a follower that the leader dropped', () => {
       },
     ));
 
-  it('is reported as down even if its log continues, and that log is not requested', () =>
+  it('is reported as unresponsive even if its log continues, and that log is not requested', () =>
     checkDiagnosis(
       'unknown/missing-log',
       { ...ensemble(dropped), 'zk-1/gc.log': GC_LOG },
       {
         certainty: 'possible',
-        words: /^Server 1 stopped responding.* still down/,
+        words: /^Server 1 stopped responding.* still unresponsive/,
         evidence: /transaction timeout/,
         fix: /^Check zookeeper\.out/,
       },

@@ -19,7 +19,7 @@ java.net.SocketTimeoutException: Read timed out
 ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner 1.`;
 
 async function onlyIncident(files: Files): Promise<Incident> {
-  const { incidents } = await diagnose(files);
+  const { incidents } = await diagnose({ ...files, 'zk-1/zoo.cfg': 'tickTime=2000\nsyncLimit=5\n' });
   assert.equal(incidents.length, 1, incidents.map(({ words }) => words).join('\n'));
   return incidents[0] as Incident;
 }

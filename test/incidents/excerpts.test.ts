@@ -90,7 +90,7 @@ describe('a dropout in an excerpt', () => {
     const { incidents } = await answerForText(followerError('04 10:00:00,000', 2, TIMED_OUT));
     assert.match(
       incidents[0]?.words ?? '',
-      /It timed out waiting for the leader\. Cause, duration and quorum state unknown\.$/,
+      /It timed out waiting for the leader\. The leader went silent, or its packets were lost\. Cause, duration and quorum state unknown\.$/,
     );
   });
 

@@ -100,14 +100,14 @@ No ZooKeeper server log found. These incidents are based on GC logs alone.
     assert.equal(
       await incidentsFrom(join(folder.path, 'lost')),
       `
-10:00:50 Server 3 (leader) stopped responding to server 2, which timed out after 10 s. Server 2 lost the leader. Server 3 is still down when the logs end. No writes were possible for about 13 s. Cause unknown.
+10:00:50 Server 3 (leader) stopped responding to server 2, which timed out. Server 2 lost the leader. Server 3 is still unresponsive when the logs end. No writes were possible for 3 s plus the timeout. Cause unknown.
 No log found for servers 3 and 4. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
     assert.equal(
       await incidentsFrom(join(folder.path, 'alone')),
       `
-10:00:50 Server 2 lost the connection to server 3, which remained the leader. It rejoined after about 13 s. The quorum was kept. Cause unknown.
+10:00:50 Server 2 lost the connection to server 3, which remained the leader. It rejoined after 3 s plus the timeout. The quorum was kept. Cause unknown.
 No log found for server 3. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
@@ -143,7 +143,7 @@ No outage of server 2 found between 2026-12-18 10:00:01.000 UTC and 2026-12-18 1
     assert.equal(
       await incidentsFrom(folder.path),
       `
-10:03:00 Server 4 probably stopped or crashed. It rejoined after 20 s. The quorum was kept.
+10:03:00 Server 4 probably stopped or crashed. It was outside the quorum for at least 20 s. The quorum was kept.
 No log found for servers 3 and 4. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );

@@ -198,7 +198,7 @@ describe('a frozen leader', () => {
     await checkIncidents(
       folder.path,
       `
-leader-lost, stood-still, first 3: Server 3 (leader) probably paused or froze for 20.5 s. Servers 1 and 2 lost the leader. All rejoined within 22.5 s. No writes were possible for 13.5 s.
+leader-lost, stood-still, first 3: Server 3 (leader) probably paused or froze for 20.5 s. Servers 1 and 2 lost the leader. All rejoined within 22.5 s. No writes were possible for 11.5 s.
 `,
     );
   });

@@ -37,6 +37,6 @@ it('also suggests that all servers froze if none logged anything meanwhile', asy
 it("the leader's log alone does not show when writes resumed", async () => {
   assert.match(
     await outputOf('leaderCutOff/zk-3/zookeeper.log'),
-    /^1 incident.*\n\n.*about 25 s\. No writes were possible for at most 24/,
+    /^1 incident.*\n\n.*about 25 s\. No writes were possible for 10 s to 25 s/,
   );
 });

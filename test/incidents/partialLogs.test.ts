@@ -26,8 +26,8 @@ it('a log at level WARN shows each loss of the leader, but no duration', async (
   );
   const { out, err } = await incidentRows([path, '--zone', 'UTC']);
   assert.deepEqual(out.match(/^\d\. .*/gm), [
-    '1. 2023-10-24 10:10:00.000 UTC  Server 2 dropped out. It lost the connection to the leader. Cause, duration and quorum state unknown.',
-    '2. 2023-10-24 11:10:00.000 UTC  Server 2 dropped out. It lost the connection to the leader. Cause, duration and quorum state unknown.',
+    '1. 2023-10-24 10:10:00.000 UTC  Server 2 dropped out. It lost the connection to the leader. The leader closed the connection. Cause, duration and quorum state unknown.',
+    '2. 2023-10-24 11:10:00.000 UTC  Server 2 dropped out. It lost the connection to the leader. The leader closed the connection. Cause, duration and quorum state unknown.',
   ]);
   assert.match(err, /only warnings and errors/);
   const nodes = await runCli(['nodes', path]);

@@ -49,11 +49,8 @@ describe('the history of leaders', () => {
   });
 
   it("does not credit a leader of unknown epoch with the next leader's followers", async () => {
-    assert.deepEqual(await leaderHistory('15:10', '16:00'), [
-      'Leader: server 4',
-      'No leader',
-      'Leader: server 5',
-    ]);
+    // Server 4 is already cut off when these logs begin, but still believes that it leads.
+    assert.deepEqual(await leaderHistory('15:10', '16:00'), ['No leader', 'Leader: server 5']);
   });
 });
 

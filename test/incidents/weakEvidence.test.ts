@@ -88,13 +88,13 @@ describe('a server that logs at level WARN, judged from the log of its leader', 
 
   it('has not rejoined just because it votes', async () =>
     assert.deepEqual(await rowsWith(timesOut('01:00'), votesLooking('01:01'), idle('05:00')), [
-      'Dropped out · server 2: quorum kept · still down when the logs end',
+      'Dropped out · server 2: quorum kept · still outside the quorum when the logs end',
     ]));
 
   it('has rejoined when the leader logs its join', async () =>
     assert.deepEqual(
       await rowsWith(timesOut('01:00'), votesLooking('01:01'), joins('01:02', 2), idle('05:00')),
-      ['Dropped out · server 2: quorum kept · rejoined after about 12 s'],
+      ['Dropped out · server 2: quorum kept · rejoined after 2 s plus the timeout'],
     ));
 });
 
@@ -121,7 +121,7 @@ describe('a time window cut out of a log', () => {
 
   it('shows that the server stayed down if it covers minutes after the dropout', async () => {
     assert.deepEqual(await endsOf(LEADER_LOG + timesOut('01:00') + idle('03:00')), [
-      ['quorum kept · still down when the logs end', true, undefined],
+      ['quorum kept · still unresponsive when the logs end', true, undefined],
     ]);
     assert.deepEqual(await endsOf(follower('03:00')), [
       ['quorum unknown · still outside the quorum when the logs end', true, undefined],

@@ -15,7 +15,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
     assert.deepEqual(out.split('\n').slice(0, 25), [
       'Leaders',
       '  2023-10-24 10:30:00.000 +08:00  No leader yet           5.3 s  the servers were starting  node8/log/zookeeper.log:7',
-      '  2023-10-24 10:30:05.300 +08:00  Leader: server 9   2 min 55 s  epoch 273 · servers: 2 available, 1 without logs · until the logs end  node9/zookeeper.log:8',
+      '  2023-10-24 10:30:05.300 +08:00  Leader: server 9   2 min 55 s  epoch 273 · servers: 1 to 2 available, 1 without logs · until the logs end  node9/zookeeper.log:8',
       '',
       '2 · server 2 · 10.255.0.97',
       '  myid       2',

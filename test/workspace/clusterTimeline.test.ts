@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { clusterHistory } from '../../server/src/features/servers/cluster.ts';
+import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { ServerLog } from '../support/ensemble.ts';
@@ -26,7 +26,7 @@ async function timelineOf(lines: string, voters = 3): Promise<string[]> {
   workspace.folders = [folder.uri()];
   workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
   const snapshot = await workspace.snapshot();
-  const { stretches } = clusterHistory(await snapshot.ensemble());
+  const { stretches } = (await nodes(snapshot)).cluster;
   const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
   return stretches.map(
     ({ from, to, title, details }) => `${timeOfDay(from)}–${timeOfDay(to)} ${title}: ${details}`,

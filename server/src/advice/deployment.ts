@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import { type ServerMetrics, serverMetrics } from '../facts/attachments/serverMetrics.ts';
-import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
+import type { Cluster, Server } from '../facts/cluster.ts';
+import { finalStateOf } from '../facts/history/history.ts';
 import { formatServerList } from '../facts/names.ts';
-import { outagesOf, withoutFinalShutdown } from '../facts/outages/outages.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
 import { allServers } from '../facts/roles/leaders.ts';
 import { type Installation, installationOf } from '../facts/setup/installation.ts';
@@ -52,11 +52,9 @@ const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => 
 const isSameServer = (a: Server, b: Server): boolean => a.node === b.node;
 
 function stateOf(server: Server, cluster: Cluster): ServerState {
-  if (withoutFinalShutdown(outagesOf(server).slice(-1), cluster).some(({ isOpen }) => isOpen)) return 'out';
-  if (server.hasOnlyExcerpts) return 'unknown';
-  const lastServing = server.periods.findLast(isServing);
-  if (lastServing) return lastServing.role === 'leading' ? 'leader' : 'up';
-  return server.periods.some(({ role }) => role === 'looking' || role === 'down') ? 'out' : 'unknown';
+  const { serving, period, absence } = finalStateOf(server, cluster) ?? {};
+  if (serving === 'yes') return period?.role === 'leading' ? 'leader' : 'up';
+  return serving === 'no' || absence?.to === Infinity ? 'out' : 'unknown';
 }
 
 /**

@@ -1,5 +1,6 @@
 import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';
+import type { PeerSign } from '../log/server.ts';
 import type { LineLocation } from '../protocol/incidents.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
@@ -48,6 +49,12 @@ export interface Server {
   readonly pauses: readonly TroubleMessage[];
   /** How long it waits for a silent server: tickTime × syncLimit, in ms. */
   readonly timeoutMs: number;
+  /** The timeout of each process, if the setting was changed. `timeoutMs` is then the longest. */
+  readonly timeouts?: readonly { readonly from: Instant; readonly ms: number }[];
+  /** True if no log or configuration states the timeout, so that `timeoutMs` is only the usual one. */
+  readonly isTimeoutAssumed?: boolean;
+  /** Until when its log may only be quiet after its last record. It then lacks a line that was due. */
+  readonly quietUntil?: number;
   /** The interval between pings, in ms. */
   readonly pingMs: number;
   /** For a server without a log: how other servers noticed each period in which it was unavailable. */
@@ -63,9 +70,12 @@ export interface Server {
 export interface PeerReport {
   /**
    * The reporter timed out waiting for the server (`silence`), lost its connection to it (`hung-up`), saw its
-   * process end (`ended`), or received its election votes (`looking`).
+   * process end (`ended`), received its election votes (`looking`), or learnt from a vote that it had missed
+   * an epoch (`missed`).
    */
-  readonly how: 'silence' | 'hung-up' | 'ended' | 'looking';
+  readonly how: 'silence' | 'hung-up' | 'ended' | 'looking' | 'missed';
+  /** When the reporter logged it. */
+  readonly loggedAt: Instant;
   readonly reporter: Server;
   readonly location: LineLocation;
 }
@@ -89,6 +99,8 @@ export interface FollowedLeader {
   readonly period: RolePeriod;
   /** Undefined if its votes do not identify the leader. */
   readonly leader: number | undefined;
+  /** The vote that identifies the leader, if there is one. */
+  readonly vote: PeerSign | undefined;
   /** Whether that leader kept leading when this server lost it; undefined if its votes do not show that. */
   readonly keptLeading: boolean | undefined;
 }
@@ -101,8 +113,6 @@ export interface Cluster {
   readonly servers: readonly Server[];
   /** Servers without logs, inferred from the logs of their peers. */
   readonly serversWithoutLogs: readonly Server[];
-  /** Servers that have only excerpts. They may also be in `servers` or `serversWithoutLogs`. */
-  readonly excerptServers: readonly Server[];
   /** The leaders that servers followed, inferred from votes. Not needed if all servers have complete logs. */
   readonly followedLeaders: ReadonlyMap<RolePeriod, FollowedLeader>;
   /**
@@ -118,6 +128,8 @@ export interface Cluster {
   readonly omissions: Omissions;
   readonly ensemble: Ensemble;
   readonly excerptLogs: ExcerptLogs;
+  /** The URIs of the notes that were collected with the logs. */
+  readonly notesUris: readonly string[];
   /** All logs, including tcpmon data and captures. */
   readonly logs: readonly DatedLog[];
 }
@@ -129,6 +141,10 @@ export function troublesBetween({ troubles }: Server, { from, to }: Interval): r
   const end = bisect(troubles.length, (index) => timeOf(index) > to);
   return troubles.slice(begin, end);
 }
+
+/** The timeout of the process that ran at a moment, in ms. */
+export const timeoutAt = ({ timeouts, timeoutMs }: Server, at: number): number =>
+  timeouts?.findLast(({ from }) => from <= at)?.ms ?? timeoutMs;
 
 /** The role period of a server at a moment. */
 export function periodAt({ periods }: Server, at: Instant): RolePeriod | undefined {

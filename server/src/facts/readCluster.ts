@@ -1,3 +1,4 @@
+import type { Snapshot } from '../workspace/snapshot.ts';
 import { t } from '@vscode/l10n';
 import { readingProblem } from '../files/logFile.ts';
 import { instant, type Interval } from '../log/instant.ts';
@@ -8,14 +9,16 @@ import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensem
 import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
-import { type Cluster, isVoter, type Server } from './cluster.ts';
+import { type Cluster, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { findExcerptLogs } from './excerpts/excerptLogs.ts';
+import { withQuietEnds } from './history/coverage.ts';
 import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
 import { splitGcLogsByProcess } from './pauses/otherProcesses.ts';
 import { inferFromPeers } from './roles/inferFromPeers.ts';
+import { withRunTimeouts } from './setup/runTimeouts.ts';
 import { timingsOf } from './setup/timings.ts';
 
 /** The values that are assumed if no configuration is known. */
@@ -33,7 +36,7 @@ const QUORUM_ROLES: ReadonlySet<string> = new Set(['looking', 'following', 'lead
 export async function readCluster(
   ensemble: Ensemble,
   datedLogs: readonly DatedLog[],
-  nameOf: (uri: string) => string,
+  { nameOf, notes: notesUris }: Pick<Snapshot, 'nameOf' | 'notes'>,
   control: TaskControl = {},
 ): Promise<Cluster> {
   const omissions = new Omissions();
@@ -74,7 +77,7 @@ export async function readCluster(
     const mayBeStandalone =
       periods.some(({ role }) => role === 'standalone') ||
       (realMembers.length === 1 && !periods.some(({ role }) => QUORUM_ROLES.has(role)));
-    return {
+    const server: Server = {
       node: node.name,
       // A standalone server logs its id as 0.
       myid: node.myid === 0 && mayBeStandalone ? undefined : node.myid,
@@ -89,10 +92,12 @@ export async function readCluster(
       pauses: troubles.filter(({ category }) => category === 'paused'),
       timeoutMs: tick * (syncLimit?.value ?? DEFAULTS.syncLimit),
       pingMs: tick / 2,
+      isTimeoutAssumed: !syncLimit,
       omissions,
     };
+    return withRunTimeouts(server, { tickTime, syncLimit });
   });
-  const servers = withLogs.filter((server) => !server.hasOnlyExcerpts);
+  const servers = withQuietEnds(withLogs);
   const excerptServers = withLogs.filter((server) => server.hasOnlyExcerpts);
   const fromPeers = await inferFromPeers(
     realMembers.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
@@ -116,7 +121,6 @@ export async function readCluster(
       (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
     ),
     serversWithoutLogs: inferred.filter(({ myid }) => !excerptServers.some((server) => server.myid === myid)),
-    excerptServers: withInferredRoles,
     followedLeaders: fromPeers.followedLeaders,
     size,
     voters: size - [...servers, ...inferred].filter((server) => !isVoter(server)).length,
@@ -124,7 +128,32 @@ export async function readCluster(
     omissions,
     ensemble,
     excerptLogs,
+    notesUris,
     logs: datedLogs,
+  };
+}
+
+/** Builds a cluster from the roles alone, without reading a log. It serves while large logs are being read. */
+export function clusterOfRoles(ensemble: Ensemble): Cluster {
+  const all = ensemble.members
+    .filter((member) => isServer(member) && !isOnlyInWrongList(member, ensemble))
+    .map((member): Server => {
+      const { node, periods } = member;
+      return { ...WITHOUT_LOGS, node: node.name, myid: node.myid, periods, isObserver: isObserver(member) };
+    });
+  return {
+    name: ensemble.name,
+    servers: withQuietEnds(all),
+    serversWithoutLogs: [],
+    followedLeaders: new Map(),
+    size: all.length,
+    voters: all.filter(isVoter).length,
+    span: spanOf(all, [], ensemble),
+    omissions: new Omissions(),
+    ensemble,
+    excerptLogs: { excerpts: [], fragments: [] },
+    notesUris: [],
+    logs: [],
   };
 }
 

@@ -51,7 +51,11 @@ export async function incidentEvidence(
   if (incident.primary.dropout)
     return sortByEventStart(await dropoutLines(incident, cluster, control), incident);
   const lines = incident.restarts
-    ? (await mapConcurrently(incident.restarts, 1, (restart) => restartLines(restart, cluster))).flat()
+    ? (
+        await mapConcurrently(incident.restarts, 1, (restart) =>
+          restartLines({ ...incident, ...restart }, cluster),
+        )
+      ).flat()
     : await incidentLines(incident, cluster);
   return sortByEventStart(await readEvidence(lines, cluster, control), incident);
 }

@@ -1,14 +1,13 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
-import { type Cluster, isSameEpoch, isVoter, type Server } from '../facts/cluster.ts';
+import { type Cluster, isSameEpoch, isVoter } from '../facts/cluster.ts';
 import { type Dropout, linesOf } from '../facts/links/dropouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
-import { isAmong, isQuorumWithout, quorumsOf } from '../facts/quorum.ts';
-import { hasLeaderAt, nextLeaderAt } from '../facts/roles/leaders.ts';
-import { bisect } from '../log/bisect.ts';
+import { peerReportOf } from '../facts/outages/outages.ts';
+import { isQuorumWithout } from '../facts/quorum.ts';
+import { hasLeaderAt } from '../facts/roles/leaders.ts';
 import { cached } from '../log/cached.ts';
 import { type Instant, instant, type Interval } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { withoutPlanned } from './plannedChanges.ts';
 
 /** Outages that belong together, in the order in which they began. */
@@ -73,6 +72,9 @@ function belongsTo(
   const { from, isOwnFault, server, lostRole, cause, dropout } = outage;
   // Outages in an excerpt have no known end, so only those that began together are known to overlap.
   if (dropout) return group.outages[0]?.dropout?.simultaneous === dropout.simultaneous;
+  // A server that missed an election did not cause it.
+  if ([outage, group.outages[0] ?? outage].some((member) => peerReportOf(member)?.how === 'missed'))
+    return false;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;
   // A leader may notice that its followers left only after they have a new leader.
   const isAbandonedLeader =
@@ -99,84 +101,4 @@ function belongsTo(
   );
   if (!isOwnFault && !isVoter(server) && isLeaderOut) return true;
   return !isOwnFault && !hasLeaderAt(cluster, from, group.outages);
-}
-
-/** Returns for how many ms of a span writes were impossible, because there was no leader or no quorum. */
-export function timeWithoutWrites(
-  span: Interval,
-  outages: readonly DiagnosedOutage[],
-  cluster: Cluster,
-): number {
-  const leaderless = outages
-    .filter(
-      (outage) =>
-        outage.lostRole.role === 'leading' &&
-        (outage.isOwnFault || !hasLeaderAt(cluster, outage.from, outages)),
-    )
-    .map((outage) => ({
-      from: outage.from,
-      to: instant(Math.min(span.to, nextLeaderAt(cluster, outage.from))),
-    }));
-  const gaps = [...leaderless, ...spansWithoutQuorum(span, outages, cluster)];
-  const total = spansWhere(span, gaps, coveredBy(gaps)).reduce((sum, { from, to }) => sum + to - from, 0);
-  return Math.round(total);
-}
-
-/**
- * Finds the parts of a span in which too few servers were available for a quorum. Excludes the times at which
- * a leader evidently still had one.
- */
-function spansWithoutQuorum(
-  span: Interval,
-  outages: readonly DiagnosedOutage[],
-  cluster: Cluster,
-): Interval[] {
-  const absences = [...listsBy(outages, ({ server }) => server)].map(([server, serverOutages]) => ({
-    server,
-    isOut: coveredBy(serverOutages),
-  }));
-  const outAt = (at: number): Server[] =>
-    absences.filter(({ isOut }) => isOut(at)).map(({ server }) => server);
-  return spansWhere(span, outages, (at) => !isQuorumWithout(outAt(at), at, cluster)).flatMap((noQuorum) => {
-    const isOut = isAmong(outAt(noQuorum.from));
-    const leaderSpans = quorumsOf(cluster).spansWithQuorum(noQuorum, (peer) => !isOut(peer));
-    const isLed = coveredBy(leaderSpans);
-    return spansWhere(noQuorum, leaderSpans, (at) => !isLed(at));
-  });
-}
-
-/**
- * Returns the parts of a span in which `predicate` is true. The span is split at the ends of `boundaries`,
- * each piece is tested at its midpoint, and adjacent pieces are merged.
- */
-function spansWhere(
-  span: Interval,
-  boundaries: readonly Interval[],
-  predicate: (at: number) => boolean,
-): Interval[] {
-  const edges = [...new Set([span, ...boundaries].flatMap(({ from, to }) => [from, to]))]
-    .filter((edge) => span.from <= edge && edge <= span.to)
-    .sort((a, b) => a - b);
-  const parts: { from: Instant; to: Instant }[] = [];
-  for (const [index, from] of edges.entries()) {
-    const to = edges[index + 1];
-    if (to === undefined || !predicate((from + to) / 2)) continue;
-    const last = parts.at(-1);
-    if (last?.to === from) last.to = to;
-    else parts.push({ from, to });
-  }
-  return parts;
-}
-
-/** Returns a test for whether a time is within any of the spans, excluding their ends. */
-function coveredBy(
-  spans: readonly { readonly from: number; readonly to: number }[],
-): (at: number) => boolean {
-  const sorted = spans.toSorted((a, b) => a.from - b.from);
-  let latest = -Infinity;
-  const latestEnds = sorted.map(({ to }) => (latest = Math.max(latest, to)));
-  return (at) => {
-    const startedCount = bisect(sorted.length, (index) => (sorted[index]?.from ?? Infinity) > at);
-    return at < (latestEnds[startedCount - 1] ?? -Infinity);
-  };
 }

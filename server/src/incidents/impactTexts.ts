@@ -1,15 +1,14 @@
 import { t } from '@vscode/l10n';
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { absenceOf } from '../facts/history/absence.ts';
+import { TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { type OutageState, outageStateOf } from '../facts/outages/outageState.ts';
-import { shift } from '../log/instant.ts';
+import { processIn } from '../facts/roles/inferredRoles.ts';
 import { listsBy } from '../log/listsBy.ts';
-import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import { MIN_NOTICEABLE_MS, formatBounds, durationBounds } from './boundTexts.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { timeWithoutWrites } from './groupOutages.ts';
 import { endsWithRemoval } from './plannedChanges.ts';
-import { isStartInferred } from './serviceStop.ts';
 
 /** One fact about an incident, in short form for a list row and as a sentence. */
 export interface Impact {
@@ -17,37 +16,49 @@ export interface Impact {
   readonly sentence: string;
 }
 
-/** A shorter interruption goes unnoticed, in ms. */
-const MIN_NOTICEABLE_MS = 50;
-
 /**
  * Describes whether the ensemble could still write. Undefined for a one-server ensemble whose writes did not
  * stop.
  */
 export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Impact | undefined {
-  const { voters, servers } = cluster;
-  const { kind, noWritesMs, restarts = [] } = incident;
-  if (incident.isQuorumUnknown)
-    return { short: t('quorum unknown'), sentence: t('The logs do not show whether the quorum was kept.') };
-  if (incident.isLeaderless) return { short: t('no leader'), sentence: t('There was no leader.') };
-  if (noWritesMs >= MIN_NOTICEABLE_MS) {
-    const isUpperBound = servers.some(({ hasOnlyExcerpts }) => hasOnlyExcerpts) || mayHaveElected(incident);
-    const isOpen = areWritesStillStopped(incident, cluster);
-    if (isOpen && isUpperBound)
-      return {
-        short: t('possibly no writes for the last {0}', formatDuration(noWritesMs)),
-        sentence: t(
-          'Writes may have been impossible for the last {0} of the logs.',
-          formatDuration(noWritesMs),
-        ),
-      };
-    const closedDuration = isUpperBound
-      ? t('at most {0}', formatDuration(noWritesMs))
-      : formatIncidentDuration(incident, noWritesMs);
-    const duration = isOpen ? formatOpenDuration(incident, cluster) : closedDuration;
+  const { voters } = cluster;
+  const {
+    kind,
+    from,
+    to,
+    noWrites,
+    isQuorumUnknown,
+    areWritesStopped,
+    missingWitness,
+    restarts = [],
+  } = incident;
+  if (isQuorumUnknown && noWrites.atLeastMs < TOLERANCE_MS)
+    return {
+      short: t('quorum unknown'),
+      sentence: missingWitness
+        ? t(
+            'Whether the quorum was kept is unknown without the log of {0} for that time.',
+            serverName(missingWitness),
+          )
+        : t('The logs do not show whether the quorum was kept.'),
+    };
+  if (kind === 'not-joined' && areWritesStopped && to - from - noWrites.atLeastMs < TOLERANCE_MS)
+    return { short: t('no leader'), sentence: t('There was no leader.') };
+  if (noWrites.atMostMs >= MIN_NOTICEABLE_MS) {
+    const { start } = absenceOf(incident.primary, cluster);
+    const duration =
+      areWritesStopped && noWrites.atLeastMs < MIN_NOTICEABLE_MS
+        ? t('{0}, until the logs end', formatBounds({ ...noWrites, start: 'earliest' }))
+        : formatBounds({
+            ...noWrites,
+            start,
+            ...((areWritesStopped || start === 'latest' || (start === 'assumed' && isQuorumUnknown)) && {
+              atMostMs: Infinity,
+            }),
+          });
     return voters > 1 &&
-      !mayHaveElected(incident) &&
-      [kind, ...restarts.map((restart) => restart.kind)].includes('quorum-lost')
+      !isQuorumUnknown &&
+      [incident, ...restarts].some((part) => part.kind === 'quorum-lost')
       ? {
           short: t('quorum lost · no writes for {0}', duration),
           sentence: t('The quorum was lost, and no writes were possible for {0}.', duration),
@@ -64,9 +75,14 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
 }
 
 /** Says when the servers rejoined. `subject` names the server if only one was unavailable. */
-export function recoveryImpact(incident: DiagnosedIncident, subject: string | undefined): Impact {
+export function recoveryImpact(
+  incident: DiagnosedIncident,
+  subject: string | undefined,
+  cluster: Cluster,
+): Impact {
   const { kind, primary, outages, from, to } = incident;
-  const stillOut = [...new Set(outages.filter(({ isOpen }) => isOpen).map(({ server }) => server))];
+  const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
+  if (stillOut.length > 0) return stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
   if (outages.some(({ isEndUnknown }) => isEndUnknown))
     return {
       short: t('duration unknown'),
@@ -75,16 +91,28 @@ export function recoveryImpact(incident: DiagnosedIncident, subject: string | un
           ? t('The logs do not show the duration or a recovery.')
           : t('Duration and recovery are unknown, because the logs end too soon.'),
     };
-  if (stillOut.length > 0) return stillOutImpact(stillOut, subject);
-  if (
-    primary.server.peerReports?.get(primary.nextRole)?.how === 'looking' &&
-    primary.isOwnFault &&
-    subject !== undefined &&
-    !primary.cause.pause
-  )
-    return { short: t('duration unknown'), sentence: t('{0} rejoined.', subject) };
-  if (kind === 'flapping') return flappingImpact(incident, subject);
-  const duration = formatIncidentDuration(incident, to - from);
+  if (kind === 'flapping') return flappingImpact(incident, subject, cluster);
+  const bounds = durationBounds(incident, cluster);
+  const duration = formatBounds(bounds);
+  if (primary.mayHaveNoticedLate && subject !== undefined)
+    return {
+      short: t('duration unknown'),
+      sentence: t(
+        '{0} rejoined {1} after it noticed, but may have been out since its previous log line.',
+        subject,
+        formatDuration(Math.max(100, to - from)),
+      ),
+    };
+  if (bounds.atMostMs === Infinity && !primary.isStartUnknown)
+    return bounds.atLeastMs < 1_000
+      ? { short: t('duration unknown'), sentence: t('The duration is unknown.') }
+      : {
+          short: t('lasted {0}', duration),
+          sentence:
+            subject === undefined
+              ? t('The incident lasted {0}.', duration)
+              : t('{0} was outside the quorum for {1}.', subject, duration),
+        };
   if (outages.some((outage) => endsWithRemoval(outage) && outage.to === to))
     return {
       short: t('removed after {0}', duration),
@@ -114,7 +142,9 @@ export function recoveryImpact(incident: DiagnosedIncident, subject: string | un
         short: t('all rejoined after {0}', duration),
         sentence: t(
           'All rejoined within {0}.',
-          isStartInferred(primary) ? duration : formatDuration(to - from),
+          bounds.start === 'estimate' || bounds.start === 'assumed'
+            ? formatBounds({ ...bounds, ...(bounds.start === 'estimate' && { atLeastMs: to - from }) })
+            : formatDuration(to - from),
         ),
       }
     : {
@@ -127,13 +157,17 @@ export function recoveryImpact(incident: DiagnosedIncident, subject: string | un
 }
 
 /** Reports the total downtime of a flapping server. */
-function flappingImpact(incident: DiagnosedIncident, subject: string | undefined): Impact {
+function flappingImpact(incident: DiagnosedIncident, subject: string | undefined, cluster: Cluster): Impact {
   const { server } = incident.primary;
-  const serverOutages = incident.outages.filter((outage) => outage.server === server);
-  const duration = formatIncidentDuration(
-    incident,
-    serverOutages.reduce((sum, { from, to }) => sum + to - from, 0),
-  );
+  const total = incident.outages
+    .filter((outage) => outage.server === server)
+    .map((outage) => durationBounds({ ...outage, primary: outage, outages: [outage] }, cluster))
+    .reduce((sum, next) => ({
+      ...sum,
+      atLeastMs: sum.atLeastMs + next.atLeastMs,
+      atMostMs: sum.atMostMs + next.atMostMs,
+    }));
+  const duration = formatBounds(total.start === 'assumed' ? { ...total, atMostMs: Infinity } : total);
   return {
     short: t('out for {0} in total', duration),
     sentence: t('{0} was out for {1} in total.', subject ?? capitalised(serverName(server)), duration),
@@ -142,7 +176,7 @@ function flappingImpact(incident: DiagnosedIncident, subject: string | undefined
 
 /** Reports the state, at the end of the logs, of the servers that did not rejoin. */
 function stillOutImpact(stillOut: readonly Server[], subject: string | undefined): Impact {
-  const states = listsBy(stillOut, (server) => outageStateOf(server, server.periods.at(-1)));
+  const states = listsBy(stillOut, lastStateOf);
   const impacts = [...states].map(([state, servers]) =>
     stateImpact(
       state,
@@ -157,6 +191,15 @@ function stillOutImpact(stillOut: readonly Server[], subject: string | undefined
   };
 }
 
+type OutageState = ReturnType<typeof processIn> | 'read-only' | 'standalone';
+
+function lastStateOf({ periods, peerReports }: Server): OutageState {
+  const last = periods.at(-1);
+  if (!last) return 'down';
+  if (last.isSplitBrain) return 'standalone';
+  return last.role === 'read-only' ? 'read-only' : processIn(last, peerReports?.get(last));
+}
+
 function stateImpact(state: OutageState, names: string, isPlural: boolean): Impact {
   switch (state) {
     case 'down':
@@ -166,7 +209,14 @@ function stateImpact(state: OutageState, names: string, isPlural: boolean): Impa
           ? t('{0} are still down when the logs end.', names)
           : t('{0} is still down when the logs end.', names),
       };
-    case 'outside':
+    case 'unresponsive':
+      return {
+        short: t('still unresponsive when the logs end'),
+        sentence: isPlural
+          ? t('{0} are still unresponsive when the logs end.', names)
+          : t('{0} is still unresponsive when the logs end.', names),
+      };
+    case 'running':
       return {
         short: t('still outside the quorum when the logs end'),
         sentence: isPlural
@@ -188,47 +238,4 @@ function stateImpact(state: OutageState, names: string, isPlural: boolean): Impa
           : t('{0} still runs standalone when the logs end.', names),
       };
   }
-}
-
-/**
- * Formats a duration that begins with an incident. It is only a bound if a process died unnoticed, or lines
- * are missing.
- */
-function formatIncidentDuration({ primary }: DiagnosedIncident, ms: number): string {
-  if (primary.isStartUnknown) return t('at least {0}', formatDuration(ms));
-  if (primary.nextRole.startsAtLastRecord || primary.dropout) return t('at most {0}', formatDuration(ms));
-  return isStartInferred(primary) ? formatEstimate(ms) : formatDuration(ms);
-}
-
-/** Formats an estimated duration, rounded to whole seconds from 2 s on. */
-const formatEstimate = (ms: number): string =>
-  t('about {0}', formatDuration(ms < 2_000 ? ms : Math.round(ms / 1_000) * 1_000));
-
-/** Whether a majority of servers without logs may have elected a leader in the meantime. */
-const mayHaveElected = ({ kind, primary }: DiagnosedIncident): boolean =>
-  kind === 'quorum-lost' && primary.server.logs.length === 0 && isUnknownCause(primary.cause);
-
-/** Whether writes are still impossible when the logs end. */
-function areWritesStillStopped(incident: DiagnosedIncident, cluster: Cluster): boolean {
-  const { outages, stillOut, from, to, noWritesMs } = incident;
-  if (!outages.some(({ isOpen }) => isOpen)) return false;
-  if (to - from - noWritesMs < MIN_NOTICEABLE_MS) return true;
-  const last = { from: shift(to, -MIN_NOTICEABLE_MS), to };
-  const open = [...outages, ...stillOut].flatMap((outage) => (outage.isOpen ? { ...outage, to } : []));
-  return timeWithoutWrites(last, open, cluster) > 0;
-}
-
-/**
- * Formats how long writes had been impossible when the logs end. A process that died unnoticed counts as down
- * only from its next start.
- */
-function formatOpenDuration(incident: DiagnosedIncident, cluster: Cluster): string {
-  const { outages, stillOut, noWritesMs } = incident;
-  const certain = outages.map((outage) =>
-    outage.nextRole.startsAtLastRecord ? { ...outage, from: outage.nextRole.to } : outage,
-  );
-  const provenMs = Math.min(noWritesMs, timeWithoutWrites(incident, [...certain, ...stillOut], cluster));
-  return provenMs < MIN_NOTICEABLE_MS
-    ? t('{0}, until the logs end', formatEstimate(noWritesMs))
-    : t('at least {0}', formatDuration(provenMs));
 }

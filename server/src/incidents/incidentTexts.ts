@@ -1,19 +1,18 @@
 import { t } from '@vscode/l10n';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
-import { type Cluster, periodAt, type Server } from '../facts/cluster.ts';
+import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
 import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
-import { outageStateOf } from '../facts/outages/outageState.ts';
-import { periodsBegunIn } from '../facts/roles/periods.ts';
+import { periodsBegunIn, periodBegunBy } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
-import type { DiagnosedIncident } from './classify.ts';
+import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 import { dropoutSentences } from './dropoutTexts.ts';
 import { quorumImpact, recoveryImpact } from './impactTexts.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
@@ -38,7 +37,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     others.length === 0 && !repair && !primary.dropout && outage === primary && cause.detail === undefined
       ? t('It')
       : capitalised(serverName(primary.server));
-  const recovery = recoveryImpact(incident, outageServers.length === 1 ? singleSubject : undefined);
+  const recovery = recoveryImpact(incident, outageServers.length === 1 ? singleSubject : undefined, cluster);
   const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.dropout ? 0 : outageServers.length + stillOut.length;
@@ -118,6 +117,7 @@ function openingSentences(
     return [
       ...(isUnknownCause(cause) ? [] : [t('{0} {1}.', subjectText, verbPhrase), cause.detail]),
       ...dropoutSentences(incident, primary.dropout.simultaneous),
+      isUnknownCause(cause) ? cause.detail : undefined,
     ];
   const isShared = similar.every(
     (other) =>
@@ -217,21 +217,21 @@ const otherFaultSentences = (incident: DiagnosedIncident): string[] =>
 
 function rollingRestartText(
   incident: DiagnosedIncident,
-  restarts: readonly DiagnosedIncident[],
+  restarts: readonly GroupedIncident[],
   cluster: Cluster,
 ): IncidentTexts {
   const servers = restarts.map(({ primary }) => primary.server);
   const duration = formatDuration(incident.to - incident.from);
   const quorum = quorumImpact(incident, cluster);
   const isOpen = incident.outages.some((outage) => outage.isOpen);
-  const recovery = isOpen ? recoveryImpact(incident, undefined) : undefined;
+  const recovery = isOpen ? recoveryImpact(incident, undefined, cluster) : undefined;
   return {
     words: joinSentences([
       t('{0} were restarted one after another within {1}.', capitalised(formatServerList(servers)), duration),
       stillOutText(incident),
       recovery?.sentence,
       quorum?.sentence,
-      ...restarts.map(restartStepText),
+      ...restarts.map((step) => restartStepText({ ...incident, ...step })),
     ]),
     impact: [stillOutText(incident) ?? [], recovery?.sentence ?? [], quorum?.sentence ?? []].flat(),
     title: labelWithServers(t('Rolling restart'), servers),
@@ -332,7 +332,7 @@ function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined
   const servers = distinctServers(stillOut);
   if (servers.length === 0) return undefined;
   const names = capitalised(formatServerList(servers));
-  if (servers.some((server) => outageStateOf(server, periodAt(server, from)) !== 'down'))
+  if (servers.some((server) => !/down|starting/.test(periodBegunBy(server, from)?.role ?? '')))
     return servers.length === 1
       ? t('{0} was already outside the quorum.', names)
       : t('{0} were already outside the quorum.', names);

@@ -1,18 +1,13 @@
 import { t } from '@vscode/l10n';
 import { diagnoseOutage, diagnoseTogether } from '../diagnosis/diagnose.ts';
 import type { Cluster } from '../facts/cluster.ts';
+import { History, outagesIn } from '../facts/history/history.ts';
 import { findExcerptOutages, leaderOutageOf } from '../facts/links/excerptOutages.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { withUnloggedElection } from '../facts/outages/elections.ts';
-import {
-  outagesOf,
-  type ServerOutage,
-  withoutFinalShutdown,
-  withUnknownEnd,
-} from '../facts/outages/outages.ts';
+import type { ServerOutage } from '../facts/outages/outages.ts';
 import { findStalls } from '../facts/outages/stalls.ts';
 import { readCluster } from '../facts/readCluster.ts';
-import { allServers } from '../facts/roles/leaders.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -22,17 +17,20 @@ import { partlyReadNotes } from '../workspace/partlyRead.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { skippedFileNotes } from '../workspace/skippedFiles.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { type DiagnosedIncident, incidentsFrom, withoutDisprovedQuorumLoss } from './classify.ts';
+import { type DiagnosedIncident, incidentsFrom, type GroupedIncident } from './classify.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
+import { withLateNotice, withoutStaleReports } from './lateLines.ts';
 import { withNotJoined } from './notJoined.ts';
-import { withoutPauseEchoes } from './pauseEchoes.ts';
 import { mergeRollingRestarts } from './rollingRestarts.ts';
 import { backdateToServiceStop } from './serviceStop.ts';
+import { spansWithWrites, withImpact } from './writeImpact.ts';
 
 /** The result of analysing one ensemble. */
 export interface ClusterIncidents {
   readonly cluster: Cluster;
+  /** The states of the servers over time, including the pauses and real starts that the rules found. */
+  readonly history: History;
   /** The incidents in which servers were unavailable, in time order. */
   readonly serverIncidents: readonly DiagnosedIncident[];
   /** Bursts of expired sessions that no server incident explains. */
@@ -92,10 +90,8 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
   searches.get(snapshot)?.incidents;
 
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
-  const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot.nameOf);
-  const outages = withoutFinalShutdown(allServers(cluster).flatMap(outagesOf), cluster).sort(
-    (a, b) => a.to - b.to,
-  );
+  const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot);
+  const { outages } = outagesIn(cluster);
   for (const note of [...partlyReadNotes(snapshot), ...(await skippedFileNotes(snapshot))])
     cluster.omissions.add(note);
   /** The cached result for the most recently requested span. */
@@ -134,13 +130,17 @@ async function incidentsWithin(
     roleIncidents.flatMap(({ outages }) => outages),
   );
   const fromExcerpts = selectOutages(requestedSpan, excerpts.outages);
-  const excerptIncidents = withoutPauseEchoes(
-    await incidentsOf(fromExcerpts.analysed, cluster),
-    roleIncidents,
-  );
-  const serverIncidents = await withNotJoined(
-    [...mergeRollingRestarts(roleIncidents), ...excerptIncidents],
+  const excerptIncidents = await incidentsOf(fromExcerpts.analysed, cluster, roleIncidents);
+  const grouped = await withNotJoined([...mergeRollingRestarts(roleIncidents), ...excerptIncidents], cluster);
+  grouped.sort((a, b) => a.from - b.from);
+  const analysed = new Set(fromRoles.analysed);
+  const history = new History(
     cluster,
+    [
+      ...allOutages.filter((outage) => !analysed.has(outage)),
+      ...new Set(grouped.flatMap(({ primary, outages }) => [primary, ...outages])),
+    ],
+    await spansWithWrites(grouped, cluster),
   );
   const omitted = [...fromRoles.omitted, ...fromExcerpts.omitted];
   const totalOutages = fromRoles.count + fromExcerpts.count;
@@ -151,7 +151,8 @@ async function incidentsWithin(
   );
   return {
     cluster,
-    serverIncidents: serverIncidents.sort((a, b) => a.from - b.from),
+    history,
+    serverIncidents: withImpact(grouped, history),
     expiryIncidents: await findExpiredSessions(cluster, [...roleIncidents, ...excerptIncidents]),
     notes: excerpts.notes,
     omissions: omitted.length > 0 ? [{ note, span: enclosingSpan(omitted) }] : [],
@@ -177,19 +178,23 @@ function selectOutages(
   return { analysed: analysed.sort((a, b) => a.from - b.from), omitted, count: inside.length };
 }
 
-/** Diagnoses outages, groups them, and counts their impact. */
-async function incidentsOf(outages: readonly ServerOutage[], cluster: Cluster): Promise<DiagnosedIncident[]> {
+/** Diagnoses outages and groups them. `earlier` are the incidents that better evidence has shown. */
+async function incidentsOf(
+  outages: readonly ServerOutage[],
+  cluster: Cluster,
+  earlier: readonly GroupedIncident[] = [],
+): Promise<GroupedIncident[]> {
   const yielder = new Yielder();
   // The newest come first, because some evidence is read only for a limited number of outages.
   const diagnosed = await mapConcurrently(outages.toReversed(), 1, async (outage) =>
-    diagnoseOutage(withUnknownEnd(await withUnloggedElection(outage), cluster), cluster),
+    withLateNotice(await diagnoseOutage(await withUnloggedElection(outage), cluster), cluster),
   );
   const groups = await mapConcurrently(groupOutages(diagnosed.reverse(), cluster), 1, async (group) =>
     withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
   );
   groups.sort((a, b) => a.from - b.from);
   await yielder.yieldIfDue();
-  return withWriters(incidentsFrom(groups, cluster), cluster);
+  return withWriters(incidentsFrom(withoutStaleReports(groups, earlier), cluster), cluster);
 }
 
 async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
@@ -213,10 +218,7 @@ async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promis
 const MAX_INCIDENTS_WITH_WRITER = 100;
 
 /** Adds the session that wrote most just before each incident. */
-const withWriters = (
-  incidents: readonly DiagnosedIncident[],
-  cluster: Cluster,
-): Promise<DiagnosedIncident[]> =>
+const withWriters = (incidents: readonly GroupedIncident[], cluster: Cluster): Promise<GroupedIncident[]> =>
   mapConcurrently([...incidents.entries()], 1, async ([index, incident]) => {
     const isCounted = incidents.length - index <= MAX_INCIDENTS_WITH_WRITER;
     if (!isCounted && hasTransactions(incident, cluster))
@@ -225,5 +227,5 @@ const withWriters = (
         incident,
       );
     const busiestWriter = isCounted ? await writerBefore(incident.from, cluster) : undefined;
-    return withoutDisprovedQuorumLoss(busiestWriter ? { ...incident, busiestWriter } : incident, cluster);
+    return busiestWriter ? { ...incident, busiestWriter } : incident;
   });

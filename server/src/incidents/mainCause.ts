@@ -2,7 +2,7 @@ import type { Diagnosed, DiagnosedOutage, Finding, Repair } from '../diagnosis/r
 import { mayDamageData } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
-import type { DiagnosedIncident } from './classify.ts';
+import type { GroupedIncident } from './classify.ts';
 
 /** The cause of an incident that the operator must act on, with the other proven causes. */
 export interface MainCause {
@@ -18,7 +18,7 @@ export interface MainCause {
  * Chooses the main cause of an incident. The reason why a server did not rejoin wins over the restart that
  * began the incident, and over any cause that has ended.
  */
-export function mainCauseOf({ primary, outages }: DiagnosedIncident): MainCause {
+export function mainCauseOf({ primary, outages }: GroupedIncident): MainCause {
   const all = [primary, ...outages];
   const withJoinCause = all.filter(({ joinFailure }) => joinFailure && !joinFailure.isSymptom);
   // A server that cannot come back matters more than its stop, even if the reason is unknown.
@@ -65,7 +65,7 @@ const hasOwnFault = ({ server, joinFailure }: DiagnosedOutage, main: Diagnosed<F
   !main.servers.some(({ node }) => node === server.node);
 
 /** Returns a finding together with the findings of the same rule in the incident's other outages. */
-const withSameCause = (finding: Diagnosed<Finding>, { outages }: DiagnosedIncident): Finding[] => [
+const withSameCause = (finding: Diagnosed<Finding>, { outages }: GroupedIncident): Finding[] => [
   finding,
   ...outages.flatMap(({ cause, joinFailure }) =>
     [cause, joinFailure].flatMap((other) => (other?.id === finding.id ? other : [])),
@@ -75,7 +75,7 @@ const withSameCause = (finding: Diagnosed<Finding>, { outages }: DiagnosedIncide
 /**
  * Returns the servers that advice for a cause should name: all in the incident that still have that cause.
  */
-export function serversWithCause(finding: Diagnosed<Finding>, incident: DiagnosedIncident): Server[] {
+export function serversWithCause(finding: Diagnosed<Finding>, incident: GroupedIncident): Server[] {
   const findings = withSameCause(finding, incident);
   const remaining = findings.filter(({ repair }) => !repair);
   const all = (remaining.length > 0 ? remaining : findings).flatMap(({ servers }) => servers);
@@ -83,7 +83,7 @@ export function serversWithCause(finding: Diagnosed<Finding>, incident: Diagnose
 }
 
 /** Returns the last repair of a cause, if it was repaired on every server of the incident that had it. */
-export function repairOf(finding: Diagnosed<Finding>, incident: DiagnosedIncident): Repair | undefined {
+export function repairOf(finding: Diagnosed<Finding>, incident: GroupedIncident): Repair | undefined {
   const repairs = withSameCause(finding, incident).map(({ repair }) => repair);
   return repairs.every((repair) => repair !== undefined) ? repairs.sort((a, b) => b.at - a.at)[0] : undefined;
 }

@@ -5,10 +5,10 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { failedStarts, lastFailure } from '../facts/outages/failedStarts.ts';
 import { type JoinWait, waitsToJoin } from '../facts/outages/joining.ts';
 import { failuresIn } from '../facts/outages/outages.ts';
-import { endOfLeadership, leaderDuring, leadershipsOf, leadershipOverlaps } from '../facts/roles/leaders.ts';
+import { allServers, leaderDuring } from '../facts/roles/leaders.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import type { DiagnosedIncident } from './classify.ts';
+import type { GroupedIncident } from './classify.ts';
 
 /** Servers that are started one after another normally wait for each other up to this long. */
 const MAX_NORMAL_STARTUP_MS = 60_000;
@@ -16,11 +16,11 @@ const MAX_SERVERS = 100;
 
 /** Adds incidents for servers that joined late or never. They had no role to lose, so they have no outage. */
 export async function withNotJoined(
-  existingIncidents: readonly DiagnosedIncident[],
+  existingIncidents: readonly GroupedIncident[],
   cluster: Cluster,
-): Promise<DiagnosedIncident[]> {
+): Promise<GroupedIncident[]> {
   const waits: JoinWait[] = [];
-  const { servers } = cluster;
+  const servers = allServers(cluster);
   if (servers.length > MAX_SERVERS)
     cluster.omissions.add(
       t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, servers.length),
@@ -58,12 +58,12 @@ export async function withNotJoined(
     (wait) => !isDropout(wait),
   );
   // In an excerpt, each failed attempt to join looks like a dropout (a lost connection to the leader).
-  const isJoinAttempt = ({ outages }: DiagnosedIncident): boolean =>
+  const isJoinAttempt = ({ outages }: GroupedIncident): boolean =>
     outages.every(
       (outage) => outage.cause.isSymptom && diagnosedWaits.some((wait) => isPartOf(outage, wait)),
     );
   // The restart before the wait also looks like a dropout. The leader may name the server only by its address.
-  const isRestartBeforeWait = ({ outages: [outage, other] }: DiagnosedIncident): boolean =>
+  const isRestartBeforeWait = ({ outages: [outage, other] }: GroupedIncident): boolean =>
     outage?.dropout !== undefined &&
     other === undefined &&
     isUnknownCause(outage.cause) &&
@@ -77,7 +77,7 @@ export async function withNotJoined(
     );
   return [
     ...existingIncidents.filter((incident) => !isJoinAttempt(incident) && !isRestartBeforeWait(incident)),
-    ...groupWaits(diagnosedWaits, cluster).map((group) => incidentOf(group, cluster)),
+    ...groupWaits(diagnosedWaits, cluster).map(incidentOf),
   ];
 }
 
@@ -91,7 +91,7 @@ const isPartOf = (outage: DiagnosedOutage, wait: Interval & { readonly server: S
 /** Diagnoses waits to join. Keeps those that have a cause, are too long, or end in a failure. */
 async function diagnoseWaits(
   waits: readonly JoinWait[],
-  existingIncidents: readonly DiagnosedIncident[],
+  existingIncidents: readonly GroupedIncident[],
   cluster: Cluster,
 ): Promise<DiagnosedOutage[]> {
   const diagnosedWaits: DiagnosedOutage[] = [];
@@ -144,37 +144,18 @@ function groupWaits(waits: readonly DiagnosedOutage[], cluster: Cluster): Diagno
   return groups;
 }
 
-/**
- * Whether a server's log shows its role at a time. A rotated log has no role before it begins, and a quiet
- * leader's log may have none.
- */
-function isRoleKnownAt(at: number, { periods: [first] }: Server): boolean {
-  if (!first || first.role === 'starting') return true;
-  return (first.role === 'unknown' ? first.to : first.from) <= at;
-}
-
-function incidentOf(group: readonly DiagnosedOutage[], cluster: Cluster): DiagnosedIncident {
+function incidentOf(group: readonly DiagnosedOutage[]): GroupedIncident {
   const causes = group.filter(({ cause }) => !cause.isSymptom);
   const [earliest] = group as [DiagnosedOutage];
   const main = causes.find(({ cause }) => cause.certainty === 'proven') ?? causes[0] ?? earliest;
   const servers = group.flatMap(({ cause }) => (cause.id === main.cause.id ? cause.servers : []));
   const primary = { ...main, cause: { ...main.cause, servers: [...new Set(servers)] } };
   const span = { from: earliest.from, to: instant(Math.max(...group.map(({ to }) => to))) };
-  const hasAllLogs =
-    cluster.size > 1 &&
-    cluster.servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts).length >= cluster.size &&
-    !primary.isEndUnknown &&
-    (group.length * 2 >= cluster.size || cluster.servers.every((server) => isRoleKnownAt(span.from, server)));
-  const ledMs = leadershipOverlaps(span, cluster).reduce((sum, { ms }) => sum + ms, 0);
-  const isLeaderless = hasAllLogs && leadershipsOf(cluster).every((led) => endOfLeadership(led) < span.from);
   return {
     kind: 'not-joined',
     ...span,
     primary,
     outages: group.map((wait) => (wait === main ? primary : wait)),
     stillOut: [],
-    noWritesMs: hasAllLogs ? Math.max(0, span.to - span.from - ledMs) : 0,
-    ...(isLeaderless && { isLeaderless }),
-    ...(!hasAllLogs && !leaderDuring(span, primary.server.timeoutMs, cluster) && { isQuorumUnknown: true }),
   };
 }

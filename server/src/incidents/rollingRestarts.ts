@@ -1,6 +1,6 @@
 import { instant } from '../log/instant.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
-import type { DiagnosedIncident } from './classify.ts';
+import type { GroupedIncident } from './classify.ts';
 
 /** This many servers that are restarted one after another make a rolling restart. */
 const MIN_RESTARTS = 3;
@@ -10,8 +10,8 @@ const MAX_GAP_MS = 120_000;
 const OVERLAP_MS = 5_000;
 
 /** Merges the restarts of different servers that follow each other into one incident. */
-export function mergeRollingRestarts(incidents: readonly DiagnosedIncident[]): DiagnosedIncident[] {
-  const runs: DiagnosedIncident[][] = [];
+export function mergeRollingRestarts(incidents: readonly GroupedIncident[]): GroupedIncident[] {
+  const runs: GroupedIncident[][] = [];
   for (const incident of incidents) {
     const run = runs.at(-1);
     if (run && continuesRun(run, incident)) run.push(incident);
@@ -20,14 +20,14 @@ export function mergeRollingRestarts(incidents: readonly DiagnosedIncident[]): D
   return runs.flatMap((run) => (run.length >= MIN_RESTARTS ? rollingRestart(run) : run));
 }
 
-const isRestart = ({ primary, kind, outages }: DiagnosedIncident): boolean =>
+const isRestart = ({ primary, kind, outages }: GroupedIncident): boolean =>
   isStopOrKill(primary.cause) &&
   primary.cause.plannedRestart !== 'no' &&
   primary.isOpen !== true &&
   kind !== 'flapping' &&
   outages.filter(({ isOwnFault }) => isOwnFault).length === 1;
 
-function continuesRun(run: readonly DiagnosedIncident[], next: DiagnosedIncident): boolean {
+function continuesRun(run: readonly GroupedIncident[], next: GroupedIncident): boolean {
   const previous = run.at(-1);
   if (!previous || !isRestart(previous) || !isRestart(next)) return false;
   if (run.some(({ primary }) => primary.server === next.primary.server)) return false;
@@ -38,8 +38,8 @@ function continuesRun(run: readonly DiagnosedIncident[], next: DiagnosedIncident
   );
 }
 
-function rollingRestart(restarts: readonly DiagnosedIncident[]): DiagnosedIncident {
-  const [{ primary, from, stillOut }] = restarts as [DiagnosedIncident];
+function rollingRestart(restarts: readonly GroupedIncident[]): GroupedIncident {
+  const [{ primary, from, stillOut }] = restarts as [GroupedIncident];
   return {
     kind: 'rolling-restart',
     primary,
@@ -51,8 +51,5 @@ function rollingRestart(restarts: readonly DiagnosedIncident[]): DiagnosedIncide
     stillOut,
     from,
     to: instant(Math.max(...restarts.map(({ to }) => to))),
-    noWritesMs: restarts.reduce((sum, { noWritesMs }) => sum + noWritesMs, 0),
-    ...(restarts.some(({ isQuorumUnknown }) => isQuorumUnknown) && { isQuorumUnknown: true }),
-    ...(restarts.some(({ isQuorumLostLater }) => isQuorumLostLater) && { isQuorumLostLater: true }),
   };
 }

@@ -1,7 +1,7 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { type Cluster, troublesBetween } from '../facts/cluster.ts';
+import { type Cluster, troublesBetween, timeoutAt } from '../facts/cluster.ts';
 import { silentSince } from '../facts/links/leaderLink.ts';
-import { peerReportOf, type ServerOutage } from '../facts/outages/outages.ts';
+import type { ServerOutage } from '../facts/outages/outages.ts';
 import { instant, shift } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
 
@@ -56,12 +56,5 @@ function lastHeardFromQuorum({ server, lostRole, nextRole }: ServerOutage): numb
     losses.some(({ category }) => category === 'learner-hung-up')
   )
     return undefined;
-  return Math.max(last.at - timeoutMs, lostRole.servingFrom ?? lostRole.from);
+  return Math.max(last.at - timeoutAt(server, last.at), lostRole.servingFrom ?? lostRole.from);
 }
-
-/**
- * Whether the start of an outage was calculated from a timeout. Such a start is off by up to one ping
- * interval.
- */
-export const isStartInferred = (outage: DiagnosedOutage): boolean =>
-  !outage.cause.pause && (outage.from < outage.nextRole.from || peerReportOf(outage)?.how === 'silence');

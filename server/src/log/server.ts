@@ -104,6 +104,9 @@ export interface PeerSign {
   /** For a vote: the proposed leader, and the election round, counted from the start of the process. */
   readonly leader?: number;
   readonly round?: number;
+  /** For a vote: the last epoch and zxid of the proposed leader. The sender's own are not newer. */
+  readonly epoch?: number;
+  readonly zxid?: string;
 }
 
 /** An event on the connection between a leader and one of its learners. */

@@ -171,6 +171,8 @@ export interface Incident {
   outages: Outage[];
   /** How long writes were impossible, in ms. */
   noWritesMs: number;
+  /** The bounds of that time between `from` and `to`. Absent if no server was out, or the start or end is unknown. */
+  noWrites?: { atLeastMs: number; atMostMs: number };
   sessionsExpired: number;
   /** Set if more sessions may have expired, because a limit left some lines out. */
   sessionsExpiredAtLeast?: true;
@@ -347,7 +349,9 @@ export type Suspect = 'gc' | 'disk';
 export interface Outage extends ServerName {
   from: number;
   to: number;
-  /** Present when the logs do not show when the server rejoined. `to` then equals `from`. */
+  /** Present if it may have begun well before `from`. */
+  startUnknown?: true;
+  /** Present if it may have ended well before or after `to`. */
   endUnknown?: true;
   /** A verb phrase that follows the server's name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;

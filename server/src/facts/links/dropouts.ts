@@ -186,6 +186,9 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
       ? !gaveUp
       : learnerLine.host !== undefined && learnerLine.host !== seenHost;
   if (!isNamed && isDoubtful) return Math.abs(lateMs) <= COINCIDENCE_MS;
+  // A learner that is still connected notices at its next ping that the leader has closed the socket.
+  if (!gaveUp && kinds.has('closed') && learnerLine.kind === 'closed' && lateMs > COINCIDENCE_MS)
+    return false;
   // Only a learner that the leader gave up on can notice later than its own timeout allows.
   const mayBeLate = learnerLine.kind !== 'timeout' && (gaveUp || (isNamed && !kinds.has('closed')));
   const noticeMs = timeoutMs + COINCIDENCE_MS;

@@ -41,7 +41,7 @@ export async function findExcerptOutages(
   const probes = findPortProbes(all, cluster);
   const probeDropouts = new Set([...probes.values()].flat());
   const dropouts = all
-    .filter((dropout) => !probeDropouts.has(dropout))
+    .filter((dropout) => !probeDropouts.has(dropout) && !isAbandonedConnection(dropout, cluster))
     .filter(
       (dropout) =>
         !knownOutages.some((outage) => accountsFor(outage, dropout)) && !isInCompleteLog(dropout, cluster),
@@ -109,6 +109,20 @@ function isInCompleteLog({ at, myid }: Dropout, { servers, excerptLogs }: Cluste
   const server = servers.find((other) => myid !== undefined && other.myid === myid && !other.hasOnlyExcerpts);
   const role = server && periodAt(server, at)?.role;
   return excerptLogs.fragments.length === 0 && role !== undefined && role !== 'unknown';
+}
+
+/** Whether a leader closed a connection that no longer was in use: its other end was a leader itself by then. */
+function isAbandonedConnection(dropout: Dropout, cluster: Cluster): boolean {
+  const { at, myid } = dropout;
+  const learner = serverOf(myid, undefined, cluster);
+  if (
+    !learner ||
+    dropout.learnerLines.length > 0 ||
+    dropout.leaderLines.some(({ node }) => node === learner.node)
+  )
+    return false;
+  const [next] = troublesBetween(learner, { from: at, to: shift(at, MAX_DROPOUT_GAP_MS) });
+  return next?.category.startsWith('learner-') === true;
 }
 
 function groupByTime(dropouts: readonly Dropout[]): Dropout[][] {

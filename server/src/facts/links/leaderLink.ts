@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, shift } from '../../log/instant.ts';
-import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
+import { type Cluster, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
@@ -46,10 +46,11 @@ export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | u
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
   const servedFrom = lostRole.beganBefore ? -Infinity : (lostRole.servingFrom ?? lostRole.from);
   // A timeout that is shorter than the leader's ping interval expires on a healthy link.
-  const hasMissedPings = lost?.category === 'leader-silence' && server.timeoutMs > (leader ?? server).pingMs;
+  const hasMissedPings =
+    lost?.category === 'leader-silence' && timeoutAt(server, lost.at) > (leader ?? server).pingMs;
   const starts = [
-    ...(hasMissedPings ? [lost.at - server.timeoutMs] : []),
-    ...(leader && leaderTimeout ? [leaderTimeout.at - leader.timeoutMs] : []),
+    ...(hasMissedPings ? [lost.at - timeoutAt(server, lost.at)] : []),
+    ...(leader && leaderTimeout ? [leaderTimeout.at - timeoutAt(leader, leaderTimeout.at)] : []),
     // A silence that began before it joined belongs to an earlier connection, or the actual timeout differed.
   ].filter((start) => start >= servedFrom - server.pingMs);
   return starts.length === 0 ? undefined : instant(Math.max(Math.min(...starts), servedFrom));

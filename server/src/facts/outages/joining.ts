@@ -2,6 +2,8 @@ import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { TOLERANCE_MS } from '../history/coverage.ts';
+import type { LogMessage } from '../messages/logMessage.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
@@ -18,10 +20,21 @@ export interface JoinWait extends ServerOutage {
 
 /** Finds the times in which a server may have been failing to start or to join. */
 export async function waitsToJoin(server: Server, cluster: Cluster): Promise<JoinWait[]> {
+  if (server.logs.length === 0) return waitsByVotes(server);
   const hasRoles = !server.hasOnlyExcerpts && server.periods.some(({ role }) => role !== 'unknown');
   if (!hasRoles) return waitsByMessages(server, cluster);
   const wait = waitByRoles(server);
   return wait ? [wait] : [];
+}
+
+/** Finds the wait of a server without a log, which kept voting although its peer had a leader. */
+function waitsByVotes(server: Server): JoinWait[] {
+  const [nextRole, next] = server.periods;
+  if (!nextRole || server.peerReports?.get(nextRole)?.how !== 'looking' || (next && !isServing(next)))
+    return [];
+  const { from, to } = nextRole;
+  const lostRole = { role: 'unknown', from, to: from } as const;
+  return [{ server, lostRole, nextRole, from, to, shownBy: 'roles', ...(!next && { isOpen: true }) }];
 }
 
 const ACTIVE_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'leading', 'observing']);
@@ -97,7 +110,7 @@ const UNAVAILABLE: readonly MessageKind[] = [
   'unrecoverable-error',
 ];
 
-const refusesClient = ({ kind, text, exceptions }: Message): boolean =>
+const refusesClient = ({ kind, text, exceptions }: LogMessage): boolean =>
   kind === 'server-not-ready' ||
   [text, exceptions[0]?.message].some((message) => message?.includes('ZooKeeperServer not running'));
 
@@ -182,6 +195,12 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
   const runs = runsOf(await withLeaderships(messages, server, cluster), server);
   const wasAvailable = stateMessages.some(showsAvailable);
   const logSpan = loggedSpan(server, messages);
+  const joins = await Promise.all(
+    cluster.servers.map((peer) => messagesOf(peer, ['zxid-expected-after-joining'])),
+  );
+  // Enough followers for a quorum logged their first write, and this server may be their leader.
+  const hasEpochBegun = (after: number): boolean =>
+    joins.filter((lines) => (lines.at(-1)?.at ?? 0) > after).length * 2 >= Math.max(1, cluster.voters);
   const waits = runs.flatMap((run): JoinWait[] => {
     const [first, last] = [run[0], run.at(-1)];
     if (!first || !last) return [];
@@ -202,7 +221,14 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
     const isFromStart =
       run === runs.find(({ length }) => length > 0) && !wasAvailable && startedAt - logSpan.from <= timeoutMs;
     const from = isFromStart ? logSpan.from : startedAt;
-    const isOpen = isLast && isProven && last.at - lastSign <= timeoutMs;
+    // Warnings also end when the trouble does. Refused clients count only while they keep coming.
+    const isFailing = [...signs, ...failures].some(
+      (sign) => last.at - sign.at <= timeoutMs && !refusesClient(sign) && sign.kind !== 'role-lost',
+    );
+    const usualGapMs = lastSign - (times.findLast((at) => at < lastSign) ?? lastSign);
+    const isRefusing =
+      (span?.to ?? lastSign) - lastSign <= TOLERANCE_MS + usualGapMs && !hasEpochBegun(lastSign);
+    const isOpen = isLast && isProven && last.at - lastSign <= timeoutMs && (isFailing || isRefusing);
     const to = isOpen ? logSpan.to : lastSign;
     return [
       {

@@ -10,9 +10,12 @@ import {
   type ServerPause,
   troublesBetween,
 } from '../cluster.ts';
+import { MAX_VOTE_GAP_MS } from '../history/coverage.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { isQuorum } from '../quorum.ts';
+import { processIn } from '../roles/inferredRoles.ts';
+import { leadershipsOf } from '../roles/leaders.ts';
 
 /** A period in which a server was not available. */
 export interface ServerOutage extends Interval {
@@ -32,6 +35,8 @@ export interface ServerOutage extends Interval {
   readonly isEndUnknown?: true;
   /** True if the server was already unavailable when its logs begin: `from` is then not a start. */
   readonly isStartUnknown?: true;
+  /** True if its log was silent before it found its connection closed. It may have been out meanwhile. */
+  readonly mayHaveNoticedLate?: true;
   /** Set if the server lost no role, and the outage is this pause or fsync itself. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
   /** Set if the outage is known only from a lost connection in an excerpt. */
@@ -139,12 +144,22 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
 export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, cluster: Cluster): Outage {
   const { server, nextRole, isOpen } = outage;
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
+  if (mayHaveRejoined(server, cluster)) return { ...outage, isEndUnknown: true };
   if (!mayBeTruncated(cluster)) return outage;
-  // A server that was silent dropped out one timeout before others logged it.
-  const loggedAt =
-    nextRole.from + (server.peerReports?.get(nextRole)?.how === 'silence' ? server.timeoutMs : 0);
+  const loggedAt = peerReportOf(outage)?.loggedAt ?? nextRole.from;
   const end = cluster.span?.to ?? Infinity;
   return end - loggedAt < server.timeoutMs ? { ...outage, isEndUnknown: true } : outage;
+}
+
+/** Whether no log would show it if a server that was last seen outside the quorum has rejoined. */
+function mayHaveRejoined(server: Server, cluster: Cluster): boolean {
+  const last = server.periods.at(-1);
+  const end = cluster.span?.to ?? 0;
+  if (last?.knownUntil === undefined || processIn(last, server.peerReports?.get(last)) !== 'running')
+    return false;
+  // A new leader's log shows a server as absent only once that had time to join.
+  const ledFrom = leadershipsOf(cluster).at(-1)?.from ?? -Infinity;
+  return (ledFrom > last.from && end - ledFrom < server.timeoutMs) || end - last.knownUntil > MAX_VOTE_GAP_MS;
 }
 
 /** Whether the leader's log ends soon after a server connected, and the leader had timed out on its earlier attempts. */

@@ -9,10 +9,12 @@ import {
   type Server,
   type ServerPause,
   troublesBetween,
+  timeoutAt,
 } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
+import { allServers } from '../roles/leaders.ts';
 import {
   lossSeenByNextLeader,
   lastHeardByWitness,
@@ -113,7 +115,8 @@ function loggedWhileAwaited(
 ): boolean {
   const { tickTime, syncLimit } = timingsOf(ensemble.memberOf(trouble.uri), ensemble);
   // If the timeout is unknown, assume at most two ticks, because the Docker image sets syncLimit to 2.
-  const waitedMs = tickTime && syncLimit ? peer.timeoutMs : Math.min(peer.timeoutMs, 4 * peer.pingMs);
+  const waitedMs =
+    tickTime && syncLimit ? timeoutAt(peer, trouble.at) : Math.min(peer.timeoutMs, 4 * peer.pingMs);
   return from > trouble.at - waitedMs + Math.min(2 * peer.pingMs + SLACK_MS, waitedMs / 2);
 }
 
@@ -185,8 +188,11 @@ function inferFromVotes(
   cluster: Cluster,
 ): Inference | undefined {
   if (to - from < server.timeoutMs || periodAt(server, from)?.role !== 'leading') return undefined;
-  const lookingPeers = cluster.serversWithoutLogs.filter(({ periods }) =>
-    periods.some((period) => period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS),
+  const lookingPeers = allServers(cluster).filter(({ periods, peerReports }) =>
+    periods.some(
+      (period) =>
+        peerReports?.has(period) && period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS,
+    ),
   );
   if (isQuorumWithout(lookingPeers, to, cluster)) return undefined;
   const how = t('its log is silent, and the other servers started a leader election');

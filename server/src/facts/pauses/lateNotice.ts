@@ -42,6 +42,8 @@ export async function freezeByLateNotice(
   const isLeader = outage.lostRole.role === 'leading';
   // A running leader may also give up on its learners at its next ping, without an error.
   if (lateMs <= SLACK_MS + (isLeader ? pingMs : 0) || lateMs > MAX_FREEZE_MS) return undefined;
+  // A leader that loses packets drops several learners, and its closing packet may arrive late too.
+  if (outage.dropout?.isOneOfSeveral && lateMs < timeoutMs) return undefined;
   const resumeSpan = { from: silence.to, to: shift(silence.to, 2 * pingMs + SLACK_MS) };
   if (
     troublesBetween(server, resumeSpan).some(
@@ -68,9 +70,9 @@ export async function freezeByLateNotice(
 
 /** When the other end first timed out waiting for the server of an outage. */
 function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
-  const { server, lostRole, nextRole, dropout } = outage;
+  const { server, lostRole, dropout } = outage;
   const report = peerReportOf(outage);
-  if (report) return report.how === 'silence' ? shift(nextRole.from, report.reporter.timeoutMs) : undefined;
+  if (report) return report.how === 'silence' ? report.loggedAt : undefined;
   const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) =>
     lostRole.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
   );

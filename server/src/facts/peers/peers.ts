@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isServing, periodAt, type Server, WITHOUT_LOGS } from '../cluster.ts';
+import { type Cluster, periodAt, type Server, WITHOUT_LOGS } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { allServers } from '../roles/leaders.ts';
 import { lastPeriod } from '../roles/periods.ts';
@@ -23,18 +23,12 @@ export function serverOnHost({ name, ip }: PeerAddress, cluster: Cluster): Serve
   return owner && serverWithId(owner.myid, cluster);
 }
 
-/** The longest silence of a server that is looking for a leader, in ms. It logs at least once a minute. */
-const MAX_ELECTION_GAP_MS = 65_000;
-
-/**
- * Returns a server's role according to its own log. After the log ends, a serving or down server keeps its
- * role, since it may have nothing to log. Any other role is kept for about a minute.
- */
+/** Returns the role of a server that has a log. The last role lasts while that log may only be quiet. */
 export function ownRoleAt(server: Server, at: Instant): RolePeriod | undefined {
   const last = server.periods.at(-1);
   if (!last || server.logs.length === 0) return undefined;
   if (at <= last.to) return periodAt(server, at);
-  return isServing(last) || last.role === 'down' || at - last.to < MAX_ELECTION_GAP_MS ? last : undefined;
+  return last.role === 'down' || at < (server.quietUntil ?? last.to) ? last : undefined;
 }
 
 /** Whether a server's own log shows it running; undefined if the log shows neither. */

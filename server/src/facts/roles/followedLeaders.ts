@@ -1,10 +1,11 @@
 import { bisect, countBelow } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
 import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
-import { only } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type FollowedLeader, isSameEpoch, MAX_UNLOGGED_MS, type Server } from '../cluster.ts';
+import { type FollowedLeader, isSameEpoch, MAX_UNLOGGED_MS, type Server, isServing } from '../cluster.ts';
+import { periodsInRole } from './periods.ts';
 
 /** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
@@ -32,8 +33,8 @@ export function followedLeaders(
   return periods.flatMap((period, index): FollowedLeader[] => {
     if (period.role !== 'following' && period.role !== 'observing') return [];
     const previous = periods[index - 1];
-    const elected =
-      previous?.role === 'looking' ? electedLeader(between(previous.from, period.from)) : undefined;
+    const vote =
+      previous?.role === 'looking' ? decidingVote(between(previous.from, period.from), myid) : undefined;
     const next = periods[periods[index + 1]?.role === 'looking' ? index + 2 : index + 1];
     const laterVotes = next ? between(period.to, next.from) : [];
     const round = laterVotes.find(({ serverId }) => serverId === myid)?.round;
@@ -44,7 +45,7 @@ export function followedLeaders(
     const isAlone = laterVotes.every(({ serverId }) => serverId === myid);
     const keptLeading =
       round === undefined || isAlone ? undefined : next?.role !== 'leading' && oldRoundVotes.some(isLeader);
-    return [{ period, leader: elected ?? oldRoundVotes[0]?.leader, keptLeading }];
+    return [{ period, vote, leader: vote?.leader ?? oldRoundVotes[0]?.leader, keptLeading }];
   });
 }
 
@@ -59,7 +60,16 @@ export function withLostLeaders(
 ): FollowedLeader[] {
   const leading = servers.flatMap(({ periods }) => periods.filter(({ role }) => role === 'leading'));
   const times = signs.map(({ at }) => at);
-  return followed.map((entry) => {
+  const leaderOfEpoch = new Map(
+    servers.flatMap((server) =>
+      periodsInRole(server, 'leading')
+        .filter(isServing)
+        .map(({ epoch }) => [epoch, server.myid]),
+    ),
+  );
+  return followed.map((byVotes) => {
+    // An epoch has one leader, whose own log outranks any vote.
+    const entry = { ...byVotes, leader: leaderOfEpoch.get(byVotes.period.epoch ?? NaN) ?? byVotes.leader };
     const { from, to, beganBefore } = entry.period;
     // If a new leader was elected while this server was still following (frozen, for example), its next votes
     // show that new leader. They say nothing about the leader that it lost.
@@ -126,9 +136,22 @@ function roleBefore({ periods }: Pick<Server, 'periods'>, at: Instant): RolePeri
   return previous?.role ?? 'unknown';
 }
 
-/** The server that announces itself as leader, or else the candidate of the last vote. */
-const electedLeader = (votes: readonly DatedPeerSign[]): number | undefined =>
-  (votes.findLast(isLeader) ?? votes.findLast(({ kind }) => kind === 'looking'))?.leader;
+/**
+ * Finds the vote that ended an election: that of a leader which has a follower, or else the server's own last
+ * vote. A better vote of a peer may have come too late, and a server that merely claims to lead may be alone.
+ */
+function decidingVote(votes: readonly DatedPeerSign[], myid: number | undefined): DatedPeerSign | undefined {
+  const lastOfEach = new Map(votes.map((vote) => [vote.serverId, vote]));
+  const latest = votes.filter((vote) => lastOfEach.get(vote.serverId) === vote && vote.leader !== myid);
+  const hasFollower = ({ serverId }: DatedPeerSign): boolean =>
+    latest.some(({ kind, leader }) => kind === 'following' && leader === serverId);
+  return (
+    latest.findLast((vote) => isLeader(vote) && hasFollower(vote)) ??
+    latest.find(({ serverId }) => serverId === myid) ??
+    latest.findLast(isLeader) ??
+    latest.findLast(({ kind }) => kind === 'looking')
+  );
+}
 
 const isLeader = ({ kind, serverId, leader }: DatedPeerSign): boolean =>
   kind === 'leading' && serverId === leader;

@@ -3,13 +3,24 @@ import { shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { isObserver, type Member } from '../../workspace/nodes/ensemble.ts';
+import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isServing, MAX_UNLOGGED_MS, type Server, USUAL_TIMING } from '../cluster.ts';
+import {
+  type Cluster,
+  isServing,
+  MAX_UNLOGGED_MS,
+  type Server,
+  USUAL_TIMING,
+  WITHOUT_LOGS,
+  timeoutAt,
+} from '../cluster.ts';
+import { TOLERANCE_MS } from '../history/coverage.ts';
 import type { ScannedKind } from '../messages/logMessage.ts';
 import { scannedRows } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { type DatedPeerSign, followedLeaders, withLostLeaders } from './followedLeaders.ts';
-import { periodsFrom, type Peer, type PeerObservation, observationsOf } from './inferredRoles.ts';
+import { periodsFrom } from './inferredRoles.ts';
+import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
 
 /** The smallest usual ensemble. */
 const MIN_SERVERS = 3;
@@ -40,9 +51,10 @@ export async function inferFromPeers(
     servers.length >= MIN_SERVERS &&
     (hasRole('leading') || !hasRole('following'));
   const losses = lossesOf(servers);
+  const end = Math.max(...servers.map(({ periods }) => periods.at(-1)?.to ?? 0));
   const partlyLogged = servers.filter(
     (server) =>
-      beginsAfter(losses.first, server) || lostUnknownRole(server) || endsBefore(losses.last, server),
+      beginsAfter(losses.first, server) || lostUnknownRole(server) || endsEarly(server, losses.last, end),
   );
   if (haveAllLogs && partlyLogged.length === 0)
     return { servers, serversWithoutLogs: [], followedLeaders: new Map() };
@@ -60,7 +72,7 @@ export async function inferFromPeers(
     });
   }
   const extendedServers = await mapConcurrently(servers, 1, (server) =>
-    partlyLogged.includes(server) ? withPeriodsOutsideLog(server, peers) : server,
+    partlyLogged.includes(server) ? withPeriodsOutsideLog(server, peers, end) : server,
   );
   if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followedLeaders: new Map() };
   const knownIds = new Set([...members.map(({ node }) => node.myid), undefined]);
@@ -98,7 +110,7 @@ async function endRoleAtDrop(server: Server, all: readonly Server[], control: Ta
       ({ category, learnerId }) => category === 'learner-silence' && learnerId === server.myid,
     );
     if (leadership?.role !== 'leading' || !drop || drop.at < leadership.from) continue;
-    const to = shift(drop.at, -leader.timeoutMs - 1);
+    const to = shift(drop.at, -timeoutAt(leader, drop.at) - 1);
     if (to <= (last.servingFrom ?? last.from) || last.to <= drop.at) continue;
     const signs = await signsOf(leader, control);
     if (!signs.some(({ kind, serverId, at }) => kind === 'joined' && serverId === server.myid && at > to))
@@ -124,16 +136,15 @@ const beginsAfter = (at: number, { periods: [first] }: Server): boolean =>
   first?.role === 'starting' && first.from > at;
 
 /**
- * Whether a server's log ends by `at` while the server is, or may be, available. A killed process does not
- * log its end.
+ * Whether other logs may show what became of a server after its own log ends. It may have been killed, or its
+ * log was collected earlier. `lastLoss` is the last lost connection in any log, and `end` the last record.
  */
-function endsBefore(at: number, { periods }: Server): boolean {
+function endsEarly({ periods, quietUntil = Infinity }: Server, lastLoss: number, end: number): boolean {
   const last = periods.at(-1);
-  return (
-    last !== undefined &&
-    last.to <= at &&
-    (isServing(last) || (last.role === 'unknown' && periods.length === 1))
-  );
+  if (!last) return false;
+  return isServing(last) || (last.role === 'unknown' && periods.length === 1)
+    ? last.to <= lastLoss || quietUntil < end
+    : last.role !== 'unknown' && last.to < end - TOLERANCE_MS;
 }
 
 /** Whether a server lost a role that its log never showed, as in the rotated log of a quiet server. */
@@ -150,7 +161,8 @@ function withFirstRole(server: Server, observations: readonly PeerObservation[])
   const [first, second, ...rest] = server.periods;
   if (!first || !second || !lostUnknownRole(server)) return server.periods;
   const earlyObservations = observations.filter(
-    ({ at }) => at <= (second.role === 'down' ? second.to : second.from + server.timeoutMs),
+    ({ at, onlyConfirms }) =>
+      !onlyConfirms && at <= (second.role === 'down' ? second.to : second.from + server.timeoutMs),
   );
   if (
     !earlyObservations.some(
@@ -166,7 +178,7 @@ function withFirstRole(server: Server, observations: readonly PeerObservation[])
 }
 
 /** Adds the roles inferred from peers for the time before a server's first record and after its last. */
-function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
+function withPeriodsOutsideLog(server: Server, peers: readonly Peer[], end: number): Server {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last || server.myid === undefined) return server;
   const others = peers.filter((peer) => peer.server !== server);
@@ -196,9 +208,19 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[]): Server {
         ? { ...observation, at: shift(last.to, 1) }
         : observation,
     )
-    .filter(({ at }) => at > last.to && endsBefore(at, server));
-  const isUnknown = last.role === 'unknown' && later.length > 0;
-  const after = periodsFrom(later, others, isUnknown ? undefined : { ...last });
+    .filter(({ at }) => at > last.to && endsEarly(server, at, end));
+  // If its log ends in a sync that the leader never gave up on, it joined at some time after that.
+  const isSyncing =
+    isMemberRole(last) && !isServing(last) && (later[0]?.at ?? end) - last.to > 2 * server.timeoutMs;
+  const join = observations.findLast(
+    ({ at, vote }) => !vote && last.from - TOLERANCE_MS <= at && at <= last.to,
+  );
+  if (isSyncing && join && !join.how)
+    later.unshift({ ...join, at: shift(last.to, 1), startBound: 'earliest' });
+  const isUnknown = last.role === 'unknown' && later.some(({ onlyConfirms }) => !onlyConfirms);
+  // A quiet leader still vouches for its role. For other roles, the peers have to.
+  const knownUntil = last.role === 'leading' ? (server.quietUntil ?? last.to) : last.to;
+  const after = periodsFrom(later, others, isUnknown ? undefined : { ...last, knownUntil });
   return {
     ...server,
     periods: [...before.periods, ...withFirstRole(server, observations).slice(0, -1), ...after.periods],
@@ -231,16 +253,5 @@ async function signsOf({ logs, omissions }: Server, control: TaskControl): Promi
 function inferServer(node: string, myid: number, peers: readonly Peer[]): Server {
   const { timeoutMs, pingMs } = peers[0]?.server ?? USUAL_TIMING;
   const { periods, peerReports } = periodsFrom(observationsOf(myid, peers), peers);
-  return {
-    node,
-    myid,
-    periods,
-    peerReports,
-    logs: [],
-    gcLogs: [],
-    troubles: [],
-    pauses: [],
-    timeoutMs,
-    pingMs,
-  };
+  return { ...WITHOUT_LOGS, node, myid, periods, peerReports, timeoutMs, pingMs };
 }

@@ -1,7 +1,10 @@
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import type { Interval } from '../../log/instant.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { TOLERANCE_MS } from '../history/coverage.ts';
+import { differ } from './inferredRoles.ts';
 
 /** All servers, including those without logs. */
 export const allServers = ({ servers, serversWithoutLogs }: Cluster): readonly Server[] => [
@@ -12,6 +15,7 @@ export const allServers = ({ servers, serversWithoutLogs }: Cluster): readonly S
 /** A period in which a server was the active leader. */
 interface Leadership extends Interval {
   readonly server: Server;
+  readonly period: RolePeriod;
 }
 
 /** All leaderships in order of their start. Cached, since each outage needs them. */
@@ -20,7 +24,7 @@ export const leadershipsOf = cached((cluster: Cluster): readonly Leadership[] =>
     .flatMap((server) =>
       server.periods
         .filter((period) => period.role === 'leading' && isServing(period))
-        .map(({ servingFrom, from, to }) => ({ server, from: servingFrom ?? from, to })),
+        .map((period) => ({ server, period, from: period.servingFrom ?? period.from, to: period.to })),
     )
     .sort((a, b) => a.from - b.from),
 );
@@ -38,28 +42,35 @@ export const hasLeaderAt = (
       !outages.some((outage) => outage.server === server && outage.from <= at && at < outage.to),
   );
 
-/** When the next leader became active; Infinity if none did. */
-export function nextLeaderAt(cluster: Cluster, after: number): number {
+/** Finds the leadership under which a learner began to serve. */
+export const leadershipFollowedIn = (learner: RolePeriod, cluster: Cluster): Leadership | undefined => {
   const all = leadershipsOf(cluster);
-  return all[bisect(all.length, (index) => (all[index]?.from ?? Infinity) > after)]?.from ?? Infinity;
-}
+  const since = learner.servingFrom ?? learner.from;
+  const count = bisect(
+    all.length,
+    (index) => (all[index]?.period.from ?? Infinity) > Math.min(since + TOLERANCE_MS, learner.to),
+  );
+  const leadership = all[count - 1];
+  return leadership && leadership.to > since && !differ(leadership.period.epoch, learner.epoch)
+    ? leadership
+    : undefined;
+};
 
-/**
- * How long each leadership overlaps a span, in ms. A leader is assumed to keep leading after its log ends.
- */
+/** For how long each leadership is proven within a span, in ms. */
 export const leadershipOverlaps = (
   { from, to }: Interval,
   cluster: Cluster,
 ): { leader: Server; ms: number }[] =>
   leadershipsOf(cluster).map((leadership) => ({
     leader: leadership.server,
-    ms: Math.max(0, Math.min(to, endOfLeadership(leadership)) - Math.max(from, leadership.from)),
+    ms: Math.max(0, Math.min(to, provenEndOf(leadership)) - Math.max(from, leadership.from)),
   }));
 
 /** The first server that led for longer than `minMs` in a span. */
 export const leaderDuring = (span: Interval, minMs: number, cluster: Cluster): Server | undefined =>
   leadershipOverlaps(span, cluster).find(({ ms }) => ms > minMs)?.leader;
 
-/** When a leadership ended. Infinity if it lasts until the end of the server's log. */
-export const endOfLeadership = ({ server, to }: Leadership): number =>
-  to === server.periods.at(-1)?.to ? Infinity : to;
+const provenEndOf = ({ server, period, to }: Leadership): number =>
+  period === server.periods.at(-1)
+    ? (period.knownUntil ?? server.quietUntil ?? to)
+    : Math.min(to, period.knownUntil ?? to);

@@ -46,6 +46,17 @@ export function lastPeriod(server: HasPeriods, role: PeriodRole, at: number): Ro
   return periods[countBegunBy(periods, at) - 1];
 }
 
+/** The last period that begins at or before `at`, even if it ends earlier. */
+export const periodBegunBy = ({ periods }: HasPeriods, at: number): RolePeriod | undefined =>
+  periods[countBegunBy(periods, at) - 1];
+
+/** The periods that end after `at`, and begin by `until`. */
+export const periodsEndingAfter = ({ periods }: HasPeriods, at: number, until = Infinity): RolePeriod[] =>
+  periods.slice(
+    bisect(periods.length, (index) => (periods[index]?.to ?? Infinity) > at),
+    countBegunBy(periods, until),
+  );
+
 const withServiceStart = cached((periods: readonly RolePeriod[]) =>
   periods.filter(({ servingFrom }) => servingFrom !== undefined),
 );

@@ -2,7 +2,7 @@ import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isSameEpoch, type Server, troublesBetween } from '../cluster.ts';
+import { type Cluster, isSameEpoch, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { lastPeriod } from './periods.ts';
 
@@ -62,7 +62,7 @@ const countBefore = (all: readonly Witness[], at: number): number =>
  * interval.
  */
 export const lastHeardByWitness = ({ peer, trouble }: Witness): Instant =>
-  shift(trouble.at, peer.pingMs / 2 - peer.timeoutMs);
+  shift(trouble.at, peer.pingMs / 2 - timeoutAt(peer, trouble.at));
 
 /** Finds the last peer that timed out waiting for a server before a moment. */
 export function witnessBefore(at: Instant, server: Server, cluster: Cluster): Witness | undefined {

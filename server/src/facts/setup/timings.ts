@@ -11,6 +11,8 @@ export type Limit = 'initLimit' | 'syncLimit';
 /** The value of one timing setting: in ms for tickTime, and in ticks for initLimit and syncLimit. */
 export interface Timing {
   readonly value: number;
+  /** True if the server has also had smaller values. */
+  readonly hasChanged?: boolean;
   /** Sentences about the assumptions behind the value. */
   readonly notes: readonly string[];
 }
@@ -38,6 +40,7 @@ function ownTiming({ node }: Member, name: LocatedFact['trait']): Timing | undef
   const others = values.filter((other) => other !== value);
   return {
     value,
+    hasChanged: others.length > 0,
     notes:
       others.length === 0
         ? []

@@ -9,6 +9,7 @@ import { faultKey } from '../../diagnosis/traits.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
 import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
 import { isPastedText } from '../../facts/excerpts/shortExcerpts.ts';
+import { absenceOf } from '../../facts/history/absence.ts';
 import { serverName } from '../../facts/names.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
@@ -16,8 +17,8 @@ import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
-import { findIncidents } from '../../incidents/incidents.ts';
 import { incidentTexts, joinSentences } from '../../incidents/incidentTexts.ts';
+import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
@@ -229,9 +230,12 @@ async function describeIncident(
     cause: await convertCause(cause),
     alsoSeen: await Promise.all(alsoSeen.map(convertCause)),
     outages: (primary.dropout ? outages : [primary, ...outages.filter((outage) => outage !== primary)]).map(
-      toProtocolOutage,
+      (outage) => toProtocolOutage(outage, cluster),
     ),
     noWritesMs,
+    ...(!outages.some(({ isEndUnknown }) => isEndUnknown) &&
+      absenceOf(primary, cluster).start !== 'latest' &&
+      cluster.span && { noWrites: found.noWrites }),
     sessionsExpired: countExpired(cluster, { from, to }),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
     ...texts,
@@ -245,14 +249,18 @@ const toProtocolName = ({ node, myid }: Server): ServerName => ({
   ...(myid === undefined ? {} : { myid }),
 });
 
-const toProtocolOutage = (outage: DiagnosedOutage): Outage => ({
-  ...toProtocolName(outage.server),
-  from: outage.from,
-  to: outage.to,
-  ...(outage.isEndUnknown ? { endUnknown: true } : {}),
-  how: outage.cause.verbPhrase,
-  ...decidingLine(outage.cause),
-});
+function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
+  const { start, end, to } = absenceOf(outage, cluster);
+  return {
+    ...toProtocolName(outage.server),
+    from: outage.from,
+    to: outage.to,
+    ...((start === 'latest' || start === 'assumed') && { startUnknown: true }),
+    ...(end !== 'exact' && to !== Infinity && { endUnknown: true }),
+    how: outage.cause.verbPhrase,
+    ...decidingLine(outage.cause),
+  };
+}
 
 const decidingLine = ({ evidence: [line] }: Pick<Finding, 'evidence'>): Pick<IncidentCause, 'at'> =>
   line ? { at: lineLocationOf(line) } : {};

@@ -23,13 +23,13 @@ export async function roleChartAround(
   const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (incident.to - incident.from));
   const span = { from: instant(incident.from - marginMs), to: instant(incident.to + marginMs) };
   for (const ensembleSnapshot of await snapshot.ensembles(control.signal)) {
-    const { cluster, serverIncidents } = await findIncidents(ensembleSnapshot, control);
+    const { cluster, history } = await findIncidents(ensembleSnapshot, control);
     if (cluster.ensemble.name !== incident.ensemble) continue;
     const pauses = await serverPausesIn(cluster, span, control);
     const servers = cluster.servers.map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),
-      roles: rolesIn(server, span, serverIncidents),
+      roles: rolesIn(server, span, history),
       still: pauses.filter((pause) => pause.server === server).map(toProtocolPause),
       lines: incident.lines.filter(({ node, undated }) => node === server.node && !undated),
     }));

@@ -205,7 +205,7 @@ function clipToLogs(about: ReportSubject, span: Interval | undefined): Interval 
 
 function toReportedServer(
   server: Server,
-  { cluster, serverIncidents }: ClusterIncidents,
+  { cluster, history }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
   evidence: readonly IncidentLine[],
@@ -218,7 +218,7 @@ function toReportedServer(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
-    roles: rolesIn(server, span, serverIncidents),
+    roles: rolesIn(server, span, history),
     still: nodePauses.map(toProtocolPause),
     lines: toReportedLines([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),
   };

@@ -1,21 +1,22 @@
 import { t } from '@vscode/l10n';
+import type { Server } from '../../facts/cluster.ts';
+import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../facts/history/clusterPeriod.ts';
+import { clusterTimeline, votersAt } from '../../facts/history/clusterTimeline.ts';
+import type { History } from '../../facts/history/history.ts';
 import type { FileLocation } from '../../log/server.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
 import type { RecordLocation } from '../../protocol/recordLocation.ts';
-import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../workspace/nodes/clusterPeriod.ts';
-import { clusterTimeline } from '../../workspace/nodes/clusterTimeline.ts';
-import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
-import type { Absences } from '../../workspace/nodes/voterHistory.ts';
+import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 
 /** Describes which server led the cluster in each period. */
-export function clusterHistory(ensemble: Ensemble, absences?: Absences): ClusterHistory {
-  const { voters, periods } = clusterTimeline(ensemble, absences);
-  const zone = mostCommonZone({ members: voters, clocks: ensemble.clocks });
+export function clusterHistory(history: History): ClusterHistory {
+  const periods = clusterTimeline(history);
+  const zone = mostCommonZone(history.cluster.ensemble);
   const firstWithLeader = periods.findIndex(({ state }) => state === 'led');
   return {
-    voters: voters.length,
+    voters: votersAt(Infinity, history.cluster).length,
     zone,
     stretches: periods.map((period, index) => {
       const {
@@ -48,8 +49,8 @@ export const toRecordLocation = ({ uri, line, byteOffset }: FileLocation): Recor
   byteOffset,
 });
 
-const toServerName = ({ node: { name, myid } }: Member): ServerName => ({
-  node: name,
+const toServerName = ({ node, myid }: Server): ServerName => ({
+  node,
   ...(myid === undefined ? {} : { myid }),
 });
 
@@ -62,9 +63,7 @@ function titleOf({ state, leader }: Stretch): string {
     case 'unknown':
       return t('Unknown');
     case 'led':
-      return leader
-        ? t('Leader: server {0}', leader.node.myid ?? leader.node.name)
-        : t('Leader: unknown server');
+      return leader ? t('Leader: server {0}', leader.myid ?? leader.node) : t('Leader: unknown server');
   }
 }
 
@@ -105,8 +104,8 @@ function availabilityText({ fewest, most, untold }: NonNullable<Stretch['served'
 }
 
 /** Formats `server 7 was out of the quorum`. */
-function outOfQuorumText(members: readonly Member[]): string {
-  const ids = members.map(({ node }) => String(node.myid ?? node.name));
+function outOfQuorumText(members: readonly Server[]): string {
+  const ids = members.map(({ node, myid }) => String(myid ?? node));
   const last = ids.pop() ?? '';
   return ids.length === 0
     ? t('server {0} was out of the quorum', last)

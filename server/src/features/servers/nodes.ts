@@ -1,7 +1,12 @@
 import { t } from '@vscode/l10n';
-import { findAbsences, withInferredRoles } from '../../facts/outages/absences.ts';
+import type { Cluster } from '../../facts/cluster.ts';
+import { historyOf, outagesIn } from '../../facts/history/history.ts';
+import { serverName } from '../../facts/names.ts';
+import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts';
+import { clusterOfRoles } from '../../facts/readCluster.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { valuesOf } from '../../grouping/groups.ts';
+import { findIncidents } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { LocatedFact } from '../../log/server.ts';
 import { formatMoment, offsetMinutes } from '../../log/zone.ts';
@@ -31,7 +36,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
     nodesOfEnsemble(part, signal),
   );
   return {
-    cluster: parts[0]?.cluster ?? clusterHistory(ensemble),
+    cluster: parts[0]?.cluster ?? clusterHistory(historyOf(clusterOfRoles(ensemble))),
     ...(parts.length > 1 && { ensembles: parts.map(({ name = '', cluster }) => ({ name, cluster })) }),
     nodes: parts.flatMap((part) => part.nodes),
     others: roster.unassignedLogs.map(({ uri }) => uri),
@@ -47,20 +52,42 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
 
 async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefined): Promise<EnsembleNodes> {
   const ensemble = await snapshot.ensemble(signal);
-  const absences = await findAbsences(snapshot, ensemble, { signal });
+  const history =
+    ensemble.partlyReadLogs.length > 0
+      ? historyOf(clusterOfRoles(ensemble))
+      : (await findIncidents(snapshot, { signal })).history;
   const name = snapshot.ensembleName;
   const members = ensemble.members.filter((member) => !isOnlyInWrongList(member, ensemble));
   return {
     name,
-    cluster: clusterHistory(ensemble, absences),
-    nodes: await mapConcurrently(members, 1, async (member) => ({
-      ...toProtocolNode(await withInferredRoles(member, snapshot, { signal }), ensemble.clocks),
+    cluster: clusterHistory(history),
+    nodes: members.map((member) => ({
+      ...toProtocolNode(withInferredRoles(member, history.cluster), ensemble.clocks),
       reasons: member.node.logs.map(({ uri }) =>
         reasonText(ensemble.roster.owners.get(uri)?.reason, snapshot.nameOf),
       ),
       ...(name !== undefined && { ensemble: name }),
     })),
   };
+}
+
+/** Adds to the roles in a server's log the outages and rejoins that only its peers' logs show. */
+function withInferredRoles(member: Member, cluster: Cluster): Member {
+  const isInferred = (outage: ServerOutage): boolean =>
+    peerReportOf(outage) !== undefined || outage.to > (member.periods.at(-1)?.to ?? Infinity);
+  const { server } =
+    outagesIn(cluster).outages.find(
+      (outage) => outage.server.node === member.node.name && isInferred(outage),
+    ) ?? {};
+  if (!server || server.logs.length === 0) return member;
+  const periods = server.periods.map((period): RolePeriod => {
+    const { reporter, how } = server.peerReports?.get(period) ?? {};
+    if (!reporter) return period;
+    // A server that stopped responding may never have looked for a leader.
+    const role = how === 'silence' ? 'down' : period.role;
+    return { ...period, role, note: t('out of the quorum, as the log of {0} shows', serverName(reporter)) };
+  });
+  return { ...member, periods };
 }
 
 function toProtocolNode(
@@ -111,7 +138,14 @@ function toProtocolNode(
 }
 
 /** Converts a period to the protocol, where some of its fields were released under other names. */
-function toNodeRole({ location, servingFrom, startsAtLastRecord, ...period }: RolePeriod): NodeRole {
+function toNodeRole({
+  location,
+  servingFrom,
+  startsAtLastRecord,
+  knownUntil: _knownUntil,
+  startBound: _startBound,
+  ...period
+}: RolePeriod): NodeRole {
   return {
     ...period,
     ...(servingFrom !== undefined && { serves: servingFrom }),

@@ -82,7 +82,7 @@ interface LaneResult {
 /** Builds the lane of one server. */
 async function laneOf(
   server: Server,
-  { cluster, serverIncidents }: ClusterIncidents,
+  { cluster, history }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
   control: TaskControl,
@@ -111,7 +111,7 @@ async function laneOf(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
-    roles: rolesIn(server, span, serverIncidents),
+    roles: rolesIn(server, span, history),
     still: serverPauses
       .filter((pause) => pause.server === server)
       .map(toProtocolPause)

@@ -128,7 +128,7 @@ const PEER_STATES: ReadonlyMap<unknown, PeerSign['kind']> = new Map<unknown, Pee
 ]);
 
 function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
-  const { peerMyid: serverId, peerState, votedMyid: leader, round } = fields;
+  const { peerMyid: serverId, peerState, votedMyid: leader, round, peerEpoch: epoch, zxid } = fields;
   if (typeof serverId !== 'number') return undefined;
   if (kind === 'learner-connected' || kind === 'learner-outside-configuration')
     return { kind: 'joined', serverId };
@@ -140,6 +140,8 @@ function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
       serverId,
       ...(typeof leader === 'number' && { leader }),
       ...(typeof round === 'number' && { round }),
+      ...(typeof epoch === 'number' && { epoch }),
+      ...(typeof zxid === 'string' && { zxid }),
     }
   );
 }

@@ -224,7 +224,7 @@ function withEpochs(
     if (period.epoch !== undefined) return period;
     const epoch =
       period.role === 'leading'
-        ? epochOfFollowers(period, withEpoch)
+        ? epochOfFollowers(period, withEpoch, period !== periods.at(-1))
         : period.role === 'following' || period.role === 'observing'
           ? epochOfLeader(period, leading)
           : undefined;
@@ -242,9 +242,18 @@ function epochOfLeader(learner: RolePeriod, leading: readonly RolePeriod[]): num
   return leader?.epoch;
 }
 
-function epochOfFollowers({ from, to }: RolePeriod, withEpoch: readonly RolePeriod[]): number | undefined {
+function epochOfFollowers(
+  { from, to }: RolePeriod,
+  withEpoch: readonly RolePeriod[],
+  hasEnded: boolean,
+): number | undefined {
+  // A follower that outlasts this leader has another one, which was elected while this one was frozen.
   const followers = withEpoch.filter(
-    ({ role, from: at }) => role === 'following' && from <= at && at <= to - CLOCK_TOLERANCE_MS,
+    (other) =>
+      other.role === 'following' &&
+      from <= other.from &&
+      other.from <= to - CLOCK_TOLERANCE_MS &&
+      !(hasEnded && other.to > to + CLOCK_TOLERANCE_MS),
   );
   const [epoch, ...others] = new Set(followers.map((period) => period.epoch));
   return others.length === 0 ? epoch : undefined;

@@ -3,8 +3,7 @@ import { bisect } from '../../log/bisect.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import type { Ensemble } from './ensemble.ts';
 import { type Membership, membershipOf } from './membership.ts';
-import type { RolePeriod } from './roles.ts';
-import { servingSince } from './voterHistory.ts';
+import { type RolePeriod, servingSince } from './roles.ts';
 
 /** A server that may have a vote. */
 export interface QuorumMember {
@@ -22,7 +21,7 @@ export const isMemberRole = ({ role }: RolePeriod): boolean => MEMBER_ROLES.has(
 /** A leader notices a silent follower at most this many ticks after syncLimit. */
 const SLACK_TICKS = 3;
 
-/** Decides whether a set of servers is a quorum at an instant. Shared by all views, so that they agree. */
+/** Decides whether a set of servers is a quorum at an instant. */
 export class Quorums<Server extends QuorumMember> {
   readonly #membership: Membership;
   /** Each server's periods as leader, follower or observer. */
@@ -46,7 +45,10 @@ export class Quorums<Server extends QuorumMember> {
     return [...this.#roles.keys()].filter((server) => {
       if (config && server.myid !== undefined) return config.roles.get(server.myid) === 'voter';
       const period = this.#roleAt(server, at) ?? this.#roles.get(server)?.[0];
-      return period ? period.role !== 'observing' : server.isObserver !== true;
+      // A role that was inferred from peers does not distinguish observers from followers.
+      return period && (period.knownUntil === undefined || period.role === 'observing')
+        ? period.role !== 'observing'
+        : server.isObserver !== true;
     });
   }
 
@@ -58,7 +60,8 @@ export class Quorums<Server extends QuorumMember> {
   get isSizeKnown(): boolean {
     if (this.#membership.isListed) return true;
     const voters = this.votersAt(Infinity);
-    if (voters.some(({ periods }) => periods.length === 0)) return voters.length % 2 === 1;
+    if (voters.some(({ periods }) => periods.every(({ knownUntil }) => knownUntil !== undefined)))
+      return voters.length % 2 === 1;
     const roles = [...this.#roles.values()];
     return (
       roles.every(({ length }) => length === 0) ||

@@ -37,6 +37,23 @@ export interface RolePeriod {
    * For `standalone`: set if the server belongs to an ensemble, so that this does not count as a recovery.
    */
   readonly isSplitBrain?: true;
+  /** Set if the server's own log does not cover the whole period. The role is proven only until this time. */
+  readonly knownUntil?: number;
+  /** Set if `servingFrom` is only the earliest or the latest time at which it can have begun to serve. */
+  readonly startBound?: 'earliest' | 'latest' | undefined;
+}
+
+/** Returns when a voter began to serve in a working cluster. Undefined if it never did in this role. */
+export function servingSince({
+  role,
+  servingFrom,
+  beganBefore,
+  epoch,
+  from,
+}: RolePeriod): Instant | undefined {
+  if (role !== 'leading' && role !== 'following') return undefined;
+  // Leaders before 3.6 log only their epoch, not when they begin to serve.
+  return servingFrom ?? (beganBefore || (role === 'leading' && epoch !== undefined) ? from : undefined);
 }
 
 /** A role change, with its timestamp converted to an instant. */

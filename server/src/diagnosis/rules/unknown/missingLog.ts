@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { recordNextTime } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
-import { isServing, type PeerReport, periodAt, type Server } from '../../../facts/cluster.ts';
+import { isServing, type PeerReport, periodAt, type Server, timeoutAt } from '../../../facts/cluster.ts';
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
@@ -57,17 +57,20 @@ const withLogState = (verbPhrase: string, { logs, hasOnlyExcerpts }: Server): st
     ? t('{0}; its own log does not show why', verbPhrase)
     : t('{0}; its own log is missing', verbPhrase);
 
-function describePeerReport({ how, reporter }: PeerReport): string {
+function describePeerReport({ how, reporter, loggedAt }: PeerReport): string {
   const witness = serverName(reporter);
   switch (how) {
     case 'silence':
+      if (reporter.isTimeoutAssumed) return t('stopped responding to {0}, which timed out', witness);
       return t(
         'stopped responding to {0}, which timed out after {1}',
         witness,
-        formatSpan(reporter.timeoutMs),
+        formatSpan(timeoutAt(reporter, loggedAt)),
       );
     case 'looking':
       return t('dropped out at an unknown time and started looking for the leader');
+    case 'missed':
+      return t('was absent when a new leader was elected');
     default:
       return t('lost the connection to {0}', witness);
   }

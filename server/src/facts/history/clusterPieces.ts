@@ -1,7 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import type { FileLocation } from '../../log/server.ts';
+import type { Server } from '../cluster.ts';
 import type { ClusterState, ClusterPeriod, LeadershipEnd } from './clusterPeriod.ts';
-import type { Member } from './ensemble.ts';
 
 /** The state of the cluster between two consecutive changes in any server. */
 export interface Piece {
@@ -10,7 +10,7 @@ export interface Piece {
   readonly state: ClusterState;
   /** Adjacent pieces with the same key are merged. */
   readonly key: string;
-  readonly leader?: Member | undefined;
+  readonly leader?: Server | undefined;
   readonly epoch?: number | undefined;
   /** How many servers vote. */
   readonly voters: number;
@@ -23,7 +23,7 @@ export interface Piece {
   /** Set if a reconfiguration ends it. */
   isReconfigured?: true;
   /** The voters that cannot take part in an election. */
-  readonly absentVoters: readonly Member[];
+  readonly absentVoters: readonly Server[];
   readonly location: FileLocation | undefined;
 }
 
@@ -36,9 +36,13 @@ const STOPPING_MS = 5_000;
  * Joins pieces into periods. Drops those at either end that arise only because logs begin and end at
  * different times.
  */
-export function joinPieces(pieces: readonly Piece[]): ClusterPeriod[] {
+export function joinPieces(pieces: readonly Piece[], shutdownAt: number): ClusterPeriod[] {
   const groups: PieceGroup[] = [];
   for (const piece of pieces) {
+    // Logs begin and end a moment apart.
+    const gap = groups.at(-1);
+    if (gap?.state === 'unknown' && gap.ms < MIN_PERIOD_MS && groups.at(-2)?.continuesWith(piece))
+      groups.pop();
     const last = groups.at(-1);
     if (last?.continuesWith(piece)) last.add(piece);
     else groups.push(new PieceGroup(piece));
@@ -52,7 +56,10 @@ export function joinPieces(pieces: readonly Piece[]): ClusterPeriod[] {
     else merged.push(group);
   }
   while (merged[0]?.state === 'unknown') merged.shift();
-  const stop = merged.findLastIndex(({ state }) => state === 'led' || state === 'no-quorum') + 1;
+  const stop =
+    merged.findLastIndex(
+      ({ state }) => state === 'led' || (state === 'no-quorum' && shutdownAt === Infinity),
+    ) + 1;
   if (stop > 0 && lengthOf(merged.slice(stop)) <= STOPPING_MS) merged.length = stop;
   while (merged.at(-1)?.state === 'unknown') merged.pop();
   return merged.map((group) => group.toPeriod());
@@ -71,7 +78,7 @@ const isSameLeaderlessPeriod = (group: PieceGroup, next: PieceGroup): boolean =>
 /** Accumulates pieces into one period. */
 class PieceGroup {
   readonly #first: Piece;
-  readonly #absentVoters = new Set<Member>();
+  readonly #absentVoters = new Set<Server>();
   #last: Piece;
   #location: FileLocation | undefined;
   #state: ClusterState;
@@ -147,7 +154,7 @@ class PieceGroup {
       ...(epoch !== undefined && { epoch }),
       ...(isLed && { served: this.#served }),
       ...(ended && { ended }),
-      absentVoters: isLed ? [] : [...this.#absentVoters],
+      absentVoters: isLed ? [] : [...this.#absentVoters].sort((a, b) => (a.myid ?? 0) - (b.myid ?? 0)),
       ...(this.#location && { location: this.#location }),
     };
   }

@@ -1,6 +1,6 @@
 import type { Instant } from '../../log/instant.ts';
-import type { Member } from './ensemble.ts';
 import type { FileLocation } from '../../log/server.ts';
+import type { Server } from '../cluster.ts';
 
 /**
  * The state of the cluster as a whole:
@@ -30,7 +30,7 @@ export interface ClusterPeriod {
   /** For `led`: set if a reconfiguration ends it. */
   readonly isReconfigured?: true;
   /** For `led`: undefined if only followers have logs. */
-  readonly leader?: Member;
+  readonly leader?: Server;
   /** For `led`. */
   readonly epoch?: number;
   /**
@@ -41,7 +41,7 @@ export interface ClusterPeriod {
   /** For `led`: absent if it continues when the logs end. */
   readonly ended?: LeadershipEnd;
   /** For `no-leader` and `no-quorum`: the voters that at some point could not take part in an election. */
-  readonly absentVoters: readonly Member[];
+  readonly absentVoters: readonly Server[];
   /** The record that best shows how the period began. */
   readonly location?: FileLocation;
 }

@@ -1,0 +1,65 @@
+import { cached } from '../../log/cached.ts';
+import type { Span } from '../../log/instant.ts';
+import type { Cluster, ServerPause } from '../cluster.ts';
+import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
+import { periodBegunBy } from '../roles/periods.ts';
+import { lastHeardByWitness, witnessAfter } from '../roles/witnesses.ts';
+import { TOLERANCE_MS } from './coverage.ts';
+
+/** An outage, with the pause that a rule found as its cause. */
+export type ExplainedOutage = ServerOutage & { readonly cause?: { readonly pause?: ServerPause } };
+
+/** An outage with what is certain about its ends. `to` is infinite if it lasts when the logs end. */
+export interface Absence extends Span {
+  readonly outage: ExplainedOutage;
+  /** The part in which the server certainly did not serve. */
+  readonly certain: Span;
+  /**
+   * What `from` is: a logged time, only the `earliest` or the `latest` possible one, or calculated from a
+   * timeout. That is an `estimate` to one ping, unless the length of the timeout is only `assumed`.
+   */
+  readonly start: 'exact' | 'earliest' | 'latest' | 'estimate' | 'assumed';
+  readonly end: 'exact' | 'earliest' | 'latest';
+}
+
+/** Finds the bounds of an outage. */
+export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Absence => {
+  const { server, from, nextRole, dropout, isOpen, isEndUnknown, cause } = outage;
+  const to = isOpen && !isEndUnknown ? Infinity : Math.max(outage.to, cause?.pause?.to ?? from);
+  const start = startOf(outage);
+  const next = isOpen ? undefined : periodBegunBy(server, outage.to);
+  const end = isOpen || isEndUnknown ? 'earliest' : dropout ? 'latest' : (next?.startBound ?? 'exact');
+  const last = periodBegunBy(server, to - 1);
+  const seenUntil = dropout ? nextRole.from : isOpen || end === 'latest' ? last?.knownUntil : undefined;
+  const certain = {
+    from:
+      start === 'earliest' ? provenDownFrom(outage, cluster) : start === 'assumed' ? noticedAt(outage) : from,
+    to: Math.min(to, Math.max(seenUntil ?? to, cause?.pause?.to ?? from)),
+  };
+  return { outage, from, to, certain, start, end };
+});
+
+function startOf(outage: ExplainedOutage): Absence['start'] {
+  const { server, from, nextRole, isStartUnknown, mayHaveNoticedLate, cause } = outage;
+  const report = peerReportOf(outage);
+  if (isStartUnknown || mayHaveNoticedLate || cause?.pause?.isLowerBound) return 'latest';
+  if (nextRole.startsAtLastRecord) return 'earliest';
+  if (cause?.pause || outage.stall) return 'exact';
+  if (report?.how === 'looking' || report?.how === 'missed') return 'latest';
+  if (from === noticedAt(outage)) return 'exact';
+  const { isTimeoutAssumed, timeoutMs } = report?.reporter ?? server;
+  return (isTimeoutAssumed && report?.how === 'silence') ||
+    (isTimeoutAssumed && Math.abs(nextRole.from - from - timeoutMs) <= TOLERANCE_MS)
+    ? 'assumed'
+    : 'estimate';
+}
+
+/** When the first line about an outage was logged. */
+export const noticedAt = (outage: ServerOutage): number =>
+  peerReportOf(outage)?.loggedAt ?? outage.nextRole.from;
+
+/** A process that died without a line is known to be down from when a peer missed it, or from its next start. */
+function provenDownFrom({ server, from, nextRole }: ServerOutage, cluster: Cluster): number {
+  const witness = witnessAfter(from, server, cluster);
+  return Math.min(nextRole.to, witness ? Math.max(from, lastHeardByWitness(witness)) : Infinity);
+}

@@ -1,0 +1,70 @@
+// A healthy server may log nothing for hours, so the end of a log is not the end of what it proves.
+import { type Interval, type Span, shift } from '../../log/instant.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { type Server, isServing, periodAt, troublesBetween } from '../cluster.ts';
+import { periodsEndingAfter } from '../roles/periods.ts';
+
+/** The tolerance for clock differences and for the time that servers take to notice an event, in ms. */
+export const TOLERANCE_MS = 2_000;
+
+/** A server that is looking for a leader logs and votes at least this often, in ms. */
+export const MAX_VOTE_GAP_MS = 70_000;
+
+/** Returns the servers that have complete logs, each with its {@link Server.quietUntil}. */
+export const withQuietEnds = (servers: readonly Server[]): Server[] =>
+  servers
+    .filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts)
+    .map((server) => ({ ...server, quietUntil: quietUntil(server, servers) }));
+
+/** Finds the first event in other logs that a server would have logged too, if its log went on. */
+function quietUntil(server: Server, servers: readonly Server[]): number {
+  const last = server.periods.at(-1);
+  if (!last) return -Infinity;
+  const isMissed = (other: Server, period: RolePeriod): boolean => {
+    if (period.startsAtLastRecord) return !isNoticed(period, other, servers);
+    if (period.from <= last.to + (isServing(period) ? TOLERANCE_MS : server.pingMs / 2)) return false;
+    if (isServing(period)) return !period.beganBefore;
+    const lost = periodAt(other, shift(period.from, -1));
+    if (!lost || !isServing(lost)) return false;
+    // A paused follower notices its dropout long after the leader logged it.
+    return last.role === 'leading'
+      ? !hasLostLearner(server, other, { from: lost.from, to: period.from })
+      : lost.role === 'leading';
+  };
+  const missedAt = servers.flatMap(
+    (other) => periodsEndingAfter(other, last.to).find((period) => isMissed(other, period))?.from ?? [],
+  );
+  const mayBeQuiet = isServing(last) || last.role === 'down' || last.role === 'unknown';
+  return Math.max(last.to, Math.min(mayBeQuiet ? Infinity : last.to + MAX_VOTE_GAP_MS, ...missedAt));
+}
+
+/** Whether any log shows the loss of a server that was down. If none does, the others were gone too. */
+const isNoticed = (down: RolePeriod, server: Server, servers: readonly Server[]): boolean => {
+  const lost = periodAt(server, shift(down.from, -1));
+  return !lost || !isServing(lost) || servers.some((other) => hasLostLearner(other, server, down));
+};
+
+const hasLostLearner = (leader: Server, { myid }: Server, span: Interval): boolean =>
+  troublesBetween(leader, span).some(
+    ({ category, learnerId }) => category.startsWith('learner-') && (learnerId ?? myid) === myid,
+  );
+
+/** For how long in a span none of the servers' logs shows a period that passes `isWatching`, in ms. */
+export function unwatchedMs(
+  span: Span,
+  servers: readonly Server[],
+  isWatching: (period: RolePeriod) => boolean,
+): number {
+  const watched = servers.flatMap((server) =>
+    periodsEndingAfter(server, Math.min(span.from, (server.periods.at(-1)?.to ?? 0) - 1), span.to)
+      .filter(isWatching)
+      .map((period) => ({
+        from: period.from,
+        to: period === server.periods.at(-1) ? (server.quietUntil ?? period.to) : period.to,
+      })),
+  );
+  let [sum, at] = [0, span.from];
+  for (const { from, to } of watched.sort((a, b) => a.from - b.from))
+    [sum, at] = [sum + Math.max(0, from - at), Math.max(at, to)];
+  return sum + Math.max(0, span.to - at);
+}

@@ -1,0 +1,226 @@
+import { bisect } from '../../log/bisect.ts';
+import { cached } from '../../log/cached.ts';
+import { type Span, instant } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { membershipOf } from '../../workspace/nodes/membership.ts';
+import { type Cluster, type Server, isServing } from '../cluster.ts';
+import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
+import { isQuorumWithout, quorumsOf } from '../quorum.ts';
+import { allServers, leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
+import { periodsInRole } from '../roles/periods.ts';
+import { type Absence, type ExplainedOutage, absenceOf } from './absence.ts';
+import { TOLERANCE_MS } from './coverage.ts';
+import { type Known, ServerHistory, type State, earliestElection } from './serverHistory.ts';
+
+/** The state of the ensemble at one moment. */
+export interface Moment {
+  readonly states: readonly State[];
+  /** Whether a quorum followed a leader. */
+  readonly writes: Known;
+  /** For `unknown`: true if the answer is `no` once the servers that are presumed out count as out. */
+  readonly isPresumedStopped: boolean;
+  /** The leader or, if that is not known, a follower whose log proves that there was one. */
+  readonly witness: State | undefined;
+}
+
+/** A time in which no state changed. */
+export interface Phase extends Moment, Span {}
+
+/**
+ * The history of one ensemble: which servers served, who led, and whether writes were possible. Every
+ * statement about state reads it. Whatever the logs do not prove is `unknown`.
+ */
+export class History {
+  readonly cluster: Cluster;
+  readonly #servers: readonly ServerHistory[];
+  readonly #absences: readonly Absence[];
+  readonly #isSizeKnown: boolean;
+  /** Spans in which a leader is proven to have had a quorum, whatever the list of voters suggests. */
+  #spansWithQuorum: readonly Span[];
+  #phases: readonly Phase[] | undefined;
+
+  constructor(cluster: Cluster, outages: readonly ExplainedOutage[], spansWithWrites: readonly Span[] = []) {
+    this.cluster = cluster;
+    this.#absences = outages.map((outage) => absenceOf(outage, cluster));
+    const byServer = listsBy(this.#absences, ({ outage }) => outage.server.node);
+    this.#servers = allServers(cluster).map(
+      (server) => new ServerHistory(server, byServer.get(server.node) ?? [], cluster),
+    );
+    this.#spansWithQuorum = spansWithWrites;
+    this.#isSizeKnown = isSizeKnown(cluster);
+  }
+
+  stateAt({ node }: Server, at: number): State | undefined {
+    return this.at(at).states.find(({ server }) => server.node === node);
+  }
+
+  /** Combines the states of all servers by ZooKeeper's laws. */
+  at(at: number): Moment {
+    const own = this.#servers.map((history) => history.stateAt(at));
+    // Of two servers that believe to lead, the one that was elected later does.
+    const [leader] = own
+      .filter(
+        ({ serving, period }) =>
+          serving === 'yes' && (period?.role === 'leading' || period?.role === 'standalone'),
+      )
+      .sort((a, b) => electedAt(b) - electedAt(a) || 0);
+    const states = own.map((state) => this.#underLeader(state, leader, own, at));
+    const witness = leader ?? states.find(({ serving, isLogged }) => serving === 'yes' && isLogged);
+    const isStoppedBy = (isOut: (state: State) => boolean): boolean => {
+      const out = states.filter((state) => isOut(state) && !mayLead(state, witness));
+      if (out.length === 0) return false;
+      if (!witness && out.some(({ absence }) => absence && at < earliestElection(absence))) return true;
+      if (
+        !this.#isSizeKnown ||
+        isQuorumWithout(
+          out.map(({ server }) => server),
+          at,
+          this.cluster,
+        )
+      )
+        return false;
+      return !this.#spansWithQuorum.some(({ from, to }) => from <= at && at < to);
+    };
+    // Before the first leader, a server whose log begins with a start was not running yet.
+    const isStartup = !witness && at < (leadershipsOf(this.cluster)[0]?.from ?? Infinity);
+    const isStopped = isStoppedBy(
+      ({ serving, isPresumedOut, absence }) => serving === 'no' || (isStartup && isPresumedOut && !absence),
+    );
+    const isPresumedStopped =
+      !isStopped &&
+      isStoppedBy(
+        ({ serving, isPresumedOut, absence }) =>
+          serving === 'no' || (isPresumedOut && (!witness || absence !== undefined)),
+      );
+    const isLed =
+      witness !== undefined || this.#spansWithQuorum.some(({ from, to }) => from <= at && at < to);
+    return {
+      states,
+      witness,
+      isPresumedStopped,
+      writes: isStopped ? 'no' : isLed && !isPresumedStopped ? 'yes' : 'unknown',
+    };
+  }
+
+  /** Nobody serves without its leader, and the leader's log would show the loss of a follower. */
+  #underLeader(state: State, leader: State | undefined, states: readonly State[], at: number): State {
+    const { period, serving, absence, isLogged } = state;
+    if (!period || absence || !isServing(period) || period.role === 'leading' || period.role === 'standalone')
+      return state;
+    if (!isLogged && leader?.period && at < (leader.server.quietUntil ?? at)) {
+      const hasJoined =
+        Math.max(period.from, period.knownUntil ?? period.to) >= electedAt(leader) - TOLERANCE_MS;
+      if (hasJoined) return { ...state, serving: 'yes', process: 'running' };
+    }
+    const followed = serving === 'yes' ? leadershipFollowedIn(period, this.cluster) : undefined;
+    const itsLeader = followed && states.find(({ server }) => server === followed.server);
+    const isGone =
+      itsLeader?.serving === 'no' || (itsLeader?.serving === 'yes' && itsLeader.period !== followed?.period);
+    return isGone ? { ...state, serving: isLogged ? 'no' : 'unknown' } : state;
+  }
+
+  /** The whole history in time order, without gaps. */
+  get phases(): readonly Phase[] {
+    if (this.#phases) return this.#phases;
+    const phases = this.#findPhases();
+    const proven = runsWhere(
+      phases,
+      ({ writes, witness }) => writes !== 'yes' && witness !== undefined,
+    ).flatMap((run): Span[] => {
+      const term = run.phases.at(-1)?.witness?.period;
+      const from = term?.role === 'leading' ? (term.servingFrom ?? NaN) : NaN;
+      // A leader begins to serve only with a quorum, even if its followers log that much later.
+      return from >= run.from && run.to - from > TOLERANCE_MS && this.at(run.to).witness?.period === term
+        ? [{ from, to: run.to }]
+        : quorumsOf(this.cluster).spansWithQuorum({ from: instant(run.from), to: instant(run.to) });
+    });
+    this.#spansWithQuorum = [...this.#spansWithQuorum, ...proven];
+    return (this.#phases = proven.length > 0 ? this.#findPhases() : phases);
+  }
+
+  #findPhases(): Phase[] {
+    const { span, ensemble } = this.cluster;
+    if (!span) return [];
+    const start = this.#absences.reduce<number>((first, { from }) => Math.min(first, from), span.from);
+    const changes = new Set([
+      start,
+      span.to,
+      ...this.#servers.flatMap((history) => history.changes()),
+      ...membershipOf(ensemble).reconfigurations.map(({ at }) => at),
+      ...this.#spansWithQuorum.flatMap(({ from, to }) => [from, to]),
+    ]);
+    const times = [...changes].filter((at) => start <= at && at <= span.to).sort((a, b) => a - b);
+    return times
+      .slice(0, -1)
+      .map((from, index) => ({ from, to: times[index + 1] ?? from, ...this.at(from) }));
+  }
+
+  /** The phases that overlap a span, cut to it. */
+  phasesIn({ from, to }: Span): Phase[] {
+    const { phases } = this;
+    return phases
+      .slice(
+        bisect(phases.length, (index) => (phases[index]?.to ?? Infinity) > from),
+        bisect(phases.length, (index) => (phases[index]?.from ?? Infinity) >= to),
+      )
+      .map((phase) => ({ ...phase, from: Math.max(from, phase.from), to: Math.min(to, phase.to) }));
+  }
+}
+
+/** Whether a server was only seen voting, before a follower joined a leader that no line identifies. */
+const mayLead = ({ isLogged, process, period }: State, witness: State | undefined): boolean =>
+  !isLogged &&
+  process === 'running' &&
+  witness?.period?.role === 'following' &&
+  (period?.from ?? Infinity) < witness.period.from;
+
+const electedAt = ({ period }: State): number => (!period || period.beganBefore ? -Infinity : period.from);
+
+/** Whether all voters are known. A single one that does not run standalone is rarely the whole ensemble. */
+const isSizeKnown = (cluster: Cluster): boolean =>
+  cluster.voters > 1
+    ? quorumsOf(cluster).isSizeKnown
+    : cluster.servers.some((server) => periodsInRole(server, 'standalone').some(isServing));
+
+/** Joins consecutive phases that pass a test. */
+export function runsWhere(
+  phases: readonly Phase[],
+  passes: (phase: Phase) => boolean,
+): (Span & { phases: Phase[] })[] {
+  const runs: { from: number; to: number; phases: Phase[] }[] = [];
+  for (const phase of phases.filter(passes)) {
+    const run = runs.at(-1);
+    if (run?.to === phase.from) {
+      run.to = phase.to;
+      run.phases.push(phase);
+    } else runs.push({ from: phase.from, to: phase.to, phases: [phase] });
+  }
+  return runs;
+}
+
+/**
+ * The outages that the roles of all servers show, sorted by their ends. `shutdownAt` is when the whole ensemble
+ * was stopped at the end of the logs, which is no outage.
+ */
+export const outagesIn = cached((cluster: Cluster): { outages: ServerOutage[]; shutdownAt: number } => {
+  const all = allServers(cluster).flatMap(outagesOf);
+  const kept = new Set(withoutFinalShutdown(all, cluster));
+  return {
+    outages: [...kept].map((outage) => withUnknownEnd(outage, cluster)).sort((a, b) => a.to - b.to),
+    shutdownAt: Math.min(...all.filter((outage) => !kept.has(outage)).map(({ from }) => from)),
+  };
+});
+
+/** The history before diagnosis, for rules and advice. It lacks the pauses that only rules find. */
+export const historyOf = cached(
+  (cluster: Cluster): History => new History(cluster, outagesIn(cluster).outages),
+);
+
+/** The state of a server when the logs end, or just before the whole ensemble was shut down. */
+export function finalStateOf(server: Server, cluster: Cluster): State | undefined {
+  const end = cluster.span?.to ?? 0;
+  const last = historyOf(cluster).stateAt(server, end);
+  return last?.absence
+    ? last
+    : historyOf(cluster).stateAt(server, Math.min(end, outagesIn(cluster).shutdownAt - 1));
+}

@@ -1,0 +1,112 @@
+import { bisect } from '../../log/bisect.ts';
+import type { Span } from '../../log/instant.ts';
+import { isMemberRole } from '../../workspace/nodes/quorums.ts';
+import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
+import { type Cluster, MAX_UNLOGGED_MS, type Server, isServing, timeoutAt } from '../cluster.ts';
+import { peerReportOf } from '../outages/outages.ts';
+import { processIn } from '../roles/inferredRoles.ts';
+import { periodBegunBy } from '../roles/periods.ts';
+import { type Absence, noticedAt } from './absence.ts';
+
+export type Known = 'yes' | 'no' | 'unknown';
+
+/** The state of one server at one moment. */
+export interface State {
+  readonly server: Server;
+  readonly serving: Known;
+  readonly process: 'running' | 'frozen' | 'down' | 'unresponsive' | 'unknown';
+  /** Its last known role. */
+  readonly period: RolePeriod | undefined;
+  readonly absence: Absence | undefined;
+  /** True if its own complete log has records before and after this moment. */
+  readonly isLogged: boolean;
+  /** For `unknown`: true if it was out soon afterwards, and no log could show since when. */
+  readonly isPresumedOut: boolean;
+}
+
+/** What one server's roles and outages show about it, before they are compared with those of the others. */
+export class ServerHistory {
+  readonly server: Server;
+  readonly #absences: readonly Absence[];
+  /** For each absence, the latest end of it and all earlier ones. */
+  readonly #ends: readonly number[];
+  readonly #logged: Span;
+
+  constructor(server: Server, absences: readonly Absence[], { ensemble }: Cluster) {
+    this.server = server;
+    this.#absences = absences.toSorted((a, b) => a.from - b.from);
+    let end = -Infinity;
+    this.#ends = this.#absences.map(({ to }) => (end = Math.max(end, to)));
+    const own = server.hasOnlyExcerpts
+      ? []
+      : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);
+    this.#logged = { from: own[0]?.from ?? Infinity, to: own.at(-1)?.to ?? -Infinity };
+  }
+
+  /** All times at which its state may change. */
+  changes(): number[] {
+    const { periods, quietUntil = Infinity } = this.server;
+    const times = [this.#logged.from - MAX_UNLOGGED_MS, this.#logged.to, quietUntil];
+    for (const { from, servingFrom = from, knownUntil = from } of periods)
+      times.push(from, servingFrom, knownUntil);
+    for (const absence of this.#absences) {
+      const { from, to, certain, outage } = absence;
+      times.push(
+        from,
+        to,
+        certain.from,
+        certain.to,
+        outage.cause?.pause?.to ?? to,
+        earliestElection(absence),
+      );
+    }
+    return times;
+  }
+
+  stateAt(at: number): State {
+    const { server } = this;
+    const next = this.#absences[bisect(this.#ends.length, (index) => (this.#ends[index] ?? Infinity) > at)];
+    const absence = next && next.from <= at ? next : undefined;
+    const [first] = server.periods;
+    const period =
+      periodBegunBy(server, at) ??
+      (first?.beganBefore && first.from - at <= MAX_UNLOGGED_MS ? first : undefined);
+    const isLogged = this.#logged.from <= at && at < this.#logged.to;
+    const isCertain = absence && absence.certain.from <= at && at < absence.certain.to;
+    const serving = absence ? (isCertain ? 'no' : 'unknown') : this.#servingIn(period, at, isLogged);
+    const isPresumedOut = absence ? at < absence.certain.from : !period && first?.role === 'starting';
+    const process =
+      serving === 'unknown' && !isPresumedOut
+        ? 'unknown'
+        : at < (absence?.outage.cause?.pause?.to ?? at)
+          ? 'frozen'
+          : period
+            ? processIn(period, server.peerReports?.get(period))
+            : absence
+              ? 'unresponsive'
+              : 'down';
+    return { server, serving, process, period, absence, isLogged, isPresumedOut };
+  }
+
+  /** Whether the server served at a time outside its outages. */
+  #servingIn(period: RolePeriod | undefined, at: number, isLogged: boolean): Known {
+    const { periods, quietUntil = -Infinity, timeoutMs } = this.server;
+    if (!period || period.role === 'unknown') return 'unknown';
+    if (!isLogged && at >= (period.knownUntil ?? quietUntil)) return 'unknown';
+    const since =
+      servingSince(period) ?? (isServing(period) ? (period.servingFrom ?? period.from) : undefined);
+    if (since !== undefined) return since <= at || period.beganBefore ? 'yes' : 'no';
+    // Some versions never log that they serve. What peers report without an outage may be stale.
+    const mayServe =
+      isMemberRole(period) && (period === periods.at(-1) || period.to - period.from > 3 * timeoutMs);
+    return mayServe || (period.role !== 'down' && this.server.peerReports?.has(period)) ? 'unknown' : 'no';
+  }
+}
+
+/** The earliest time at which a lost leader can be replaced: its followers first wait for their timeout. */
+export const earliestElection = ({ outage, from }: Absence): number =>
+  outage.lostRole.role === 'leading' &&
+  !outage.nextRole.startsAtLastRecord &&
+  peerReportOf(outage)?.how !== 'looking'
+    ? Math.min(noticedAt(outage), from + timeoutAt(outage.server, from))
+    : from;

@@ -1,0 +1,270 @@
+import { countBelow } from '../../log/bisect.ts';
+import { type Instant, instant, shift } from '../../log/instant.ts';
+import type { PeerSign } from '../../log/server.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import {
+  type FollowedLeader,
+  isSameEpoch,
+  isServing,
+  type PeerReport,
+  periodAt,
+  type Server,
+  troublesBetween,
+  timeoutAt,
+} from '../cluster.ts';
+import type { DatedPeerSign } from './followedLeaders.ts';
+import { periodsEndingAfter, lastPeriod } from './periods.ts';
+
+/** The role of a server without a log, as one line of a peer shows it. */
+export interface PeerObservation {
+  readonly at: Instant;
+  readonly role: 'leading' | 'following' | 'looking' | 'down';
+  readonly reporter: Server;
+  readonly location: LineLocation;
+  readonly how?: PeerReport['how'];
+  /** Until when the line proves the role, if that is later than `at`. */
+  readonly until?: Instant;
+  /** Set if `at` is only the earliest or the latest time at which it can have begun to serve. */
+  readonly startBound?: RolePeriod['startBound'];
+  /** True if the line may be stale, so that it can confirm a state but not change it. */
+  readonly onlyConfirms?: boolean;
+  /** True if a vote was sent at an unknown earlier time, so that it does not prolong an outage. */
+  readonly isDelayed?: boolean;
+  readonly vote?: PeerSign | undefined;
+  readonly epoch?: number | undefined;
+}
+
+/** A server that has a log, with what it logged about other servers. */
+export interface Peer {
+  readonly server: Server;
+  readonly signs: readonly DatedPeerSign[];
+  readonly followed: readonly FollowedLeader[];
+}
+
+/** The lines of one event are logged within this time, in ms. */
+export const SAME_EVENT_MS = 1_000;
+
+/** All observations about a server, in time order. */
+export const observationsOf = (myid: number, peers: readonly Peer[]): PeerObservation[] =>
+  [
+    ...inferFromVotes(myid, peers),
+    ...peers.flatMap((peer) => [...inferFromLeader(myid, peer, peers), ...inferFromFollower(myid, peer)]),
+  ].sort((a, b) => a.at - b.at);
+
+/** Derives observations from the votes that a server sent, and from its closed election connections. */
+function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[] {
+  const ownSigns = peers
+    .flatMap(({ server, signs }) =>
+      signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ reporter: server, ...sign })),
+    )
+    .filter(
+      ({ kind, at, reporter }) =>
+        kind !== 'ended' ||
+        !(hasJustStarted(reporter, at) || isEnding(reporter, at) || staysInQuorum(myid, at, peers)),
+    )
+    .sort((a, b) => a.at - b.at);
+  const votes = ownSigns.filter(
+    ({ kind, at, reporter }) =>
+      kind === 'looking' &&
+      !hasJustStarted(reporter, at) &&
+      !hasMissedElection(reporter, at, peers) &&
+      !isFollowed(myid, at, peers),
+  );
+  const freshVotes = new Set(votes);
+  const timesOfVotes = votes.map(({ at }) => at);
+  return ownSigns.flatMap((sign, index): PeerObservation[] => {
+    const { kind, at, reporter, uri, line } = sign;
+    const base = { at, reporter, location: { uri, line } };
+    const joins = (startBound: RolePeriod['startBound']): PeerObservation[] => {
+      const foundAt = leaderFoundAt(reporter, at);
+      // Finding a leader does not mean joining it, so the leader's own log decides if there is one.
+      return foundAt === undefined || (kind === 'looking' && hasLoggedLeader(foundAt, peers))
+        ? []
+        : [{ ...base, at: foundAt, role: 'following', startBound }];
+    };
+    switch (kind) {
+      case 'joined': {
+        const period = periodAt(reporter, at);
+        // Nobody serves before the leader does.
+        return period?.role === 'leading' && !isServing(period)
+          ? [{ ...base, role: 'looking', how: 'looking' }]
+          : [{ ...base, at: instant(Math.max(at, period?.servingFrom ?? at)), role: 'following' }];
+      }
+      case 'following':
+        return joins('latest').map((join) => ({ ...join, onlyConfirms: hasLoggedLeader(join.at, peers) }));
+      case 'leading':
+        // After a pause, a leader believes for a while that it still leads.
+        return [{ ...base, role: 'leading', vote: sign, onlyConfirms: true }];
+      case 'ended':
+        return (timesOfVotes[countBelow(timesOfVotes, at)] ?? Infinity) - at < SAME_EVENT_MS
+          ? []
+          : [{ ...base, role: 'down', how: 'ended' }];
+      case 'looking': {
+        // An election that ended without the reporter may have taken place while it was cut off.
+        const period = periodAt(reporter, at);
+        const isDelayed = ownSigns
+          .slice(index, index + MAX_BURST)
+          .some(
+            (next) =>
+              next.reporter === reporter &&
+              next.round === sign.round &&
+              next.kind !== 'looking' &&
+              (next.at - at < FINALIZE_MS || (period?.role === 'looking' && next.at <= period.to)),
+          );
+        return [
+          {
+            ...base,
+            role: 'looking',
+            how: 'looking',
+            vote: sign,
+            onlyConfirms: !freshVotes.has(sign),
+            isDelayed,
+          },
+          ...(isDelayed ? [] : joins('earliest')),
+        ];
+      }
+    }
+  });
+}
+
+/** A server waits 200 ms for better votes. If its decision arrives sooner, its vote was delayed. In ms. */
+const FINALIZE_MS = 100;
+/** How many later lines about a server are searched for that decision. */
+const MAX_BURST = 16;
+
+/** An election ends within this time of the last vote of each server that takes part, in ms. */
+const ELECTION_MS = 7_000;
+
+/** When the sender of a vote can have found an active leader: the reporter had one, or was about to. */
+function leaderFoundAt(reporter: Server, at: Instant): Instant | undefined {
+  const period = periodsEndingAfter(reporter, at - 1, at + ELECTION_MS).find(
+    (role) =>
+      isServing(role) &&
+      (role.to > at + SAME_EVENT_MS + reporter.pingMs || role.from > at || role === reporter.periods.at(-1)),
+  );
+  return period && instant(Math.max(at, period.servingFrom ?? period.from));
+}
+
+const hasLoggedLeader = (at: Instant, peers: readonly Peer[]): boolean =>
+  peers.some(({ server }) => periodAt(server, at)?.role === 'leading' && !isDeposed(server, at, peers));
+
+/** Whether a server's process started recently. It then receives old votes again. */
+function hasJustStarted({ periods }: Server, at: Instant): boolean {
+  const startIndex = periods.findLastIndex(({ role, from }) => role === 'starting' && from <= at);
+  const serving = startIndex < 0 ? undefined : periods.slice(startIndex).find(isServing);
+  return startIndex >= 0 && at < (serving?.servingFrom ?? serving?.from ?? Infinity) + SAME_EVENT_MS;
+}
+
+/**
+ * Whether a server missed the election of a new leader a while ago. Its log is then misleading: it processes
+ * stale votes and, if it was the leader, times out on followers that have already moved to the new one.
+ */
+function hasMissedElection({ periods }: Server, at: Instant, peers: readonly Peer[]): boolean {
+  const rolePeriod = periods.findLast(
+    (period, index) => isServing(period) && (period.from <= at - SAME_EVENT_MS || index === 0),
+  );
+  return (
+    rolePeriod !== undefined &&
+    peers.some(({ server }) => {
+      const other = periodAt(server, at);
+      if (other?.servingFrom === undefined || other.servingFrom > at || server.periods === periods)
+        return false;
+      if (other.role === 'leading' && other.from > rolePeriod.from + SAME_EVENT_MS) return true;
+      return rolePeriod.epoch === undefined
+        ? server.periods.some(
+            (period) =>
+              isSameEpoch(period, rolePeriod) && period.to < other.from && other.from < rolePeriod.to,
+          )
+        : (other.epoch ?? NaN) > rolePeriod.epoch;
+    })
+  );
+}
+
+/** Whether two servers follow this one before and after a moment. A leader that starts an election has dropped its followers. */
+const isFollowed = (myid: number, at: Instant, peers: readonly Peer[]): boolean =>
+  peers.filter(({ server, followed }) =>
+    followed.some(
+      ({ leader, period }) =>
+        leader === myid &&
+        period.from < at &&
+        (period.to > at + SAME_EVENT_MS || period === server.periods.at(-1)),
+    ),
+  ).length >= 2;
+
+/**
+ * Whether a server kept its quorum connection when its election connections closed, as they do in a reconfiguration. A process that ends
+ * loses both.
+ */
+const staysInQuorum = (myid: number, at: Instant, peers: readonly Peer[]): boolean =>
+  peers.some(({ server, signs, followed }) => {
+    const period = periodAt(server, at);
+    if (!period || period.to - at < SAME_EVENT_MS) return false;
+    if (period.role !== 'leading')
+      return followed.some((entry) => entry.period === period && entry.leader === myid);
+    const join = signs.findLast((sign) => sign.kind === 'joined' && sign.serverId === myid && sign.at <= at);
+    return (
+      join !== undefined &&
+      join.at >= period.from &&
+      !troublesBetween(server, { from: join.at, to: shift(at, SAME_EVENT_MS) }).some(
+        ({ category, learnerId }) => category.startsWith('learner-') && (learnerId ?? myid) === myid,
+      )
+    );
+  });
+
+/** Whether a leader has missed an election, and is about to give up. */
+const isDeposed = (server: Server, at: Instant, peers: readonly Peer[]): boolean =>
+  (periodAt(server, at)?.to ?? at) - at < server.timeoutMs && hasMissedElection(server, at, peers);
+
+/** Whether the process of a server is about to end: it then ends all its connections. */
+const isEnding = ({ periods }: Server, at: Instant): boolean =>
+  periods.some(({ role, from, to }) => role === 'down' && from - at < SAME_EVENT_MS && at <= to);
+
+/** Derives observations from a leader's lines about a server that followed it. */
+function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[]): PeerObservation[] {
+  return server.troubles.flatMap(({ category, learnerId, at, uri, line }): PeerObservation[] => {
+    if (learnerId !== myid || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
+    // The followers of a server that never got to lead may have found another leader long before.
+    const term = lastPeriod(server, 'leading', at);
+    if ((term && !isServing(term)) || isDeposed(server, at, peers)) return [];
+    const base = { reporter: server, location: { uri, line }, role: 'looking' as const };
+    if (category === 'learner-silence')
+      return [{ ...base, at: shift(at, -timeoutAt(server, at)), until: at, how: 'silence' }];
+    const current = periodAt(server, at);
+    if (current?.role !== 'leading' || current.to - at < SAME_EVENT_MS + 2 * server.pingMs) return [];
+    return [{ ...base, at, how: 'hung-up' }];
+  });
+}
+
+/** Derives observations from a follower's lines about its leader. */
+function inferFromFollower(myid: number, { server, followed }: Peer): PeerObservation[] {
+  return followed.flatMap(({ period, leader, vote, keptLeading }): PeerObservation[] => {
+    if (leader !== myid || !isServing(period)) return [];
+    const { from, servingFrom, to, location: began } = period;
+    const around = { from: shift(to, -SAME_EVENT_MS), to: shift(to, SAME_EVENT_MS) };
+    const loss = troublesBetween(server, around).find(({ category }) => category.startsWith('leader-'));
+    const location = { uri: began?.uri ?? '', line: began?.line ?? 0 };
+    // The log of a quiet follower may begin with the loss of its leader. That leader must have been leading
+    // more than a timeout earlier, so its period is extended to before the log.
+    const since =
+      period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * SAME_EVENT_MS)) : from;
+    const isSilent = loss?.category === 'leader-silence';
+    const lostAt = isSilent ? shift(loss.at, -timeoutAt(server, loss.at)) : (loss?.at ?? to);
+    const at = servingFrom ?? since;
+    const until = instant(Math.max(at, lostAt));
+    const startBound = vote?.kind === 'leading' ? 'latest' : undefined;
+    const all: PeerObservation[] = [
+      { at, until, role: 'leading', reporter: server, location, vote, epoch: period.epoch, startBound },
+    ];
+    if (loss && keptLeading === false)
+      all.push({
+        at: until,
+        until: loss.at,
+        role: 'looking',
+        reporter: server,
+        location: { uri: loss.uri, line: loss.line },
+        how: isSilent ? 'silence' : 'hung-up',
+      });
+    return all;
+  });
+}

@@ -1,0 +1,93 @@
+import { type Cluster, type Server, isVoter } from '../facts/cluster.ts';
+import { TOLERANCE_MS } from '../facts/history/coverage.ts';
+import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
+import { quorumsOf } from '../facts/quorum.ts';
+import { writersIn } from '../facts/storage/writes.ts';
+import { countBelow } from '../log/bisect.ts';
+import { type Span, instant, shift } from '../log/instant.ts';
+import { type DiagnosedIncident, type GroupedIncident, kindByRole } from './classify.ts';
+
+const lengthOf = (spans: readonly Span[]): number =>
+  Math.round(spans.reduce((sum, { from, to }) => sum + to - from, 0));
+
+/** Adds their impact to incidents in time order. An interruption belongs to the last one that began by then. */
+export function withImpact(incidents: readonly GroupedIncident[], history: History): DiagnosedIncident[] {
+  const { cluster } = history;
+  const { shutdownAt } = outagesIn(cluster);
+  const starts = incidents.map(({ from }) => from);
+  return incidents.map((incident): DiagnosedIncident => {
+    const { from, to, kind, primary, outages } = incident;
+    const later = incidents.slice(countBelow(starts, from + 1), countBelow(starts, to));
+    const isOfLater = (run: Span): boolean =>
+      run.from > from && later.some((other) => other.from <= run.from && run.from < other.to);
+    const phases = history.phasesIn({ from, to: Math.max(to, from + 1) });
+    const runs = runsWhere(phases, ({ writes }) => writes !== 'yes').filter(
+      (run) => run.from < shutdownAt || from > shutdownAt - TOLERANCE_MS,
+    );
+    const own = runs.filter((run) => !isOfLater(run)).flatMap((run) => run.phases);
+    const unknown = own.filter(({ writes, isPresumedStopped }) => writes === 'unknown' && !isPresumedStopped);
+    const noWrites = {
+      atLeastMs: lengthOf(own.filter(({ writes }) => writes === 'no')),
+      atMostMs: lengthOf(own),
+    };
+    const hasStopped =
+      own.length > unknown.length || outages.some(({ lostRole }) => lostRole.role === 'leading');
+    const isQuorumUnknown =
+      phases.length === 0 ||
+      lengthOf(unknown) > (hasStopped ? TOLERANCE_MS : 0) ||
+      (unknown.length > 0 && primary.cause.pause?.isLowerBound === true) ||
+      outages.some(
+        ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),
+      );
+    const last = own.at(-1);
+    return {
+      ...incident,
+      kind: kind === 'quorum-lost' && (!hasStopped || own.length === 0) ? kindByRole(primary) : kind,
+      // If writes went on, a server whose log ends with its exit must have come back.
+      stillOut: incident.stillOut.filter(
+        ({ isOpen }) => !(isOpen && kind === 'quorum-lost' && own.length === 0),
+      ),
+      noWrites,
+      noWritesMs: isQuorumUnknown ? 0 : noWrites.atMostMs,
+      isQuorumUnknown,
+      missingWitness: missingWitnessIn(unknown),
+      areWritesStopped:
+        last?.to === to &&
+        outages.some(({ isOpen }) => isOpen) &&
+        history.at(cluster.span?.to ?? to).writes !== 'yes',
+      isQuorumLostLater: runs.some(
+        (run) =>
+          isOfLater(run) &&
+          (lengthOf([run]) > primary.server.timeoutMs || later.some((other) => other.kind === 'quorum-lost')),
+      ),
+    };
+  });
+}
+
+/** Chooses a voter whose state is unknown for lack of its log, the last known leader if possible. */
+function missingWitnessIn([phase]: readonly Phase[]): Server | undefined {
+  const unknown =
+    phase?.states.filter(
+      ({ server, serving, isLogged }) =>
+        serving === 'unknown' && !isLogged && isVoter(server) && !server.hasOnlyExcerpts,
+    ) ?? [];
+  return (unknown.find(({ period }) => period?.role === 'leading') ?? unknown[0])?.server;
+}
+
+/** Finds the losses of several followers during which a transaction log shows writes, and so a quorum. */
+export async function spansWithWrites(
+  incidents: readonly GroupedIncident[],
+  cluster: Cluster,
+): Promise<Span[]> {
+  const spans: Span[] = [];
+  for (const incident of incidents.filter(({ kind }) => kind === 'quorum-lost')) {
+    const all = [...incident.outages, ...incident.stillOut];
+    if (all.some(({ lostRole }) => lostRole.role === 'leading')) continue;
+    const from = instant(Math.max(...all.map((outage) => outage.from)));
+    const to = instant(Math.min(...all.map((outage) => outage.to).filter((end) => end >= from)));
+    // A server that is syncing may complete the quorum just before it logs that it is available.
+    const span = quorumsOf(cluster).afterStepDown({ from, to: shift(to, -incident.primary.server.pingMs) });
+    if (span.from < span.to && (await writersIn(span, cluster.logs)).length > 0) spans.push(incident);
+  }
+  return spans;
+}
