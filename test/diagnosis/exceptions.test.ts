@@ -158,6 +158,34 @@ describe('the reader of exceptions', () => {
   it('ignores a class that a sentence or a frame mentions', () =>
     assert.equal(readException([closing('0x0'), frames('KeeperException.create')]), undefined));
 
+  it('goes by the first frame if the text is too general', async () => {
+    const thrownIn = (exception: string, frame: string): Promise<string> =>
+      answerTo(`${closing('0x0')}java.${exception}\n\tat ${frame}(A.java:1)`);
+    assert.match(
+      await thrownIn('lang.NullPointerException', 'java.base/jdk.internal.platform.CgroupMetrics.get'),
+      /bug in the JDK/,
+    );
+    assert.match(await thrownIn('lang.NullPointerException', 'com.example.Hosts.next'), /It was thrown in/);
+    assert.match(
+      await thrownIn('io.IOException: Verbindung zurückgesetzt', 'sun.nio.ch.SocketDispatcher.read0'),
+      /closed the connection/,
+    );
+  });
+
+  it('raises no alarm for a closing client or a missing AdminServer', async () => {
+    const closed = inApplication(
+      CLIENT,
+      'An exception was thrown while closing send thread for session 0x100000a1b2c0001.',
+    );
+    assert.equal(await answerTo(`${closed}java.io.IOException: Connection reset by peer\n${SENDING}`), '');
+    assert.equal(
+      await answerTo(
+        `${onServer('WARN AdminServerFactory: Unable to load jetty, not starting JettyAdminServer')}java.lang.NoClassDefFoundError: a/B`,
+      ),
+      '',
+    );
+  });
+
   it('knows every error code', async () => {
     for (const { name, text = name } of ERROR_CODES) {
       const exception = `org.apache.zookeeper.KeeperException$${name}Exception: KeeperErrorCode = ${text} for /a`;
@@ -302,6 +330,8 @@ describe('the times in a paste', () => {
           .join(''),
       );
     assert.match(await silences(95_210, 97_940), /client paused or froze/);
+    assert.match(await silences(734_500), /froze.*possibly/);
+    assert.doesNotMatch(await silences(800_002), /client paused or froze/);
     assert.doesNotMatch(await silences(26_668, 26_671), /client paused or froze/);
     assert.doesNotMatch(await silences(20_004, 26_671), /client paused or froze/);
   });
@@ -340,4 +370,24 @@ it("a client bug is the only cause of its line, and Dubbo's date begins with the
     problems.map(({ cause, from }) => [cause.knownBug?.id, new Date(from).getUTCFullYear()]),
     [['ZOOKEEPER-3779', 2023]],
   );
+});
+
+it('a paste without a cause names a known bug that its lines fit', async () => {
+  const waiting = onServer('INFO FastLeaderElection: Notification time out: 60000');
+  const yielded = onServer(
+    'INFO QuorumCnxManager: Have smaller server identifier, so dropping the connection: (3, 2)',
+  );
+  assert.match(await answerTo(yielded + waiting), /also occur with ZOOKEEPER-2164/);
+  assert.doesNotMatch(await answerTo(waiting), /ZOOKEEPER-/);
+});
+
+it("a broker's error is found in a file that has mostly its server's lines", async () => {
+  const line = (text: string): string => `[2026-03-02 10:01:00,000] ${text}\n`;
+  const server = line(
+    'INFO Creating new log file: log.1 (org.apache.zookeeper.server.persistence.FileTxnLog)',
+  );
+  const broker = line(
+    'ERROR Error while creating ephemeral at /brokers/ids/1, node already exists (kafka.zk.KafkaZkClient)',
+  );
+  assert.match(await answerTo(server.repeat(20) + broker), /broker could not register/);
 });

@@ -1,11 +1,9 @@
-import { t } from '@vscode/l10n';
 import { sentences } from '../advice/step.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME } from '../facts/messages/messages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import { joiningBugs } from './bugs/joiningBugs.ts';
-import { matchBug } from './bugs/matchBug.ts';
+import { fittingBugsText } from './bugs/fittingBugs.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
 import { isExcerptRule } from './excerptRule.ts';
 import { hedged } from './hedge.ts';
@@ -46,13 +44,5 @@ async function withFittingBugs(
   const scope = { cluster, servers: [server], clients: [], span: ALL_TIME };
   const explained = await withKnownBug(problem, scope);
   if (explained.knownBug || problem.certainty !== 'possible') return explained;
-  let { text } = problem;
-  for (const bug of joiningBugs.filter(({ needsVersion }) => !needsVersion))
-    if (await matchBug(bug, scope))
-      text = sentences(
-        text,
-        t('Some of these lines also occur with {0}, fixed in {1}.', bug.id, bug.fixedIn.join(t(', '))),
-        bug.summary(),
-      );
-  return { ...problem, text };
+  return { ...problem, text: sentences(problem.text, await fittingBugsText(server, cluster)) };
 }

@@ -36,6 +36,16 @@ export function splitKafkaLog(head: FileHead): Recognised | undefined {
   return { ...serverPart.recognition, parts: [serverPart, brokerPart] };
 }
 
+/** Splits a log that was detected as a server's, if a broker wrote some of its lines. */
+export function withBroker(head: FileHead, detected: Recognised): Recognised {
+  const isShared =
+    detected.format === zookeeper &&
+    !detected.parts &&
+    hasKafkaLayout(head) &&
+    head.lines.some((line) => line.includes(' (kafka.') && !line.includes('Log4jControllerRegistration'));
+  return (isShared ? splitKafkaLog(head) : undefined) ?? detected;
+}
+
 const decoder = new TextDecoder();
 
 /**

@@ -75,8 +75,8 @@ export interface ClientLine {
   readonly maxBytes?: number;
   /** `unstated` if the exception that gives the reason is missing, or is not one of the network. */
   readonly failure?: 'refused' | 'unresolved' | 'unreachable' | 'tls' | 'unstated';
-  /** The exception that gives the reason for a failure, without its package. */
-  readonly thrown?: string;
+  /** The exception that gives the reason for a failure, and the frame that threw it. */
+  readonly thrown?: readonly string[];
   /** True if the line has the session id 0: the client has no session yet. */
   readonly isSessionless?: true;
   readonly code?: string;

@@ -25,6 +25,8 @@ export interface FailureTexts {
 export interface Failure extends FailureTexts, Readonly<Partial<Record<Actor, Partial<FailureTexts>>>> {
   /** Matches the class without its package, and the message: `SocketException: Connection reset`. */
   readonly pattern: RegExp;
+  /** Must match the frame that threw it, if its text is too general. */
+  readonly frame?: RegExp;
   /** Defaults to the name of the class. */
   readonly title?: string;
   /** Set if the exception states a cause, and not only a symptom such as a timeout. */

@@ -44,22 +44,18 @@ export const GENERAL_FAILURES = {
   nullPointer: {
     pattern: /^NullPointerException/,
     meaning: 'The code used a null reference. This is usually a bug.',
-    check: 'Search the issue tracker of the code in the first frame for this exception and your version.',
   },
   bounds: {
     pattern: /^(?:\w{0,10}IndexOutOfBounds|BufferUnderflow|NegativeArraySize|NoSuchElement)Exception/,
     meaning: 'The code read beyond the end of its data. The input is malformed, or this is a bug.',
-    check: 'Search the issue tracker of the code in the first frame for this exception and your version.',
   },
   concurrent: {
     pattern: /^ConcurrentModificationException/,
     meaning: 'A collection changed while it was being read. This is a bug.',
-    check: 'Search the issue tracker of the code in the first frame for this exception and your version.',
   },
   cast: {
     pattern: /^ClassCastException/,
     meaning: 'An object had an unexpected type. This is a bug, or the data is corrupt.',
-    check: 'Search the issue tracker of the code in the first frame for this exception and your version.',
   },
   state: {
     pattern: /^IllegalStateException/,

@@ -100,6 +100,14 @@ export const HOST_FAILURES = {
     meaning: 'A JAR was built for a newer Java than the one that runs it.',
     check: 'Point JAVA_HOME to a newer JDK.',
   },
+  cgroups: {
+    pattern: /^NullPointerException/,
+    frame: /jdk\.internal\.platform\./,
+    category: 'internal-error',
+    title: 'JDK cannot read cgroups',
+    meaning: 'This JDK fails to read the cgroups of its host. That is a bug in the JDK, not in ZooKeeper.',
+    check: 'Use the latest update of the JDK, or an image that has it.',
+  },
   incompatibleJars: {
     pattern:
       /^(?:NoSuchMethod|NoSuchField|AbstractMethod|IncompatibleClassChange|IllegalAccess|Linkage|Verify)Error/,

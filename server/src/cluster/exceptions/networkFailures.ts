@@ -183,4 +183,12 @@ export const NETWORK_FAILURES = {
     check:
       "Check the server's log for a request that it dropped or did not know, and compare the versions of client and server.",
   },
+  otherLanguage: {
+    pattern: /^IOException/,
+    frame: /\.(?:SocketDispatcher|FileDispatcher(?:Impl)?)\.(?:read|write)/,
+    severity: 'routine',
+    meaning:
+      'The operating system could not read or write. On a connection, the other end has usually reset it.',
+    check: 'Check the log of the other end at that time.',
+  },
 } satisfies Record<string, Failure>;

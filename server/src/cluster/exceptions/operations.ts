@@ -33,7 +33,7 @@ export const OPERATIONS: readonly Operation[] = [
     verbPhrase: 'could not connect',
   },
   {
-    frame: /\.ClientCnxn\$EventThread\./,
+    frame: /\.ClientCnxn\$EventThread\.|\.ZkEventThread\./,
     actor: 'client',
     verbPhrase: 'failed in a watcher or callback of the application',
   },

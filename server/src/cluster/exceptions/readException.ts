@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { cached } from '../../log/cached.ts';
 import { ERROR_CODES } from './errorCodes.ts';
 import type { Actor, Failure } from './failure.ts';
 import { GENERAL_FAILURES } from './generalFailures.ts';
@@ -13,6 +12,8 @@ import { SERVER_FAILURES } from './serverFailures.ts';
 export interface Thrown {
   /** The exception that says most, without its package: `SocketException: Connection reset`. Untrusted. */
   readonly text: string;
+  /** The class and method that threw the innermost cause. */
+  readonly frame?: string | undefined;
   /** Undefined if the exception is not known. */
   readonly failure: Failure | undefined;
 }
@@ -24,14 +25,13 @@ export interface ExceptionReading extends Thrown {
   readonly operation: Operation | undefined;
 }
 
-const codeFailures = cached((codes: typeof ERROR_CODES): Failure[] =>
-  codes.map(({ name, text = name, meaning, check }) => ({
+const codeFailures = (): Failure[] =>
+  ERROR_CODES.map(({ name, text = name, meaning, check }) => ({
     pattern: new RegExp(`^${name}(?:Exception|Error)|KeeperErrorCode = ${text}`),
     severity: 'routine',
     meaning,
     check,
-  })),
-);
+  }));
 
 const SPECIFIC: readonly Failure[] = [
   HOST_FAILURES,
@@ -41,14 +41,18 @@ const SPECIFIC: readonly Failure[] = [
 ].flatMap((table) => Object.values<Failure>(table));
 const GENERAL: readonly Failure[] = Object.values(GENERAL_FAILURES);
 
+type FailureGroups = readonly (readonly Failure[])[];
+let groups: FailureGroups | undefined;
+
 /** The failures in the order in which they are tried. Each group is tried on all causes before the next. */
-export const failureGroups = (): (readonly Failure[])[] => [
-  SPECIFIC.filter(({ explainsItsCauses }) => explainsItsCauses),
-  SPECIFIC,
-  codeFailures(ERROR_CODES),
-  GENERAL.filter(({ category }) => category),
-  GENERAL,
-];
+export const failureGroups = (): FailureGroups =>
+  (groups ??= [
+    SPECIFIC.filter(({ explainsItsCauses }) => explainsItsCauses),
+    SPECIFIC,
+    codeFailures(),
+    GENERAL.filter(({ category }) => category),
+    GENERAL,
+  ]);
 
 const MAX_LINES = 400;
 const MAX_LINE_LENGTH = 2_000;
@@ -93,18 +97,21 @@ export function thrownIn(lines: readonly string[], isFileIo = false): Thrown | u
   if (innermost === undefined) {
     // Some messages include the text of an exception, but not its class.
     const text = lines[0]?.slice(0, MAX_TEXT_LENGTH) ?? '';
-    const failure = SPECIFIC.find(({ pattern, category }) => category && pattern.test(text));
+    const failure = SPECIFIC.find(({ pattern, category, frame }) => category && !frame && pattern.test(text));
     return failure && { text, failure };
   }
+  const [frame] = framesIn(limited(lines));
+  const applies = (failure: Failure, text: string): boolean =>
+    failure.pattern.test(text) &&
+    (isFileIo || !failure.isOnlyFileIo) &&
+    failure.frame?.test(frame ?? '') !== false;
   for (const group of failureGroups())
     // A wrapper says nothing about an unknown cause.
     for (const text of group === GENERAL ? [innermost] : texts) {
-      const failure = group.find(
-        ({ pattern, isOnlyFileIo }) => (isFileIo || !isOnlyFileIo) && pattern.test(text),
-      );
-      if (failure) return { text, failure };
+      const failure = group.find((candidate) => applies(candidate, text));
+      if (failure) return { text, frame, failure };
     }
-  return { text: innermost, failure: undefined };
+  return { text: innermost, frame, failure: undefined };
 }
 
 /** Lists the frames of a record, innermost first. Those of a cause are inside those of its wrapper. */
@@ -123,7 +130,7 @@ const CLIENT_FRAME =
   /zookeeper\.(?:ClientCnxn|ZooKeeper(?:Main)?\.|client\.)|\.curator\.(?!test)|\.zkclient\./;
 
 const operationAt = (frame: string): Operation | undefined =>
-  /zookeeper\.|\b(?:java|sun)\./.test(frame)
+  /zookeeper\.|\b(?:java|sun|zkclient)\./.test(frame)
     ? OPERATIONS.find((operation) => operation.frame.test(frame))
     : undefined;
 

@@ -137,6 +137,14 @@ export const SECURITY_FAILURES = {
     meaning: 'No rule maps this Kerberos principal to a user name. It is usually from another realm.',
     check: "Check the server's auth_to_local rules and its default realm.",
   },
+  emptyUser: {
+    pattern: /^IllegalArgumentException/,
+    frame: /\.NameCallback\./,
+    category: 'auth',
+    title: 'No SASL user',
+    meaning: 'The SASL user name is empty.',
+    check: 'Check the user name in the JAAS file, and any variable from which it is generated.',
+  },
   wrongPassword: {
     pattern: /DIGEST-MD5: (?:digest response format violation|cannot acquire password)/,
     category: 'auth',

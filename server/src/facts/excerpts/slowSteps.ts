@@ -3,7 +3,7 @@ import type { Cluster, Server } from '../cluster.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
 import { type ExcerptRecord, recordsOfServer } from './excerptRecords.ts';
 
-/** Two consecutive records of one thread that are much further apart than usual. */
+/** Two consecutive steps of one thread that are much further apart than usual. */
 export interface SlowStep {
   readonly before: ExcerptRecord;
   readonly after: ExcerptRecord;
@@ -43,6 +43,17 @@ const MAX_GAP_MS = 3_600_000;
 const positionIn = (sequence: readonly RegExp[], record: ExcerptRecord): number =>
   sequence.findIndex((step) => step.test(`${loggingClassOf(record)}: ${record.message}`));
 
+const isStep = (record: ExcerptRecord): boolean =>
+  SEQUENCES.some((sequence) => positionIn(sequence, record) >= 0);
+
+const gapsIn = (records: readonly ExcerptRecord[]): SlowStep[] =>
+  records
+    .flatMap((after, index) => {
+      const before = records[index - 1];
+      return before ? { before, after, ms: after.at - before.at } : [];
+    })
+    .filter(({ ms }) => ms >= MIN_GAP_MS && ms <= MAX_GAP_MS);
+
 const isInOrder = ({ before, after }: SlowStep): boolean =>
   SEQUENCES.some(
     (sequence) =>
@@ -52,22 +63,18 @@ const isInOrder = ({ before, after }: SlowStep): boolean =>
 /** Finds the slow steps in a short excerpt, in time order. */
 export async function slowStepsOf(server: Server, cluster: Cluster): Promise<SlowStep[]> {
   const threads = listsBy(await recordsOfServer(server, cluster), ({ fields }) => fields['thread']);
-  const gaps = [...threads.values()]
-    .flatMap((records) =>
-      records.flatMap((after, index) => {
-        const before = records[index - 1];
-        return before ? { before, after, ms: after.at - before.at } : [];
-      }),
-    )
-    .filter(({ ms }) => ms >= MIN_GAP_MS && ms <= MAX_GAP_MS)
+  const slow = [...threads.values()]
+    .flatMap((records) => gapsIn(records.filter(isStep)))
+    .filter(isInOrder)
     .sort((a, b) => a.before.at - b.before.at);
-  const slow = gaps.filter(isInOrder);
-  if (slow.length < 2) return slow.filter(({ ms }) => ms <= MAX_SINGLE_GAP_MS);
+  const last = slow.at(-1)?.after;
+  if (!last || slow.length < 2) return slow.filter(({ ms }) => ms <= MAX_SINGLE_GAP_MS);
+  if (SEQUENCES.some((sequence) => positionIn(sequence, last) === sequence.length - 1)) return slow;
   // A patched build has steps of its own.
-  const isLastStep = (record: ExcerptRecord): boolean =>
-    SEQUENCES.some((sequence) => positionIn(sequence, record) === sequence.length - 1);
-  return gaps.filter(
-    (gap) =>
-      slow.includes(gap) || (gap.before === slow.at(-1)?.after && !isLastStep(gap.before) && !gap.after.kind),
-  );
+  return [
+    ...slow,
+    ...gapsIn(threads.get(last.fields['thread']) ?? []).filter(
+      ({ before, after }) => before === last && !after.kind,
+    ),
+  ];
 }

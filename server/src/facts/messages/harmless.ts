@@ -27,6 +27,11 @@ const HARMLESS: readonly HarmlessMessage[] = [
     /contextPath ends with \/\*|^Empty contextPath|has uncovered (?:http|HTTP) methods for/,
     () => t('The web server inside the AdminServer logs it at every start.'),
   ],
+  [
+    undefined,
+    /An exception was thrown while closing send thread|TGT renewal thread has been interrupted/,
+    () => t('The application closed its client. This is normal at shutdown.'),
+  ],
   ['client-hung-up', /session(?:id| =) 0x0\b/, probeLeftText],
   [undefined, /^Unexpected Exception:.{0,40}CancelledKey/, clientLeftText],
   ['client-hung-up', /Unable to read additional data|end of stream/, clientLeftText],
@@ -90,6 +95,8 @@ export function whyHarmless({ kind, message, fields }: LogRecord): string | unde
     return t(
       'Something connected to the quorum port and sent nothing, as a health check, a load balancer or a port scan does. No follower was lost on this connection.',
     );
+  if (message.startsWith('Unable to load jetty'))
+    return t('The server runs without its AdminServer, which clients do not need.');
   const text = `${message} ${fields['exception'] ?? ''}`;
   return HARMLESS.find(([entryKind, pattern]) => entryKind === kind && pattern.test(text))?.[2]();
 }

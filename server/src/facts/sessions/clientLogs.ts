@@ -21,7 +21,7 @@ export async function clientLogsOf(snapshot: Snapshot, signal?: AbortSignal): Pr
 }
 
 const readThrown = cached(({ thrown }: ClientNotice) =>
-  thrown === undefined ? undefined : thrownIn([thrown]),
+  thrown === undefined ? undefined : thrownIn(thrown),
 );
 
 /** Returns the exception that gives the reason for a client's failure, if its log has one. */

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
+import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { isPastedText, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
@@ -122,9 +123,11 @@ function availableSpan({ periods }: Server): TimeRange {
 }
 
 /** Returns the notes for an answer that is based on client logs alone. */
-function clientNotes(cluster: Cluster, { problems }: AnswerCounts): string[] {
+async function clientNotes(cluster: Cluster, { problems }: AnswerCounts): Promise<string[]> {
+  const records = (await excerptsOf(cluster)).flatMap((excerpt) => excerpt.records);
   const notices = clientsWithoutServerLogs(cluster).flatMap((client) => client.notices);
   const isWithoutSasl =
+    !records.some(({ exception }) => exception?.failure?.category === 'auth') &&
     notices.some(({ kind }) => kind === 'sasl-not-configured') &&
     !notices.some(({ code }) => code === 'NoAuth' || code === 'AuthFailed');
   const mentionsSasl = clientsWithoutServerLogs(cluster).some(({ events }) =>

@@ -50,7 +50,7 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
       : undefined;
   return {
     ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
-    ...(thrown && { thrown: thrown.text }),
+    ...(thrown && { thrown: thrown.frame ? [thrown.text, `at ${thrown.frame}()`] : [thrown.text] }),
     ...(library && { library }),
     ...(session && { session }),
     ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
@@ -123,11 +123,17 @@ function withoutPrefix(line: string): string {
 
 const EXCEPTION = /^[\w.$]{0,200}(?:Exception|Error)\b/;
 
-/** Returns the exception at the start of `below`, and its causes. */
+/** Returns the exception at the start of `below`, and its causes, each with its first frame. */
 function exceptionLinesIn(below: string): string[] {
   const lines: string[] = [];
+  let needsFrame = true;
   for (const [text] of below.matchAll(/\S.*/g)) {
-    if (/\bat [\w.$/<>@-]{1,300} ?\(|\.\.\. \d/.test(text)) continue;
+    if (/\bat [\w.$/<>@-]{1,300} ?\(|\.\.\. \d/.test(text)) {
+      if (needsFrame) lines.push(text);
+      needsFrame = false;
+      continue;
+    }
+    needsFrame = true;
     const line = withoutPrefix(text);
     if (!line.includes('Caused by: ') && (lines.length > 0 || !EXCEPTION.test(line))) break;
     lines.push(line);
@@ -176,8 +182,9 @@ function classifyConnectionLoss(
 }
 
 function isClosed({ failure }: Thrown): boolean {
-  const { serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally } = NETWORK_FAILURES;
-  return [serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally].some(
+  const { serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally, otherLanguage } =
+    NETWORK_FAILURES;
+  return [serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally, otherLanguage].some(
     (other) => other === failure,
   );
 }

@@ -152,7 +152,7 @@ function messageOn(lines: readonly string[], index: number): ExplainedText | und
   const start = parsed ? line.indexOf(parsed.text.slice(0, 10)) : -1;
   const explanation = meaning
     ? toExplanation(meaning)
-    : parsed?.failure === 'unstated' && explainException([parsed.thrown ?? ''], 'ClientCnxn');
+    : parsed?.failure === 'unstated' && explainException(parsed.thrown ?? [], 'ClientCnxn');
   return explanation && start >= 0 ? { start, explanation } : undefined;
 }
 

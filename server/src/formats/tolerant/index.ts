@@ -184,7 +184,7 @@ const essentialsOf = (dialect: Dialect): Dialect => {
   };
 };
 
-const LIBRARY_PACKAGES = ['org.apache.zookeeper.', 'org.apache.curator.'];
+const LIBRARY_PACKAGES = ['org.apache.zookeeper.', 'org.apache.curator.', '.zkclient.'];
 
 function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect {
   const normaliseFollowing = (lines: string): string =>

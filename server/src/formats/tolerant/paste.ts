@@ -61,7 +61,7 @@ const MAX_SURROUNDING_LINES = 2;
 
 /** Matches the classes of ZooKeeper's client, and those that it shares with the server. */
 const CLIENT_TRACE =
-  /org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.|Login\b|common\.X509Exception))/;
+  /\.zkclient\.|org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.|Login\b|common\.X509Exception))/;
 
 function isClientFailure(exception: string): boolean {
   const parsed = clientReader.parseLine(exception, '');
@@ -158,7 +158,8 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
   const rest = lines.slice(lines.findIndex(({ kind }) => kind === 'exception'));
   const [first] = rest;
   if (first?.kind !== 'exception') return undefined;
-  const above = messageAbove(rest.map(({ text }) => text));
+  const trace = rest.map(({ text }) => text);
+  const above = messageAbove(trace);
   const header: PastedHeader = {
     date: undefined,
     timeOfDay: undefined,
@@ -170,7 +171,9 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
     hasLevel: false,
     isKnown: above !== undefined,
     writer:
-      above || rest.find(({ text }) => text.includes('.zookeeper.'))?.text.includes('.zookeeper.server.')
+      above ||
+      (trace.find((text) => text.includes('.zookeeper.'))?.includes('.zookeeper.server.') &&
+        readException(trace)?.actor !== 'client')
         ? 'server'
         : undefined,
   };

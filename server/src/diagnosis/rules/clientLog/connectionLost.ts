@@ -82,7 +82,7 @@ function describeException(thrown: Thrown | undefined): SessionTexts {
     label: title,
     text: t('it failed with {0}', quoteThrown(thrown)),
     detail: meaning ?? t('This exception is not known.'),
-    fix: () => check ?? searchForException(),
+    fix: () => check ?? searchForException(thrown),
   };
 }
 

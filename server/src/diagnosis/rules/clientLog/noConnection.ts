@@ -24,7 +24,12 @@ export const clientNoConnection: Rule = {
   },
   async problems(cluster) {
     const explained = (await excerptsOf(cluster)).filter((excerpt) =>
-      excerpt.records.some((record) => hasFailed(record, excerpt) && record.exception.failure?.category),
+      excerpt.records.some(
+        (record) =>
+          hasFailed(record, excerpt) &&
+          record.exception.failure?.category &&
+          !wasSuspendedBefore(record, excerpt.client),
+      ),
     );
     return clientsWithoutServerLogs(cluster)
       .filter(({ events }) => !events.some(({ kind }) => FAILURES.has(kind)))
@@ -32,6 +37,9 @@ export const clientNoConnection: Rule = {
       .flatMap(findProblem);
   },
 };
+
+const wasSuspendedBefore = ({ line }: { readonly line: number }, client: ClientLog | undefined): boolean =>
+  client?.events.some((event) => event.state === 'SUSPENDED' && event.line < line) === true;
 
 const isExpiry = ({ code, state }: ClientNotice): boolean => code === 'SessionExpired' || state === 'LOST';
 

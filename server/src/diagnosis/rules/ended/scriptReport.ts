@@ -66,7 +66,7 @@ const reports = (): readonly Report[] => [
 ];
 
 const ERROR_WORD =
-  /(?<![\w/.+-])(?:error|failed|fatal|aborted|cannot|unable|killed|segmentation fault|illegal instruction)\b|\w(?:Exception|Error):/i;
+  /(?<![\w/.+-])(?:error|failed|fatal|aborted|cannot|unable|killed|segmentation fault|illegal instruction)\b|\w(?:Exception|Error):|Exception in thread/i;
 
 /** Describes an unknown error that directly follows the last banner of the start script. */
 function errorAfterBanner(lines: readonly RawLine[]): Report | undefined {
@@ -79,12 +79,12 @@ function errorAfterBanner(lines: readonly RawLine[]): Report | undefined {
     lines.slice(banner).some((line) => /STARTED|Mode: /.test(line.text))
   )
     return undefined;
-  const thrown = thrownIn([text]);
+  const thrown = thrownIn(lines.slice(banner + 1).map((line) => line.text));
   const { meaning, check } = thrown ? exceptionTexts(thrown, 'server') : {};
   return [
     { test: (other) => other === text },
     t('Start failed'),
-    sentences(t('ZooKeeper probably did not start.'), describeError(text), meaning),
+    sentences(t('ZooKeeper probably did not start.'), describeError(thrown?.text ?? text), meaning),
     () =>
       check ??
       t(

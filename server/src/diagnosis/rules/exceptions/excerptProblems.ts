@@ -108,7 +108,7 @@ function describe(records: readonly FailedRecord[], excerpt: Excerpt): Diagnosed
       meaning ?? t('This exception is not known.'),
       recovery && t('A later attempt succeeded.'),
     ),
-    fix: () => check ?? searchForException(),
+    fix: () => check ?? searchForException(exception),
     from: first.at,
     to: last.at,
     count: records.length,

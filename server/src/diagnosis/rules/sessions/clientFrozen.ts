@@ -97,11 +97,14 @@ const SAME_MOMENT_MS = 500;
 /** The Java client pings at least this often, in ms. */
 const MAX_PING_MS = 10_000;
 
+/** Three times the longest session timeout that servers grant by default, in ms. */
+const LONG_SILENCE_MS = 120_000;
+
 /** Whether a running Java client with a usual session timeout could report this silence. */
 const mayBeOnTime = ({ kind, ms = 0 }: ClientEvent): boolean =>
   kind === 'expiry-injected'
     ? // It gives up at 4/3 of the timeout, but only between two attempts to connect.
-      ms < 120_000 || ms % 40_000 < 5_000
+      ms < LONG_SILENCE_MS || ms % 40_000 < 5_000
     : (ms + 1) % (READ_TIMEOUT_SHARE * (ms > 20_000 ? 5_000 : 1_000)) < 100;
 
 const silencesOf = cached(({ events }: ClientLog) =>
@@ -109,10 +112,10 @@ const silencesOf = cached(({ events }: ClientLog) =>
 );
 
 /**
- * Detects a freeze by comparing the sessions of one process. Running sessions notice equal silences at
+ * Detects a freeze from the silences that a process reports. Running sessions notice equal silences at
  * different moments. Frozen ones notice different silences at the same moment.
  */
-function freezeOfAllSessions(loss: ClientEvent, client: ClientLog): Freeze | undefined {
+function freezeFromSilences(loss: ClientEvent, client: ClientLog): Freeze | undefined {
   const { ms = 0, at, session } = loss;
   if (loss.library !== 'Java' || !loss.wasConnected || mayBeOnTime(loss)) return undefined;
   const isShared = silencesOf(client).some((other) => {
@@ -125,11 +128,20 @@ function freezeOfAllSessions(loss: ClientEvent, client: ClientLog): Freeze | und
       !mayBeOnTime(other)
     );
   });
-  if (!isShared) return undefined;
-  const detail = t(
-    'Several of its sessions noticed silences of different lengths at the same moment. A running client notices each after two thirds of its timeout.',
-  );
-  return { certainty: 'likely', line: loss, length: t('up to {0}', formatDuration(ms)), detail };
+  if (!isShared && (ms < LONG_SILENCE_MS || loss.kind !== 'read-timeout')) return undefined;
+  const detail = !isShared
+    ? t(
+        'A running client notices a silence after two thirds of its session timeout, and this one fits no usual timeout.',
+      )
+    : t(
+        'Several of its sessions noticed silences of different lengths at the same moment. A running client notices each after two thirds of its timeout.',
+      );
+  return {
+    certainty: isShared ? 'likely' : 'possible',
+    line: loss,
+    length: t('up to {0}', formatDuration(ms)),
+    detail,
+  };
 }
 
 function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefined {
@@ -149,8 +161,8 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
       length: t('at least {0}', formatDuration(reported.ms)),
       since: shift(reported.at, -reported.ms),
     };
-  const shared = !timeoutMs && client && freezeOfAllSessions(loss, client);
-  if (shared) return shared;
+  const late = !timeoutMs && client && freezeFromSilences(loss, client);
+  if (late) return late;
   if (!timeoutMs && loss.kind === 'read-timeout') return freezeFromLateTimeout(events);
   if (timeoutMs && loss.kind === 'read-timeout' && loss.ms !== undefined && loss.library !== 'C') {
     const lateMs = loss.ms - READ_TIMEOUT_SHARE * timeoutMs;

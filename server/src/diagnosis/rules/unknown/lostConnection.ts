@@ -49,11 +49,13 @@ export const lostConnection: Rule = {
       ...(detail && { detail }),
       fix: (deployment) => [
         check,
-        askForFiles(involved, 'gc', {
-          outage,
-          cluster,
-          hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
-        }),
+        involved.some(({ isUnnamed, myid }) => isUnnamed && myid === undefined) && involved.length > 1
+          ? t('Add the complete server logs and the GC logs of both ends for that time.')
+          : askForFiles(involved, 'gc', {
+              outage,
+              cluster,
+              hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
+            }),
         enablePauseMonitor(deployment, involved),
         recordNextTime(deployment, involved),
       ],

@@ -11,6 +11,7 @@ import { failuresIn, type ServerOutage } from '../../../facts/outages/outages.ts
 import { fullText } from '../../../facts/peers/joinLog.ts';
 import { impliedLeaderships } from '../../../facts/roles/impliedLeader.ts';
 import { allServers, leaderDuring } from '../../../facts/roles/leaders.ts';
+import { fittingBugsText } from '../../bugs/fittingBugs.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../repeats.ts';
 import type { Finding } from '../../rule.ts';
@@ -28,6 +29,7 @@ export const notJoined: ExcerptRule = {
     const { server } = outage;
     const name = serverName(server);
     const servers = allServers(cluster);
+    const bugs = await fittingBugsText(server, cluster);
     const finding = {
       certainty: 'possible',
       isSymptom: true,
@@ -40,6 +42,7 @@ export const notJoined: ExcerptRule = {
           hasUnknownPeers: servers.length < 2,
         }),
         t('Check that {0} can reach the quorum and election ports in its server.N lines.', name),
+        bugs,
       ],
       evidence: [],
     } as const;
