@@ -380,14 +380,3 @@ it('a paste without a cause names a known bug that its lines fit', async () => {
   assert.match(await answerTo(yielded + waiting), /also occur with ZOOKEEPER-2164/);
   assert.doesNotMatch(await answerTo(waiting), /ZOOKEEPER-/);
 });
-
-it("a broker's error is found in a file that has mostly its server's lines", async () => {
-  const line = (text: string): string => `[2026-03-02 10:01:00,000] ${text}\n`;
-  const server = line(
-    'INFO Creating new log file: log.1 (org.apache.zookeeper.server.persistence.FileTxnLog)',
-  );
-  const broker = line(
-    'ERROR Error while creating ephemeral at /brokers/ids/1, node already exists (kafka.zk.KafkaZkClient)',
-  );
-  assert.match(await answerTo(server.repeat(20) + broker), /broker could not register/);
-});

@@ -29,7 +29,7 @@ const HARMLESS: readonly HarmlessMessage[] = [
   ],
   [
     undefined,
-    /An exception was thrown while closing send thread|TGT renewal thread has been interrupted/,
+    /An exception was thrown while closing send thread/,
     () => t('The application closed its client. This is normal at shutdown.'),
   ],
   ['client-hung-up', /session(?:id| =) 0x0\b/, probeLeftText],
@@ -94,6 +94,10 @@ export function whyHarmless({ kind, message, fields }: LogRecord): string | unde
   if (fields['beforeFirstPacket'])
     return t(
       'Something connected to the quorum port and sent nothing, as a health check, a load balancer or a port scan does. No follower was lost on this connection.',
+    );
+  if (message.includes('TGT renewal thread has been interrupted'))
+    return t(
+      'The thread that renews the Kerberos ticket was stopped. This is normal when a client is closed or a server stops.',
     );
   if (message.startsWith('Unable to load jetty'))
     return t('The server runs without its AdminServer, which clients do not need.');

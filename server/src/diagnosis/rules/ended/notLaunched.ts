@@ -1,5 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { heapName } from '../../../advice/settings.ts';
+import type { Advice } from '../../../advice/step.ts';
 import { quotedLine, type RawLine } from '../../../facts/attachments/attachments.ts';
 import { type ConsoleOutput, lastOutputOf } from '../../../facts/ends/consoleOutput.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -7,7 +9,7 @@ import { describeError, type ErrorTexts, consoleProblems } from '../../errorRule
 import type { Rule } from '../../rule.ts';
 
 /** Launch errors, each with its meaning and its fix. The first match wins. */
-const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: () => string])[] = [
+const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Advice])[] = [
   [
     /pthread_create failed \(EPERM/,
     () => t('the JVM was not permitted to create threads'),
@@ -35,8 +37,11 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: () 
   [
     /Could not reserve enough space|Initial heap size set to a larger|Invalid (?:maximum|initial) heap size|Too small (?:maximum|initial) heap/,
     () => t('the JVM could not create a heap of that size'),
-    () =>
-      t('Correct -Xms and -Xmx (or ZK_SERVER_HEAP), and check how much memory the host or container has.'),
+    (deployment, servers) =>
+      t(
+        'Correct {0} and any -Xms, and check how much memory the host or container has.',
+        heapName(deployment, servers),
+      ),
   ],
   [
     /Unrecognized (?:VM )?option|Improperly specified VM option|Error opening log file|Invalid -Xlog option|Error opening zip file or JAR manifest/,
@@ -131,7 +136,7 @@ function describe({ reason }: { readonly reason: string }): ErrorTexts | undefin
     fix && {
       label: t('JVM not started'),
       verbPhrase: t('could not start because {0}', why()),
-      fix: (deployment, servers) => [fix(), restartIfStillOut(deployment, servers)],
+      fix: (deployment, servers) => [fix(deployment, servers), restartIfStillOut(deployment, servers)],
     }
   );
 }

@@ -15,7 +15,7 @@ export const disk = [
     meaning:
       'Flushing the transaction log to disk took this long, and this server acknowledged no writes in the meantime. The timestamp marks the end of the fsync.',
     whatToCheck:
-      'What else writes to this disk. If it stays slow, [move the transaction logs](causes.md#move-the-transaction-logs).',
+      'What else writes to this disk. If it stays slow, [use faster storage](causes.md#use-faster-storage).',
     landmark: 'Slow fsync: {durationMs} ms',
     landmarkMinMs: 1000,
     loggedAtEnd: true,

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { unavailableAmong } from '../../../../advice/deployment.ts';
 import { restart, restartIfChanged } from '../../../../advice/restart.ts';
-import { configName, changeSetting } from '../../../../advice/settings.ts';
+import { changeSetting, settingName } from '../../../../advice/settings.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
@@ -131,8 +131,8 @@ export const initLimitExceeded: ExcerptRule = {
           'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',
         ),
         t(
-          'If loading or syncing the data took that long, raise initLimit in {0} on all servers.',
-          configName(deployment, 'all'),
+          'If loading or syncing the data took that long, raise {0} on all servers.',
+          settingName(deployment, 'all', 'initLimit'),
         ),
         restartIfChanged(deployment),
       ],
