@@ -1,4 +1,6 @@
-import { Checksum } from '../../server/src/unpack/xxh64.ts';
+import { checksums } from '../../server/src/unpack/checksums.ts';
+
+const hashes = await checksums();
 
 const MAX_BLOCK_BYTES = 128 << 10;
 
@@ -20,7 +22,7 @@ export function zstdFrame(
   { exponent = 13, checksum, repeated = 0 }: FrameOptions = {},
 ): Buffer {
   const parts: Uint8Array[] = [Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x04, exponent << 3)];
-  const hash = new Checksum();
+  const hash = hashes.create64();
   const block = (type: number, size: number, bytes: Uint8Array, isLast: boolean): void => {
     const header = (size << 3) | (type << 1) | Number(isLast);
     parts.push(Uint8Array.of(header & 255, (header >> 8) & 255, header >> 16), bytes);
@@ -28,15 +30,15 @@ export function zstdFrame(
   for (let at = 0; at < data.length; at += MAX_BLOCK_BYTES) {
     const bytes = data.subarray(at, at + MAX_BLOCK_BYTES);
     block(0, bytes.length, bytes, false);
-    hash.add(bytes);
+    hash.update(bytes);
   }
   const run = new Uint8Array(MAX_BLOCK_BYTES).fill(0x78);
   for (let left = repeated; left > 0; left -= MAX_BLOCK_BYTES) {
     block(1, Math.min(left, MAX_BLOCK_BYTES), run.subarray(0, 1), false);
-    hash.add(run.subarray(0, left));
+    hash.update(run.subarray(0, left));
   }
   block(0, 0, new Uint8Array(), true);
   const end = Buffer.alloc(4);
-  end.writeUInt32LE(checksum ?? hash.low);
+  end.writeUInt32LE(checksum ?? Number(BigInt.asUintN(32, hash.digest())));
   return Buffer.concat([...parts, end]);
 }

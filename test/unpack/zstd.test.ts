@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { unpackFile } from '../../server/src/unpack/unpackFile.ts';
-import { Checksum } from '../../server/src/unpack/xxh64.ts';
 import { seeded } from '../log/random.ts';
 import { readAll, MemorySource } from '../support/memorySource.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
@@ -125,33 +124,5 @@ describe('zstd', () => {
     );
     setImmediate(() => abort.abort(new Error('enough')));
     await assert.rejects(work, /enough/);
-  });
-});
-
-describe('XXH64', () => {
-  const low = (text: string): string => {
-    const sum = new Checksum();
-    sum.add(Buffer.from(text));
-    return sum.low.toString(16);
-  };
-
-  it('matches the low 32 bits of the reference hashes', () => {
-    assert.deepEqual([low(''), low('a'), low('abc')], ['51d8e999', 'a98c6e5b', 'ad770999']);
-  });
-
-  it('is the same however the input is split', () => {
-    const next = seeded(5);
-    const bytes = Buffer.from(Array.from({ length: 5_000 }, () => Math.floor(next() * 256)));
-    const whole = new Checksum();
-    whole.add(bytes);
-    for (let round = 0; round < 20; round++) {
-      const parts = new Checksum();
-      for (let at = 0; at < bytes.length;) {
-        const size = Math.floor(next() * 90);
-        parts.add(bytes.subarray(at, at + size));
-        at += size;
-      }
-      assert.equal(parts.low, whole.low);
-    }
   });
 });

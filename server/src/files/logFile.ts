@@ -5,6 +5,7 @@ import type { ZoneSource } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LocatedFact } from '../log/server.ts';
+import type { PassOptions } from '../passes/pass.ts';
 import { recogniseFile } from '../passes/recogniseFile.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
 import { isRewritten, unlessRewritten } from '../passes/rewritten.ts';
@@ -76,6 +77,7 @@ export interface LogFile {
   readonly inThread?: <Name extends PassName>(
     pass: Name,
     control?: TaskControl,
+    options?: PassOptions,
   ) => Promise<PassResult<Name> | undefined>;
   /** Present if the text is decoded from a binary file. */
   readonly decoded?: Decoded;
@@ -127,7 +129,7 @@ export interface LargeSearch {
 
 /** The state of a log in an archive or compressed file. */
 export interface CompressedLog {
-  /** Whether it has been decompressed. */
+  /** Whether it has been decompressed, or the cache has answered in its place. */
   isUnpacked(): boolean;
   /** The timestamp of its first dated record, or undefined if its head has none. */
   readonly firstStamp: Stamp | undefined;
@@ -136,6 +138,8 @@ export interface CompressedLog {
    * been read yet.
    */
   problem(): string | undefined;
+  /** Returns the cached result of the search with this name, or else decompresses the log for it. */
+  search?<Result>(name: string, find: (source: ByteSource) => Promise<Result>): Promise<Result>;
 }
 
 /** A file that is not a supported log or cannot be read, with the reason. */
@@ -332,7 +336,7 @@ function partsOf(
 
 const inThreads = (file: LogOnDisk, reader: LogReader): Pick<LogFile, 'search' | 'inThread'> => ({
   search: searchOf(file, reader),
-  inThread: (pass, control) => unlessRewritten(reader.run(pass, file, control)),
+  inThread: (pass, control, options) => unlessRewritten(reader.run(pass, file, control, options)),
 });
 
 function searchOf(file: LogOnDisk, reader: LogReader): LargeSearch {

@@ -17,8 +17,8 @@ import {
 } from '../passes/indexLog.ts';
 import { IndexStore } from '../passes/indexStore.ts';
 import { findInThreads, threadScanner } from '../passes/inThreads.ts';
-import type { FileToRead, Urgency } from '../passes/pass.ts';
-import { PassRunner } from '../passes/passRunner.ts';
+import type { FileToRead, PassOptions, Urgency } from '../passes/pass.ts';
+import { type LogCache, PassRunner } from '../passes/passRunner.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
 import { isRewritten, Rewritten } from '../passes/rewritten.ts';
 import { beginningOf, matchesSeal } from '../passes/seal.ts';
@@ -46,6 +46,8 @@ export type LogOnDisk = OpenedLog & { readonly path: string };
 
 /** A smaller log is read on the calling thread, which is no slower than handing it over. */
 const SMALL_BYTES = 4 << 20;
+/** A thread must load and optimise the code again, which costs more than it saves on less than this. */
+const MAX_INLINE_BYTES = 128 << 20;
 /** Likewise, fewer logs than this are grouped by server on the calling thread. */
 const MIN_LOGS_FOR_THREAD = 2_000;
 /** How often indexing is attempted if the file is replaced meanwhile. */
@@ -83,6 +85,21 @@ export class LogReader {
     this.#runner?.useFolder(folder);
   }
 
+  /** See {@link PassRunner.cacheOf}. */
+  cacheOf(path: string, fingerprint: string): LogCache | undefined {
+    return this.#runner?.cacheOf(path, fingerprint);
+  }
+
+  /**
+   * Announces all logs of a command that has nothing to do but wait for them. Returns whether they are small
+   * enough to be read without threads.
+   */
+  waitsFor(logs: readonly Pick<OpenedLog, 'size'>[]): boolean {
+    const isSmall = logs.reduce((sum, { size }) => sum + size, 0) <= MAX_INLINE_BYTES;
+    if (this.#threads) this.#threads.runsInline = isSmall;
+    return isSmall;
+  }
+
   /** Ends idle threads. */
   dispose(): void {
     this.#threads?.dispose();
@@ -108,9 +125,14 @@ export class LogReader {
   }
 
   /** Runs a pass over a large log, in a thread. Rejects like {@link PassRunner.run}. */
-  run<Name extends PassName>(name: Name, log: FileToRead, control?: TaskControl): Promise<PassResult<Name>> {
+  run<Name extends PassName>(
+    name: Name,
+    log: FileToRead,
+    control?: TaskControl,
+    options?: PassOptions,
+  ): Promise<PassResult<Name>> {
     if (!this.#runner) throw new Error(noThreadsMessage());
-    return this.#runner.run(name, log, control);
+    return this.#runner.run(name, log, control, options);
   }
 
   /** Runs {@link findInThreads} on a log that passes {@link isLarge}. */

@@ -1,14 +1,23 @@
 import { cached } from '../log/cached.ts';
 import { timed } from '../log/timings.ts';
-import type { Pass } from '../passes/pass.ts';
+import type { Pass, PassOptions } from '../passes/pass.ts';
 import { type PassName, type PassResult, passes } from '../passes/registry.ts';
-import { yieldingSource } from '../reading/source/byteSource.ts';
+import { type ByteSource, yieldingSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 import { type RunOnce, runOnce } from './runOnce.ts';
 
 /** The passes that were started for each log. A log that changes gets a new `LogFile`. */
 const runsOf = cached(() => new Map<PassName, RunOnce<unknown>>());
+
+const optionsByLog = new WeakMap<LogFile, PassOptions>();
+
+/** Sets what later passes over a log may leave out. Its passes must agree on its share, so that is set only once. */
+export function planReading(log: LogFile, options: PassOptions): void {
+  const hasBegun = runsOf(log).has('serverFacts') || runsOf(log).has('scanLog');
+  const planned = optionsByLog.get(log);
+  optionsByLog.set(log, { ...planned, ...options, ...(hasBegun && { share: planned?.share }) });
+}
 
 /**
  * Runs a pass over a log once for each state of its file, and caches the result. Rejects with the signal's
@@ -20,7 +29,8 @@ export function readOnce<Name extends PassName>(
   control?: TaskControl,
 ): Promise<PassResult<Name>> {
   const runs = runsOf(log);
-  const run = runs.get(name) ?? runOnce((runControl) => read(log, name, runControl));
+  const run =
+    runs.get(name) ?? runOnce((runControl) => runPass(log, name, runControl, optionsByLog.get(log)));
   runs.set(name, run);
   return run(control) as Promise<PassResult<Name>>;
 }
@@ -30,18 +40,34 @@ export const alreadyRead = <Name extends PassName>(log: LogFile, name: Name): Pa
   runsOf(log).get(name)?.done() as PassResult<Name> | undefined;
 
 /** Runs a pass in a thread if the log is large, and otherwise on this thread. */
-async function read<Name extends PassName>(
+export async function runPass<Name extends PassName>(
   log: LogFile,
   name: Name,
   control: TaskControl = {},
+  options: PassOptions = {},
 ): Promise<PassResult<Name>> {
   const { dialect } = log;
   const pass: Pass<PassResult<Name>> = passes[name];
   // A worker thread detects the dialect from the file alone, so it would miss `restamp`'s corrections.
   const fromThread =
-    dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control);
+    dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control, options);
   return (
     fromThread ??
-    log.read((source) => timed('pass', name, () => pass.read(yieldingSource(source), dialect, control)))
+    log.read((source) =>
+      timed('pass', name, () => pass.read(yieldingSource(source), dialect, control, undefined, options)),
+    )
   );
+}
+
+/**
+ * Searches a part of a log. For a compressed log the result is cached by `name`, so it must be plain data.
+ * Rejects like `find`, or with an I/O error.
+ */
+export function searchPart<Result>(
+  log: LogFile,
+  name: string,
+  find: (source: ByteSource) => Promise<Result>,
+): Promise<Result> {
+  const search = (source: ByteSource): Promise<Result> => find(yieldingSource(source));
+  return (log.dialect.restamp ? undefined : log.compressed?.search?.(name, search)) ?? log.read(search);
 }

@@ -1,9 +1,9 @@
 import type { SearchText } from '../log/catalogue.ts';
 import type { MessageTable } from '../passes/messageTable.ts';
 import { searchMessages } from '../passes/searchMessages.ts';
-import { yieldingSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
+import { searchPart } from './passResults.ts';
 
 /**
  * Searches some blocks of a log for catalogue messages, like the scan of a whole log does. `blocks` must be
@@ -27,8 +27,9 @@ export async function searchBlocks(
       line: lines[first] ?? 0,
       endLine,
     };
-    const { table } = await log.read((source) =>
-      searchMessages(yieldingSource(source), log.dialect, texts, range, control),
+    const name = [first, last, ...texts.flatMap(({ names }) => names)].join(' ');
+    const { table } = await searchPart(log, name, (source) =>
+      searchMessages(source, log.dialect, texts, range, control),
     );
     tables.push(table);
   }

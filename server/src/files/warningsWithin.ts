@@ -1,9 +1,9 @@
 import type { Dialect } from '../log/format.ts';
 import { type LogRecord, weightOf } from '../log/record.ts';
 import { searchRecords } from '../passes/searchRecords.ts';
-import { yieldingSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
+import { searchPart } from './passResults.ts';
 
 const LEVELS = ['WARN', 'ERROR', 'FATAL'];
 
@@ -27,10 +27,10 @@ export async function warningsWithin(
     from,
     to: offsets[last + 1] ?? log.size,
   };
-  const found: LogRecord[] = [];
-  await log.read((source) =>
-    searchRecords(
-      yieldingSource(source),
+  return searchPart(log, `${minLevel} ${first} ${last}`, async (source) => {
+    const found: LogRecord[] = [];
+    await searchRecords(
+      source,
       dialect,
       wanted,
       (header) => {
@@ -38,7 +38,7 @@ export async function warningsWithin(
         if (record && weightOf(record.level) >= weightOf(minLevel)) found.push(record);
       },
       control,
-    ),
-  );
-  return found;
+    );
+    return found;
+  });
 }

@@ -30,9 +30,9 @@ export interface Catalogue {
   scanTexts(): readonly SearchText[];
   /** Whether the scan finds every wording of a kind, or this exception. */
   isScanned(name: string): boolean;
-  /**
-   * Returns the texts that find the given kinds, scanned exceptions or `warnings`. Undefined if one of them
-   * has too little fixed text.
-   */
-  textsOf(names: readonly string[]): readonly SearchText[] | undefined;
+  /** Returns the texts that find the given kinds, scanned exceptions or `warnings`. Equal names give the same array. */
+  textsOf(names: readonly string[]): readonly SearchText[];
 }
+
+/** Whether a text is long enough to be on few other lines. */
+export const isSpecific = ({ text, finds }: SearchText): boolean => text.length >= 7 || finds === 'warning';

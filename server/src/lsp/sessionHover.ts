@@ -6,6 +6,8 @@ import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disrup
 import { sessionAnswer } from '../features/sessions/session.ts';
 import { copyLink, correlateLink, historyLink, referencesLink } from '../features/text/markdown.ts';
 import { cached } from '../log/cached.ts';
+import type { SessionAnswer } from '../protocol/session.ts';
+import type { SessionCatalogue } from '../workspace/sessions/sessionCatalogue.ts';
 import type { Context } from './context.ts';
 import { type DocumentInLog, type DocumentWithClock, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
@@ -75,6 +77,16 @@ export async function sessionHover(
   };
 }
 
+const lookupsByEditor = new WeakMap<Editor, AbortController>();
+
+/** Cancels the search for the session that was hovered before. */
+function beginLookup(editor: Editor): AbortSignal {
+  lookupsByEditor.get(editor)?.abort();
+  const lookup = new AbortController();
+  lookupsByEditor.set(editor, lookup);
+  return lookup.signal;
+}
+
 /**
  * Finds the document's clock, then the session's history, then the causes of its disruptions. Passes each
  * intermediate result to `offer`, so that the hover can show it if time runs out.
@@ -82,17 +94,26 @@ export async function sessionHover(
 async function lookUp(
   id: bigint,
   document: DocumentInLog,
-  { workspace }: Editor,
+  editor: Editor,
   offer: (partial: SessionInfo) => void,
 ): Promise<SessionInfo> {
-  const snapshot = await workspace.quickSnapshot(document.log);
+  const signal = beginLookup(editor);
+  const snapshot = await editor.workspace.quickSnapshot(document.log);
   const documentWithClock = await withClock(document, snapshot);
   offer({ ...NO_INFO, documentWithClock });
-  const catalogue = await snapshot.sessionsSoon();
-  if (!catalogue) return { ...NO_INFO, documentWithClock };
-  const answer = sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf });
-  const info = { documentWithClock, answer, skippedLogs: catalogue.skipped.length };
-  offer({ ...info, isPartial: true });
+  const offerFrom = (catalogue: SessionCatalogue): SessionInfo & { readonly answer: SessionAnswer } => {
+    const answer = sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf });
+    const found = { documentWithClock, answer, skippedLogs: catalogue.skipped.length };
+    offer({ ...found, isPartial: true });
+    return found;
+  };
+  const known = await snapshot.sessionsSoon();
+  if (!known) return { ...NO_INFO, documentWithClock };
+  let info = offerFrom(known);
+  // A hover does not extract the logs that were skipped.
+  if (known.pending.length > 0 && known.skipped.length === 0)
+    info = offerFrom(await snapshot.sessions.about(id, { signal }).catch(() => known));
+  const { answer } = info;
   // The history is useful even without the causes.
   const explained = await withDisruptions(answer, snapshot, MAX_ANALYSED_BYTES).catch(() => answer);
   return { ...info, answer: explained };

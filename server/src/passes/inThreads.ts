@@ -2,9 +2,9 @@ import type { FoundLine, SearchRange, OnLines } from '../reading/search/findText
 import type { TaskControl } from '../reading/yielder.ts';
 import type { Scanner } from './indexLog.ts';
 import { inOrder } from './inOrder.ts';
+import type { JobResults } from './jobs.ts';
 import type { FileToRead, Urgency } from './pass.ts';
 import type { Threads } from './threads.ts';
-import type { JobResults } from './worker.ts';
 
 /**
  * How many bytes a thread reads per job: few enough that the threads finish together. A multiple of 256 KiB.

@@ -47,6 +47,33 @@ const MAX_FLOODS = 3;
  */
 export const rowLimit = (floods: number): number => (floods > MAX_FLOODS ? MAX_SAMPLED_ROWS : MAX_ROWS);
 
+/** How many records of one search text counted against the limit, and how many of them were outside bursts. */
+export interface TextCount {
+  readonly count: number;
+  readonly outsideBursts: number;
+}
+
+export type TextCounts = ReadonlyMap<string, TextCount>;
+
+/** Whether no older record of a text would be kept. */
+export const isFull = ({ count, outsideBursts }: TextCount, limit: number): boolean =>
+  count > limit && outsideBursts >= MAX_SAMPLED_ROWS;
+
+/** Lists the texts of which no older record would be kept. */
+export function fullTexts(counts: TextCounts): string[] {
+  const limit = rowLimit([...counts.values()].filter(({ count }) => count > MAX_ROWS).length);
+  return [...counts].flatMap(([text, count]) => (isFull(count, limit) ? text : [])).sort();
+}
+
+export function addCounts(a: TextCounts, b: TextCounts): TextCounts {
+  const sums = new Map(a);
+  for (const [text, { count, outsideBursts }] of b) {
+    const sum = sums.get(text) ?? { count: 0, outsideBursts: 0 };
+    sums.set(text, { count: sum.count + count, outsideBursts: sum.outsideBursts + outsideBursts });
+  }
+  return sums;
+}
+
 /** More records of one kind in one second than this are a burst. */
 const MAX_PER_SECOND = 2;
 

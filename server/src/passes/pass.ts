@@ -28,6 +28,16 @@ export interface FileToRead extends LogLocation {
   readonly fingerprint: string;
 }
 
+/** What a pass may leave out. */
+export interface PassOptions {
+  /** For one of many rotated files: its share of the samples that are taken of their log. */
+  readonly share?: number | undefined;
+  /** For a rotated file: the search texts whose row limit the newer files have used up. */
+  readonly fullTexts?: readonly string[] | undefined;
+  /** The only session that the answer is about. */
+  readonly session?: bigint | undefined;
+}
+
 /**
  * Reads a whole log for one purpose. `Result` is plain data, because it may come from a worker thread by
  * structured clone. To add a pass, export such an object from a new file and list it in registry.ts.
@@ -52,8 +62,18 @@ export interface Pass<Result> {
    * Reads the log, yielding every few milliseconds. `before` may be from another log with the same beginning.
    * Rejects with the signal's reason or an I/O error.
    */
-  read(source: ByteSource, dialect: Dialect, control?: TaskControl, before?: Result): Promise<Result>;
+  read(
+    source: ByteSource,
+    dialect: Dialect,
+    control?: TaskControl,
+    before?: Result,
+    options?: PassOptions,
+  ): Promise<Result>;
 }
+
+/** Tells the cached results of one pass apart. */
+export const keyOfOptions = ({ share = 1, fullTexts = [] }: PassOptions): string =>
+  [share, ...fullTexts].join('\n');
 
 /** Serialises the result of a cached pass. */
 export const toBytes = <Result>(pass: Pass<Result>, result: Result): Uint8Array =>

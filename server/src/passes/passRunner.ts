@@ -4,7 +4,7 @@ import { withLog } from '../reading/source/hole.ts';
 import { parseFingerprint } from '../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
-import { type FileToRead, fromBytes, type Pass } from './pass.ts';
+import { type FileToRead, fromBytes, keyOfOptions, type Pass, type PassOptions } from './pass.ts';
 import { type PassName, type PassResult, passes } from './registry.ts';
 import { beginningOf } from './seal.ts';
 import type { Threads } from './threads.ts';
@@ -19,6 +19,12 @@ interface CachedResult {
   readonly result: Uint8Array;
   /** The size of the log when the entry was last written to the folder. */
   readonly savedSize: number;
+}
+
+/** The cache entries of one state of a log, by name. Neither method rejects. */
+export interface LogCache {
+  load(name: string): Promise<Uint8Array | undefined>;
+  save(name: string, bytes: Uint8Array): Promise<void>;
 }
 
 /** The size in bytes of the entries that stay in memory. The least recently used are dropped first. */
@@ -52,13 +58,17 @@ export class PassRunner {
     name: Name,
     log: FileToRead,
     control: TaskControl = {},
+    options: PassOptions = {},
   ): Promise<PassResult<Name>> {
     const { path, range, dialect, size, fingerprint } = log;
     const pass: Pass<PassResult<Name>> = passes[name];
-    const { urgency, canResume, isCached } = pass;
-    const job = { kind: 'pass', pass: name, path, range, dialect: dialect.name, size } as const;
+    const { canResume, isCached } = pass;
+    const urgency = options.session === undefined ? pass.urgency : 'search';
+    const job = { kind: 'pass', pass: name, path, range, dialect: dialect.name, size, options } as const;
     if (!isCached) return (await this.#threads.run(job, urgency, control)) as PassResult<Name>;
-    const key = await entryName(name, log);
+    // An extracted log is cached by its caller, who can look before extracting it.
+    if (range) return fromBytes(pass, (await this.#threads.run(job, urgency, control)) as Uint8Array);
+    const key = await entryName(`${name}\n${keyOfOptions(options)}`, log);
     const earlier = this.#entries.get(key) ?? (await this.#load(key));
     const change = earlier ? changeSince(earlier, log) : 'other';
     if (earlier && change === 'none') return fromBytes(pass, earlier.result);
@@ -67,10 +77,26 @@ export class PassRunner {
     const isSaved = earlier && change === 'grown' && size - earlier.savedSize < MIN_GROWTH_BYTES;
     const { build } = this.#threads;
     const entry = { path, fingerprint, build, result, savedSize: isSaved ? earlier.savedSize : size };
-    // An extracted log never grows.
-    if (canResume && !range) this.#keep(key, entry);
+    if (canResume) this.#keep(key, entry);
     if (!isSaved) await this.#folder?.write(key, serialize(entry));
     return fromBytes(pass, result);
+  }
+
+  /** Returns the cache entries of a log that never grows. Undefined without a cache folder. */
+  cacheOf(path: string, fingerprint: string): LogCache | undefined {
+    const folder = this.#folder;
+    return (
+      folder && {
+        load: async (name) => {
+          const entry = await this.#load(nameOf(`${name}\n${path}`));
+          return entry?.fingerprint === fingerprint ? entry.result : undefined;
+        },
+        save: (name, result) => {
+          const entry: CachedResult = { path, fingerprint, build: this.#threads.build, result, savedSize: 0 };
+          return folder.write(nameOf(`${name}\n${path}`), serialize(entry));
+        },
+      }
+    );
   }
 
   async #load(key: EntryName): Promise<CachedResult | undefined> {
@@ -96,13 +122,12 @@ export class PassRunner {
 /**
  * Builds the cache key. A file on disk is identified by its inode and first bytes, which survive rotation.
  */
-async function entryName(
-  pass: PassName,
-  { path, range, dialect, fingerprint }: FileToRead,
-): Promise<EntryName> {
-  const file = range ? path : `${parseFingerprint(fingerprint)?.ino} ${await withLog(path, beginningOf)}`;
-  return `${createHash('sha1').update(`${pass}\n${dialect.name}\n${file}`).digest('hex')}.result`;
+async function entryName(pass: string, { path, dialect, fingerprint }: FileToRead): Promise<EntryName> {
+  const file = `${parseFingerprint(fingerprint)?.ino} ${await withLog(path, beginningOf)}`;
+  return nameOf(`${pass}\n${dialect.name}\n${file}`);
 }
+
+const nameOf = (key: string): EntryName => `${createHash('sha1').update(key).digest('hex')}.result`;
 
 /**
  * Determines how a file has changed since its entry was cached. The pass verifies with a digest that it has
@@ -111,7 +136,7 @@ async function entryName(
 function changeSince(earlier: CachedResult, log: FileToRead): 'none' | 'grown' | 'renamed' | 'other' {
   if (earlier.fingerprint === log.fingerprint) return 'none';
   const [before, now] = [parseFingerprint(earlier.fingerprint), parseFingerprint(log.fingerprint)];
-  if (!before || !now || log.range) return 'other';
+  if (!before || !now) return 'other';
   if (now.size > before.size) return 'grown';
   const isUnmodified = now.size === before.size && now.mtimeMs === before.mtimeMs;
   return isUnmodified && earlier.path !== log.path ? 'renamed' : 'other';

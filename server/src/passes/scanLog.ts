@@ -1,9 +1,18 @@
+import type { SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
-import type { Stamp } from '../log/instant.ts';
+import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
-import { joinTables, type MessageTable, rowsOf, tableBefore } from './messageTable.ts';
+import { type CommitSample, NO_COMMITS, sampleCommits } from './commits.ts';
+import {
+  addCounts,
+  joinTables,
+  type MessageTable,
+  rowsOf,
+  tableBefore,
+  type TextCounts,
+} from './messageTable.ts';
 import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
@@ -12,11 +21,12 @@ import { searchMessages } from './searchMessages.ts';
 import { factsIn, type FoundFact, isReadInFull, readFactsInRanges } from './serverFacts.ts';
 
 /**
- * The result of scanning a whole server log. For a small log only `table` is filled, because the
+ * The result of scanning a whole server log. For a small log only `table` and `counts` are filled, because the
  * `serverFacts` pass reads all of it and finds the rest.
  */
-export interface ScannedLog extends StartDetails {
+export interface ScannedLog extends StartDetails, CommitSample {
   readonly table: MessageTable;
+  readonly counts: TextCounts;
   readonly roles: RolesInTable;
   /** The facts in the table, such as the addresses of learners. */
   readonly facts: readonly FoundFact[];
@@ -47,9 +57,11 @@ export const scanLog: Pass<ScannedLog> = {
   canResume: true,
   pack: (scanned): PackedScan => ({ ...scanned, table: packTable(scanned.table) }),
   unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
-  read: async (source, dialect, control = {}, earlier) => {
+  read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [] } = {}) => {
     const { size } = source;
-    const texts = dialect.catalogue?.scanTexts() ?? [];
+    const allTexts = dialect.catalogue?.scanTexts() ?? [];
+    const skipped = allTexts.filter(({ text }) => fullTexts.includes(text));
+    const texts = skipped.length > 0 ? allTexts.filter((text) => !skipped.includes(text)) : allTexts;
     const resume = earlier?.readTo;
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
     const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
@@ -60,14 +72,22 @@ export const scanLog: Pass<ScannedLog> = {
       ...(isGrown ? [tableBefore(earlier.table, from)] : []),
       body.table,
       tail.table,
+      await truncatedTable(source, dialect, skipped),
     ]);
     const knownStamps = isGrown ? earlier.stampsBefore : NO_STARTS.stampsBefore;
-    const rows = isReadInFull(size) ? [] : rowsOf(table);
-    const starts = isReadInFull(size)
-      ? NO_STARTS
-      : await readStarts(source, dialect, table, knownStamps, control);
+    const isSmall = isReadInFull(size, share);
+    const rows = isSmall ? [] : rowsOf(table);
+    const starts = isSmall ? NO_STARTS : await readStarts(source, dialect, table, knownStamps, control);
+    const range = { from, to: last, line };
+    const sample = isSmall
+      ? NO_COMMITS
+      : await sampleCommits(source, dialect, range, share * MAX_COMMITS, { signal: control.signal });
+    const before = isGrown ? earlier : undefined;
     return {
       table,
+      counts: addCounts(before?.counts ?? new Map(), body.counts),
+      commits: before?.commits.concat(sample.commits) ?? sample.commits,
+      isThinned: sample.isThinned || before?.isThinned === true,
       roles: rolesInTable(rows, starts.stampsBefore, dialect),
       facts: factsIn(rows, dialect),
       ...starts,
@@ -75,6 +95,23 @@ export const scanLog: Pass<ScannedLog> = {
     };
   },
 };
+
+/** With more commits than this, only a sample is kept. */
+const MAX_COMMITS = 2_000;
+
+/** Returns a table which says that no record with these texts was read. */
+async function truncatedTable(
+  source: ByteSource,
+  dialect: Dialect,
+  texts: readonly SearchText[],
+): Promise<MessageTable> {
+  if (texts.length === 0) return new Map();
+  const byte = source.size;
+  const truncation = { byte, stamp: (await stampBefore(source, dialect, byte)) ?? NO_STAMP };
+  return new Map(
+    texts.flatMap(({ names, mode }) => names.map((name) => [name, { mode, rows: [], truncation }])),
+  );
+}
 
 const NO_STARTS: StartDetails = { stampsBefore: new Map(), bannerFacts: [] };
 

@@ -1,3 +1,4 @@
+import { cached } from '../log/cached.ts';
 import type { ScanMode, SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
@@ -9,13 +10,14 @@ import type { TaskControl } from '../reading/yielder.ts';
 import {
   BurstDetector,
   type Truncation,
+  isFull,
   joinTables,
   laterTruncation,
   MAX_ROWS,
-  MAX_SAMPLED_ROWS,
   type MessageTable,
   rowLimit,
   type TableRow,
+  type TextCounts,
 } from './messageTable.ts';
 import { type FoundHeader, searchRecords } from './searchRecords.ts';
 
@@ -48,17 +50,14 @@ export async function searchMessages(
   texts: readonly SearchText[],
   range: RecordRange,
   { signal, progress }: TaskControl = {},
-): Promise<{ readonly table: MessageTable; readonly line: number }> {
-  const messagePrefix = dialect.catalogue?.beforeMessage ?? '';
-  // Among texts with the same start, only the first is found, so the longest comes first.
-  let searches = texts
-    .map((text) => new TextSearch(text, text.beginsMessage ? messagePrefix + text.text : text.text))
-    .sort((a, b) => b.needle.length - a.needle.length);
-  const modes = new Map(texts.flatMap(({ names, mode }) => names.map((name) => [name, mode] as const)));
+): Promise<{ readonly table: MessageTable; readonly counts: TextCounts; readonly line: number }> {
+  const prepared = prepare(texts, dialect.catalogue?.beforeMessage ?? '');
+  const { modes } = prepared;
+  let searches = prepared.sorted.map(({ text, needle }) => new TextSearch(text, needle));
   const parts = await partsOf(source, dialect, range, { signal });
   const partResults: { readonly table: PartTable; readonly lineCount: number }[] = [];
   const allSearches = searches;
-  let needles = searches.map(({ needle }) => needle);
+  let { needles } = prepared;
   let limit = MAX_ROWS;
   for (const { from, to, line } of parts.toReversed()) {
     if (searches.length === 0 && range.endLine !== undefined) break;
@@ -89,7 +88,32 @@ export async function searchMessages(
     line += lineCount;
     return columns;
   });
-  return { table: joinTables(tables), line };
+  const counts = allSearches
+    .filter(({ count }) => count > 0)
+    .map(({ text, count, outsideBursts }) => [text.text, { count, outsideBursts }] as const);
+  return { table: joinTables(tables), counts: new Map(counts), line };
+}
+
+interface PreparedTexts {
+  readonly sorted: readonly { readonly text: SearchText; readonly needle: string }[];
+  readonly needles: readonly string[];
+  readonly modes: ReadonlyMap<string, ScanMode>;
+}
+
+const preparedByPrefix = cached((_texts: readonly SearchText[]) => new Map<string, PreparedTexts>());
+
+/** Prepares a search once, because thousands of small files may be searched for the same texts. */
+function prepare(texts: readonly SearchText[], messagePrefix: string): PreparedTexts {
+  const known = preparedByPrefix(texts).get(messagePrefix);
+  if (known) return known;
+  // Among texts with the same start, only the first is found, so the longest comes first.
+  const sorted = texts
+    .map((text) => ({ text, needle: text.beginsMessage ? messagePrefix + text.text : text.text }))
+    .sort((a, b) => b.needle.length - a.needle.length);
+  const modes = new Map(texts.flatMap(({ names, mode }) => names.map((name) => [name, mode] as const)));
+  const prepared = { sorted, needles: sorted.map(({ needle }) => needle), modes };
+  preparedByPrefix(texts).set(messagePrefix, prepared);
+  return prepared;
 }
 
 /**
@@ -123,7 +147,7 @@ class TextSearch {
   /** Whether the text may be on a later line of a record. */
   readonly isInTrace: boolean;
   #detector = new BurstDetector();
-  #outsideBursts = 0;
+  outsideBursts = 0;
   #inBursts = 0;
   #skipsBursts = false;
   /** The first timestamp in the current part. */
@@ -137,7 +161,7 @@ class TextSearch {
 
   /** The records that counted against the limit so far. */
   get count(): number {
-    return this.#outsideBursts + this.#inBursts;
+    return this.outsideBursts + this.#inBursts;
   }
 
   beginPart(limit: number): void {
@@ -157,7 +181,7 @@ class TextSearch {
     if (!Number.isFinite(stamp)) return !Number.isNaN(stamp);
     this.#first ??= stamp;
     if (mode === 'counted' && table.addToLast(names, stamp)) return false;
-    if (!this.#detector.isBurst(stamp)) this.#outsideBursts++;
+    if (!this.#detector.isBurst(stamp)) this.outsideBursts++;
     else if (!this.#skipsBursts) this.#inBursts++;
     else {
       table.truncate(names, { byte: header.offset + 1, stamp });
@@ -170,8 +194,7 @@ class TextSearch {
    * Whether to continue before the part that begins at `byte`. If not, marks the table as truncated there.
    */
   shouldContinue(byte: number, table: PartTable, limit: number): boolean {
-    const isFull = this.count > limit && this.#outsideBursts >= MAX_SAMPLED_ROWS;
-    if (!isFull || this.#first === undefined) return true;
+    if (!isFull(this, limit) || this.#first === undefined) return true;
     table.truncate(this.text.names, { byte, stamp: this.#first });
     return false;
   }

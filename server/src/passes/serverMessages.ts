@@ -29,8 +29,8 @@ async function readMessages(
 ): Promise<ServerMessages> {
   const { messages, catalogue } = dialect;
   if (!messages || !catalogue) return { traces: [], ends: [], isTruncated: false };
-  const rare = catalogue.textsOf(messages.kinds) ?? [];
-  const texts = [...rare, ...(catalogue.textsOf(messages.sessionKinds) ?? [])].map(({ text }) => text);
+  const rare = catalogue.textsOf(messages.kinds);
+  const texts = [...rare, ...catalogue.textsOf(messages.sessionKinds)].map(({ text }) => text);
   const collector = messages.createCollector();
   let frequentLeft = MAX_FREQUENT;
   await searchRecords(

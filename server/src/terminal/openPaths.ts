@@ -114,6 +114,7 @@ export async function openPaths(
       ...nearbyLogs,
       ...nearbyForeign,
     ]);
+  catalogue.reader.waitsFor([...logFiles, ...nearbyLogs]);
   const neighbours = new Set([...nearbyLogs, ...nearbyForeign].map(({ uri }) => uri));
   const snapshot = new Snapshot(
     { logs: [...logFiles, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },

@@ -1,23 +1,22 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { type Timer, useTimer } from '../log/timings.ts';
+import { noWork, type Timer, useTimer, type Work } from '../log/timings.ts';
 
-interface StepTiming {
+interface StepTiming extends Work {
   calls: number;
   ms: number;
-  bytes: number;
 }
 
 /** Steps that take less time and read nothing are not listed. */
 const MIN_LISTED_MS = 1;
 
-/** Adds up time and bytes by step. Both count for the innermost step only. */
-class StepTimer implements Timer {
+/** Adds up time and work by step. Both count for the innermost step only. */
+export class StepTimer implements Timer {
   readonly #steps = new Map<string, StepTiming>();
   readonly #current = new AsyncLocalStorage<StepTiming>();
-  readonly #outsideSteps: StepTiming = { calls: 0, ms: 0, bytes: 0 };
+  readonly #outsideSteps: StepTiming = { calls: 0, ms: 0, ...noWork() };
 
   time<Result>(name: string, work: () => Result): Result {
-    const step = this.#steps.get(name) ?? { calls: 0, ms: 0, bytes: 0 };
+    const step = this.#steps.get(name) ?? { calls: 0, ms: 0, ...noWork() };
     this.#steps.set(name, step);
     step.calls++;
     const outer = this.#current.getStore();
@@ -33,8 +32,13 @@ class StepTimer implements Timer {
     return result;
   }
 
-  countBytes(bytes: number): void {
-    (this.#current.getStore() ?? this.#outsideSteps).bytes += bytes;
+  count(kind: keyof Work, amount: number): void {
+    (this.#current.getStore() ?? this.#outsideSteps)[kind] += amount;
+  }
+
+  /** The work of each step so far, and under `other` the work outside all steps. */
+  get work(): ReadonlyMap<string, Work> {
+    return new Map([...this.#steps, ['other', this.#outsideSteps]]);
   }
 
   /** Formats a table with the slowest step first. */

@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
+import { checksums } from './checksums.ts';
 import { Damaged, isZeros } from './limits.ts';
-import { Xxh32 } from './xxh32.ts';
 
 const MAGIC = 0x184d2204;
 /** The first of the sixteen magic numbers of skippable frames. */
@@ -60,7 +60,7 @@ function parseFrameHeader(bytes: Uint8Array): Lz4FrameHeader {
 async function* unpackFrame(reader: BufferedReader): AsyncGenerator<Uint8Array> {
   const header = parseFrameHeader(await reader.peek(15));
   reader.position += header.size;
-  const checksum = new Xxh32();
+  const checksum = (await checksums()).create32();
   const output = new Uint8Array(HISTORY_BYTES + header.largestBlock);
   let filled = 0;
   for (;;) {
@@ -81,14 +81,14 @@ async function* unpackFrame(reader: BufferedReader): AsyncGenerator<Uint8Array> 
     if (filled < 0) throw new Damaged(t('the {0} data is corrupt at byte {1}', 'lz4', reader.position));
     reader.position += totalBytes;
     const bytes = output.slice(historyBytes, filled);
-    if (header.hasChecksum) checksum.add(bytes);
+    if (header.hasChecksum) checksum.update(bytes);
     yield bytes;
   }
   reader.position += 4;
   if (!header.hasChecksum) return;
   const storedChecksum = await peekUint32(reader);
   reader.position += 4;
-  if (storedChecksum !== checksum.value)
+  if (storedChecksum !== checksum.digest())
     throw new Damaged(t('{0} checksum mismatch, so some lines may be corrupt', 'lz4'));
 }
 

@@ -5,7 +5,7 @@ import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { weightOf } from '../../log/record.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import { sectionOf } from '../../reading/records/block.ts';
+import { recordsOf, sectionOf } from '../../reading/records/block.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type AttachedFile, attachmentsOf, type RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
@@ -110,7 +110,9 @@ async function printedIn(
     const cachedBlock = await blockAt(log, index);
     const { bytes, offset, firstLine } = cachedBlock.block;
     const section = sectionOf(bytes, offset, firstLine);
-    const records = cachedBlock.records().filter(({ stamp }) => Number.isFinite(stamp));
+    const records = recordsOf(cachedBlock.block, log.dialect, 0, undefined, 'row').filter(({ stamp }) =>
+      Number.isFinite(stamp),
+    );
     for (const [position, record] of records.entries()) {
       if (record.stamp < from || record.stamp >= to) continue;
       const end = records[position + 1]?.line ?? firstLine + section.lines.length;

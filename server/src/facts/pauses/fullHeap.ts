@@ -62,7 +62,7 @@ async function fullHeapIn({ log, clock }: DatedLog, until?: Instant): Promise<Fu
   let beganEarlier = all.length > MAX_BLOCKS;
   const blocks = await mapConcurrently(indexes, 1, (index) => blockAt(log, index));
   // Most GC logs have no full GC, and need not be parsed.
-  if (!blocks.some((block) => FULL_GC.some((text) => block.headersWith(text).length > 0))) return undefined;
+  if (!blocks.some((block) => FULL_GC.some((text) => block.includes(text)))) return undefined;
   for (const block of blocks.reverse()) {
     const collections = block
       .gcRecords()

@@ -17,8 +17,9 @@ const MAX_DISRUPTIONS = 3;
 export async function sessionAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   const { snapshot, names, control } = context;
   const id = stringArgument(input, 'id') ?? '';
-  if (!explainSessionId(id)) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
-  const catalogue = await snapshot.sessions.all({ readAll: true, signal: control.signal });
+  const session = explainSessionId(id);
+  if (!session) throw new CannotAnswer(t('{0} is not a session id', JSON.stringify(id)));
+  const catalogue = await snapshot.sessions.about(BigInt(session.id), { signal: control.signal });
   const lookup = { catalogue, nameOf: names.nameOf };
   const decoded = explainSessionId(id, lookup);
   if (!decoded) return '';

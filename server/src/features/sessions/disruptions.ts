@@ -72,7 +72,7 @@ export async function withDisruptions(
   );
   const { logs } = answer;
   if (!owner && !logs) return answer;
-  const records = sessionRecordsOf(id, logs && (await snapshot.sessions.knownSoFar({ waits: false })), owner);
+  const records = sessionRecordsOf(id, logs && (await snapshot.sessions.knownAbout(id)), owner);
   const withClient = { ...answer, ...clientAndTimeout(records) };
   if (!owner && records.life.length === 0) return { ...withClient, disruptions: [] };
   const incidents = await incidentsAround(records.life[0]?.uri ?? owner?.client.log.uri, snapshot, maxBytes);

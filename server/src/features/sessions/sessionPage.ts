@@ -24,9 +24,7 @@ export async function sessionPage(
   signal: AbortSignal,
 ): Promise<Page> {
   const decoded = decode(id);
-  await snapshot.sessions.all({ signal });
-  await snapshot.sessions.settled(signal);
-  const lookup = { catalogue: await snapshot.sessions.all({ signal }), nameOf };
+  const lookup = { catalogue: await snapshot.sessions.about(BigInt(decoded.id), { signal }), nameOf };
   const fullAnswer = await withDisruptions(
     explainSessionId(id, lookup) ?? decoded,
     snapshot,

@@ -1,14 +1,27 @@
 import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
 import { HEAD_BYTES } from '../../formats/detect.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
-import type { FileToRead } from '../../passes/pass.ts';
+import { timed } from '../../log/timings.ts';
+import { indexSource } from '../../passes/indexLog.ts';
+import {
+  type FileToRead,
+  fromBytes,
+  keyOfOptions,
+  type Pass,
+  type PassOptions,
+  toBytes,
+} from '../../passes/pass.ts';
+import { passes, type PassName, type PassResult } from '../../passes/registry.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
-import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { type ByteSource, bytesAt, bytesSource, yieldingSource } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
 import { hasNoBreakSpaces, mayBeCopiedText, withoutNoBreakSpaces } from '../../reading/text/noBreakSpaces.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import { MAGIC_BYTES } from '../../unpack/archiveFormat.ts';
 import { mebibytes } from '../../unpack/limits.ts';
 import type { WithSource } from '../binary/binaryKind.ts';
@@ -17,8 +30,12 @@ import { binaryLog } from '../binary/binaryLog.ts';
 import { isLog, type LogFile, logOf, type Unusable } from '../logFile.ts';
 import type { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
+import { CachedContent } from './cachedContent.ts';
 import { mappedContent, textContent, type Content } from './content.ts';
 import type { UnpackedStore } from './unpackedStore.ts';
+
+/** A smaller log is quicker to extract again than to look up in the cache. */
+const MIN_CACHED_BYTES = 1 << 20;
 
 /**
  * Opens a log in an archive, decompressing only its first bytes. `namingPath` identifies its server.
@@ -43,12 +60,9 @@ export async function openArchivedLog(
     bytes = await content.head(HEAD_BYTES);
   }
   const { key: fingerprint } = content;
-  let problem: string | undefined;
-  const read: LogFile['read'] = (use) =>
-    content.withSource((unpacked) => {
-      ({ problem } = unpacked);
-      return use(unpacked.source);
-    });
+  const isCached = namingPath !== undefined && content.size >= MIN_CACHED_BYTES;
+  const cachedContent = new CachedContent(content, isCached ? reader.cacheOf(uri, fingerprint) : undefined);
+  const read: LogFile['read'] = (use) => cachedContent.read(use);
   const isWhole = bytes.length < HEAD_BYTES;
   const size = isWhole ? bytes.length : Math.max(content.size, bytes.length + 1);
   const head = { ...bytesSource(bytes), size, unpack: read };
@@ -56,15 +70,37 @@ export async function openArchivedLog(
   const recognise = (source: ByteSource): Promise<LogFile | Unusable> =>
     logOf(uri, undefined, basename(path), fingerprint, source, access, reader, namingPath);
   const log = await (namingPath === undefined ? read(recognise) : recognise(head));
-  const inThreads = <Result>(
+  const inThreads = async <Result>(
+    source: ByteSource,
     dialect: Dialect,
     work: (file: FileToRead) => Promise<Result>,
   ): Promise<Result | undefined> =>
-    read(async (source) =>
-      reader.isLargeExtracted(source)
-        ? unlessRewritten(work({ path, dialect, fingerprint, size: source.size, range: source.range }))
-        : undefined,
+    reader.isLargeExtracted(source)
+      ? unlessRewritten(work({ path, dialect, fingerprint, size: source.size, range: source.range }))
+      : undefined;
+  const indexOf = (dialect: Dialect, control?: TaskControl): Promise<TimeIndex> =>
+    cachedContent.result<TimeIndex>(
+      `index ${dialect.name}`,
+      { toBytes: serialize, fromBytes: deserialize },
+      async (source) =>
+        (await inThreads(source, dialect, (file) => reader.timeIndexOfExtracted(file, control))) ??
+        timed('pass', 'index', () => indexSource(source, dialect, control)),
+      control,
     );
+  const passesOver =
+    (dialect: Dialect): NonNullable<LogFile['inThread']> =>
+    <Name extends PassName>(name: Name, control?: TaskControl, options: PassOptions = {}) => {
+      const pass: Pass<PassResult<Name>> = passes[name];
+      const run = async (source: ByteSource): Promise<PassResult<Name>> =>
+        (await inThreads(source, dialect, (file) => reader.run(name, file, control, options))) ??
+        timed('pass', name, () => pass.read(yieldingSource(source), dialect, control, undefined, options));
+      if (!pass.isCached) return cachedContent.withExtracted(run);
+      return cachedContent.result(
+        `${name} ${dialect.name} ${keyOfOptions(options)}`,
+        { toBytes: (result) => toBytes(pass, result), fromBytes: (saved) => fromBytes(pass, saved) },
+        run,
+      );
+    };
   // Leaves out `timeIndexIfBuilt`, because bisecting the log before it is indexed would have to decompress
   // the log as well.
   const asCompressed = ({
@@ -84,21 +120,19 @@ export async function openArchivedLog(
     path: original.path ?? namingPath,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
-    timeIndex: runOnce(async (control) => {
-      await content.withSource(() => Promise.resolve(), control);
-      if (hasBlankedLines) return original.timeIndex(control);
-      return (
-        (await inThreads(dialect, (file) => reader.timeIndexOfExtracted(file, control))) ??
-        original.timeIndex(control)
-      );
-    }),
-    ...(hasBlankedLines
-      ? { hasBlankedLines }
-      : { inThread: (pass, control) => inThreads(dialect, (file) => reader.run(pass, file, control)) }),
+    timeIndex: runOnce((control) =>
+      hasBlankedLines || recognition.repaired !== undefined
+        ? cachedContent.withExtracted(() => original.timeIndex(control), control)
+        : indexOf(dialect, control),
+    ),
+    ...(hasBlankedLines ? { hasBlankedLines } : { inThread: passesOver(dialect) }),
     compressed: {
-      isUnpacked: () => content.isUnpacked(),
+      isUnpacked: () => cachedContent.isAvailable,
       firstStamp: firstStamp(bytes, dialect.headerFinder()),
-      problem: () => problem,
+      problem: () => cachedContent.problem,
+      ...(!hasBlankedLines && {
+        search: (name, find) => cachedContent.search(`${dialect.name} ${name}`, find),
+      }),
     },
     ...(isOwn && { isOwn }),
     ...(convertedUri !== undefined && { convertedUri }),
@@ -107,6 +141,7 @@ export async function openArchivedLog(
     // Reading sets `problem` if this is a JSON or CSV export without a readable message, and not an empty
     // file.
     await read(() => Promise.resolve());
+    const { problem } = cachedContent;
     if (problem !== undefined) return { ...log, reason: problem, looksLikeLog: true };
   }
   if (!isLog(log)) return { ...log, ...(log.genericLog && { genericLog: asCompressed(log.genericLog) }) };
@@ -170,12 +205,16 @@ export async function firstStampOf(log: LogFile): Promise<Stamp | undefined> {
 }
 
 const cachedFirstStamp = cachedAsync((log: LogFile) =>
-  log.read((source) => readFirstStamp(source, log.dialect.headerFinder())),
+  log.read((source) => readFirstStamp(source, log.dialect)),
 );
 
-async function readFirstStamp(source: ByteSource, finder: HeaderFinder): Promise<Stamp | undefined> {
-  const bytes = new Uint8Array(Math.min(HEAD_BYTES, source.size));
-  return firstStamp(bytes.subarray(0, await source.read(bytes, 0)), finder);
+/** Most logs have a timestamp within this many bytes. */
+const FIRST_LINE_BYTES = 1 << 10;
+
+async function readFirstStamp(source: ByteSource, dialect: Dialect): Promise<Stamp | undefined> {
+  const within = async (count: number): Promise<Stamp | undefined> =>
+    firstStamp(await bytesAt(source, 0, count), dialect.headerFinder());
+  return (await within(FIRST_LINE_BYTES)) ?? within(HEAD_BYTES);
 }
 
 const LF = 0x0a;

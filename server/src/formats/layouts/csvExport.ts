@@ -1,4 +1,5 @@
 import { dsvFormat } from 'd3-dsv';
+import { isOnlyAnswer } from '../../cluster/fourLetterWords.ts';
 import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
 import { type JsonFieldName, findField } from './json.ts';
@@ -31,6 +32,7 @@ const STACK_TRACE =
 
 /** Finds the table in a CSV file that has a header row and log records; undefined for any other file. */
 export function csvTableIn({ lines }: FileHead): CsvTable | undefined {
+  if (isOnlyAnswer(lines)) return undefined;
   const firstLines = lines.slice(0, MAX_TITLE_LINES);
   const firstRecord = firstLines.findIndex((line) => LEVEL.test(line) && TIME.test(line));
   // The header is the last row of names, because a title may have the same number of cells.

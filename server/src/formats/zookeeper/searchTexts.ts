@@ -5,8 +5,6 @@ import type { CatalogueRow } from './catalogue/row.ts';
 
 /** A text shorter than this that starts its message is searched for only at the start of messages. */
 const MIN_UNANCHORED_LENGTH = 16;
-/** A text shorter than this is on too many lines to be worth searching for. */
-const MIN_LENGTH = 7;
 
 /**
  * A search text is cut at the first space after this length. A longer one is more likely to miss a version
@@ -72,15 +70,14 @@ const isException = (name: string): boolean => SCANNED_EXCEPTIONS.some((text) =>
 
 let scanTexts: readonly SearchText[] | undefined;
 const scannedNames = new Map<string, boolean>();
-const textsByNames = new Map<string, readonly SearchText[] | undefined>();
+const textsByNames = new Map<string, readonly SearchText[]>();
 
-function textsOf(names: readonly string[]): readonly SearchText[] | undefined {
+function textsOf(names: readonly string[]): readonly SearchText[] {
   if (names.includes('warnings')) return LEVEL_TEXTS;
-  const texts = [
+  return [
     ...textsOfRows(catalogue.filter(({ kind }) => names.includes(kind))),
     ...names.filter(isException).map(exceptionText),
   ];
-  return texts.every(({ text }) => text.length >= MIN_LENGTH) ? texts : undefined;
 }
 
 /** The search texts for ZooKeeper's own layout, derived from the catalogue when they are first needed. */
@@ -99,7 +96,8 @@ export const searchTexts: Catalogue = {
   },
   textsOf(names) {
     const key = names.join('\n');
-    if (!textsByNames.has(key)) textsByNames.set(key, textsOf(names));
-    return textsByNames.get(key);
+    const texts = textsByNames.get(key) ?? textsOf(names);
+    textsByNames.set(key, texts);
+    return texts;
   },
 };

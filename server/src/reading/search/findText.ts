@@ -133,7 +133,7 @@ let recentSearches: readonly {
   readonly needles: readonly Uint8Array[];
   readonly search: ManyTexts | readonly NeedleGroup[];
 }[] = [];
-const MAX_RECENT_SEARCHES = 8;
+const MAX_RECENT_SEARCHES = 48;
 
 /** Chooses a search method: hashes for many needles, and byte pairs for a few. */
 function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyTexts | readonly NeedleGroup[] {
@@ -150,8 +150,9 @@ function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyText
 }
 
 const areEqual = (needles: readonly Uint8Array[], others: readonly Uint8Array[]): boolean =>
-  needles.length === others.length &&
-  needles.every((needle, index) => Buffer.compare(needle, others[index] ?? needle) === 0);
+  needles === others ||
+  (needles.length === others.length &&
+    needles.every((needle, index) => Buffer.compare(needle, others[index] ?? needle) === 0));
 
 /** Finds the needles that begin among the chunk's first `length` bytes, in order. */
 function findMatches(kernel: Kernel, search: ManyTexts | readonly NeedleGroup[], length: number): number[] {

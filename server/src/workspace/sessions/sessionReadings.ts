@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
-import { alreadyRead, readOnce } from '../../files/passResults.ts';
-import { sessionTable } from '../../passes/sessionTable.ts';
+import { alreadyRead, readOnce, runPass } from '../../files/passResults.ts';
+import { type SessionTable, sessionTable } from '../../passes/sessionTable.ts';
 import { mapConcurrently, waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
@@ -17,7 +17,7 @@ const MAX_WAIT_MS = 1_000;
  * About how many bytes can be read in that time. With more, a hover does not wait and shows what is known.
  */
 const MAX_AWAITED_BYTES = 64 << 20;
-const CONCURRENCY = 2;
+const CONCURRENCY = 3;
 /**
  * Up to this many servers, `rolesOf` is computed in advance for each. With more it is computed on demand,
  * because each call goes through all logs.
@@ -33,6 +33,9 @@ export class SessionReadings {
     | { ensemble: Ensemble; finishedCount: number; isComplete: boolean; catalogue: SessionCatalogue }
     | undefined;
   #reading: Promise<void> | undefined;
+  /** The search for one session. The user is waiting for it, so reading all sessions pauses meanwhile. */
+  #searching: Promise<unknown> | undefined;
+  #lastLookup: { readonly id: bigint; readonly catalogue: SessionCatalogue } | undefined;
 
   constructor(getEnsemble: (signal?: AbortSignal) => Promise<Ensemble>) {
     this.#getEnsemble = getEnsemble;
@@ -51,6 +54,44 @@ export class SessionReadings {
     await this.#read(wanted, control);
     if (!readAll) this.#readInBackground();
     return this.#catalogueOf(ensemble);
+  }
+
+  /**
+   * Returns a catalogue that is complete for one session, from logs of any size. That is many times faster than
+   * reading all sessions. Rejects with the signal's reason.
+   */
+  async about(id: bigint, control: TaskControl = {}): Promise<SessionCatalogue> {
+    const ensemble = (this.#ensemble = await this.#getEnsemble(control.signal));
+    const last = this.#lastLookup;
+    if (last?.id === id && last.catalogue.ensemble === ensemble) return last.catalogue;
+    const logs = logsOf(ensemble).filter(mayNameSessions);
+    const isSearched = (log: LogFile): boolean => !!log.dialect.catalogue && !alreadyRead(log, 'sessions');
+    if (!logs.some(isSearched)) return this.all({ ...control, readAll: true });
+    const skipped: SessionCatalogue['skipped'][number][] = [];
+    const searching = mapConcurrently(logs, CONCURRENCY, async (log): Promise<[LogFile, SessionTable][]> => {
+      try {
+        const columns = isSearched(log)
+          ? await runPass(log, 'sessions', control, { session: id })
+          : await readOnce(log, 'sessions', control);
+        return [[log, sessionTable(columns)]];
+      } catch (error) {
+        control.signal?.throwIfAborted();
+        skipped.push({ log, why: t('cannot be read: {0}', readingProblem(error)) });
+        return [];
+      }
+    });
+    this.#searching = searching.catch(() => undefined);
+    const catalogue = new SessionCatalogue(ensemble, new Map((await searching).flat()), [], skipped);
+    if (skipped.length === 0) this.#lastLookup = { id, catalogue };
+    return catalogue;
+  }
+
+  /** Returns the result of the last {@link about} if it was for this session, and else what is known so far. */
+  async knownAbout(id: bigint): Promise<SessionCatalogue | undefined> {
+    const last = this.#lastLookup;
+    return last?.id === id && last.catalogue.ensemble === this.#ensemble
+      ? last.catalogue
+      : this.knownSoFar({ waits: false });
   }
 
   /**
@@ -123,6 +164,7 @@ export class SessionReadings {
   async #read(logs: readonly LogFile[], control: TaskControl = {}): Promise<void> {
     await mapConcurrently(logs, CONCURRENCY, async (log) => {
       try {
+        await this.#searching;
         await readOnce(log, 'sessions', control);
         this.#readErrors.delete(log);
       } catch (error) {

@@ -1,0 +1,6 @@
+import xxhash, { type XXHashAPI } from 'xxhash-wasm';
+
+let loading: Promise<XXHashAPI> | undefined;
+
+/** Loads the xxHash functions, with which lz4 and zstd check their frames. */
+export const checksums = (): Promise<XXHashAPI> => (loading ??= xxhash());
