@@ -8,27 +8,26 @@ import { cpus, loadavg, totalmem, type } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { correlate } from './correlate.mjs';
+import { editor } from './editor.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
 import { parseSize } from './folders.mjs';
 import { layouts } from './layouts.mjs';
 import { many } from './manyLogs.mjs';
-import { hover } from './hover.mjs';
-import { incidents } from './incidents.mjs';
 import { raw } from './rawTcpmon.mjs';
 import { references } from './references.mjs';
 import { timeline } from './timeline.mjs';
 import { captures, transactions } from './binaryFiles.mjs';
-import { dropouts, large, newest, rotated, small } from './workloads.mjs';
+import { dropouts, rotated, small, storm, weeks } from './workloads.mjs';
 
 /** The parts that can be measured separately, in the order of the report. */
 const PARTS = {
-  small,
-  large,
+  weeks,
   rotated,
+  small,
+  storm,
   dropouts,
-  newest,
-  incidents,
+  editor,
   correlate,
   exactness,
   layouts,
@@ -37,34 +36,31 @@ const PARTS = {
   raw,
   captures,
   transactions,
-  hover,
   timeline,
 };
 
 const HELP = `npm run bench [-- OPTIONS]
 
-  --size 64m        size of each of the five ZooKeeper logs: 64m, 1g
+  --size 200m       size of each of the five servers' logs: 64m, 1g
   --rounds 3        how often each part is measured; medians are printed
   --only NAME,NAME  measure only these parts: ${Object.keys(PARTS).join(', ')}
   --dir FOLDER      where the logs are written, once; default: the temporary folder
   --folder FOLDER   real logs for the part "small"; default: samples/incident
-  --against FOLDER  bundles of another build, which the part "small" needs as its baseline
-  --large FOLDER    logs for the part "large"; default: generated storm logs
+  --against FOLDER  bundles of another build, to compare the terminal's times with
   --dist FOLDER     bundles to measure; default: build them first
   --write           also write the table to docs/performance.md
 
-wc and bash are needed; rg is used as a baseline if it is installed.`;
+bash is needed, and GNU time for the memory. rg and lnav are used as baselines if they are installed.`;
 
 const root = join(import.meta.dirname, '../..');
 const { values } = parseArgs({
   options: {
-    size: { type: 'string', default: '64m' },
+    size: { type: 'string', default: '200m' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: Object.keys(PARTS).join(',') },
     dir: { type: 'string' },
-    folder: { type: 'string', default: join(root, 'samples/incident') },
+    folder: { type: 'string', default: 'samples/incident' },
     against: { type: 'string' },
-    large: { type: 'string' },
     dist: { type: 'string' },
     write: { type: 'boolean' },
     help: { type: 'boolean', short: 'h' },
@@ -90,7 +86,6 @@ async function bench() {
     dir: values.dir,
     folder: values.folder,
     against: values.against,
-    large: values.large,
     cli: join(dist, 'cli.js'),
     server: join(dist, 'server.js'),
   };
@@ -111,7 +106,7 @@ async function bench() {
 function write(report) {
   const page = join(root, 'docs/performance.md');
   const sections = readFileSync(page, 'utf8').split(/^(?=## )/m);
-  const heading = '## Goals and figures\n\n';
+  const heading = '## Figures\n\n';
   writeFileSync(
     page,
     sections.map((text) => (text.startsWith(heading) ? `${heading}${report}\n\n` : text)).join(''),

@@ -38,10 +38,17 @@ export function ratioFigure(
   return figure(label, measured, `≤ ${times(maxRatio)}${memory(maxPeak)}`, isReached);
 }
 
+/** Creates the row for the seconds and peak memory of a run. */
+export const runFigure = (label, seconds, peak, note = '') =>
+  figure(label, `${seconds.toFixed(1)} s${peak > 0 ? `, ${megabytes(peak)}` : ''}${note}`);
+
 /** The goal for the editor's first answer, in ms. */
 export const FIRST_ANSWER_MS = 200;
 
-export const ms = (value) => `${value < 10 ? value.toFixed(2) : value.toFixed(0)} ms`;
+export const ms = (value) =>
+  value >= 2_000
+    ? `${(value / 1000).toFixed(1)} s`
+    : `${value < 10 ? value.toFixed(2) : value.toFixed(0)} ms`;
 const megabytes = (bytes) => `${Math.round(bytes / 1e6)} MB`;
 const times = (ratio) => `${ratio.toFixed(ratio < 2 ? 2 : 1)} ×`;
 

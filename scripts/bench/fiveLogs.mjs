@@ -5,7 +5,7 @@ import { seededRandom } from './random.mjs';
 
 /** Generates five ZooKeeper logs of `size` bytes each, and loads them into the page cache. */
 export function fiveLogs({ size, dir }) {
-  const generated = incidentFolder(size, dir, ['zookeeper']);
+  const generated = incidentFolder(size, dir);
   warmPageCache(generated.logs);
   return generated;
 }

@@ -3,6 +3,7 @@ import {
   existsSync,
   mkdirSync,
   openSync,
+  readdirSync,
   readSync,
   rmSync,
   writeFileSync,
@@ -10,9 +11,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { gcLog, tcpmonExport } from './otherLogs.mjs';
 import { outagesIn, SERVERS, stormLog } from './stormLog.mjs';
+import { writeWeeks } from './weeksLog.mjs';
 import { zookeeperLog } from './zookeeperLog.mjs';
 
 /** Increment this when the generators change, so that no run measures stale files. */
@@ -28,8 +28,6 @@ const NODES = [
   { id: 8, layout: 'log4j1' },
   { id: 9, layout: 'log4j1' },
 ];
-/** GC logs and the tcpmon export are smaller than a ZooKeeper log by this factor. */
-const SIZE_DIVISOR = 8;
 
 /** Converts a size such as `64m` or `1g` to bytes. */
 export function parseSize(text) {
@@ -39,60 +37,42 @@ export function parseSize(text) {
 }
 
 /**
- * Generates a folder with five ZooKeeper logs of `size` bytes each, five GC logs and one tcpmon export. It is
- * written once and kept under `dir`. `kinds` selects the kinds of files. The returned `span` is the time
- * that the logs cover, in epoch ms.
+ * Generates five ZooKeeper logs of `size` bytes each, once, under `dir`. The returned `span` is the time that they
+ * cover, in epoch ms.
  */
-export function incidentFolder(size, dir, kinds = ['zookeeper', 'gc', 'tcpmon']) {
-  const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-${kinds.join('-')}`);
-  const logs = [];
+export function incidentFolder(size, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, `${GENERATION}-${size}-zookeeper`);
   const hours = (HOURS_PER_GB * size) / 1e9;
-  const addLog = (path, chunks) => {
-    logs.push(path);
-    if (!existsSync(path)) write(path, chunks);
-  };
-  for (const { id, layout } of NODES) {
-    const directory = join(folder, `zk-${id}`);
-    mkdirSync(directory, { recursive: true });
-    // The logs use +08:00 if a GC log next to them reveals the offset, and UTC otherwise.
-    const local = kinds.includes('gc') ? START + 8 * 3_600_000 : START;
-    if (kinds.includes('zookeeper'))
-      addLog(
-        join(directory, 'zookeeper.log'),
-        zookeeperLog({ node: id, layout, size, hours, seed: 100 + id, start: local }),
-      );
-    const smaller = Math.ceil(size / SIZE_DIVISOR);
-    if (kinds.includes('gc'))
-      addLog(join(directory, 'gc.log'), gcLog({ size: smaller, hours, seed: 200 + id, start: START }));
-    if (id === 9 && kinds.includes('tcpmon'))
-      addLog(
-        join(directory, 'tcpmon-export-zk-9.txt'),
-        tcpmonExport({ size: smaller, hours, seed: 300, start: START }),
-      );
-  }
+  const logs = NODES.map(({ id, layout }) => {
+    const path = join(folder, `zk-${id}`, 'zookeeper.log');
+    mkdirSync(join(folder, `zk-${id}`), { recursive: true });
+    if (!existsSync(path))
+      write(path, zookeeperLog({ node: id, layout, size, hours, seed: 100 + id, start: START }));
+    return path;
+  });
   return { folder, logs, span: { from: START, to: START + hours * 3_600_000 } };
 }
 
-/**
- * Generates five server logs with recurring outages, `size` bytes each, and lists the outages. `rotated` is
- * the number of older `.gz` files per log.
- */
-export function stormFolder(size, dir, rotated = 0) {
-  const folder = join(dir ?? join(tmpdir(), 'log-lens-bench'), `${GENERATION}-${size}-storm-${rotated}`);
+/** Generates three weeks of logs once, and loads them into the page cache. See `writeWeeks` for the options. */
+export function weeksFolder(options, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, [GENERATION, 'weeks', ...Object.entries(options).flat()].join('-'));
+  // This file is written last.
+  if (!existsSync(join(folder, 'zk-5/zookeeper.log'))) writeWeeks(folder, options);
+  const names = readdirSync(folder, { recursive: true }).filter((name) => name.includes('zookeeper.log'));
+  const logs = names.map((name) => join(folder, name));
+  warmPageCache(logs);
+  return { folder, logs };
+}
+
+/** Generates five server logs with recurring outages, `size` bytes each, and lists the outages. */
+export function stormFolder(size, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, `${GENERATION}-${size}-storm`);
   const hours = Math.max(1, (HOURS_PER_GB * size) / 1e9);
-  const logs = SERVERS.flatMap((id) => {
-    const current = join(folder, `zk-${id}`, 'zookeeper.log');
-    const older = Array.from({ length: rotated }, (_, index) => `${current}.${rotated - index}.gz`);
-    if (existsSync(current)) return [...older, current];
+  const logs = SERVERS.map((id) => {
+    const path = join(folder, `zk-${id}`, 'zookeeper.log');
     mkdirSync(join(folder, `zk-${id}`), { recursive: true });
-    const chunks = stormLog({ id, size, hours, start: START });
-    for (const path of older) {
-      const part = [];
-      while (part.length < size / (rotated + 1) / 2 ** 20) part.push(Buffer.from(chunks.next().value ?? ''));
-      write(path, [gzipSync(Buffer.concat(part))]);
-    }
-    write(current, chunks);
-    return [...older, current];
+    if (!existsSync(path)) write(path, stormLog({ id, size, hours, start: START }));
+    return path;
   });
   return { folder, logs, outages: outagesIn(START, hours) };
 }

@@ -15,10 +15,10 @@ const peer = (id) => `QuorumPeer[myid=${id}](plain=${host(id)}:2181)(secure=disa
  * Lists the outages in a period, which are the same in every server's log. `server` is the one that fails,
  * `leader` is the leader before the outage, and `next` the leader after it.
  */
-export function outagesIn(start, hours) {
+export function outagesIn(start, hours, everyMs = OUTAGE_EVERY_MS) {
   const outages = [];
   let leader = 5;
-  for (let at = start + HOUR_MS / 2; at < start + hours * HOUR_MS - 60_000; at += OUTAGE_EVERY_MS) {
+  for (let at = start + HOUR_MS / 2; at < start + hours * HOUR_MS - 60_000; at += everyMs) {
     const next = outages.length % 3 === 2 ? 1 + ((leader + 1) % 5) : leader;
     outages.push({ at, leader, next, server: next === leader ? 1 + (leader % 5) : leader });
     leader = next;
@@ -27,7 +27,7 @@ export function outagesIn(start, hours) {
 }
 
 /** Returns a server's lines about its role, in time order: `[ms, line without timestamp, new role]`. */
-function roleLines(id, start, outages) {
+export function roleLines(id, start, outages) {
   const lines = [];
   let zxid = '0x0';
   const log = (at, site, message, { level = 'INFO ', thread = peer(id), role } = {}) =>
@@ -90,6 +90,18 @@ function roleLines(id, start, outages) {
   return lines;
 }
 
+/** Returns a function that puts the timestamp and myid before a line. */
+export function timestamper(id) {
+  let [second, date] = [NaN, ''];
+  return (ms, line) => {
+    if (Math.floor(ms / 1000) !== second) {
+      second = Math.floor(ms / 1000);
+      date = new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
+    }
+    return `${date},${String(ms % 1000).padStart(3, '0')} [myid:${id}] - ${line}\n`;
+  };
+}
+
 /** Generators of the messages between outages, each repeated by its share in per cent. 29% are warnings. */
 const ROUTINE = [
   [
@@ -148,14 +160,7 @@ export function* stormLog({ id, size, hours, start }) {
     client: () => `/10.1.0.${1 + random.below(200)}:${32768 + random.below(28000)}`,
   };
   const roles = roleLines(id, start, outagesIn(start, hours));
-  let [second, date] = [NaN, ''];
-  const withTimestamp = (ms, line) => {
-    if (Math.floor(ms / 1000) !== second) {
-      second = Math.floor(ms / 1000);
-      date = new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
-    }
-    return `${date},${String(ms % 1000).padStart(3, '0')} [myid:${id}] - ${line}\n`;
-  };
+  const withTimestamp = timestamper(id);
   let chunk = '';
   // Bytes that the server would have written if it had served all the time.
   for (let nominalBytes = 0; nominalBytes < size;) {

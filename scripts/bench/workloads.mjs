@@ -1,106 +1,72 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runRounds, isInstalled, measure, shellQuote } from './commands.mjs';
-import { figure, median, ratioFigure } from './figures.mjs';
-import { startServer } from './fiveLogs.mjs';
-import { stormFolder, warmPageCache } from './folders.mjs';
+import { isInstalled, measure, shellQuote } from './commands.mjs';
+import { median, runFigure } from './figures.mjs';
+import { stormFolder, weeksFolder } from './folders.mjs';
+import { sessionId } from './weeksLog.mjs';
 
-const shellWords = (paths) => paths.map(shellQuote).join(' ');
-const cliCommand = (cli, ...args) => shellWords([process.execPath, cli, ...args]);
-
-/** The goal for a command's peak memory, in bytes. */
-const MAX_PEAK = 350e6;
-
-/** Times `log-lens incidents` and `session` on a folder of typical size, against another build. */
-export async function small(run) {
-  if (run.against === undefined) return [];
-  const [{ id }] = runJson(run, 'sessions', run.folder).sessions;
-  const name = 'the other build';
-  const against = (...args) => ({
-    baseline: cliCommand(join(run.against, 'cli.js'), ...args),
-    commands: [cliCommand(run.cli, ...args)],
-  });
+/** Times the terminal's questions about three weeks of logs, beside other programs that read the same files. */
+export async function weeks(run) {
+  const { folder, logs } = weeksFolder({ size: run.size }, run.dir);
+  checkCount(run, folder, 10);
+  const at = `${join(folder, 'zk-2/zookeeper.log.5')}:500`;
   return [
-    ...(await compare(run, name, against('incidents', run.folder), [
-      ['`incidents`, a small real folder', 0.65],
+    ...(await timeCommands(run, {
+      'Three weeks: `incidents`': ['incidents', folder],
+      'Three weeks: `correlate --at` after that': ['correlate', folder, '--at', at],
+    })),
+    ...(await timeCommands(run, { 'Three weeks: `session ID`': ['session', sessionId(1_000), folder] })),
+    ...(await timeCommands(run, { 'Three weeks: a script that reads and parses each line': logs }, [
+      process.execPath,
+      join(import.meta.dirname, 'readAndParse.mjs'),
     ])),
-    ...(await compare(run, name, against('session', id, run.folder), [
-      ['`session ID`, the same folder', 0.5],
-    ])),
+    ...(isInstalled('lnav')
+      ? await timeCommands(run, { 'Three weeks: lnav loads and filters them': logs }, [
+          'lnav',
+          '-n',
+          '-c',
+          ':filter-in GOODBYE',
+        ])
+      : []),
   ];
 }
 
-/** Times `log-lens incidents` on five large logs, and then `correlate --at` with the cache that it filled. */
-export function large(run) {
-  const { folder, logs, outages } = run.large ? filesIn(run.large) : stormFolder(run.size, run.dir);
-  warmPageCache(logs);
-  const { incidents } = runJson(run, 'incidents', folder);
-  checkCount(incidents, outages);
-  const at = new Date(incidents[incidents.length >> 1].from).toISOString();
-  const commands = [
-    cliCommand(run.cli, 'incidents', folder),
-    cliCommand(run.cli, 'correlate', folder, '--at', at),
-  ];
-  return compare(run, '`wc -l`', { baseline: `wc -l ${shellWords(logs)}`, commands }, [
-    ['`incidents`, five large logs', 7],
-    ['`correlate --at` right after that', 3],
-  ]);
-}
-
-function filesIn(folder) {
-  const paths = readdirSync(folder, { recursive: true }).map((name) => join(folder, name));
-  return { folder, logs: paths.filter((path) => statSync(path).isFile()) };
-}
-
-/** Measures how soon the editor gets the newest incidents of five large logs, and then all incidents. */
-export async function newest({ size, dir, server: program, rounds }) {
-  const logs = stormFolder(size, dir);
-  warmPageCache(logs.logs);
-  const runs = await runRounds(rounds, async () => {
-    const startedAt = performance.now();
-    const server = await startServer(program, logs);
-    let first;
-    server.onNotification = (method) => {
-      if (method === '$/progress') first ??= performance.now() - startedAt;
-    };
-    await server.execute('logLens.incidents', { partialResultToken: 'newest' });
-    const all = performance.now() - startedAt;
-    await server.stop();
-    return { first: first ?? all, all };
+/** Times `incidents` on the same weeks in compressed files, and in hourly files. */
+export async function rotated(run) {
+  const [compressed, hourly] = [{ gzip: true }, { files: 21 * 24 }].map(
+    (options) => weeksFolder({ size: run.size, ...options }, run.dir).folder,
+  );
+  return timeCommands(run, {
+    'Three weeks as `.gz`: `incidents`': ['incidents', compressed],
+    'Three weeks as `.gz`: `incidents` again': ['incidents', compressed],
+    'Three weeks in 2,520 hourly files: `incidents`': ['incidents', hourly],
   });
-  const [first, all] = ['first', 'all'].map((name) =>
-    (median(runs.map((run) => run[name])) / 1000).toFixed(1),
-  );
-  return [figure('Editor: newest incidents, five storm logs', `${first} s; all after ${all} s`)];
 }
 
-/**
- * Times `log-lens incidents` on logs of which three quarters are in rotated `.gz` files. They are storm logs
- * (generated logs of a troubled ensemble), each 40% of `run.size`.
- */
-export function rotated(run) {
-  const { folder, logs, outages } = stormFolder(0.4 * run.size, run.dir, 3);
-  warmPageCache(logs);
-  checkCount(runJson(run, 'incidents', folder).incidents, outages);
-  const grep = isInstalled('rg') ? 'rg -z -c' : 'zgrep -c';
-  const commandSet = {
-    baseline: `${grep} WARN ${shellWords(logs)} | cat`,
-    commands: [cliCommand(run.cli, 'incidents', folder)],
-  };
-  return compare(run, `\`${grep}\``, commandSet, [['`incidents`, storm logs in rotated `.gz`', 3]]);
+/** Times `incidents` on folders of typical size. */
+export function small(run) {
+  const { folder } = weeksFolder({ size: 2.5e6, hours: 1, files: 3, debugServer: 1 }, run.dir);
+  return timeCommands(run, {
+    'One hour with a server at DEBUG, 40 MB: `incidents`': ['incidents', folder],
+    [`\`${run.folder}\`: \`incidents\``]: ['incidents', run.folder],
+  });
 }
 
-/** Checks that the time of `log-lens incidents` grows linearly with the number of dropouts. */
-export function dropouts(run) {
-  const [fewer, more] = [1_000, 2_000].map((count) =>
-    cliCommand(run.cli, 'incidents', flappingFolder(count, run.dir)),
-  );
-  return compare(run, '1,000 dropouts', { baseline: fewer, commands: [more] }, [
-    ['`incidents`, 2,000 dropouts', 2.3],
-  ]);
+/** Times `incidents` on logs with floods of warnings. */
+export function storm(run) {
+  const { folder, outages } = stormFolder(run.size, run.dir);
+  checkCount(run, folder, outages.length);
+  return timeCommands(run, { 'Storm logs: `incidents`': ['incidents', folder] });
 }
+
+/** Shows whether the time of `incidents` grows linearly with the number of dropouts. */
+export const dropouts = (run) =>
+  timeCommands(run, {
+    '1,000 dropouts: `incidents`': ['incidents', flappingFolder(1_000, run.dir)],
+    '2,000 dropouts: `incidents`': ['incidents', flappingFolder(2_000, run.dir)],
+  });
 
 /** Writes the logs of three servers, of which one drops out `count` times in three weeks. */
 function flappingFolder(count, dir = join(tmpdir(), 'log-lens-bench')) {
@@ -126,49 +92,42 @@ function flappingFolder(count, dir = join(tmpdir(), 'log-lens-bench')) {
   return folder;
 }
 
-function runJson({ cli }, ...args) {
-  const options = { maxBuffer: Infinity, stdio: ['ignore', 'pipe', 'ignore'] };
-  return JSON.parse(execFileSync(process.execPath, [cli, ...args, '--json', '--no-cache'], options));
-}
-
 /** Throws unless there is one incident per generated outage, because a wrong answer is not worth timing. */
-function checkCount(incidents, outages) {
-  if (outages && incidents.length !== outages.length)
-    throw new Error(`log-lens found ${incidents.length} incidents in logs with ${outages.length} outages`);
+function checkCount({ cli }, folder, outages) {
+  const options = { maxBuffer: Infinity, stdio: ['ignore', 'pipe', 'ignore'] };
+  const args = [cli, 'incidents', folder, '--json', '--no-cache'];
+  const { incidents } = JSON.parse(execFileSync(process.execPath, args, options));
+  if (incidents.length !== outages)
+    throw new Error(`log-lens found ${incidents.length} incidents in logs with ${outages} outages`);
 }
 
 /**
- * Runs a baseline and some commands alternately, so that a temporary slowdown of the machine affects them
- * all. The commands of a round share a cache, which starts empty. `name` labels the baseline. `rows` has
- * each command's label and its goal, the highest allowed ratio to the baseline's time.
+ * Times `log-lens`, or another program, with each list of arguments. Another build takes turns with this one, so
+ * that a temporary slowdown of the machine affects both.
  */
-async function compare({ rounds }, name, { baseline, commands }, rows) {
-  const runs = [];
+async function timeCommands({ rounds, cli, against }, argsByLabel, program) {
+  const [own, other] = [[], []];
+  const commands = Object.values(argsByLabel);
   for (let round = 0; round < rounds; round++) {
-    const cache = mkdtempSync(join(tmpdir(), 'log-lens-cache-'));
-    const baselineRun = await measure(`LOG_LENS_CACHE=${shellQuote(join(cache, 'baseline'))} ${baseline}`);
-    const ownRuns = [];
-    for (const command of commands)
-      ownRuns.push(await measure(`LOG_LENS_CACHE=${shellQuote(cache)} ${command}`));
-    rmSync(cache, { recursive: true });
-    runs.push(
-      ownRuns.map(({ wall, cpu, peak = NaN }) => ({
-        ratio: wall / baselineRun.wall,
-        cpuRatio: cpu / baselineRun.cpu,
-        seconds: wall,
-        peak,
-      })),
-    );
+    own.push(await timeInOrder(program ?? [process.execPath, cli], commands));
+    if (against && !program)
+      other.push(await timeInOrder([process.execPath, join(against, 'cli.js')], commands));
   }
-  return rows.map(([label, goal], index) => {
-    const [ratio, cpuRatio, seconds, peak] = ['ratio', 'cpuRatio', 'seconds', 'peak'].map((figureName) =>
-      median(runs.map((run) => run[index][figureName])),
-    );
-    return ratioFigure(`Terminal: ${label}`, ratio, name, goal, {
-      seconds,
-      cpuRatio,
-      peak,
-      maxPeak: MAX_PEAK,
-    });
+  return Object.keys(argsByLabel).map((label, index) => {
+    const medianOf = (runs, name) => median(runs.map((run) => run[index][name]));
+    const seconds = medianOf(own, 'wall');
+    const note =
+      other.length > 0 ? `, ${(seconds / medianOf(other, 'wall')).toFixed(2)} × the other build` : '';
+    return runFigure(label, seconds, medianOf(own, 'peak'), note);
   });
+}
+
+/** Runs commands that share a cache, which starts empty. lnav keeps its state in the home folder. */
+async function timeInOrder(program, commands) {
+  const cache = mkdtempSync(join(tmpdir(), 'log-lens-cache-'));
+  const words = ['env', `LOG_LENS_CACHE=${cache}`, `HOME=${cache}`, ...program];
+  const runs = [];
+  for (const args of commands) runs.push(await measure([...words, ...args].map(shellQuote).join(' ')));
+  rmSync(cache, { recursive: true });
+  return runs;
 }

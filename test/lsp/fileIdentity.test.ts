@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { describe, it, type TestContext } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import {
   bundleUri,
   type Correlation,
+  type EditorPage,
   type IncidentsAnswer,
   type NamedLog,
   type OpenTabs,
@@ -15,6 +16,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
+import { dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 import { runCli } from '../support/terminal.ts';
 import { zipFile } from '../support/zipFile.ts';
 
@@ -73,6 +75,32 @@ describe('a log in a folder whose name needs escaping', () => {
       await client.close(uri);
       assert.equal(await client.hover(uri, line, 3), undefined);
     });
+
+  it('is still quoted on the page after it was opened', async (t) => {
+    const sample = new LogFolder();
+    cpSync(fileURLToPath(new URL('../../samples/recorded/incident', import.meta.url)), sample.at(NAME), {
+      recursive: true,
+    });
+    const client = await connectClient({ folders: [sample] });
+    t.after(() => client.dispose());
+    const { incidents } = await listIncidents(client);
+    const gcLog = sample.at(`${NAME}/zk-4/gc.log`);
+    await client.open(pathToFileURL(gcLog).href, readFileSync(gcLog, 'utf8'));
+    const about = { incident: incidents[0] };
+    const { body } = await client.connection.sendRequest<EditorPage>('logLens/page', { about });
+    assert.match(body, /GC\(\d+\) Pause Full/);
+  });
+
+  it('lists a change once while the notes about it are open', async (t) => {
+    const notes = notesWithCommand(100, 'Pinned the interrupts', 'systemctl stop irqbalance');
+    const files = Object.entries({ ...logsWith([dropsOut(60)], 600), 'notes.md': notes });
+    const logs = new LogFolder(new Map(files.map(([name, text]) => [`${NAME}/${name}`, String(text)])));
+    const client = await connectClient({ folders: [logs] });
+    t.after(() => client.dispose());
+    await client.open(pathToFileURL(logs.at(`${NAME}/notes.md`)).href, notes);
+    await showTabs(client, { uris: [logs.uri(`${NAME}/notes.md`)] });
+    assert.equal((await listIncidents(client)).changes?.length, 1);
+  });
 
   it("has Node's spelling in the terminal's JSON", async () => {
     const { out } = await runCli(['correlate', folder.at(NAME), '--at', `${LEADER}:${line + 1}`, '--json']);

@@ -15,6 +15,7 @@ export const SLOW_TESTS = [
   'properties/',
   'accuracy.test.ts',
   'incidents/',
+  'work/',
   'fleet/',
   'workspace/',
   'reading/',

@@ -68,8 +68,8 @@ describe('the cache of the terminal command', () => {
     const [first, second] = [testCase.run(), testCase.run()];
     assert.match(first.problemsText, /^20: .*10\.0\.0\.7/);
     assert.equal(second.problemsText, first.problemsText);
-    assert.match(first.timings, /thread scanLog/);
-    assert.doesNotMatch(second.timings, /thread /);
+    assert.match(first.timings, /pass scanLog/);
+    assert.doesNotMatch(second.timings, /(?:thread|pass) /);
     assert.ok(first.bytes > 2 * text.length && second.bytes < first.bytes - 2 * text.length, second.timings);
     if (process.platform !== 'win32')
       for (const path of [testCase.cache, ...testCase.entries])
@@ -81,7 +81,7 @@ describe('the cache of the terminal command', () => {
     testCase.run('--no-cache');
     assert.throws(() => testCase.entries, /ENOENT/);
     testCase.run();
-    assert.match(testCase.run('--no-cache').timings, /thread scanLog/);
+    assert.match(testCase.run('--no-cache').timings, /pass scanLog/);
   });
 
   it('is updated when a log grows or is rotated', () => {

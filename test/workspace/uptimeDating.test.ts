@@ -30,12 +30,14 @@ async function checkDating(
   files: Record<string, string>,
   expected: Record<string, string>,
   settings: Partial<Settings> = SHANGHAI,
+  server?: string,
 ): Promise<void> {
   const folder = new LogFolder(files);
   const all = { ...DEFAULT_SETTINGS, ...settings };
   const opened = await new LogCatalogue().findAll(Object.keys(files).map((name) => folder.uri(name)));
   assert.deepEqual(opened.unusable, []);
-  const logs = await dateLogs(opened.logs, all);
+  const servers = server === undefined ? undefined : new Map(opened.logs.map(({ uri }) => [uri, server]));
+  const logs = await dateLogs(opened.logs, all, undefined, servers);
   const clocks = await clocksOf(logs, all);
   const actual: Record<string, string> = {};
   for (const name of Object.keys(expected)) {
@@ -94,6 +96,18 @@ describe('the start of a JVM whose GC log has only uptimes', () => {
       },
       { ...SHANGHAI, offsets: [{ pattern: 'node8', value: 1000 }] },
     ));
+
+  it('is found for both copies of a server that was collected twice', () => {
+    const gcLog = text(pause('5.000', '1000.000'), exitLine('10.000'));
+    const log = text(start('10:00:01,000'), serverLine('10:00:09,900', 'bye'));
+    const dated = `2023-10-24T10:00:04.900+08:00 ${DATED_FROM_SERVER.replace('1.204', '1.004')}`;
+    return checkDating(
+      { 'node8/gc.log': gcLog, 'node8/zookeeper.log': log, 'zk-8/gc.log': gcLog, 'zk-8/zookeeper.log': log },
+      { 'node8/gc.log': dated, 'zk-8/gc.log': dated },
+      SHANGHAI,
+      '8',
+    );
+  });
 
   it('is marked as assumed if the time zone of the server log is assumed', () =>
     checkDating(

@@ -245,24 +245,9 @@ export async function logOf(
   if (json) return describeExport(json);
   const headBytes = await bytesAt(source, 0, HEAD_BYTES);
   const { head, verdict } = await recogniseFile(name, source, path, headBytes);
-  const createLog = (recognition: Recognised, servers: readonly LinesOfServer[] = []): LogFile => {
-    const { dialect, repaired } = recognition;
-    const text = repaired === undefined ? undefined : textSource(repaired);
-    const isReadOften = path !== undefined && (dialect.catalogue !== undefined || dialect.hasPauses === true);
-    const fromFile = isReadOften ? cacheIfSmall(access.read) : access.read;
-    const read: SourceAccess['read'] = text ? (use) => use(text) : fromFile;
-    const file = { path, fingerprint, dialect, size: (text ?? source).size, ...access, read };
-    const timeIndex = runOnce((control) => reader.timeIndexOf(file, control));
-    const log = {
-      uri,
-      recognition,
-      ...file,
-      timeIndex,
-      timeIndexIfBuilt: timeIndex.done,
-      ...partsOf(uri, file, namingPath, logsInFile(head, recognition, servers), reader),
-    };
-    return reader.isLarge(file) ? { ...log, ...inThreads(file, reader) } : log;
-  };
+  const opened = { uri, path, namingPath, fingerprint, size: source.size, ...access };
+  const createLog = (recognition: Recognised, servers: readonly LinesOfServer[] = []): LogFile =>
+    recognisedLog(opened, recognition, logsInFile(head, recognition, servers), reader);
   const csv = await csvExportIn({ uri, name, source }, headBytes);
   // A CSV file whose lines can be read one by one stays a log, for its hovers.
   if ('found' in verdict) {
@@ -287,6 +272,35 @@ export async function logOf(
       genericRecognition !== undefined,
     ),
     ...(genericRecognition && { genericLog: createLog(genericRecognition) }),
+  };
+}
+
+/** A separate function, so that the log does not keep the head of its file in memory. */
+function recognisedLog(
+  {
+    uri,
+    namingPath,
+    ...opened
+  }: Omit<OpenedLog, 'dialect'> & { uri: string; namingPath: string | undefined },
+  recognition: Recognised,
+  parts: readonly LogInFile[],
+  reader: LogReader,
+): LogFile {
+  const { dialect, repaired } = recognition;
+  const text = repaired === undefined ? undefined : textSource(repaired);
+  const isReadOften = opened.path !== undefined && (dialect.catalogue ?? dialect.hasPauses);
+  const fromFile = isReadOften ? cacheIfSmall(opened.read) : opened.read;
+  const read: SourceAccess['read'] = text ? (use) => use(text) : fromFile;
+  const file = { ...opened, dialect, size: (text ?? opened).size, read };
+  const timeIndex = runOnce((control) => reader.timeIndexOf(file, control));
+  return {
+    uri,
+    recognition,
+    ...file,
+    timeIndex,
+    timeIndexIfBuilt: timeIndex.done,
+    ...partsOf(uri, file, namingPath, parts, reader),
+    ...(reader.isLarge(file) && inThreads(file, reader)),
   };
 }
 

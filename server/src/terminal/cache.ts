@@ -2,6 +2,8 @@ import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { LogReader } from '../files/logReader.ts';
 
+export { saveReadPages } from '../files/archives/cachedContent.ts';
+
 /** The bundle that reads large logs in threads. It does not exist when running from source. */
 const THREAD_SCRIPT = typeof __dirname === 'string' ? join(__dirname, 'indexer.js') : undefined;
 

@@ -9,6 +9,7 @@ import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { isArchiveName } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
+import { only } from '../log/listsBy.ts';
 import { parseIso } from '../log/zone.ts';
 import type { Correlation, GcVerdict, Hit } from '../protocol/correlation.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
@@ -131,6 +132,8 @@ async function resolveStartLine(
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
   if (log && isLog(log)) return resolveLine(snapshot, log, line);
   const uri = uriOfPath(path);
+  const compressed = only(snapshot.logs.filter((candidate) => parseBundleUri(candidate.uri)?.file === uri));
+  if (compressed) return resolveLine(snapshot, compressed, line);
   const reason = [...unusable, ...snapshot.nonLogFiles].find((file) => file.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
 }

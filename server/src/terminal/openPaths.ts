@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { unreadAmong } from '../features/logs/unread.ts';
 import type { SessionLookup } from '../features/sessions/session.ts';
 import { LogCatalogue } from '../files/catalogue.ts';
-import { discoverNearby, MAX_FILES } from '../files/discover.ts';
+import { discoverNearby, MANY_FILES, MAX_FILES } from '../files/discover.ts';
 import { pathOfUri } from '../files/fileUris.ts';
 import { folderOwnerOf } from '../files/genericFolder.ts';
 import { isFromOtherProgram, type LogFile, type Unusable, withoutReplaced } from '../files/logFile.ts';
@@ -23,6 +23,7 @@ import { displayPath, warn } from './display.ts';
 import { filesUnder, singleFile, uriOfPath } from './expandPaths.ts';
 import { openStandardInput } from './standardInput.ts';
 import { STDIN_PATH } from './stream.ts';
+import { limitOptimiser } from './v8Flags.ts';
 
 export const noLogMessage = (): string => t('no logs found in the given paths');
 export const noServerMessage = (): string => t('the logs do not identify any server');
@@ -69,6 +70,7 @@ export async function openPaths(
     const named = isInput ? input.uri : uriOfPath(path);
     const expanded = isInput ? singleFile(named) : await filesUnder(path, catalogue.bundles);
     const { uris, isTruncated } = expanded;
+    if (uris.length >= MANY_FILES) limitOptimiser(false);
     isCut ||= isTruncated;
     if (isTruncated) warn(t('{0}: only the first {1} files are checked', path, MAX_FILES));
     const files = await catalogue.findAll(
@@ -114,7 +116,7 @@ export async function openPaths(
       ...nearbyLogs,
       ...nearbyForeign,
     ]);
-  catalogue.reader.waitsFor([...logFiles, ...nearbyLogs]);
+  if (!catalogue.reader.waitsFor([...logFiles, ...nearbyLogs])) limitOptimiser(false);
   const neighbours = new Set([...nearbyLogs, ...nearbyForeign].map(({ uri }) => uri));
   const snapshot = new Snapshot(
     { logs: [...logFiles, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },

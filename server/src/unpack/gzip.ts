@@ -30,10 +30,15 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
     let checksum = 0;
     const chunks = inflate(source, reader.position + headerSize, 'gzip', control);
     let step = await chunks.next();
-    for (; !step.done; step = await chunks.next()) {
-      // Node has crc32 from 20.15 on.
-      if (typeof crc32 === 'function') checksum = crc32(step.value, checksum);
-      yield step.value;
+    try {
+      for (; !step.done; step = await chunks.next()) {
+        // Node has crc32 from 20.15 on.
+        if (typeof crc32 === 'function') checksum = crc32(step.value, checksum);
+        yield step.value;
+      }
+    } finally {
+      // Stops reading ahead if the caller needs only the first bytes.
+      await chunks.return(0);
     }
     reader.position = step.value;
     const trailer = await reader.peek(TRAILER_BYTES);

@@ -1,3 +1,4 @@
+import { HEAD_BYTES } from '../../formats/detect.ts';
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import { withoutLeadingNuls } from '../../reading/source/hole.ts';
 import { statOf } from '../../reading/source/quickFileCalls.ts';
@@ -197,6 +198,8 @@ function storedContent(
       (bytes) => use({ ...bytes, source: yieldingSource(bytes.source, control) }),
       control,
     );
+  /** Opening a log asks for its first bytes several times in a row. */
+  let recentHead: WeakRef<Uint8Array> | undefined;
   return {
     key,
     size,
@@ -205,8 +208,10 @@ function storedContent(
     withSource,
     async head(count) {
       if (store.has(key)) return plainContent(key, size, withSource).head(count);
+      const recent = recentHead?.deref();
+      if (recent && count <= HEAD_BYTES) return recent.subarray(0, count);
       const chunks: Uint8Array[] = [];
-      let remaining = count;
+      let remaining = Math.max(count, HEAD_BYTES);
       await unpackInto((chunk) => {
         chunks.push(chunk.slice(0, remaining));
         remaining -= chunk.length;
@@ -216,7 +221,9 @@ function storedContent(
         const isPartial = error instanceof Damaged || error instanceof LimitReached;
         if (!(error instanceof HeadComplete) && !(isPartial && chunks.length > 0)) throw error;
       });
-      return Buffer.concat(chunks);
+      const head = Buffer.concat(chunks);
+      recentHead = new WeakRef(head);
+      return head.subarray(0, count);
     },
   };
 }

@@ -1,0 +1,19 @@
+export const START: number;
+
+export function sessionId(serial: number): string;
+
+export interface WeeksOptions {
+  /** The bytes of each server's log at level INFO. */
+  readonly size: number;
+  readonly hours?: number;
+  /** The number of rotated files of each server. */
+  readonly files?: number;
+  /** Compresses all files but the newest. */
+  readonly gzip?: boolean;
+  /** The server that logs at DEBUG. */
+  readonly debugServer?: number;
+  /** How far a server's clock is ahead at a true time, in ms. */
+  readonly clockError?: (server: number, at: number) => number;
+}
+
+export function writeWeeks(folder: string, options: WeeksOptions): void;
