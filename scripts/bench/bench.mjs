@@ -7,11 +7,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus, loadavg, totalmem, type } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { allLogsFigures } from './allLogs.mjs';
 import { correlate } from './correlate.mjs';
 import { editor } from './editor.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
-import { parseSize } from './folders.mjs';
+import { parseSize, weeksFolder } from './folders.mjs';
 import { layouts } from './layouts.mjs';
 import { many } from './manyLogs.mjs';
 import { raw } from './rawTcpmon.mjs';
@@ -28,6 +29,7 @@ const PARTS = {
   storm,
   dropouts,
   editor,
+  'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
   correlate,
   exactness,
   layouts,

@@ -70,7 +70,7 @@ describe('a pass over a large log gives the same result in a worker as on the ca
     });
 });
 
-it('a large log in an archive is read in a worker only if it was extracted to disk', async () => {
+it('a large log in an archive is read in a worker only if it was extracted to disk', async (t) => {
   const text = generateText(60_000);
   const folder = new ArchiveFolder({ 'zookeeper.log.1.gz': gzipSync(text, { level: 1 }) });
   const reader = new LogReader(bundle('indexer.js'));
@@ -83,9 +83,11 @@ it('a large log in an archive is read in a worker only if it was extracted to di
   };
   const [onDisk, inMemory] = [await open(true), await open(false)];
   const expected = await allPasses.scanLog.read(textSource(text), onDisk.dialect);
-  assert.deepEqual(await onDisk.inThread?.('scanLog'), expected);
-  assert.equal(await inMemory.inThread?.('scanLog'), undefined);
+  const { mock } = t.mock.method(reader, 'run');
   assert.deepEqual(await readOnce(inMemory, 'scanLog'), expected);
+  assert.equal(mock.callCount(), 0);
+  assert.deepEqual(await readOnce(onDisk, 'scanLog'), expected);
+  assert.deepEqual(await mock.calls[0]?.result, expected);
   assert.deepEqual(await onDisk.timeIndex(), await inMemory.timeIndex());
   reader.dispose();
 });

@@ -71,8 +71,8 @@ export interface LogFile {
   /** Present for a large log on disk: searches all of it in threads. */
   readonly search?: LargeSearch;
   /**
-   * Present if the log may be large: runs a pass (a scan of the whole log) in a thread. Returns undefined if
-   * no thread can read it after all. Rejects with an I/O error or the signal's reason.
+   * Present if the log may be large: runs a pass through the cache, in a thread if possible. Returns
+   * undefined if the file was replaced. Rejects with an I/O error or the signal's reason.
    */
   readonly inThread?: <Name extends PassName>(
     pass: Name,
