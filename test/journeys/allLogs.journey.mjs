@@ -132,8 +132,12 @@ async function investigate(workbench) {
   await workbench.press('Enter');
   await waitForFile('incidents.html', /Before every dropout\?.*zk-1\/messages:8.*replacing firewall rules/);
 
-  // The syslog itself has the mark. Its message gets a lane, below the note.
-  await workbench.openFile('zk-1/messages', 8);
+  // The hover leads to the syslog, which has the mark too. Its message gets a lane, below the note.
+  await clickRow(TRIGGER);
+  await workbench.press('Control+k');
+  await workbench.press('Control+i');
+  await page.locator('.monaco-hover a', { hasText: 'zk-1/messages:8' }).click();
+  await eventually(workbench.activeTab, (tab) => tab?.name === 'messages', 'the syslog');
   await waitForMarks(workbench, 1);
   await workbench.runCommand('Show in Timeline');
   const timeline = workbench.webview();

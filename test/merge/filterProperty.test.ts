@@ -6,6 +6,7 @@ import { allLogs } from '../../server/src/features/merge/allLogs.ts';
 import { type MergedRecord, mergedRecords } from '../../server/src/features/merge/mergedRecords.ts';
 import { withFilter } from '../../server/src/features/merge/recordFilter.ts';
 import { mergeSources } from '../../server/src/features/merge/sources.ts';
+import { TextMatcher } from '../../server/src/files/textMatcher.ts';
 import { FILTER_LEVELS, type LogFilter, type TextPattern } from '../../server/src/protocol/merged.ts';
 import { serverLog } from '../support/diagnosis.ts';
 import { gcLog, tcpmonLine } from '../support/lines.ts';
@@ -52,7 +53,14 @@ const PATTERNS: TextPattern[] = [
     text,
   })),
   { text: 'disk GONE', ignoresCase: true },
-  ...['Queue|kernel', String.raw`^\tat`, String.raw`\d{3} items$`].map((text) => ({ text, isRegExp: true })),
+  ...[
+    'Queue|kernel',
+    'Queues? has',
+    '[|xD]isk g+one',
+    '(?:Queue)?up',
+    String.raw`^\tat`,
+    String.raw`\d{3} items$`,
+  ].map((text) => ({ text, isRegExp: true })),
 ];
 
 const matches = ({ text, isRegExp, ignoresCase }: TextPattern, line: string): boolean =>
@@ -132,4 +140,17 @@ it('each filter gives exactly what filtering the full merge gives, from any star
     },
   );
   await fc.assert(property, { numRuns: 50, seed: 1 });
+});
+
+it('the text that is searched for first is in every match of a pattern', () => {
+  const joined = (...parts: string[]): fc.Arbitrary<string> =>
+    fc.array(fc.constantFrom(...parts), { minLength: 1, maxLength: 6 }).map((all) => all.join(''));
+  const patterns = joined(
+    ...String.raw`a b ab 1 . | a? b* a+ b{0,1} a{2}? [ab] [|\]] \d \. \x61 (ab)? ^`.split(' '),
+  );
+  const property = fc.property(patterns, joined('a', 'b', '1', '.', '|'), (text, line) => {
+    const { mark } = new TextMatcher([{ text, isRegExp: true }]);
+    return !new RegExp(text).test(line) || mark?.test(line) !== false;
+  });
+  fc.assert(property, { numRuns: 5_000, seed: 1 });
 });

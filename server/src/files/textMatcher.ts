@@ -17,7 +17,7 @@ export const anyOf = (texts: readonly string[], flags = ''): RegExp =>
 
 /** Tests texts against a user's patterns, line by line. Call {@link dispose} afterwards. */
 export class TextMatcher {
-  /** Set if all patterns are literal ASCII texts: finds at least their matches, in bytes read as Latin-1. */
+  /** Set if every match has a known ASCII text: finds at least all matches, in bytes read as Latin-1. */
   readonly mark: RegExp | undefined;
   readonly #patterns: readonly RegExp[];
   readonly #thread: PatternThread | undefined;
@@ -25,13 +25,13 @@ export class TextMatcher {
   /** Throws {@link PatternError}. */
   constructor(patterns: readonly TextPattern[]) {
     this.#patterns = patterns.map(compile);
-    const texts = patterns.flatMap(({ text, isRegExp }) => (isRegExp ? text.split('|') : text));
+    const texts = patterns.flatMap(({ text, isRegExp }) => (isRegExp ? requiredTexts(text) : text));
     const isLiteral = patterns.every(
       ({ text, isRegExp }) => !isRegExp || text.split('|').every((part) => escaped(part) === part),
     );
-    if (isLiteral && texts.every((text) => /^[ -~]+$/.test(text)))
+    if (texts.every((text) => /^[ -~]+$/.test(text)))
       this.mark = anyOf(texts, patterns.some(({ ignoresCase }) => ignoresCase) ? 'i' : '');
-    else this.#thread = new PatternThread();
+    if (!isLiteral) this.#thread = new PatternThread();
   }
 
   /** Says for each text whether one of its lines matches. Rejects with {@link PatternError}. */
@@ -49,6 +49,19 @@ export class TextMatcher {
     this.#thread?.dispose();
   }
 }
+
+/** Returns, for each alternative of a simple expression, a text that all its matches have. Otherwise `['']`. */
+function requiredTexts(source: string): string[] {
+  if (/\(|\\[\dcux]/.test(source)) return [''];
+  return source
+    .replace(/\\./g, '.')
+    .replace(/\[[^\]]*\]?/g, '.')
+    .split('|')
+    .map((alternative) => longestMatch(alternative.replace(/.(?:[*?]|\{[\d,]*)/g, '.'), /[\w ,/:=-]+/g));
+}
+
+export const longestMatch = (text: string, pattern: RegExp): string =>
+  [...(text.match(pattern) ?? [])].reduce((a, b) => (b.length > a.length ? b : a), '');
 
 function compile({ text, isRegExp, ignoresCase }: TextPattern): RegExp {
   try {

@@ -20,7 +20,7 @@ const LIMITS = {
   /** Logs of up to this many blocks in total are read whole. */
   wholeBlocks: 1_024,
   /** In larger logs, reading stops at these rows unless the filter is a search: at first, and to continue. */
-  firstRows: 120,
+  firstRows: 80,
   moreRows: 2_000,
   /** It also stops after parsing this many records. */
   parsed: 200_000,
@@ -52,8 +52,8 @@ export async function allLogs(
 
   return withFilter(options, sources, snapshot, async (filter) => {
     const starts = blockStarts(sources.filter((source) => filter.includes(source)));
-    const readsAll = starts.length <= limits.wholeBlocks || isSearch(options) || options.level !== undefined;
-    const wantedRows = readsAll ? limits.rows : side ? limits.moreRows : limits.firstRows;
+    const readsAll = starts.length <= limits.wholeBlocks || isSearch(options);
+    const wantedRows = readsAll ? limits.rows : (side ?? options.level) ? limits.moreRows : limits.firstRows;
     const origin = at ?? starts.at(-1) ?? 0;
     let [from, to] = [origin, origin];
     let rows: MergedRow[] = [];
@@ -80,7 +80,8 @@ export async function allLogs(
       [from, to] = [start, end];
       if (readsAll)
         progress?.((countBelow(starts, to) - countBelow(starts, from)) / Math.max(1, starts.length));
-      if (readsAll && rows.length - countBefore < FEW_ROWS) step = Math.min(MAX_STEP_BLOCKS, 2 * step);
+      if ((readsAll || options.level) && rows.length - countBefore < FEW_ROWS)
+        step = Math.min(MAX_STEP_BLOCKS, 2 * step);
     }
     return {
       sources: sources.map((source) => ({

@@ -1,7 +1,7 @@
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type RecordTest, routineTest } from '../../facts/routine/routine.ts';
 import { messageTemplate } from '../../facts/routine/template.ts';
-import { anyOf, PatternError, TextMatcher } from '../../files/textMatcher.ts';
+import { anyOf, longestMatch, PatternError, TextMatcher } from '../../files/textMatcher.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { weightOf } from '../../log/record.ts';
@@ -105,6 +105,3 @@ export class RecordFilter {
 
 const WORD = /[a-z]+/gi;
 const WORDS = /[a-z]+(?: [a-z]+)*/gi;
-
-const longestMatch = (text: string, pattern: RegExp): string =>
-  [...(text.match(pattern) ?? [])].reduce((a, b) => (b.length > a.length ? b : a), '');
