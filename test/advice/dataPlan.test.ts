@@ -175,6 +175,18 @@ describe('the plan for lost data', () => {
     assert.match(await adviceFor(LOST, files), /with that of server 1[^]*Node count.* zxid 0x100000040/);
   });
 
+  it('keeps another finding from starting the server with the only copy', async () => {
+    const files = endingWith(
+      [before, failsToLoad('10:01:30', 'Input/output error')],
+      [before, votes('10:02:00', 2, '0x0'), follows('10:02:02'), runs('10:02:50')],
+      [before, votes('10:02:00', 3, '0x0'), leads('10:02:02'), runs('10:02:50')],
+    );
+    assert.match(
+      await adviceFor('disk/io-error', files),
+      /^Look for disk errors.*\nDo not empty or start [^\n]*$/,
+    );
+  });
+
   it('reports discarded transactions only if a repaired server helped to elect the leader', async () => {
     const after = (...failure: readonly string[]): Files =>
       endingWith(

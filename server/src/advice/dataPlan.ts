@@ -42,6 +42,9 @@ function intactBeside(deployment: Deployment, servers: readonly Server[]): Deplo
   );
 }
 
+const mayServe = ({ state, data }: DeployedServer): boolean =>
+  state !== 'out' && (data?.fault === 'diverged' || data?.fault === 'missing-acl');
+
 const hasLog = ({ server }: DeployedServer): boolean => server.logs.length > 0;
 
 const leftEarly = ({ data }: DeployedServer, { members }: Deployment): boolean =>
@@ -63,7 +66,7 @@ export function resync(
   const named = membersIn(deployment, own);
   const faulty = [...new Set([...deployment.members.filter(({ data }) => data?.fault), ...named])];
   const running = faulty.filter((member) =>
-    named.includes(member) && isRunning ? member.data?.fault !== 'damaged' : isUp(member),
+    named.includes(member) && isRunning ? member.data?.fault !== 'damaged' : mayServe(member),
   );
   const down = faulty.filter((member) => !running.includes(member));
   if (running.length > 0 && !hasTrustedLeader(deployment, running)) return findRightData(deployment);
@@ -102,9 +105,21 @@ const findRightData = (deployment: Deployment): Steps => [
 
 const protectSurvivors = (deployment: Deployment): string =>
   t(
-    'Do not empty or restart any server: the only copy of lost data may be on {0}. Follow the steps for the lost data instead.',
+    'Do not empty or start any server: the only copy of lost data may be on {0}. Follow the steps for the lost data instead.',
     formatTargets(deployment, serversOf(survivorsOf(deployment))),
   );
+
+/** Cuts off any advice before it starts a server that would discard the only copy of lost data. */
+export function withoutStartOfSurvivor(
+  steps: readonly AdviceStep[],
+  deployment: Deployment,
+): readonly AdviceStep[] {
+  const index = steps.findIndex(
+    ({ isStart, servers = [] }) =>
+      isStart && membersIn(deployment, servers).some(({ data }) => data?.isSurvivor),
+  );
+  return index < 0 ? steps : [...steps.slice(0, index), { text: protectSurvivors(deployment) }];
+}
 
 interface ResyncStepOptions {
   /** The servers that need the same steps afterwards. */
@@ -270,7 +285,11 @@ export function recoverLostData(deployment: Deployment, zxid: bigint, formerDire
     backUp(deployment, all),
     { text: repair, risk: 'data', servers: others },
     leaveTemporary,
-    start(deployment, 'all', t('Restart the clients too: one that has seen a newer zxid is refused.')),
+    // All have the same data by now, so the survivor may join.
+    {
+      ...start(deployment, 'all', t('Restart the clients too: one that has seen a newer zxid is refused.')),
+      isStart: false,
+    },
     compareData(deployment, 'all', survivor?.data?.zxid ?? zxid),
   ];
 }

@@ -16,7 +16,7 @@ type FourLetterWord = keyof typeof ADMIN_COMMANDS;
 const WHITELIST_SINCE = ['3.5.3'];
 const ADMIN_PORT = 8080;
 
-function allows({ settings, version }: DeployedServer, word: FourLetterWord): boolean {
+export function allows({ settings, version }: DeployedServer, word: FourLetterWord): boolean {
   const list = settings?.values.get('4lw.commands.whitelist')?.value.split(',');
   if (list) return list.some((allowed) => [word, '*'].includes(allowed.trim()));
   return version !== undefined && !hasChange(version, WHITELIST_SINCE);

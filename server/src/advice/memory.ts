@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { commonValue, isUp, membersIn, formatTargets, type Deployment } from './deployment.ts';
-import { queryServer } from './inspect.ts';
-import { checkServing, restart } from './restart.ts';
+import { allows, queryServer } from './inspect.ts';
+import { checkServing, restart, sendSrvr } from './restart.ts';
 import { heapName, rolloutNote } from './settings.ts';
 import { type Advice, flatSteps, sentences, type Steps } from './step.ts';
 
@@ -56,8 +56,20 @@ export function heapContents(
 ): Steps {
   const { znodes, watches, dataBytes } =
     membersIn(deployment, servers).find(({ metrics }) => metrics?.znodes)?.metrics ?? {};
+  // Allowing mntr takes a restart, after which the heap is no longer full.
+  const hasOnlySrvr = commonValue(
+    deployment,
+    servers,
+    (member) => isUp(member) && member.adminPort === false && !allows(member, 'mntr'),
+  );
   if (!znodes || !watches)
-    return queryServer(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
+    return hasOnlySrvr
+      ? sendSrvr(
+          deployment,
+          servers,
+          t('Find out whether znodes fill the heap. The Node count in srvr shows how many there are.'),
+        )
+      : queryServer(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
   const znodeBytes = znodes.value * ZNODE_BYTES + (dataBytes?.value ?? 0);
   const watchBytes = watches.value * WATCH_BYTES;
   if (Math.max(znodeBytes, watchBytes) < MIN_HEAP_SHARE * (heapMb ?? 0) * 2 ** 20)

@@ -76,6 +76,7 @@ export function restartIfStillOut(
         methodText(deployment, targets, 'restart'),
       ),
       command: launchCommand(deployment, targets, 'restart'),
+      isStart: true,
       servers: targets,
     },
     check,
@@ -112,6 +113,7 @@ export const start = (deployment: Deployment, targets: Targets, note?: string): 
     note,
   ),
   command: launchCommand(deployment, targets, 'start'),
+  isStart: true,
   servers: serversOf(membersIn(deployment, targets)),
 });
 
@@ -180,6 +182,7 @@ function restartStep(deployment: Deployment, targets: Targets): AdviceStep {
       methodText(deployment, targets, 'restart'),
     ),
     command: launchCommand(deployment, targets, 'restart'),
+    isStart: true,
     risk: warning === undefined ? undefined : 'outage',
     servers: serversOf(members),
   };

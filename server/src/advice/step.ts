@@ -17,6 +17,8 @@ export interface AdviceStep {
   readonly forNextTime?: true;
   /** Set if the step is about future logs. For a short paste it is left out, since existing logs come first. */
   readonly needsNewLogs?: true;
+  /** Whether the step starts or restarts its servers. */
+  readonly isStart?: boolean;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

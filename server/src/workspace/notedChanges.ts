@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { changesIn, changesInTranscript, isTranscript, type NotedChange } from '../changes/changesIn.ts';
+import { compareVersions, parseVersion, type Version } from '../cluster/version.ts';
 import type { Unusable } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
@@ -41,6 +42,23 @@ export async function notedChanges({ notes, nonLogFiles }: Snapshot, zone: strin
   for (const file of nonLogFiles) add(file.uri, await inTranscript(file));
   return changes.sort((a, b) => a.at - b.at);
 }
+
+/**
+ * Matches a line that begins with a version, as a package list, `srvr` or a note gives it. Inside a sentence, a
+ * version is often one to upgrade to.
+ */
+const VERSION_LINE = /^[-* \t]{0,8}zookeeper(?: version)?[-: ]{1,3}(3\.\d{1,2}\.\d{1,2})(?=[-,]|\.?\r?$)/gim;
+
+/** Finds the ZooKeeper version in notes. Of several it takes the oldest, whose advice is safe for the others. */
+export const notedVersion = cached(async (uris: readonly string[]): Promise<Version | undefined> => {
+  const versions: Version[] = [];
+  for (const uri of uris)
+    for (const [, text = ''] of (await textOf(uri).catch(() => '')).matchAll(VERSION_LINE)) {
+      const version = parseVersion(text);
+      if (version) versions.push(version);
+    }
+  return versions.sort(compareVersions)[0];
+});
 
 const cachedTranscript = cached(({ uri }: Unusable) => readTranscript(uri).catch(() => []));
 

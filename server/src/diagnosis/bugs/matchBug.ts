@@ -1,8 +1,8 @@
 import { hasChange, isVendorBuild, parseVersion, type Version } from '../../cluster/version.ts';
 import { type Cluster, isServing } from '../../facts/cluster.ts';
 import { stackTraceOf } from '../../facts/messages/stackTrace.ts';
-import { bannerOf, isVersion, lastFullBanner, runAt } from '../../facts/setup/banners.ts';
-import { versionOf } from '../../facts/setup/versions.ts';
+import { bannerOf, isVersion, runAt } from '../../facts/setup/banners.ts';
+import { versionOf, versionTextOf } from '../../facts/setup/versions.ts';
 import type { BugDefinition, SearchScope, Signature } from './bug.ts';
 
 /**
@@ -29,8 +29,9 @@ export async function matchBug(bug: BugDefinition, scope: SearchScope): Promise<
   const versions = exact ? [exact] : adjacent;
   if (versions.some((version) => !isAffected(version, bug))) return undefined;
   if (versions.length === 0 && bug.needsVersion) return undefined;
-  const banner = 'client' in signature ? [] : await lastFullBanner(signature.server, signature.at);
-  const mayHaveBackport = isVendorBuild(banner.findLast(isVersion)?.text.split('=')[1] ?? '');
+  const mayHaveBackport =
+    'server' in signature &&
+    isVendorBuild(await versionTextOf(signature.server, scope.cluster, signature.at));
   return {
     bug,
     mayHaveBackport,

@@ -5,7 +5,7 @@ import { type Message, messagesOf } from '../messages/messages.ts';
 import { withReason } from '../outages/fatalErrors.ts';
 import { nextServing } from '../roles/periods.ts';
 import { digestMismatchesOf } from './digestMismatches.ts';
-import { emptyVotesIn, positionsOf, rollbacksOf } from './lostWrites.ts';
+import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
 
 /** What the logs show about a server's data when they end. */
 export interface DataState {
@@ -25,16 +25,18 @@ const DAMAGE =
 
 export const dataStateOf = cached(async (server: Server, cluster: Cluster): Promise<DataState> => {
   const fault = await faultOf(server);
-  const zxid = (await positionsOf(server)).at(-1)?.zxid;
+  const positions = await positionsOf(server);
+  const zxid = positions.at(-1)?.zxid;
+  const syncedAt = positions.findLast(({ line }) => isSync(line))?.line.at;
   const servedUntil = await lastSeenServing(server);
   const isSurvivor =
     !fault &&
     server.logs.length > 0 &&
     (await rollbacksOf(cluster)).some(
-      ({ resumed }) =>
+      ({ committed, resumed }) =>
         resumed.line.server.node !== server.node &&
-        (servedUntil ?? -Infinity) < resumed.line.at &&
-        (zxid === undefined || zxid > resumed.zxid),
+        Math.max(servedUntil ?? -Infinity, syncedAt ?? -Infinity) < resumed.line.at &&
+        (zxid === undefined || (servedUntil === undefined ? zxid >= committed.zxid : zxid > resumed.zxid)),
     );
   return { fault, zxid, servedUntil, isSurvivor };
 });

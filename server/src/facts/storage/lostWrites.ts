@@ -172,7 +172,7 @@ export function standaloneRunOf(line: Message): RolePeriod | undefined {
   return next && lastPeriod(server, 'starting', next.from) === period ? next : undefined;
 }
 
-const isSync = ({ kind }: Message): boolean =>
+export const isSync = ({ kind }: Message): boolean =>
   kind === 'getting-diff' || kind === 'getting-snapshot' || kind === 'truncating-log';
 
 /** Whether the election that a server began with a vote made it a leader with a quorum. */
