@@ -95,7 +95,7 @@ describe('a log in a folder whose name needs escaping', () => {
     const notes = notesWithCommand(100, 'Pinned the interrupts', 'systemctl stop irqbalance');
     const files = Object.entries({ ...logsWith([dropsOut(60)], 600), 'notes.md': notes });
     const logs = new LogFolder(new Map(files.map(([name, text]) => [`${NAME}/${name}`, String(text)])));
-    const client = await connectClient({ folders: [logs] });
+    const client = await connectClient({ folders: [logs], settings: { zones: { '*': 'UTC' } } });
     t.after(() => client.dispose());
     await client.open(pathToFileURL(logs.at(`${NAME}/notes.md`)).href, notes);
     await showTabs(client, { uris: [logs.uri(`${NAME}/notes.md`)] });

@@ -30,6 +30,18 @@ const CHANGING_COMMAND = new RegExp(
     .map((pattern) => `^(?:${pattern})`)
     .join('|'),
 );
+/** Commands that only look at a server, or record it. */
+const LOOKING_COMMAND =
+  /^(?:nohup |timeout \w+ )?(?:uptime|w|h?top|free|df|du|ps|ls|cat|less|head|tail|[ez]?grep|dmesg|journalctl|(?:vm|io|mp|pid|net|j)stat|sar|ss|lsof|ping|jstack|jps|tcpdump|tshark|systemctl status|kubectl (?:get|describe|logs|top)|docker (?:ps|logs|stats)|\S*zkServer\.sh status|echo \w{4} ?\| ?nc)(?: |$)/;
+/** Words with which a heading announces a look or a capture, and those with which it announces a change. */
+const LOOKING_WORD = /\b(?:check|look|inspect|watch|observ|verif|captur|tcpdump)|抓包|查看|检查|观察/i;
+const CHANGING_WORD =
+  /\b(?:restart|reboot|replac|upgrad|downgrad|updat|install|mov|remov|swapp|rais|lower|increas|reduc|doubl|disabl|enabl|chang|fix|pinn|set\b|add(?:ed)?\b|turn|switch|migrat)|重启|更换|升级|更新|安装|调整|修改|关闭|迁移/i;
+
+/** Whether a time in the notes dates only a look at the servers. */
+const isOnlyLook = (description: string, hasLookingCommands = false): boolean =>
+  (hasLookingCommands || LOOKING_WORD.test(description)) && !CHANGING_WORD.test(description);
+
 /** Match the unit's name and its start time in the output of `systemctl status`. */
 const UNIT = /^\s*(?:[●*]\s+)?([\w@.-]+)\.service - /;
 const ACTIVE_SINCE = /^\s*Active: active \(running\) since \w+ (.+?);/;
@@ -78,6 +90,7 @@ export function changesIn(text: string): NotedChange[] {
     const time = findTimeInLine(line);
     const title = HEADING.exec(line)?.[1]?.replace(/(?<![#\s])[#\s]+$/, '');
     if (title !== undefined) [heading, remark, countAboveHeading] = [title, '', found.length];
+    if (time && isOnlyLook(`${heading} ${remark} ${line}`)) return;
     if (time)
       found.push({
         ...time,
@@ -113,6 +126,8 @@ class TranscriptParser {
   #undatedCommands: ShellCommand[] = [];
   #reported: NotedChange[] = [];
   #lastTime: NotedTime | undefined;
+  /** Whether all commands so far only looked. Undefined before the first, apart from `date`. */
+  #hasOnlyLooked: boolean | undefined;
 
   /**
    * Takes the next line, and returns the changes whose time is now known. `fallback` is the description to
@@ -134,6 +149,8 @@ class TranscriptParser {
       });
       return [];
     }
+    if ((afterPrompt !== undefined || line.startsWith('$ ')) && !/^(?:date\b|$)/.test(words))
+      this.#hasOnlyLooked = this.#hasOnlyLooked !== false && LOOKING_COMMAND.test(words);
     const since = ACTIVE_SINCE.exec(line)?.[1];
     const time = findTimeInLine(since ?? line);
     if (!time) return [];
@@ -149,7 +166,12 @@ class TranscriptParser {
         words: `${this.#unit || 'service'} started`,
         line: index,
       });
-    else if (fallback !== undefined && since === undefined && changes.length + this.#reported.length === 0)
+    else if (
+      fallback !== undefined &&
+      since === undefined &&
+      changes.length + this.#reported.length === 0 &&
+      !isOnlyLook(fallback, this.#hasOnlyLooked)
+    )
       changes.push({ ...time, ...this.#hostField(), words: fallback || 'noted', line: index });
     this.#reported.push(...changes);
     return changes;

@@ -6,7 +6,7 @@ import { type LoggedChange, loggedChanges } from '../../facts/setup/loggedChange
 import { bisect } from '../../log/bisect.ts';
 import type { Span } from '../../log/instant.ts';
 import { maskSecrets } from '../../log/secrets.ts';
-import { isStopOrKill } from '../../protocol/causeTraits.ts';
+import { isStopOrKill, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Change, Incident, Recurrence } from '../../protocol/incidents.ts';
 import { type DatedChange, notedChanges } from '../../workspace/notedChanges.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -150,6 +150,11 @@ function observationOf(
     .map(({ from, to }) => ({ from: Math.max(from, analysed.from), to: Math.min(to, analysed.to) }))
     .filter(({ from, to }) => from <= to);
   const counted = new Set(occurrences);
+  const causeOf = ({ cause }: Incident): string => (isUnknownCause(cause) ? 'unknown' : cause.id);
+  const causes = new Set(occurrences.map(causeOf));
+  const elsewhere = all.filter(
+    (incident) => !counted.has(incident) && !isOrderlyRestart(incident) && causes.has(causeOf(incident)),
+  );
   const lookalikes = all.filter(
     (incident) =>
       !counted.has(incident) &&
@@ -159,7 +164,15 @@ function observationOf(
   );
   const startsOf = (incidents: readonly Incident[]): number[] => incidents.map(({ from }) => from);
   const end = Math.min(cluster.span?.to ?? Infinity, analysed.to);
-  return { starts: startsOf(occurrences), lookalikes: startsOf(lookalikes), covered, end, isExcerpt };
+  return {
+    starts: startsOf(occurrences),
+    lookalikes: startsOf(lookalikes),
+    elsewhere: startsOf(elsewhere),
+    zone: mostCommonZone(cluster.ensemble),
+    covered,
+    end,
+    isExcerpt,
+  };
 }
 
 /**

@@ -3,15 +3,17 @@ import { isLossOfContact } from '../../diagnosis/traits.ts';
 import type { Cluster, Server } from '../../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { findPrecursors, planComparison, type Precursor } from '../../facts/recurring/precursors.ts';
-import { commonPhase } from '../../facts/recurring/rhythm.ts';
+import { commonPhase, DAY_MS, HOUR_MS } from '../../facts/recurring/rhythm.ts';
 import {
   type KnownEvent,
   type SampledMessage,
   sampleMessages,
 } from '../../facts/recurring/sampleMessages.ts';
 import { leaderDuring } from '../../facts/roles/leaders.ts';
+import { isFromOtherProgram } from '../../files/logFile.ts';
 import { instant } from '../../log/instant.ts';
 import { offsetMinutes } from '../../log/zone.ts';
+import { isStopOrKill } from '../../protocol/causeTraits.ts';
 import type { CommonTrait, Incident } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
@@ -19,10 +21,9 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
+import { formatRoughly, paragraph } from './sentences.ts';
 
 const MAX_MESSAGES = 3;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /**
  * A line this shortly before an incident is not a precursor, because the start of a freeze or crash is often
  * taken from the last line logged.
@@ -57,22 +58,44 @@ export async function findCommonTraits(
       return evidence.has(`${line} ${uri}`) || (ms < LAST_LINE_MS && server?.logs.includes(message.log));
     }).length >
       leadTimes.length / 2;
-  const precursors = findPrecursors(messages, comparison)
-    .filter((precursor) => !isPartOfIncident(precursor))
-    // A periodic job logs many different lines, so keep one precursor per log. Known events, such as a
-    // snapshot or a purge, are all kept.
+  const zone = mostCommonZone(cluster.ensemble);
+  const localStarts = starts.map((start) => start + offsetMinutes(zone, start) * 60_000);
+  const isDaily = commonPhase(localStarts, DAY_MS) !== undefined;
+  const areStops = occurrences.every(({ cause }) => isStopOrKill(cause));
+  // An hourly job does not explain a daily fault, nor a client's visit why a server was stopped.
+  const isBystander = ({ isHourly, message }: Precursor<SampledMessage>): boolean =>
+    (isHourly && isDaily) ||
+    (areStops && message.isInfo && !message.event && !!message.log.log.dialect.catalogue);
+  const candidates = findPrecursors(messages, comparison).filter(
+    (precursor) => !isPartOfIncident(precursor) && !isBystander(precursor),
+  );
+  // A job logs many different lines, so each program keeps its strongest. The earliest may have caused the others.
+  const precursors = candidates
     .filter(
-      ({ message }, index, candidates) =>
-        message.event ?? candidates.findIndex((other) => other.message.log === message.log) === index,
+      (precursor, index) =>
+        candidates.findIndex((other) => sourceOf(other) === sourceOf(precursor)) === index,
     )
+    .sort((a, b) => Number(a.isHourly) - Number(b.isHourly) || usualLeadMs(b) - usualLeadMs(a))
     .slice(0, MAX_MESSAGES);
   const traits = [
     ...precursors.map((precursor) => messageTrait(precursor, occurrences.length)),
     server && leaderChangeTrait(occurrences, server, cluster),
-    timeOfDayTrait(starts, mostCommonZone(cluster.ensemble)),
+    timeOfDayTrait(localStarts),
   ];
   return { traits: traits.filter((trait) => trait !== undefined), skipped };
 }
+
+/** Matches the program of a syslog message, after the host name: `backup[…]: `. */
+const PROGRAM = /^(?:[\w.-]+ )?([\w./-]+)(?:\[…\])?: /;
+
+/** Identifies the program or the known event behind a message. */
+function sourceOf({ message: { log, event, template } }: Precursor<SampledMessage>): string {
+  const program = isFromOtherProgram(log.log) ? PROGRAM.exec(template)?.[1] : undefined;
+  return `${log.node} ${event ?? program ?? log.log.uri}`;
+}
+
+const usualLeadMs = ({ leadTimes }: Precursor<SampledMessage>): number =>
+  leadTimes.map(({ ms }) => ms).sort((a, b) => a - b)[leadTimes.length >> 1] ?? 0;
 
 /** Returns the logs that have dates and are not excerpts: the server's own first, then smallest first. */
 function comparableLogs(
@@ -103,7 +126,7 @@ const eventName = (event: KnownEvent): string =>
   })[event];
 
 function messageTrait(
-  { message, occurrences, ordinary, leadTimes, windowMs }: Precursor<SampledMessage>,
+  { message, occurrences, ordinary, leadTimes, windowMs, isHourly }: Precursor<SampledMessage>,
   total: number,
 ): CommonTrait {
   const { event, template, log, locations } = message;
@@ -120,16 +143,17 @@ function messageTrait(
         ? t('all {0}', compared)
         : t('{0} of {1}', hits, compared);
   const at = locations.get(leadTimes[0]?.at ?? 0);
+  const sampled = formatRoughly(ordinary.total * windowMs);
   return {
-    words: t(
-      '{0} came at most {1} before {2}, and in {3} of {4} ordinary periods of {5}. This is a correlation, not a proven cause.',
-      subject,
-      maxLead,
-      frequency,
-      ordinary.hits,
-      ordinary.total,
-      formatDuration(windowMs),
-    ),
+    words: paragraph([
+      t('{0} came at most {1} before {2}.', subject, maxLead, frequency),
+      isHourly
+        ? t('It comes every hour, usually with no incident.')
+        : ordinary.hits === 0
+          ? t('It never came in {0} sampled at other times.', sampled)
+          : t('It came {0}× in {1} sampled at other times.', ordinary.hits, sampled),
+      t('This is a correlation, not a proven cause.'),
+    ]),
     subject,
     template,
     ...(at && { at }),
@@ -160,8 +184,7 @@ function leaderChangeTrait(
   };
 }
 
-function timeOfDayTrait(starts: readonly number[], zone: string): CommonTrait | undefined {
-  const local = starts.map((start) => start + offsetMinutes(zone, start) * 60_000);
+function timeOfDayTrait(local: readonly number[]): CommonTrait | undefined {
   const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
   const daily = commonPhase(local, DAY_MS);
   if (daily)

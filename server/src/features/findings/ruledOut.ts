@@ -96,7 +96,7 @@ async function gcRuledOutText(
           ),
     afterLogEndCount > 0 &&
       t(
-        'For the last {0} it shows no GC at all, which holds if it was collected with the server log.',
+        'It ends before the last {0}, so this assumes that it was copied together with the server log.',
         afterLogEndCount,
       ),
   ]);

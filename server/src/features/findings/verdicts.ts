@@ -1,6 +1,8 @@
 import { t } from '@vscode/l10n';
 import { chanceOfAtMost } from '../../facts/recurring/chance.ts';
+import { type ActiveHours, activeHours, firstOfBursts, timeWithin } from '../../facts/recurring/rhythm.ts';
 import { bisect } from '../../log/bisect.ts';
+import { offsetMinutes } from '../../log/zone.ts';
 import type { Change } from '../../protocol/incidents.ts';
 import { paragraph, formatRoughly } from './sentences.ts';
 
@@ -14,6 +16,10 @@ export interface Observation {
   readonly covered: readonly { readonly from: number; readonly to: number }[];
   /** The start times of incidents that have a different diagnosis but may be the same fault. */
   readonly lookalikes: readonly number[];
+  /** The start times of the same fault on other servers. */
+  readonly elsewhere: readonly number[];
+  /** The time zone of the servers, whose days and hours a fault may follow. */
+  readonly zone: string;
   /** The end of the logs, or of the requested time range. */
   readonly end: number;
   /** True if lines are missing in those periods, so that they cannot prove an absence. */
@@ -28,11 +34,16 @@ const MAX_CHANCE_OF_QUIET = 0.1;
 const MAX_CHANCE_OF_RATE = 0.05;
 /** A rate that changes by less than this factor counts as unchanged. */
 const MIN_FACTOR = 2;
+/** "No effect" needs too many occurrences for a rate that fell by this factor. */
+const STRONG_FACTOR = 5;
 const MIN_OCCURRENCES_BEFORE = 2;
 
 interface Period {
   readonly count: number;
+  /** The time that the logs cover, and the part of it in the hours in which the fault occurs. */
   readonly ms: number;
+  readonly activeMs: number;
+  readonly countElsewhere: number;
 }
 
 /**
@@ -41,24 +52,35 @@ interface Period {
  * had an effect.
  */
 export function judgeChanges(instants: readonly number[], observation: Observation): Judgement[] {
-  const { starts, covered, isExcerpt, lookalikes, end } = observation;
+  const { covered, isExcerpt, lookalikes, elsewhere, zone, end } = observation;
+  const local = (at: number): number => at + offsetMinutes(zone, at) * 60_000;
+  const coveredMs = (from: number, to: number, hours?: ActiveHours): number =>
+    covered.reduce((sum, span) => {
+      const [first, last] = [Math.max(from, span.from), Math.min(to, span.to)];
+      if (last <= first) return sum;
+      return sum + (hours ? timeWithin(hours, { from: local(first), to: local(last) }) : last - first);
+    }, 0);
+  const all = observation.starts;
+  const starts = isExcerpt ? all : firstOfBursts(all, coveredMs(-Infinity, all.at(-1) ?? 0), instants);
+  const hours = activeHours(starts.map(local));
   const countBefore = (at: number): number =>
     bisect(starts.length, (index) => (starts[index] ?? Infinity) >= at);
   const periodOf = (from: number, to: number): Period => ({
     count: countBefore(to) - countBefore(from),
-    ms: covered.reduce(
-      (sum, span) => sum + Math.max(0, Math.min(to, span.to) - Math.max(from, span.from)),
-      0,
-    ),
+    ms: coveredMs(from, to),
+    activeMs: coveredMs(from, to, hours),
+    countElsewhere: elsewhere.filter((start) => start >= from && start < to).length,
   });
   let baselineStart = -Infinity;
   return instants.map((at, index) => {
     const next = instants[index + 1] ?? Infinity;
     const [before, after] = [periodOf(baselineStart, at), periodOf(at, next)];
-    const last = starts[countBefore(at) - 1] ?? -Infinity;
+    const last = all.findLast((start) => start < at) ?? -Infinity;
     const situation = {
       before,
       after,
+      hours,
+      elapsedMs: Math.min(end, next) - at,
       isLast: next >= end,
       laterCount: periodOf(next, Infinity).count,
       quietBefore: periodOf(Math.max(baselineStart, last + 1), at),
@@ -80,7 +102,12 @@ export function judgeChanges(instants: readonly number[], observation: Observati
             ? judgeByExcerpts(situation)
             : judgeByRates(situation);
     if (verdict === 'helped' || verdict === 'worse') baselineStart = at;
-    return { verdict, verdictWords, observedAfterMs: Math.max(0, Math.min(end, next) - at) };
+    const bursts = starts.length < all.length && at < end && t('A burst counts once.');
+    return {
+      verdict,
+      verdictWords: paragraph([verdictWords, bursts]),
+      observedAfterMs: Math.max(0, Math.min(end, next) - at),
+    };
   });
 }
 
@@ -91,6 +118,9 @@ interface Situation {
   readonly before: Period;
   /** Up to the next change. */
   readonly after: Period;
+  /** The length of that period, whether or not the logs cover it. */
+  readonly elapsedMs: number;
+  readonly hours: ActiveHours | undefined;
   /** True if the logs end before the next change. */
   readonly isLast: boolean;
   /** Occurrences after the next change. */
@@ -130,19 +160,36 @@ function judgeByRates(situation: Situation): VerdictWithText {
     after.count,
     formatRoughly(after.ms),
   );
-  const [total, share] = [before.count + after.count, after.ms / (before.ms + after.ms)];
-  const factor = (after.count * before.ms) / (before.count * after.ms);
+  const [total, share] = [before.count + after.count, after.activeMs / (before.activeMs + after.activeMs)];
+  const factor = (after.count * before.activeMs) / (before.count * after.activeMs);
   if (factor >= MIN_FACTOR && chanceOfAtMost(before.count, total, 1 - share) <= MAX_CHANCE_OF_RATE)
     return ['worse', t('Probably worse: {0}.', counts)];
-  if (before.count > 0 && factor > 1 / MIN_FACTOR) return ['no-effect', t('No effect: {0}.', counts)];
+  const shareIfRare = share / (share + STRONG_FACTOR * (1 - share));
+  const isStillFrequent = chanceOfAtMost(before.count, total, 1 - shareIfRare) <= MAX_CHANCE_OF_QUIET;
+  if (before.count > 0 && factor > 1 / MIN_FACTOR && isStillFrequent)
+    return ['no-effect', t('No effect: {0}.', counts)];
   if (before.count < MIN_OCCURRENCES_BEFORE)
     return ['unknown', t('Effect unknown: too few before it to compare ({0}).', counts)];
   if (situation.lookalikeCount > 0)
     return ['unknown', t('Effect unknown: {0}, but the server also dropped out in a similar way.', counts)];
   if (after.ms === 0)
     return ['unknown', t('Effect unknown: the logs do not show the server in service after it.')];
+  if (after.countElsewhere * before.ms > MIN_FACTOR * before.countElsewhere * after.ms)
+    return [
+      'unknown',
+      t('It may only have moved: {0}, but {1} on other servers since.', counts, after.countElsewhere),
+    ];
+  if (after.count === 0 && after.ms < situation.elapsedMs / 2)
+    return [
+      'unknown',
+      t(
+        'Effect unknown: the logs show the server in service for only {0} of the {1} after it.',
+        formatRoughly(after.ms),
+        formatRoughly(situation.elapsedMs),
+      ),
+    ];
   if (after.count === 0) return judgeWithoutOccurrences(situation);
-  if (chanceOfAtMost(after.count, total, share) <= MAX_CHANCE_OF_RATE)
+  if (factor <= 1 / MIN_FACTOR && chanceOfAtMost(after.count, total, share) <= MAX_CHANCE_OF_RATE)
     return ['helped', t('Probably helped, but did not end it: {0}.', counts)];
   return [
     isLast ? 'too-early' : 'unknown',
@@ -154,20 +201,22 @@ function judgeByRates(situation: Situation): VerdictWithText {
 function judgeWithoutOccurrences({
   before,
   after,
+  hours,
   isLast,
   laterCount,
   quietBefore,
   followsUntestedChange,
 }: Situation): VerdictWithText {
-  const quietNeededMs = (ms: number): number => ms * (MAX_CHANCE_OF_QUIET ** (-1 / before.count) - 1);
-  if (quietBefore.ms >= quietNeededMs(before.ms - quietBefore.ms))
+  const quietNeededMs = (ms: number): number =>
+    Math.max(hours?.lengthMs ?? 0, ms * (MAX_CHANCE_OF_QUIET ** (-1 / before.count) - 1));
+  if (quietBefore.activeMs >= quietNeededMs(before.activeMs - quietBefore.activeMs))
     return [
       'unknown',
       t('Effect unknown: it had already stopped {0} earlier.', formatRoughly(quietBefore.ms)),
     ];
-  const neededMs = quietNeededMs(before.ms);
-  if (after.ms >= neededMs) {
-    const expected = Math.round((before.count * after.ms) / before.ms);
+  const neededMs = quietNeededMs(before.activeMs);
+  if (after.activeMs >= neededMs) {
+    const expected = Math.round((before.count * after.activeMs) / before.activeMs);
     return [
       'helped',
       paragraph([
@@ -177,6 +226,7 @@ function judgeWithoutOccurrences({
       ]),
     ];
   }
+  if (isLast && hours) return ['too-early', waitForHoursText(hours, neededMs - after.activeMs)];
   return isLast
     ? [
         'too-early',
@@ -193,4 +243,18 @@ function judgeWithoutOccurrences({
           formatRoughly(after.ms),
         ),
       ];
+}
+
+function waitForHoursText({ from, lengthMs, isWeekdays }: ActiveHours, missingMs: number): string {
+  const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 16);
+  const values = [timeOfDay(from), timeOfDay(from + lengthMs), Math.ceil(missingMs / lengthMs)];
+  return isWeekdays
+    ? t(
+        'Too early to tell: it occurred only on weekdays between {0} and {1}. Wait for {2} more of those.',
+        ...values,
+      )
+    : t(
+        'Too early to tell: it occurred only between {0} and {1}. Wait for {2} more of those periods.',
+        ...values,
+      );
 }
