@@ -18,7 +18,6 @@ describe('a change that an operator made', () => {
       '50 2023-10-19T12:50:52 CST - 变更: 去掉了 `ss -4`',
       '75 2023-10-23T18:18:03 CST dogfood-idc-elf-96 更新到 v19',
       '115 2023-10-24T16:31:44 CST dogfood-idc-elf-19-43 systemctl restart irqbalance',
-      '176 2023-10-26T16:22:11 CST - 开始抓包',
       '272 2023-10-27T16:53:03 CST dogfood-idc-elf-19-41 systemctl restart zookeeper',
       '292 2023-10-30T16:45:12 CST dogfood-idc-elf-19-41 rpm -Uvh ./zookeeper-*rpm --force',
       '297 2023-10-30T16:45:28 CST dogfood-idc-elf-19-41 systemctl restart zookeeper',

@@ -94,7 +94,7 @@ describe('a log in a folder whose name needs escaping', () => {
   it('lists a change once while the notes about it are open', async (t) => {
     const notes = notesWithCommand(100, 'Pinned the interrupts', 'systemctl stop irqbalance');
     const files = Object.entries({ ...logsWith([dropsOut(60)], 600), 'notes.md': notes });
-    const logs = new LogFolder(new Map(files.map(([name, text]) => [`${NAME}/${name}`, String(text)])));
+    const logs = new LogFolder(new Map(files.map(([name, text]) => [`${NAME}/${name}`, text])));
     const client = await connectClient({ folders: [logs], settings: { zones: { '*': 'UTC' } } });
     t.after(() => client.dispose());
     await client.open(pathToFileURL(logs.at(`${NAME}/notes.md`)).href, notes);

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
+import { type Cluster, type Server } from '../../facts/cluster.ts';
+import { historyOf, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { reconfigurationChanges } from '../../facts/roles/reconfigurations.ts';
 import { type LoggedChange, loggedChanges } from '../../facts/setup/loggedChanges.ts';
@@ -129,8 +130,7 @@ export function withVerdicts(
 }
 
 /**
- * Collects when a recurring fault occurred, and the periods in which the logs would have shown it. Only a
- * server's own log proves that it did not drop out, but the logs of its peers are used if it has none.
+ * Collects when a recurring fault occurred, and the periods in which the logs would have shown it.
  */
 function observationOf(
   occurrences: readonly Incident[],
@@ -144,8 +144,14 @@ function observationOf(
   const isExcerpt =
     occurrences.some(({ quorumUnknown, endUnknown }) => quorumUnknown && endUnknown) ||
     (affectedServer ? [affectedServer] : cluster.servers).every(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
-  const spans =
-    affectedServer && !isExcerpt ? servingTimes(affectedServer) : cluster.span ? [cluster.span] : [];
+  // A server cannot drop out while it does not serve, so that time proves nothing.
+  const wouldShow = ({ states }: Phase): boolean =>
+    states.some(
+      ({ server, serving }) =>
+        serving === 'yes' && (!occurrences[0] || server.node === occurrences[0].first.node),
+    );
+  const spans: readonly Span[] =
+    isExcerpt && cluster.span ? [cluster.span] : runsWhere(historyOf(cluster).phases, wouldShow);
   const covered = spans
     .map(({ from, to }) => ({ from: Math.max(from, analysed.from), to: Math.min(to, analysed.to) }))
     .filter(({ from, to }) => from <= to);
@@ -174,10 +180,3 @@ function observationOf(
     isExcerpt,
   };
 }
-
-/**
- * Returns the periods in which a server was available. It cannot drop out at other times, so those prove
- * nothing.
- */
-const servingTimes = ({ periods }: Server): Span[] =>
-  periods.filter(isServing).map(({ servingFrom, from, to }) => ({ from: servingFrom ?? from, to }));
