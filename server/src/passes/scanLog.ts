@@ -115,8 +115,10 @@ async function truncatedTable(
 
 const NO_STARTS: StartDetails = { stampsBefore: new Map(), bannerFacts: [] };
 
-/** Bytes after the start of a process that hold its banner, up to the first election. */
+/** Bytes after the start of a process that usually hold its banner. */
 const BANNER_BYTES = 48 << 10;
+/** How many more bytes are read in all, where other lines push the first election further away. */
+const MAX_EXTRA_BYTES = 8 << 20;
 const MAX_BANNERS = 200;
 
 async function readStarts(
@@ -127,14 +129,25 @@ async function readStarts(
   control: TaskControl,
 ): Promise<StartDetails> {
   const stampsBefore = new Map<number, Stamp | undefined>();
-  const banners: { from: number; to: number; line: number }[] = [];
+  const banners: { from: number; to: number; line: number; firstRole?: number }[] = [];
   const unlimited = [...table].flatMap(([kind, { mode }]) => (mode === 'unlimited' ? kind : []));
   for (const row of rowsOf(table, unlimited)) {
     const { byteOffset: from, line } = row;
     const kind = dialect.servers?.roleChange(row)?.kind;
-    if (kind !== 'start' && kind !== 'mode') continue;
+    if (kind !== 'start' && kind !== 'mode') {
+      const banner = banners.at(-1);
+      if (kind && banner) banner.firstRole ??= from;
+      continue;
+    }
     stampsBefore.set(from, knownStamps.get(from) ?? (await stampBefore(source, dialect, from)));
     if (kind === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });
+  }
+  let extraLeft = MAX_EXTRA_BYTES;
+  for (const banner of banners.toReversed()) {
+    const extra = (banner.firstRole ?? 0) - banner.to;
+    if (extra <= 0 || extra > extraLeft) continue;
+    banner.to += extra;
+    extraLeft -= extra;
   }
   const { facts } = await readFactsInRanges(source, dialect, banners.slice(-MAX_BANNERS), control);
   return { stampsBefore, bannerFacts: facts };
