@@ -344,7 +344,10 @@ describe('the times in a paste', () => {
       serverLog(1, lost) +
       serverLog(3, leading('09:50:00')) +
       serverLog(1, lost, 'java.net.SocketTimeoutException: Read timed out', leading('10:01:02'));
-    assert.match(await answerTo(text), /timed out waiting for the leader.*at most 2 s.*host of the leader/);
+    assert.match(
+      await answerTo(text),
+      /leader went silent.*Server 1 then became the leader.*2 s.*host of the leader/,
+    );
   });
 });
 
@@ -379,4 +382,18 @@ it('a paste without a cause names a known bug that its lines fit', async () => {
   );
   assert.match(await answerTo(yielded + waiting), /also occur with ZOOKEEPER-2164/);
   assert.doesNotMatch(await answerTo(waiting), /ZOOKEEPER-/);
+});
+
+it("a broker's error is found in a file that has mostly its server's lines", async () => {
+  const line = (text: string): string => `[2026-03-02 10:01:00,000] ${text}\n`;
+  const server = line(
+    'INFO Creating new log file: log.1 (org.apache.zookeeper.server.persistence.FileTxnLog)',
+  );
+  const broker = line(
+    'ERROR Error while creating ephemeral at /brokers/ids/1, node already exists (kafka.zk.KafkaZkClient)',
+  );
+  assert.match(
+    await answerTo(server.repeat(20) + broker.replace(':00,', ':05,')),
+    /broker could not register/,
+  );
 });
