@@ -90,9 +90,21 @@ function exceptionsIn(lines: readonly string[]): string[] {
 const limited = (lines: readonly string[]): string[] =>
   lines.slice(0, MAX_LINES).map((line) => line.slice(0, MAX_LINE_LENGTH).trimEnd());
 
+/** A flood repeats a few exceptions, so recent results are kept. */
+const recentResults = new Map<string, Thrown | undefined>();
+const MAX_RECENT_RESULTS = 200;
+
 /** Reads only how a record failed, which is quicker than {@link readException}. */
 export function thrownIn(lines: readonly string[], isFileIo = false): Thrown | undefined {
-  const texts = exceptionsIn(limited(lines));
+  const text = limited(lines).join('\n');
+  const key = `${isFileIo} ${text}`;
+  if (recentResults.size > MAX_RECENT_RESULTS) recentResults.clear();
+  if (!recentResults.has(key)) recentResults.set(key, findThrown(text.split('\n'), isFileIo));
+  return recentResults.get(key);
+}
+
+function findThrown(lines: readonly string[], isFileIo: boolean): Thrown | undefined {
+  const texts = exceptionsIn(lines);
   const [innermost] = texts;
   if (innermost === undefined) {
     // Some messages include the text of an exception, but not its class.
@@ -100,7 +112,7 @@ export function thrownIn(lines: readonly string[], isFileIo = false): Thrown | u
     const failure = SPECIFIC.find(({ pattern, category, frame }) => category && !frame && pattern.test(text));
     return failure && { text, failure };
   }
-  const [frame] = framesIn(limited(lines));
+  const [frame] = framesIn(lines);
   const applies = (failure: Failure, text: string): boolean =>
     failure.pattern.test(text) &&
     (isFileIo || !failure.isOnlyFileIo) &&
