@@ -336,6 +336,19 @@ describe('the times in a paste', () => {
     assert.doesNotMatch(await silences(20_004, 26_671), /client paused or froze/);
   });
 
+  it('show a session that expired just before a dropout', async () => {
+    const expiredAt = (time: string): Promise<string> =>
+      answerTo(
+        serverLog(
+          3,
+          `${time} INFO ZooKeeperServer: Expiring session 0x100000a1b2c0001, timeout of 6000ms exceeded`,
+          '10:01:00 WARN LearnerHandler: ******* GOODBYE /10.0.0.1:40000 ********',
+        ),
+      );
+    assert.match(await expiredAt('10:00:58'), /0x100000a1b2c0001 expired 2 s before/);
+    assert.doesNotMatch(await expiredAt('10:00:00'), /expired/);
+  });
+
   it('show a follower that took over from a silent leader, although a line is repeated', async () => {
     const lost = '10:01:00 WARN Follower: Exception when following the leader';
     const leading = (time: string): string =>

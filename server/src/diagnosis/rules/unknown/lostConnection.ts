@@ -11,6 +11,7 @@ import { serverName, capitalised } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { allServers } from '../../../facts/roles/leaders.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
+import { formatDuration } from '../../../protocol/spans.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
@@ -77,7 +78,7 @@ export const lostConnection: Rule = {
 /** A role that begins later than this may belong to another event, in ms. */
 const MAX_ELECTION_MS = 300_000;
 
-/** Says what the exception of a single short excerpt means, and whether the server then took over. */
+/** Says what the exception of a single short excerpt means, and what came just before and after. */
 async function excerptTexts(
   { server, from, dropout }: ServerOutage,
   loss: LineLocation | undefined,
@@ -100,5 +101,15 @@ async function excerptTexts(
     next &&
     /leading|Have quorum/.test(next.message) &&
     t('{0} then became the leader.', capitalised(serverName(server)));
-  return { detail: sentences(meaning, takeover), check };
+  const expiry = records.findLast(
+    ({ kind, at }) => kind === 'session-expired' && at < from && from - at <= server.timeoutMs,
+  );
+  const expired =
+    expiry &&
+    t(
+      'Session {0} expired {1} before the dropout.',
+      String(expiry.fields['sessionId']),
+      formatDuration(from - expiry.at),
+    );
+  return { detail: sentences(meaning, dropout && expired, takeover), check };
 }
