@@ -68,9 +68,18 @@ const processHandlers = [
   {
     sentence: /^Check that srvr still reports a Mode on (.+), and first bring back any that is down\.$/,
     async act(task, names) {
-      const command = task.words.includes('Restart') ? undefined : task.takeCommand();
+      const command = task.takeCommand();
       await startIfDown(serversNamed(task, names));
       for (const server of serversNamed(task, names)) await readData(server, command);
+    },
+  },
+  {
+    sentence: /^Make sure that the voters are still in the quorum\.$/,
+    async act({ servers }) {
+      for (const server of servers)
+        await waitUntil(`${server.name} has a quorum connection`, async () =>
+          (await server.run('ss -tn state established')).output.includes(':2888'),
+        );
     },
   },
   { sentence: /^Start (.+), if still down\.$/, act: (task, names) => startIfDown(serversNamed(task, names)) },

@@ -159,6 +159,7 @@ describe('a suggested restart', () => {
     const step = await restartIn(ensemble({ 2: [REFUSED] }));
     assert.deepEqual([step?.servers?.map(({ myid }) => myid), step?.risk], [[1, 2, 3], 'outage']);
     assert.match(step?.words ?? '', /for a moment while a new leader is elected/);
+    assert.doesNotMatch(step?.words ?? '', /srvr/, 'A server at its limit refuses srvr.');
   });
 
   it('handles an unavailable server first, and warns that the quorum needs all the others', async () => {

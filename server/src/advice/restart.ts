@@ -303,7 +303,8 @@ export function restartIfChanged(deployment: Deployment): AdviceStep {
     ...step,
     text: sentences(
       t('A changed setting needs a restart.'),
-      seemsSafe(deployment, 'all') && checkOtherVoters(deployment, 'all').text,
+      // This does not ask for srvr, which a server at its connection limit refuses.
+      seemsSafe(deployment, 'all') && t('Make sure that the voters are still in the quorum.'),
       step.text,
     ),
   };
