@@ -6,6 +6,7 @@ import { sessionId, START } from '../../scripts/bench/weeksLog.mjs';
 import { explainSessionId } from '../../server/src/features/sessions/session.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
+import { runs, serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 import { busyLogs, countedRun } from '../support/work.ts';
@@ -57,6 +58,17 @@ describe('the search for one session', () => {
     assert.deepEqual(answer?.logs?.sharesHashWith, [sameHashCode]);
     assert.deepEqual(answer, explainSessionId(id, { catalogue: all, nameOf: String }));
   });
+});
+
+it('finds the addresses and settings that are logged far from the ends and starts of a large log', async () => {
+  const routine = (time: string): string => serverLog(1, runs(time)).repeat(12_000);
+  const middle = serverLog(
+    1,
+    '10:02:00 WARN QuorumCnxManager: Cannot open channel to 2 at election address zk-b/10.7.7.2:3888',
+    '10:02:01 INFO QuorumPeer: syncLimit set to 17',
+  );
+  const { path } = new LogFolder({ 'zookeeper.log': routine('10:01:00') + middle + routine('10:03:00') });
+  assert.match((await runCli(['nodes', path])).out, /syncLimit 17[^]*10\.7\.7\.2/);
 });
 
 describe('the row limit', () => {

@@ -3,7 +3,6 @@ import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import type { TaskControl } from '../reading/yielder.ts';
 import { type CommitSample, NO_COMMITS, sampleCommits } from './commits.ts';
 import {
   addCounts,
@@ -18,13 +17,13 @@ import type { Pass } from './pass.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
 import { matchesSeal, type ResumePoint, sealOf } from './seal.ts';
 import { searchMessages } from './searchMessages.ts';
-import { factsIn, type FoundFact, isReadInFull, readFactsInRanges } from './serverFacts.ts';
+import { factsIn, type FoundFact, isReadInFull } from './serverFacts.ts';
 
 /**
  * The result of scanning a whole server log. For a small log only `table` and `counts` are filled, because the
  * `serverFacts` pass reads all of it and finds the rest.
  */
-export interface ScannedLog extends StartDetails, CommitSample {
+export interface ScannedLog extends CommitSample {
   readonly table: MessageTable;
   readonly counts: TextCounts;
   readonly roles: RolesInTable;
@@ -35,21 +34,17 @@ export interface ScannedLog extends StartDetails, CommitSample {
    * that record is very long.
    */
   readonly readTo: ResumePoint | undefined;
-}
-
-/** Details read around each process start. */
-interface StartDetails {
   /** The last timestamp before each start, by the byte offset of the start. */
   readonly stampsBefore: ReadonlyMap<number, Stamp | undefined>;
-  /** Facts from the startup lines (the banner) of the latest runs. */
+  /** The facts in the rows that are searched only for them, such as startup lines. */
   readonly bannerFacts: readonly FoundFact[];
 }
 
 type PackedScan = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
 
 /**
- * Searches a whole log for the catalogue messages that have `scan` set. When the log has grown, it searches
- * only the new part.
+ * Searches a whole log for the catalogue messages that have `scan` or `describesServer` set. When the log has
+ * grown, it searches only the new part.
  */
 export const scanLog: Pass<ScannedLog> = {
   urgency: 'background',
@@ -74,23 +69,40 @@ export const scanLog: Pass<ScannedLog> = {
       tail.table,
       await truncatedTable(source, dialect, skipped),
     ]);
-    const knownStamps = isGrown ? earlier.stampsBefore : NO_STARTS.stampsBefore;
+    const before = isGrown ? earlier : undefined;
     const isSmall = isReadInFull(size, share);
-    const rows = isSmall ? [] : rowsOf(table);
-    const starts = isSmall ? NO_STARTS : await readStarts(source, dialect, table, knownStamps, control);
+    const kinds = isSmall ? [] : [...table.keys()];
+    const isScanned = (kind: string): boolean =>
+      table.get(kind)?.mode === 'unlimited' || dialect.catalogue?.isScanned(kind) === true;
+    const rows = rowsOf(table, kinds.filter(isScanned));
+    const stampsBefore = new Map<number, Stamp | undefined>();
+    for (const row of rowsOf(
+      table,
+      kinds.filter((kind) => table.get(kind)?.mode === 'unlimited'),
+    )) {
+      const [at, change] = [row.byteOffset, dialect.servers?.roleChange(row)?.kind];
+      if (change === 'start' || change === 'mode')
+        stampsBefore.set(at, before?.stampsBefore.get(at) ?? (await stampBefore(source, dialect, at)));
+    }
     const range = { from, to: last, line };
     const sample = isSmall
       ? NO_COMMITS
       : await sampleCommits(source, dialect, range, share * MAX_COMMITS, { signal: control.signal });
-    const before = isGrown ? earlier : undefined;
     return {
       table,
       counts: addCounts(before?.counts ?? new Map(), body.counts),
       commits: before?.commits.concat(sample.commits) ?? sample.commits,
       isThinned: sample.isThinned || before?.isThinned === true,
-      roles: rolesInTable(rows, starts.stampsBefore, dialect),
+      roles: rolesInTable(rows, stampsBefore, dialect),
       facts: factsIn(rows, dialect),
-      ...starts,
+      stampsBefore,
+      bannerFacts: factsIn(
+        rowsOf(
+          table,
+          kinds.filter((kind) => !isScanned(kind)),
+        ),
+        dialect,
+      ),
       readTo: last < size ? { byte: last, line: body.line, seal: await sealOf(source, last) } : undefined,
     };
   },
@@ -111,44 +123,4 @@ async function truncatedTable(
   return new Map(
     texts.flatMap(({ names, mode }) => names.map((name) => [name, { mode, rows: [], truncation }])),
   );
-}
-
-const NO_STARTS: StartDetails = { stampsBefore: new Map(), bannerFacts: [] };
-
-/** Bytes after the start of a process that usually hold its banner. */
-const BANNER_BYTES = 48 << 10;
-/** How many more bytes are read in all, where other lines push the first election further away. */
-const MAX_EXTRA_BYTES = 8 << 20;
-const MAX_BANNERS = 200;
-
-async function readStarts(
-  source: ByteSource,
-  dialect: Dialect,
-  table: MessageTable,
-  knownStamps: StartDetails['stampsBefore'],
-  control: TaskControl,
-): Promise<StartDetails> {
-  const stampsBefore = new Map<number, Stamp | undefined>();
-  const banners: { from: number; to: number; line: number; firstRole?: number }[] = [];
-  const unlimited = [...table].flatMap(([kind, { mode }]) => (mode === 'unlimited' ? kind : []));
-  for (const row of rowsOf(table, unlimited)) {
-    const { byteOffset: from, line } = row;
-    const kind = dialect.servers?.roleChange(row)?.kind;
-    if (kind !== 'start' && kind !== 'mode') {
-      const banner = banners.at(-1);
-      if (kind && banner) banner.firstRole ??= from;
-      continue;
-    }
-    stampsBefore.set(from, knownStamps.get(from) ?? (await stampBefore(source, dialect, from)));
-    if (kind === 'start') banners.push({ from, to: Math.min(source.size, from + BANNER_BYTES), line });
-  }
-  let extraLeft = MAX_EXTRA_BYTES;
-  for (const banner of banners.toReversed()) {
-    const extra = (banner.firstRole ?? 0) - banner.to;
-    if (extra <= 0 || extra > extraLeft) continue;
-    banner.to += extra;
-    extraLeft -= extra;
-  }
-  const { facts } = await readFactsInRanges(source, dialect, banners.slice(-MAX_BANNERS), control);
-  return { stampsBefore, bannerFacts: facts };
 }

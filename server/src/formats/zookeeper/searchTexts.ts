@@ -85,7 +85,7 @@ export const searchTexts: Catalogue = {
   beforeMessage: '] - ',
   scanTexts: () =>
     (scanTexts ??= [
-      ...textsOfRows(catalogue.filter(({ scan }) => scan)),
+      ...textsOfRows(catalogue.filter(({ scan, describesServer }) => scan ?? describesServer)),
       ...SCANNED_EXCEPTIONS.map(exceptionText),
       { text: THREAD_DUMP, names: [THREAD_DUMP], mode: true, finds: 'output' },
     ]),
