@@ -50,7 +50,7 @@ export async function captureActions(targetFolder, { theme, extension }) {
     await save('landing');
 
     await workbench.runCommand('View: Close All Editors');
-    await workbench.clickTreeRow('Incidents', 'Server 5 (leader) timed out');
+    await workbench.openFile(LEADER_LOG, TIMEOUT_LINE);
     await workbench.waitForLanguageMode('ZooKeeper Log');
     await eventually(() => workbench.isReadable(SESSION, 0), Boolean, 'the whole session id');
     await workbench.hoverText(EXPIRY_LINE, SESSION, /Full GC/);

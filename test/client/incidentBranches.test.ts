@@ -3,8 +3,6 @@ import { describe, it } from 'node:test';
 import { children, type IncidentBranch, timeFormatOf } from '../../client/src/views/incidents/branches.ts';
 import {
   changeLabel,
-  evidenceLabel,
-  evidenceLocation,
   headingText,
   incidentLabel,
   periodText,
@@ -90,8 +88,6 @@ function labelOf(row: IncidentBranch): string {
       return row.recurrence.title;
     case 'change':
       return changeLabel(row.change);
-    case 'line':
-      return `${evidenceLabel(row.line)} | ${evidenceLocation(row.line)}`;
     case 'file':
       return row.reason;
     default:
@@ -100,10 +96,9 @@ function labelOf(row: IncidentBranch): string {
 }
 
 describe('the rows of the Incidents view', () => {
-  it('list incidents with their evidence, then notes and unread files', () => {
+  it('list incidents without their evidence, then notes and unread files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
       '#1 Full GC 12.9 s · server 8 | 14:17:38',
-      '  Server 9 timed out | zk-9/zookeeper.log:228',
       'reading',
       'note',
       'unread',
@@ -156,7 +151,7 @@ describe('the rows of the Incidents view', () => {
         '  #3 Full GC 12.9 s · server 8 | 14:19:38',
         '  #4 Full GC 12.9 s · server 8 | 14:20:38',
         '#2 Full GC 12.9 s · server 8 | 14:18:38',
-        'Heap doubled: no effect',
+        'Heap doubled: did not end it',
         'restart',
       ],
     );
@@ -180,34 +175,9 @@ describe('the rows of the Incidents view', () => {
     assert.equal(rowsOf({ ...answer, span })[0], '#1 Full GC 12.9 s · server 8 | 10-25 14:17:38');
   });
 
-  it('start collapsed for a rolling restart, even among few incidents', () => {
-    const incidents = [pause, { ...pause, kind: 'rolling-restart' }];
-    const rows = children(undefined, { ...answer, incidents });
-    assert.deepEqual(
-      rows.flatMap((row) => (row.kind === 'incident' ? row.isCollapsed : [])),
-      [false, true],
-    );
-  });
-
   it('give no duration if the end is unknown', () => {
     const outage = { ...pause.first, from: pause.from, to: pause.from, how: '', endUnknown: true } as const;
     assert.equal(periodText(outage, timeFormatOf(answer)), '14:17:38, end unknown');
-  });
-
-  it('name the server of an evidence line, as a path prefix only if it is a folder in the path', () => {
-    const line = { line: 4, instant: 0, text: '' };
-    const labels = [
-      { ...line, node: 'zk 5', uri: 'file:///logs/zk%205/var/log/zookeeper.log' },
-      { ...line, node: 'zk-4', uri: 'file:///logs/capture/quorum.pcap' },
-      { ...line, uri: 'file:///logs/apps/backup.log' },
-      { ...line, node: 'storage-rack-19-41', myid: 8, uri: 'file:///storage-rack-19-41/zookeeper.log' },
-    ].map(evidenceLocation);
-    assert.deepEqual(labels, [
-      'zk 5/zookeeper.log:5',
-      'zk-4 · quorum.pcap:5',
-      'apps/backup.log:5',
-      'storage-rack-19-41/zookeeper.log:5',
-    ]);
   });
 });
 
@@ -216,6 +186,9 @@ describe('the heading and status text', () => {
     assert.equal(headingText(answer), '1 incident · 5 servers · 2023-10-25 14:00 to 15:00 +08:00');
     assert.equal(statusText(answer), '5 servers, 1 incident');
   });
+
+  it('say if the time zone is only assumed', () =>
+    assert.match(headingText({ ...answer, zoneAssumed: true }) ?? '', /\+08:00 \(assumed\)$/));
 
   it('say "so far" while logs are being read, and omit the heading if no server is known', () => {
     const withoutIncidents = { ...answer, incidents: [] };

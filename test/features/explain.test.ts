@@ -289,7 +289,7 @@ describe('pasted lines of a client', () => {
         /No line of/,
       ],
       ['2026/03/02 10:01:00 get: zk: node does not exist', /NoNode/],
-      ['ZK::Exceptions::NotEmpty: inputs: {:path=>"/jobs"}', /jobs.* has children/],
+      ['ZK::Exceptions::NotEmpty: inputs: {:path=>"/jobs"}', /jobs.*\n\n.* has children/],
       ['WatchedEvent state:Expired type:None path:null', /had expired/],
       ['WatchedEvent state:Disconnected type:None path:null', /had no connection/],
       ['WatchedEvent state:SyncConnected type:None path:null', /No line of/],

@@ -281,10 +281,18 @@ describe('a report', () => {
       reportPageOf(reportOf({ incidents, changes, recurrences: [recurrenceOf(4)] }), String),
     );
     assert.match(text, /^# Server 1 paused 4 times\n/);
-    assert.match(text, /\| Full GC \| server 1 \| 4 \| .* \| 1, 2, 3, 4 \|/);
+    assert.match(text, /Incidents:\*\* 1, 2, 3, 4\./);
+    assert.equal(text.match(/paused 4 times/g)?.length, 1);
     assert.deepEqual(text.match(/(?<=^### )(?:Since|\d)/gm), ['Since', '5']);
     assert.deepEqual(text.match(/(?<=^\| )\d(?= )/gm), ['1', '2', '3', '4']);
     assert.match(text, /\| Effect unknown\. \| .* \| `reboot` \|/);
+  });
+
+  it('links each incident of the overview to its entry', () => {
+    const html = asHtml(reportPageOf(reportOf({ incidents: [paused(1, 9_000), paused(2, 1_000)] }), String));
+    const targets = html.match(/(?<=href="#)[^"]+/g);
+    assert.equal(targets?.length, 2);
+    assert.deepEqual(html.match(/(?<=<h3 id=")[^"]+/g), targets);
   });
 
   it('has a row for each affected client, with the incidents of that time', () => {

@@ -9,33 +9,22 @@ import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurri
 const NOTES = { 'notes.md': notesWithCommand(2_000, 'Upgrade', 'rpm -Uvh zookeeper.rpm') };
 const RESTART = [runs(timeAt(3_000)), starts(timeAt(3_002)), follows(timeAt(3_004))];
 
-/** The headings of the summary page, with `▸` before each collapsed section. */
-async function headingsFor(lines: readonly string[]): Promise<string[]> {
+async function pageFor(lines: readonly string[]): Promise<string> {
   const answer = await diagnose({ ...logsWith(lines, 3_600), ...NOTES });
-  const layout = outputStyleFor('UTC', (uri) => uri);
-  const html = htmlBody(summaryPage(answer, 'UTC', layout));
-  return [...html.matchAll(/<(h[23]|summary)>([^<·]*)/g)]
-    .map(([, tag, text = '']) => `${tag === 'summary' ? '▸ ' : ''}${text.trim()}`)
-    .filter((text) => !['What repeats', 'Notes'].includes(text));
+  const page = summaryPage(
+    answer,
+    'UTC',
+    outputStyleFor('UTC', (uri) => uri),
+  );
+  return htmlBody(page, { toLocation: () => undefined, toCopy: () => '#', toPage: ({ is }) => is });
 }
 
 describe('the summary page', () => {
-  it("has the operator's changes directly below the recurring incidents, and the evidence collapsed", async () =>
-    assert.deepEqual(await headingsFor([...[400, 1_100, 1_400].map(dropsOut), ...RESTART]), [
-      'Since 2026-03-02 10:06:40',
-      '▸ Evidence of incident 1',
-      'Changes',
-      'Other incidents',
-      '4. 2026-03-02 10:50:00',
-      '▸ Evidence',
-      'What to record',
-    ]));
+  it('links each finding once, has the changes under the recurrence, and no evidence', async () => {
+    const html = await pageFor([...[400, 1_100, 1_400].map(dropsOut), ...RESTART]);
+    assert.deepEqual(html.match(/(?<=href=")\w+|Changes|Evidence/g), ['recurrence', 'Changes', 'incident']);
+  });
 
-  it("has the operator's changes after the incidents if nothing recurs", async () =>
-    assert.deepEqual(await headingsFor([dropsOut(400)]), [
-      '1. 2026-03-02 10:06:40',
-      '▸ Evidence',
-      'Changes',
-      'What to record',
-    ]));
+  it('names the day once, and lists the changes even if nothing recurs', async () =>
+    assert.match(await pageFor([dropsOut(400)]), /· 2026-03-02 · times in UTC[^]*>10:06:40<[^]*Changes/));
 });

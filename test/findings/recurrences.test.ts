@@ -76,7 +76,7 @@ describe('what the occurrences have in common', () => {
     );
     assert.match(
       inCommon[0]?.words ?? '',
-      /at most 2 s before all 5, and in 1 of \d+ ordinary periods .* correlation/,
+      /at most 2 s before all 5\. It came 1× in \d+ min sampled at other times\..* correlation/,
     );
     assert.match(inCommon[0]?.at?.uri ?? '', /zk-1\/messages$/);
   });
@@ -95,7 +95,7 @@ describe('what the occurrences have in common', () => {
       dropsOut(seconds),
     ]);
     const { inCommon } = await recurrenceIn(logsWith(lines, 3_600));
-    assert.match(inCommon[0]?.words ?? '', /^A snapshot came at most 12 s before all 5, and in 0 of/);
+    assert.match(inCommon[0]?.words ?? '', /^A snapshot came at most 12 s before all 5\. It never came/);
   });
 
   it('is a slow ping', async () => {

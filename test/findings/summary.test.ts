@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { recurrenceTexts } from '../../server/src/features/findings/recurrenceTexts.ts';
 import { summarise } from '../../server/src/features/findings/summary.ts';
-import { summaryFields } from '../../server/src/features/render/findingBlocks.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
 import type {
   Incident,
@@ -38,6 +38,8 @@ const incident = (id: string, parts: Partial<Incident> = {}): Incident => ({
   effect: '',
   ...parts,
 });
+
+const outageOf = (ms: number): Incident['outages'] => [{ ...server, from: 0, to: ms, how: '' }];
 
 const orderOf = (incidents: Incident[], problems: Problem[] = []): string[] =>
   summarise({ incidents, problems, recurrences: [] }).map(({ cause }) => cause.id);
@@ -90,18 +92,32 @@ describe('the summary', () => {
     assert.equal(orderOf([dropout], [proven])[0], 'unreachable-port/refused');
   });
 
-  it('does not repeat a label', () => {
-    const problems = [
-      problem('client-request/quota'),
-      problem('connection-limit/per-host'),
-      problem('config-mismatch/timings'),
-    ];
-    const findings = { incidents: [], problems, recurrences: [], patterns: [], ensembles: [] };
-    const fields = summaryFields({ ...findings, summary: summarise(findings) });
-    assert.deepEqual(
-      fields.map(({ label }) => label),
-      ['Clients affected', 'Also', 'Other'],
+  it('ranks hours with an unknown quorum above a restart, but not seconds', () => {
+    const restart = incident('ended/stopped', { noWritesMs: 16_700 });
+    const outFor = (ms: number): Incident =>
+      incident('unknown/lost-connection', { quorumUnknown: true, outages: outageOf(ms) });
+    assert.equal(orderOf([restart, outFor(5 * 3_600_000)])[0], 'unknown/lost-connection');
+    assert.equal(orderOf([restart, outFor(30_000)])[0], 'ended/stopped');
+  });
+
+  it('states the longest outage of a group, and does not call a sum of upper bounds "about"', () => {
+    const short = incident('unknown/lost-connection', {
+      outages: outageOf(9_000),
+      noWritesMs: 9_000,
+      noWrites: { atLeastMs: 0, atMostMs: 9_000 },
+    });
+    const long = incident('unknown/lost-connection', {
+      quorumUnknown: true,
+      outages: outageOf(3 * 86_400_000),
+      effect: 'quorum unknown · lasted at least 3 d',
+    });
+    const incidents = [short, short, long];
+    assert.match(
+      recurrenceTexts({ incidents, example: short, pausesMs: undefined, totalOutages: undefined }).words,
+      /Longest outage: lasted at least 3 d\. Writes stopped in 2 of them, for at most 18 s in total\.$/,
     );
+    const [pair] = summarise({ incidents: [short, long], problems: [], recurrences: [] });
+    assert.match(pair?.words ?? '', /another time \(lasted at least 3 d\)\.$/);
   });
 
   it('does not treat a damaged file on one server as lost data', () => {

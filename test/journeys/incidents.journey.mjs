@@ -15,11 +15,10 @@ export default async (open) => {
   await page.locator('.statusbar-item', { hasText: '2 incidents' }).click();
   await page.locator('[role="tree"][aria-label="Incidents"]').waitFor();
 
-  // A short list of incidents is expanded.
   const rows = await eventually(
     () => workbench.tree('Incidents'),
-    (all) => all.filter(({ label }) => label === 'Server 8 rejoined').length === 2,
-    'both incidents, expanded',
+    (all) => all.filter(({ label }) => label.startsWith('#')).length === 2,
+    'both incidents',
   );
   const [summary, pause, loss] = rows.filter(({ level }) => level === 1);
   assert.equal(summary.label, 'Summary');
@@ -52,7 +51,7 @@ export default async (open) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await workbench.clickTreeRow('Incidents', pause.label);
   const incidentPage = workbench.webview();
-  await incidentPage.getByRole('heading', { name: 'Full GC 12.9 s · server 8' }).waitFor();
+  await incidentPage.getByRole('heading', { name: 'Server 8 paused for 12.9 s (Full GC)' }).waitFor();
   assert.equal(await page.locator('[role="tree"][aria-label="Incidents"]:focus').count(), 1);
   const advice = incidentPage.locator('tr', { hasText: 'What to do' });
   await assertEventually(async () => {
@@ -66,12 +65,14 @@ export default async (open) => {
   await workbench.screenshot('incident-page-with-log');
 
   await incidentPage.getByRole('link', { name: 'Next' }).click();
-  await incidentPage.getByRole('heading', { name: 'Packet loss · server 8' }).waitFor();
+  await incidentPage.getByRole('heading', { name: /packet loss/i }).waitFor();
   await incidentPage.getByRole('link', { name: 'Summary' }).click();
   await incidentPage.getByRole('heading', { name: 'Summary' }).waitFor();
   await workbench.screenshot('summary-page');
 
-  await workbench.clickTreeRow('Incidents', 'Server 8 rejoined');
+  // A headline leads to its incident.
+  await incidentPage.getByRole('link', { name: 'Server 8 paused for 12.9 s' }).click();
+  await incidentPage.locator('.quotes tr', { hasText: 'server 8 rejoined' }).getByRole('link').click();
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('zookeeper.log'), 'the server log');
 
   const secondIncidentRow = page.locator('.monaco-list-row', { hasText: loss.label });

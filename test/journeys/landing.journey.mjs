@@ -26,7 +26,7 @@ async function checkJumpBelow(open, folder) {
   const file = 'zk-5/zookeeper.log';
   const lines = fs.readFileSync(path.join(folder, file), 'utf8').split('\n');
   const line = lines.findIndex((text) => text.includes('Unexpected exception in LearnerHandler')) + 1;
-  const workbench = await open({ folder, openFile: file });
+  const workbench = await open({ folder, openFile: file, settings: { 'logLens.nodes.badges': true } });
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
   await workbench.waitForLanguageMode('ZooKeeper Log');

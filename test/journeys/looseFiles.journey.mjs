@@ -117,7 +117,8 @@ async function checkCauses(workbench, files, incidents, prefix) {
   await workbench.runCommand('View: Close Editors in Other Groups');
   for (const { id, cause } of incidents) {
     await workbench.clickTreeRow('Incidents', cause);
-    await workbench.webview().getByRole('heading', { name: cause }).waitFor();
+    await page.locator('.tab.active', { hasText: cause }).waitFor();
+    await workbench.webview().getByRole('heading', { name: 'Evidence' }).waitFor();
     await workbench.screenshot(`${prefix}-${id}-page`);
   }
 }

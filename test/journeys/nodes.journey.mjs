@@ -8,7 +8,8 @@ export const name = 'Lists the servers, and shows the one at the cursor';
 
 export default async (open) => {
   const timeout = event('first.readTimedOut');
-  const workbench = await open({ openFile: inIncident(timeout.file), line: timeout.line });
+  const settings = { 'logLens.nodes.badges': true };
+  const workbench = await open({ openFile: inIncident(timeout.file), line: timeout.line, settings });
   const { page } = workbench;
   await workbench.waitForLanguageMode('ZooKeeper Log');
 

@@ -211,9 +211,9 @@ describe('hostile log text stays harmless in an editor', () => {
     const pages = await Promise.all(subjects.map((about) => ask<EditorPage>(ourRequests.page, { about })));
     assert.match(pages[0]?.body ?? '', /href=/);
     for (const { title, body } of pages) {
-      // Our links run one of two commands, and their arguments are escaped.
+      // Our links run one of three commands, and their arguments are escaped.
       const ownMarkup =
-        /<a (?:class="place" )?href="command:logLens\.(?:openEvidence|copyText)\?[\w%.~-]+"(?: aria-label="[^"<>]*")?>|<\/a>|<br>/g;
+        /<a (?:class="place" )?href="command:logLens\.(?:openEvidence|copyText|showSummary)\?[\w%.~-]+"(?: aria-label="[^"<>]*")?>|<\/a>|<br>/g;
       assertPlainPage(body.replaceAll(ownMarkup, ''));
       assertVisible(`${title}\n${body}`, ourRequests.page);
     }

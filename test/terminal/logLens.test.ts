@@ -54,7 +54,7 @@ describe('log-lens', { concurrency: 2 }, () => {
     for (const helpArgument of ['--help', '-h', 'help']) {
       const out = outputOfSuccess(await runCli([helpArgument]));
       for (const command of ['correlate', 'records', 'session', 'detect']) {
-        assert.match(out, new RegExp(`^ {2}log-lens ${command} `, 'm'));
+        assert.match(out, new RegExp(`^ {2}${command} `, 'm'));
       }
       assert.match(out, /Exit codes: 0 success, 1 nothing found, 2 usage error/);
     }

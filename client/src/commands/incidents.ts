@@ -7,14 +7,11 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { correlateAndPick, correlateAroundThisLine } from './correlate.ts';
 
-/**
- * Correlates around an incident's cause or its first line of evidence, or around one of its evidence rows.
- */
+/** Correlates around an incident's cause or its first line of evidence. */
 export async function correlateIncident(
   services: Services,
   branch: IncidentBranch | undefined,
 ): Promise<void> {
-  if (branch?.kind === 'line') return correlateLine(services, branch.line);
   if (branch?.kind !== 'incident') return;
   const { cause, lines, from } = branch.incident;
   const location = cause.at ?? lines[0];

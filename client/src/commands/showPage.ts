@@ -40,6 +40,6 @@ export function toIncidentRow(
   const index = answer ? indexOfTarget(argument, answer) : -1;
   const incident = answer && findingsOf(answer)[index];
   return incident && 'kind' in incident
-    ? { kind: 'incident', incident, number: index + 1, timeFormat: timeFormatOf(answer), isCollapsed: true }
+    ? { kind: 'incident', incident, number: index + 1, timeFormat: timeFormatOf(answer) }
     : undefined;
 }

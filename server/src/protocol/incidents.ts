@@ -53,6 +53,8 @@ export interface IncidentsAnswer {
   span?: { from: number; to: number };
   /** The UTC offset of most logs in minutes, in which to show all times. If absent, use local time. */
   zoneOffsetMinutes?: number;
+  /** Present if the logs do not show that time zone. */
+  zoneAssumed?: true;
 }
 
 /** Returns an answer's notes without its omissions, for outputs that show the omissions separately. */

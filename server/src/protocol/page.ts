@@ -43,6 +43,8 @@ export interface PageParams {
    * The time zone to show, in minutes east of UTC. A session's page uses the time zone of its logs instead.
    */
   zoneOffsetMinutes?: number;
+  /** True if the logs do not show that time zone. */
+  zoneAssumed?: boolean;
 }
 
 /**
@@ -60,9 +62,13 @@ export interface EditorPage {
   style: string;
 }
 
-/** The client's commands that a page links to. Their arguments are `{uri, line}`, `{text}` and `{around}`. */
+/**
+ * The client's commands that a page links to. Their arguments are `{uri, line}`, a {@link PageTarget},
+ * `{text}` and `{around}`.
+ */
 export const PAGE_COMMANDS = {
   openLine: 'logLens.openEvidence',
+  showPage: 'logLens.showSummary',
   copy: 'logLens.copyText',
   allLogs: 'logLens.mergeAround',
 } as const;

@@ -41,6 +41,8 @@ export interface Report {
   to: number;
   /** The time zone in which all times are shown. */
   zone: string;
+  /** Present if the logs do not show that time zone. */
+  zoneAssumed?: true;
   /** The indexes in `summary` and `recurrences` refer to this report's lists. */
   summary: SummaryEntry[];
   recurrences: Recurrence[];

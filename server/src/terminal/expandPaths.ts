@@ -10,7 +10,7 @@ import { deniedFolder, readingProblem, type Unusable } from '../files/logFile.ts
 import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { UsageError } from './arguments.ts';
-import { displayPath, warn } from './display.ts';
+import { displayPath, warnNow } from './display.ts';
 import { pathOnDisk } from './typedPaths.ts';
 
 /** Converts a path to a uri. The path may point into an archive: `node8.tar.gz!/var/log/zookeeper.log`. */
@@ -82,8 +82,10 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     bundles,
     isNamedArchive ? { named: uris } : { named: [], others: archives },
   );
-  for (const { uri: archive, reason } of inArchives.notes) warn(t('{0}: {1}', displayPath(archive), reason));
-  if (inArchives.notOpened.length > 0) warn(t('{0}: {1}', path, notOpenedText(inArchives.notOpened.length)));
+  for (const { uri: archive, reason } of inArchives.notes)
+    warnNow(t('{0}: {1}', displayPath(archive), reason));
+  if (inArchives.notOpened.length > 0)
+    warnNow(t('{0}: {1}', path, notOpenedText(inArchives.notOpened.length)));
   return {
     uris: [...(isNamedArchive ? [] : uris), ...inArchives.uris],
     unusable: [...inArchives.unusable, ...deniedFolders.map(deniedFolder)],

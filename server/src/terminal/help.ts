@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { fitToWidth, wrapText } from '../features/render/wrap.ts';
 import { padToWidth } from '../protocol/textWidth.ts';
 
 /** The arguments and the description of each command. `docs/terminal.md` repeats them. */
@@ -59,9 +60,10 @@ export const OPTIONS: readonly (readonly [
   [
     '--all',
     ['incidents'],
-    'list each repeat of an incident, the time and meaning of each line, and all patterns',
+    'print every incident in full, with the time and meaning of each line, and all patterns',
   ],
   ['--format text|markdown|json', ['correlate'], 'output format (default: text)'],
+  ['--incident N', ['incidents'], 'print one incident or problem in full, by its number in the list'],
   ['--incident N', ['report'], 'report on one incident, by its number in the output of log-lens incidents'],
   ['--output FILE', ['report'], 'the file to write; must end in .html, .md or .json'],
   ['--from TIME', TIME_RANGE_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32:00'],
@@ -100,24 +102,30 @@ export const OPTIONS: readonly (readonly [
 ];
 
 /** Returns the help for one command, or the list of all commands. */
-export function help(command?: string): string {
-  return command !== undefined && isCommand(command) ? commandHelp(command) : overview();
+export function help(command?: string, width = 80): string {
+  return fitToWidth(
+    command !== undefined && isCommand(command) ? commandHelp(command, width) : overview(width),
+    width,
+  );
 }
 
 export const isCommand = (name: string): name is Command => Object.hasOwn(COMMANDS, name);
 
-function commandHelp(command: Command): string {
+function commandHelp(command: Command, width: number): string {
   const [usage, description] = COMMANDS[command];
   const options = OPTIONS.filter(([, commands]) => commands.includes(command));
   return (
     `log-lens ${command} ${usage}`.trimEnd() +
-    `\n  ${t(description)}\n${twoColumns(options.map(([syntax, , description]) => [syntax, description]))}`
+    `\n  ${t(description)}\n${twoColumns(
+      options.map(([syntax, , description]) => [syntax, description]),
+      width,
+    )}`
   );
 }
 
-function overview(): string {
+function overview(width: number): string {
   const commands = Object.entries(COMMANDS).map(
-    ([command, [usage, description]]) => [`log-lens ${command} ${usage}`.trimEnd(), description] as const,
+    ([command, [usage, description]]) => [`${command} ${usage}`.trimEnd(), description] as const,
   );
   const notes = [
     t('Run log-lens COMMAND --help for the options of a command.'),
@@ -128,13 +136,20 @@ function overview(): string {
     t('A Markdown file named on the command line is read for the log lines in its fenced code blocks.'),
     t('Exit codes: 0 success, 1 nothing found, 2 usage error or unreadable input.'),
   ];
-  return `${t('Usage:')}${twoColumns(commands)}\n${notes.join('\n')}\n`;
+  return `${t('Usage:')} log-lens COMMAND\n${twoColumns(commands, width)}\n${notes.join('\n')}\n`;
 }
 
+/** Where descriptions begin. A longer syntax has a line of its own. */
+const DESCRIPTION_COLUMN = 25;
+
 /** Formats two columns after an empty line. Returns '' if there are no rows. */
-function twoColumns(pairs: readonly (readonly [string, string])[]): string {
-  const width = Math.max(...pairs.map(([left]) => left.length)) + 2;
-  return pairs
-    .map(([left, right], index) => `${index === 0 ? '\n' : ''}  ${padToWidth(left, width)}${t(right)}\n`)
-    .join('');
+function twoColumns(pairs: readonly (readonly [string, string])[], width: number): string {
+  const indent = ' '.repeat(DESCRIPTION_COLUMN);
+  const lines = pairs.flatMap(([syntax, description]) => {
+    const left = padToWidth(`  ${syntax}  `, DESCRIPTION_COLUMN);
+    return left.length > DESCRIPTION_COLUMN
+      ? [left.trimEnd(), ...wrapText(indent, t(description), indent, width)]
+      : wrapText(left, t(description), indent, width);
+  });
+  return lines.length === 0 ? '' : `\n${lines.join('\n')}\n`;
 }

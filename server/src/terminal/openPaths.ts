@@ -19,7 +19,7 @@ import { settingFor, type Settings } from '../workspace/settings.ts';
 import { Snapshot } from '../workspace/snapshot.ts';
 import { UsageError } from './arguments.ts';
 import { commandReader } from './cache.ts';
-import { displayPath, warn } from './display.ts';
+import { displayPath, warn, warnNow } from './display.ts';
 import { filesUnder, singleFile, uriOfPath } from './expandPaths.ts';
 import { openStandardInput } from './standardInput.ts';
 import { STDIN_PATH } from './stream.ts';
@@ -72,7 +72,7 @@ export async function openPaths(
     const { uris, isTruncated } = expanded;
     if (uris.length >= MANY_FILES) limitOptimiser(false);
     isCut ||= isTruncated;
-    if (isTruncated) warn(t('{0}: only the first {1} files are checked', path, MAX_FILES));
+    if (isTruncated) warnNow(t('{0}: only the first {1} files are checked', path, MAX_FILES));
     const files = await catalogue.findAll(
       uris.filter((uri) => !logs.has(uri)),
       { known: isInput ? [input] : [] },
@@ -219,13 +219,26 @@ export function warnAboutUnread({ snapshot, logs, unread, unusable }: OpenedPath
   const unreadable = new Set(
     unusable.filter(({ problem }) => problem === 'unreadable').map(({ uri }) => uri),
   );
-  for (const { uri, reason, partly } of unread)
-    warn(
-      unreadable.has(uri) || partly
-        ? t('{0}: {1}', displayPath(uri), reason)
-        : t('{0}: not read: {1}', displayPath(uri), reason),
-    );
+  const isSkipped = ({ uri, partly }: UnreadFile): boolean => !unreadable.has(uri) && !partly;
+  for (const file of unread) if (!isSkipped(file)) warn(t('{0}: {1}', displayPath(file.uri), file.reason));
+  warnAboutSkipped(unread.filter(isSkipped));
   return unreadable.size > 0;
+}
+
+/** With more skipped files than this, one warning counts them and names the first few. */
+const MAX_SKIPPED_WARNINGS = 5;
+const NAMED_SKIPPED_FILES = 3;
+
+function warnAboutSkipped(files: readonly UnreadFile[]): void {
+  if (files.length <= MAX_SKIPPED_WARNINGS) {
+    for (const { uri, reason } of files) warn(t('{0}: not read: {1}', displayPath(uri), reason));
+    return;
+  }
+  const names = files.slice(0, NAMED_SKIPPED_FILES).map(({ uri }) => displayPath(uri));
+  const list = [...names, t('{0} more', files.length - names.length)].join(t(', '));
+  warn(
+    t('{0} files not read: {1}. For the reasons, run log-lens incidents with --json.', files.length, list),
+  );
 }
 
 /**

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
+import { useLineWidth } from '../features/render/text.ts';
+import { fitToWidth } from '../features/render/wrap.ts';
 import { type Arguments, parseArguments, UsageError } from './arguments.ts';
 import { useCache } from './cache.ts';
 import { clocks } from './clocks.ts';
 import { coloured, wantsColour } from './colour.ts';
 import { correlate } from './correlate.ts';
 import { detect } from './detect.ts';
-import { warn, withStandardUris } from './display.ts';
+import { terminalWidth, warn, withStandardUris, withWarningsLast } from './display.ts';
 import { type Command, COMMANDS, help, isCommand } from './help.ts';
 import { incidents } from './incidents.ts';
 import { merge } from './merge.ts';
@@ -44,7 +46,7 @@ export async function run(argv: readonly string[], print: Print): Promise<number
       const { paths } = parseArguments(
         argv.filter((argument, index) => !isHelp(argument) && !(index === 0 && argument === 'help')),
       );
-      await print(help(paths[0]));
+      await print(help(paths[0], terminalWidth(process.stdout)));
       return 0;
     }
     if (command === '--version') {
@@ -71,6 +73,12 @@ async function runCommand(command: Command, args: Arguments, print: Print): Prom
   if (command === 'merge') return merge(args, print);
   // Imported only here, so that other commands do not load the MCP server's code.
   if (command === 'mcp') return (await import('./mcp.ts')).mcp(args);
+  return withWarningsLast(() => runTextCommand(command, args, print));
+}
+
+async function runTextCommand(command: Command, args: Arguments, print: Print): Promise<number> {
+  const width = args.format === 'text' ? terminalWidth(process.stdout) : undefined;
+  useLineWidth(width);
   const pieces: string[] = [];
   const code = await withProgress(async () =>
     textCommands[command]?.(
@@ -79,7 +87,8 @@ async function runCommand(command: Command, args: Arguments, print: Print): Prom
     ),
   );
   const hasColour = args.format === 'text' && command !== 'report' && wantsColour(process.stdout);
-  await print(hasColour ? coloured(pieces.join('')) : pieces.join(''));
+  const text = width === undefined ? pieces.join('') : fitToWidth(pieces.join(''), width);
+  await print(hasColour ? coloured(text) : text);
   return code ?? 0;
 }
 

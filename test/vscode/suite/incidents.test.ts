@@ -66,7 +66,10 @@ describe('Incidents', function () {
       began: from,
       ensemble,
     });
-    assert.match(page.body, /^<h1>Full GC 12\.9 s · server 8<[^]*What to do[^]*<svg[^]*Evidence/);
+    assert.match(
+      page.body,
+      /^<h1>Server 8 paused for 12\.9 s \(Full GC\)<[^]*What to do[^]*<svg[^]*Evidence/,
+    );
     await until('its tab', () => vscode.window.tabGroups.activeTabGroup.activeTab?.label === page.title);
     await vscode.commands.executeCommand('logLens.openEvidence', cause.at);
     await until('the GC log below the page', () => {

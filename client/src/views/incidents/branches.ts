@@ -3,7 +3,6 @@ import {
   type Change,
   dayText,
   type Incident,
-  type IncidentLine,
   type IncidentsAnswer,
   type IncidentsWithUnassigned,
   type NewestIncidents,
@@ -27,7 +26,6 @@ export type IncidentBranch =
       /** 1-based, as in the timeline and the report. */
       readonly number: number;
       readonly timeFormat: TimeFormat;
-      readonly isCollapsed: boolean;
       /** Set if the logs come from several ensembles. */
       readonly showsEnsemble?: true;
     }
@@ -40,7 +38,8 @@ export type IncidentBranch =
       readonly kind: 'problem';
       readonly problem: Problem;
       readonly timeFormat: TimeFormat;
-      readonly isCollapsed: boolean;
+      /** Whether data was lost or has diverged. */
+      readonly harmsData: boolean;
       readonly showsEnsemble?: true;
     }
   | { readonly kind: 'summary' }
@@ -58,7 +57,6 @@ export type IncidentBranch =
       readonly isCollapsed: boolean;
     }
   | { readonly kind: 'pattern'; readonly pattern: Pattern; readonly timeFormat: TimeFormat }
-  | { readonly kind: 'line'; readonly line: IncidentLine; readonly timeFormat: TimeFormat }
   | { readonly kind: 'change'; readonly change: Change; readonly timeFormat: TimeFormat }
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'unread'; readonly files: IncidentsAnswer['unread'] }
@@ -68,7 +66,7 @@ export type IncidentBranch =
   | { readonly kind: 'unassigned'; readonly uri: string; readonly note: string }
   | { readonly kind: 'note'; readonly text: string };
 
-/** With more incidents and problems than this, their evidence starts collapsed. */
+/** With more incidents and problems than this, repeated warnings start collapsed. */
 const MAX_EXPANDED = 3;
 
 /** Returns the children of a row, or the top-level rows. */
@@ -76,14 +74,7 @@ export function children(branch: IncidentBranch | undefined, answer: IncidentsAn
   if (!branch) return rootRows(answer);
   switch (branch.kind) {
     case 'recurrence':
-      return branch.recurrence.incidents.flatMap((index) =>
-        incidentRow(index, answer, branch.timeFormat, true),
-      );
-    case 'incident':
-    case 'problem': {
-      const { lines } = branch.kind === 'incident' ? branch.incident : branch.problem;
-      return lines.map((line) => ({ kind: 'line', line, timeFormat: branch.timeFormat }));
-    }
+      return branch.recurrence.incidents.flatMap((index) => incidentRow(index, answer, branch.timeFormat));
     case 'patterns':
       return branch.patterns.map((pattern) => ({ kind: 'pattern', pattern, timeFormat: branch.timeFormat }));
     case 'unread':
@@ -93,7 +84,7 @@ export function children(branch: IncidentBranch | undefined, answer: IncidentsAn
   }
 }
 
-/** Returns the rows shown while older logs are being read. They have no numbers or evidence yet. */
+/** Returns the rows shown while older logs are being read. They have no numbers or pages yet. */
 export function newestRows({
   incidents,
   zoneOffsetMinutes: offsetMinutes,
@@ -134,13 +125,13 @@ function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
       return first && last ? [{ kind: 'recurrence', recurrence, first, last, timeFormat }] : [];
     }),
     ...incidents.flatMap((_, index) =>
-      recurringIndexes.has(index) ? [] : incidentRow(index, answer, timeFormat, hasManyRows),
+      recurringIndexes.has(index) ? [] : incidentRow(index, answer, timeFormat),
     ),
-    ...problems.map((problem): IncidentBranch => ({
+    ...problems.map((problem, index): IncidentBranch => ({
       kind: 'problem',
       problem,
       timeFormat,
-      isCollapsed: hasManyRows,
+      harmsData: answer.summary.some((entry) => entry.problem === index && entry.harm === 'data'),
       ...ensemble,
     })),
     ...changes.map((change): IncidentBranch => ({ kind: 'change', change, timeFormat })),
@@ -157,7 +148,6 @@ function incidentRow(
   index: number,
   { incidents, ensembles }: IncidentsAnswer,
   timeFormat: TimeFormat,
-  isCollapsed: boolean,
 ): IncidentBranch[] {
   const incident = incidents[index];
   if (!incident) return [];
@@ -167,7 +157,6 @@ function incidentRow(
       incident,
       number: index + 1,
       timeFormat,
-      isCollapsed: isCollapsed || incident.kind === 'rolling-restart' || incident.planned !== undefined,
       ...(ensembles.length > 1 && { showsEnsemble: true }),
     },
   ];

@@ -1,23 +1,14 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import {
-  type IncidentLine,
-  type LineLocation,
-  type PageTarget,
-  type Pattern,
-  pageTargetOf,
-  visibleText,
-} from '#protocol';
+import { type LineLocation, type PageTarget, type Pattern, pageTargetOf, visibleText } from '#protocol';
 import { OPEN_EVIDENCE, SHOW_PAGE } from '../../commands/ids.ts';
-import { countText, fileAndLine, timeText } from '../../labels.ts';
+import { countText, fileAndLine } from '../../labels.ts';
 import { levelIcon, WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
-import { createRow, folderOf, sentenceRow, withAssignCommand } from '../rows.ts';
+import { createRow, sentenceRow, withAssignCommand } from '../rows.ts';
 import type { IncidentBranch, TimeFormat } from './branches.ts';
 import {
   changeLabel,
-  evidenceLabel,
-  evidenceLocation,
   incidentLabel,
   occurrencesText,
   periodText,
@@ -61,8 +52,6 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       });
     case 'pattern':
       return patternItem(branch.pattern, branch.timeFormat);
-    case 'line':
-      return lineItem(branch.line, branch.timeFormat);
     case 'change': {
       const { instant, words, verdictWords } = branch.change;
       const item = createRow(changeLabel(branch.change), { icon: CHANGE_ICON });
@@ -102,22 +91,19 @@ function withPageCommand(item: vscode.TreeItem, target: PageTarget): vscode.Tree
   return item;
 }
 
-function withEvidenceCommand(
-  item: vscode.TreeItem,
-  { uri, line }: LineLocation,
-  text?: string,
-): vscode.TreeItem {
-  item.command = { title: t('Open'), command: OPEN_EVIDENCE, arguments: [{ uri, line, text }] };
+function withEvidenceCommand(item: vscode.TreeItem, { uri, line }: LineLocation): vscode.TreeItem {
+  item.command = { title: t('Open'), command: OPEN_EVIDENCE, arguments: [{ uri, line }] };
   return item;
 }
 
 const colouredIcon = (icon: string, colour: string): vscode.ThemeIcon =>
   new vscode.ThemeIcon(icon, new vscode.ThemeColor(colour));
 
+const ERROR_ICON = colouredIcon('error', 'list.errorForeground');
 const CHANGE_ICON = colouredIcon('tag', 'charts.green');
 
 const ICONS: Readonly<Record<string, vscode.ThemeIcon>> = {
-  'quorum-lost': colouredIcon('error', 'list.errorForeground'),
+  'quorum-lost': ERROR_ICON,
   'leader-lost': colouredIcon('circle-slash', 'list.errorForeground'),
   'follower-lost': colouredIcon('circle-slash', 'list.warningForeground'),
   'not-joined': colouredIcon('circle-slash', 'list.warningForeground'),
@@ -130,13 +116,11 @@ function incidentItem({
   incident,
   number,
   timeFormat,
-  isCollapsed,
   showsEnsemble,
 }: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
   const { from, kind, words, ensemble } = incident;
   const item = createRow(incidentLabel(incident, number), {
     icon: ICONS[incident.planned ? 'rolling-restart' : kind] ?? WARNING,
-    state: isCollapsed ? Collapsed : Expanded,
   });
   item.description = joinParts(showsEnsemble && ensemble, startText(from, timeFormat));
   item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
@@ -150,11 +134,11 @@ const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
 function problemItem({
   problem,
   timeFormat,
-  isCollapsed,
+  harmsData,
   showsEnsemble,
 }: Extract<IncidentBranch, { kind: 'problem' }>): vscode.TreeItem {
   const { title, words, from, count, ensemble } = problem;
-  const item = createRow(shortTitle(title), { icon: WARNING, state: isCollapsed ? Collapsed : Expanded });
+  const item = createRow(shortTitle(title), { icon: harmsData ? ERROR_ICON : WARNING });
   item.description = joinParts(
     showsEnsemble && ensemble,
     !problem.undated && startText(from, timeFormat),
@@ -175,19 +159,4 @@ function patternItem(pattern: Pattern, timeFormat: TimeFormat): vscode.TreeItem 
     joinParts(servers.map(serverTitle).join(t(', ')), periodText(pattern, timeFormat), item.description),
   ].join('\n');
   return withEvidenceCommand(item, at);
-}
-
-function lineItem(line: IncidentLine, timeFormat: TimeFormat): vscode.TreeItem {
-  const { instant, level, text, title, uri, undated, count } = line;
-  const item = createRow(evidenceLabel(line), { icon: levelIcon(level) });
-  item.description = joinParts(evidenceLocation(line), count !== undefined && `${count}×`);
-  item.tooltip = [
-    ...(title === undefined ? [] : [visibleText(title)]),
-    visibleText(
-      [!undated && timeText(instant, timeFormat.offsetMinutes), level, text].filter(Boolean).join('  '),
-    ),
-    [folderOf(uri), fileAndLine(uri, line)].filter(Boolean).join('/'),
-  ].join('\n');
-  item.contextValue = 'line';
-  return withEvidenceCommand(item, line, text);
 }

@@ -3,15 +3,13 @@ import {
   type Change,
   formatSpan,
   type Incident,
-  type IncidentLine,
   type IncidentsAnswer,
   type Outage,
   type ServerName,
-  visibleText,
   dayText,
   offsetText,
 } from '#protocol';
-import { countText, fileAndLine, timeText } from '../../labels.ts';
+import { countText, timeText } from '../../labels.ts';
 import { type TimeFormat, timeFormatOf } from './branches.ts';
 
 /** Formats `2 incidents · 5 servers · 2023-10-25 14:00 to 15:00 +08:00`. Undefined if nothing was found. */
@@ -62,7 +60,8 @@ function timeRangeText(answer: IncidentsAnswer): string | undefined {
   const [firstDay, lastDay] = [dayText(from, offsetMinutes), dayText(to, offsetMinutes)];
   const until = `${firstDay === lastDay ? '' : `${lastDay} `}${timeWithMinutesText(to, offsetMinutes)}`;
   const since = `${firstDay} ${timeWithMinutesText(from, offsetMinutes)}`;
-  return t('{0} to {1}', since, `${until} ${offsetText(offsetMinutes)}`);
+  const range = t('{0} to {1}', since, `${until} ${offsetText(offsetMinutes)}`);
+  return answer.zoneAssumed ? t('{0} (assumed)', range) : range;
 }
 
 const timeWithMinutesText = (instant: number, offsetMinutes: number): string =>
@@ -84,9 +83,9 @@ export function periodText(
   return `${t('{0} to {1}', start, timeWithSecondsText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
 }
 
-/** Formats `#1 Full GC 15.7 s · server 4`. */
+/** Formats `#1 Full GC 15.7 s · server 4`, or `#5: 101 sessions expired`. */
 export const incidentLabel = ({ title }: Incident, number: number): string =>
-  `#${number} ${shortTitle(title)}`;
+  `#${number}${/^\d/.test(title) ? ':' : ''} ${shortTitle(title)}`;
 
 /**
  * Shortens "(probably)" and "(possibly)" to a question mark, so that the server's name fits into the side
@@ -95,32 +94,16 @@ export const incidentLabel = ({ title }: Incident, number: number): string =>
 export const shortTitle = (title: string): string =>
   [t('probably'), t('possibly')].reduce((text, word) => text.replace(t('{0} ({1})', '', word), '?'), title);
 
-/** Formats `Heap doubled: no effect`. */
+/** Formats `Heap doubled: did not end it`. */
 export function changeLabel({ heading, logged, command, words, verdict }: Change): string {
   const subject = heading ?? logged ?? command?.text ?? words;
   const verdicts = {
     helped: t('probably helped'),
-    'no-effect': t('no effect'),
+    'no-effect': t('did not end it'),
     worse: t('worse'),
     'too-early': t('too early to say'),
   };
   return verdict === 'unknown' ? subject : t('{0}: {1}', subject, verdicts[verdict]);
-}
-
-/** Labels a line with its meaning, which stays visible in a narrow side bar: `Server 8 rejoined`. */
-export function evidenceLabel({ title, text }: IncidentLine): string {
-  // A name such as `zk-1` or `myid` keeps its case.
-  return title?.replace(/^(?!myid|zxid|fsync)[a-z](?=[a-z]* )/, (first) => first.toUpperCase()) ?? text;
-}
-
-/** Formats `zk-5/zookeeper.log:286`, or `zk-4 · quorum.pcap:12` if no folder is named after the server. */
-export function evidenceLocation(line: IncidentLine): string {
-  const { uri, node } = line;
-  const folders = uri.split('/').slice(0, -1).map(decodeURIComponent);
-  const location = fileAndLine(uri, line);
-  if (node !== undefined && !folders.includes(node)) return `${visibleText(node)} · ${location}`;
-  const folder = node ?? folders.at(-1) ?? '';
-  return folder === '' ? location : `${visibleText(folder)}/${location}`;
 }
 
 /** Formats a time to the second, because rows are narrow: `14:17:38`. */

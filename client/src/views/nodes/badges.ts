@@ -45,7 +45,7 @@ export function badgeLogs(server: ServerProcess): vscode.Disposable {
 
 const SETTING = 'logLens.nodes.badges';
 
-const isOn = (): boolean => vscode.workspace.getConfiguration().get<boolean>(SETTING, true);
+const isOn = (): boolean => vscode.workspace.getConfiguration().get<boolean>(SETTING, false);
 
 /** Maps each file to its server. A file with logs of several servers is left out. */
 function ownersByFile(owners: readonly LogOwner[]): ReadonlyMap<string, LogOwner> {

@@ -9,8 +9,8 @@ import {
 } from '../../commands/ids.ts';
 import { findingsOf, indexOfTarget, needsIncidents, SUMMARY } from './subjects.ts';
 
-/** The commands that the bar above a page links to. */
-export const BAR_COMMANDS = [SHOW_PAGE, COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
+/** The commands that the bar above a page links to, besides those of the page. */
+export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
 
 /**
  * Wraps a page for a webview. It has no script: its links are commands, so keyboards and screen readers work
@@ -73,14 +73,15 @@ const THEME = `
   --line: var(--vscode-panel-border); --leader: var(--vscode-charts-blue); --away: var(--vscode-descriptionForeground);
   --follower: color-mix(in srgb, var(--vscode-charts-blue) 35%, var(--vscode-editor-background));
   --still: var(--vscode-charts-red); --mark: var(--vscode-editorWarning-foreground); }
-body { max-width: 70rem; margin: 0; padding: .6rem 1.2rem 1.5rem; font: var(--vscode-font-size)/1.45 var(--vscode-font-family); }
+body { max-width: 70rem; margin: 0; padding: .6rem 1.2rem .3rem; font: var(--vscode-font-size)/1.45 var(--vscode-font-family); }
 nav { float: right; display: flex; gap: 1.1em; margin: .3rem 0 0 1.5em; color: var(--soft); }
 a { text-decoration: none; } a:hover { text-decoration: underline; } nav span a { padding: 0 .3em; }
 h1 { margin: 0 0 .6rem; font-size: 1.35em; } h2 { margin: 1.1rem 0 .2rem; font-size: 1.05em; } h3 { margin-top: .9rem; font-size: 1em; }
 p { margin: .4rem 0; } figure { margin: .7rem 0 0; } table { font-size: 1em; } th, td { padding-block: .15rem; }
 code { padding: 0; background: none; color: inherit; font: .95em/1.45 var(--vscode-editor-font-family); }
 pre { display: flex; gap: 1em; justify-content: space-between; background: var(--vscode-textCodeBlock-background); }
-.entry + details { margin-top: .1rem; } .entry + details > summary { color: var(--vscode-textLink-foreground); font-weight: normal; }
+.overview > * > * > * { padding-block: .1rem; } .overview ~ p { color: var(--soft); } figure + .overview { margin-top: .3rem; }
+.overview ~ details { margin-top: .3rem; } .overview ~ details > summary { color: var(--vscode-textLink-foreground); font-weight: normal; }
 pre a { font-family: var(--vscode-font-family); white-space: nowrap; }
 .quotes a.place, .quotes a.place code { color: var(--vscode-textLink-foreground); }
 `;

@@ -119,7 +119,11 @@ export class IncidentPage implements vscode.Disposable {
     answer: IncidentsAnswer | undefined,
     token: vscode.CancellationToken,
   ): Promise<EditorPage> {
-    const params: PageParams = { about, zoneOffsetMinutes: answer ? timeFormatOf(answer).offsetMinutes : 0 };
+    const params: PageParams = {
+      about,
+      zoneOffsetMinutes: answer ? timeFormatOf(answer).offsetMinutes : 0,
+      zoneAssumed: answer?.zoneAssumed === true,
+    };
     return (await this.#server.client()).sendRequest<EditorPage>(requests.page, params, token);
   }
 

@@ -20,19 +20,32 @@ const MAX_ELECTION_MS = 10_000;
 export const isOrderlyRestart = ({ planned, kind, cause }: Incident): boolean =>
   planned !== undefined || kind === 'rolling-restart' || isOrderlyStop(cause);
 
+/** Returns how long writes are known to have stopped, even if the quorum is unknown for the rest. */
+export const writeStopMs = ({ noWritesMs, noWrites }: Incident): number =>
+  Math.max(noWritesMs, noWrites?.atLeastMs ?? 0);
+
 export function harmOfIncident(incident: Incident): Harm {
-  const { cause, alsoSeen, open, noWritesMs, sessionsExpired, kind } = incident;
+  const { cause, alsoSeen, open, sessionsExpired, kind } = incident;
   if ([cause, ...alsoSeen].some(losesData)) return 'data';
   if (open) return 'down';
   if (isOrderlyRestart(incident))
     return isLongWriteStop(incident) && !incident.planned ? 'writes' : 'restart';
-  if (noWritesMs >= MIN_NO_WRITES_MS) return 'writes';
+  if (writeStopMs(incident) >= MIN_NO_WRITES_MS) return 'writes';
   if (sessionsExpired > 0) return 'clients';
   return kind === 'flapping' ? 'recurring' : 'other';
 }
 
 /** Whether writes stopped for longer than it takes to replace a leader. */
-export const isLongWriteStop = ({ noWritesMs }: Incident): boolean => noWritesMs > MAX_ELECTION_MS;
+export const isLongWriteStop = (incident: Incident): boolean => writeStopMs(incident) > MAX_ELECTION_MS;
+
+/** An outage of this length is serious even if the logs cannot show that writes stopped. */
+const LONG_OUTAGE_MS = 600_000;
+
+/** Returns how long writes stopped, or the length of a long outage in which they may have. */
+export function writesAtRiskMs(incident: Incident): number {
+  const lengthMs = incident.quorumUnknown && !isOrderlyRestart(incident) ? longestOutageMs(incident) : 0;
+  return Math.max(writeStopMs(incident), lengthMs >= LONG_OUTAGE_MS ? lengthMs : 0);
+}
 
 /**
  * Whether a server is down only because nobody started it again: no fault keeps it out, and the others kept
@@ -58,9 +71,10 @@ export const longestOutageMs = ({ outages }: Incident): number =>
 export const mostHarmful = <Item extends Incident>(incidents: readonly Item[]): Item =>
   incidents.reduce((worst, incident) =>
     (HARMS.indexOf(harmOfIncident(worst)) - HARMS.indexOf(harmOfIncident(incident)) ||
-      incident.noWritesMs - worst.noWritesMs ||
+      writeStopMs(incident) - writeStopMs(worst) ||
       (incident.clientImpact?.length ?? 0) - (worst.clientImpact?.length ?? 0) ||
-      longestOutageMs(incident) - longestOutageMs(worst)) > 0
+      longestOutageMs(incident) - longestOutageMs(worst) ||
+      incident.sessionsExpired - worst.sessionsExpired) > 0
       ? incident
       : worst,
   );

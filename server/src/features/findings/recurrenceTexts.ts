@@ -2,11 +2,12 @@ import { t } from '@vscode/l10n';
 import { endsProcess, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
+import { formatBounds, MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, Recurrence } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { expiredSessionsText } from './clientImpact.ts';
-import { longestOutageMs, recurringServersOf } from './harm.ts';
+import { longestOutageMs, recurringServersOf, writeStopMs } from './harm.ts';
 import { paragraph, formatRoughly } from './sentences.ts';
 
 /** Matches the duration or count in a label: ` 7 s` in `Freeze 7 s (probably)`. */
@@ -49,6 +50,9 @@ export function recurrenceTexts(repeats: RepeatedIncidents): Pick<Recurrence, 't
               : t('{0} dropped out {1} times', subject, count);
   const intervalMs = regularIntervalMs(incidents.map(({ from }) => from));
   const lengths = areFreezes || arePauses ? pausesMs : outageLengths(incidents);
+  // A server may stay out for much longer than it paused.
+  const statedMs = lengths && totalOutages === undefined ? Math.max(...lengths) : 0;
+  const longest = longestOutageText(incidents, statedMs);
   const parts = [
     opening,
     lengths && totalOutages === undefined && t('for {0}', formatDurationRange(lengths)),
@@ -60,10 +64,24 @@ export function recurrenceTexts(repeats: RepeatedIncidents): Pick<Recurrence, 't
       t('{0}.', parts.filter(Boolean).join(t(', '))),
       totalOutages !== undefined && t('The last {0} were analysed.', incidents.length),
       isUnknownCause(cause) ? t('Cause unknown.') : !areFreezes && t('Cause: {0}.', label),
+      longest,
       ...impactSentences(incidents),
     ]),
   };
 }
+
+/** States the longest outage of some incidents, if it is more than twice the length that is already stated. */
+export function longestOutageText(incidents: readonly Incident[], statedMs = 0): string | undefined {
+  const longest = incidents.reduce((a, b) => (longestOutageMs(b) > longestOutageMs(a) ? b : a));
+  const length = longestOutageMs(longest) > 2 * statedMs ? lengthText(longest) : undefined;
+  return length && t('Longest outage: {0}.', length);
+}
+
+/** Returns an incident's own words for its length, which say how exactly that is known. */
+export const lengthText = (incident: Incident): string | undefined =>
+  incident.open
+    ? t('up to {0} by the end of the logs', formatDuration(longestOutageMs(incident)))
+    : incident.effect.split(' · ').findLast((part) => /\d (?:s|min|h|d)\b/.test(part));
 
 const frozeText = (subject: string, count: number, { certainty }: IncidentCause): string =>
   certainty === 'proven'
@@ -78,8 +96,13 @@ const frozeText = (subject: string, count: number, { certainty }: IncidentCause)
  */
 const outageLengths = (incidents: readonly Incident[]): number[] | undefined =>
   incidents.every(
-    ({ open, endUnknown, quorumUnknown, kind, cause }) =>
-      !open && !endUnknown && !quorumUnknown && /-lost$/.test(kind) && !endsProcess(cause),
+    ({ open, endUnknown, quorumUnknown, kind, cause, outages }) =>
+      !outages.some((outage) => outage.startUnknown ?? outage.endUnknown) &&
+      !open &&
+      !endUnknown &&
+      !quorumUnknown &&
+      /-lost$/.test(kind) &&
+      !endsProcess(cause),
   )
     ? incidents.map(longestOutageMs)
     : undefined;
@@ -97,21 +120,24 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
   );
 }
 
-/** A shorter interruption of writes goes unnoticed, and is not reported. */
-const MIN_NOTICEABLE_MS = 50;
+/** Adds up the bounds of the time without writes. An incident without bounds may have lasted longer. */
+function noWritesText(incidents: readonly Incident[]): string {
+  const total = { atLeastMs: 0, atMostMs: 0 };
+  for (const { noWrites, noWritesMs, open, outages } of incidents) {
+    total.atLeastMs += noWrites?.atLeastMs ?? noWritesMs;
+    total.atMostMs +=
+      open || !noWrites || outages.some(({ startUnknown }) => startUnknown) ? Infinity : noWrites.atMostMs;
+  }
+  return formatBounds({ ...total, start: 'estimate' });
+}
 
 function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
-  const blocking = incidents.filter(({ noWritesMs }) => noWritesMs >= MIN_NOTICEABLE_MS);
-  const noWritesMs = blocking.reduce((sum, incident) => sum + incident.noWritesMs, 0);
+  const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
     blocking.length > 0 &&
-      t(
-        'Writes stopped in {0} of them, for about {1} in total.',
-        blocking.length,
-        formatDuration(noWritesMs),
-      ),
+      t('Writes stopped in {0} of them, for {1} in total.', blocking.length, noWritesText(blocking)),
     incidents.every(({ words }) => words.includes(quorumKeptText)) && quorumKeptText,
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     incidents.flatMap((incident) =>

@@ -20,7 +20,10 @@ import {
   longestOutageMs,
   repeatKey,
   mostHarmful,
+  writesAtRiskMs,
+  writeStopMs,
 } from './harm.ts';
+import { lengthText, longestOutageText } from './recurrenceTexts.ts';
 import { paragraph, splitSentences } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
@@ -58,12 +61,15 @@ const byHarm = (a: SummaryCandidate, b: SummaryCandidate): number =>
 
 /**
  * Returns the rank of a harm. A server that is down only because nobody restarted it affects no client. It
- * therefore ranks after a long write outage, and before a short one.
+ * therefore ranks after a long write outage, and before a short one. A long outage with an unknown quorum ranks
+ * like a long write outage.
  */
-function rankOf(harm: Harm, worst: Incident): number {
+function rankOf(harm: Harm, worst: Incident, incidents: readonly Incident[]): number {
   const writes = HARMS.indexOf('writes');
   if (isLeftDown(worst)) return writes - 0.25;
-  return harm === 'writes' && isLongWriteStop(worst) ? writes - 0.5 : HARMS.indexOf(harm);
+  const mayHaveStoppedWrites = incidents.some((incident) => writesAtRiskMs(incident) > writeStopMs(incident));
+  const isLong = mayHaveStoppedWrites || (harm === 'writes' && isLongWriteStop(worst));
+  return Math.min(HARMS.indexOf(harm), isLong ? writes - 0.5 : Infinity);
 }
 
 function incidentCandidate(
@@ -86,16 +92,17 @@ function incidentCandidate(
         capitalised(formatServerList(dataLoss.servers.map(({ node, myid }) => ({ node, myid })))),
         dataLoss.words.replace(/\.$/, ''),
       ),
-    recurrence?.words ?? incidentText(worst, incidents.length),
+    recurrence?.words ?? incidentText(worst),
+    !recurrence && repeatsText(worst, incidents),
   ]);
   const sum = (value: (incident: Incident) => number): number =>
     incidents.reduce((total, incident) => total + value(incident), 0);
   return {
     entry: { words, cause, harm, incidents: [...indexes], ...(recurrence && { recurrence: index }) },
-    rank: rankOf(harm, worst),
+    rank: rankOf(harm, worst, incidents),
     weights: [
       Number(!worst.planned),
-      sum(({ noWritesMs }) => noWritesMs),
+      sum(writesAtRiskMs),
       // A known cause ranks above "stopped or crashed", which it may explain.
       isUnknownCause(cause) || isStopOrKill(cause) ? 0 : 1,
       recurrence ? incidents.length : 1,
@@ -107,19 +114,29 @@ function incidentCandidate(
 }
 
 /** Describes the cause, then the recovery and the quorum, then the harm to clients. */
-const incidentText = (
-  { words, kind, impact = [], clientImpact = [], cause }: Incident,
-  count: number,
-): string =>
+const incidentText = ({ words, kind, impact = [], clientImpact = [], cause }: Incident): string =>
   paragraph([
     // The first sentence about flapping gives only a count.
     ...splitSentences(words).slice(0, kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
     ...impact.slice(-2),
     ...clientImpact,
     isUnknownCause(cause) && splitSentences(words).at(-1),
-    count === 2 && t('This happened twice.'),
-    count > 2 && t('This happened {0} times.', count),
   ]);
+
+/** Describes the other incidents of a group that is no recurrence. */
+function repeatsText(worst: Incident, incidents: readonly Incident[]): string | undefined {
+  if (incidents.length > 2)
+    return paragraph([
+      t('This happened {0} times.', incidents.length),
+      longestOutageText(incidents, longestOutageMs(worst)),
+    ]);
+  const other = incidents.find((incident) => incident !== worst);
+  if (!other) return undefined;
+  const extent = other.kind === 'sessions-expired' ? other.title : lengthText(other);
+  return extent === undefined || extent === lengthText(worst)
+    ? t('This happened twice.')
+    : t('It also happened another time ({0}).', extent);
+}
 
 function problemCandidate(problem: Problem, index: number): SummaryCandidate {
   const { words, cause, clientImpact = [], count } = problem;

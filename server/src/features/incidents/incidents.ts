@@ -173,10 +173,11 @@ async function incidentsOfEnsemble(
 export function toProtocolSpan({
   servers,
   span,
-}: Cluster): Pick<IncidentsAnswer, 'span' | 'zoneOffsetMinutes'> {
+}: Cluster): Pick<IncidentsAnswer, 'span' | 'zoneOffsetMinutes' | 'zoneAssumed'> {
   if (!span) return {};
   const offsetCounts = new Map<number, number>();
-  for (const { clock } of servers.flatMap(({ logs }) => logs)) {
+  const serverLogs = servers.flatMap(({ logs }) => logs);
+  for (const { clock } of serverLogs) {
     const offset = offsetMinutes(clock.zone.name, span.from);
     offsetCounts.set(offset, (offsetCounts.get(offset) ?? 0) + 1);
   }
@@ -184,6 +185,7 @@ export function toProtocolSpan({
   return {
     span: { from: span.from, to: span.to },
     ...(commonest ? { zoneOffsetMinutes: commonest[0] } : {}),
+    ...(commonest && serverLogs.every(({ clock }) => clock.zone.assumed) && { zoneAssumed: true }),
   };
 }
 

@@ -17,7 +17,8 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
       return { rank, pattern: { ...pattern, ...(incident && { newIn: incidents.indexOf(incident) }) } };
     }),
   );
-  const [zoneOffsetMinutes] = answers.flatMap((answer) => answer.zoneOffsetMinutes ?? []);
+  const { zoneOffsetMinutes, zoneAssumed }: Partial<IncidentsAnswer> =
+    answers.find((answer) => 'zoneOffsetMinutes' in answer) ?? {};
   const omissions = answers.flatMap(({ ensembles, omissions: answerOmissions = [] }) =>
     answerOmissions.map((note) => withEnsembleName(ensembles[0]?.name, note)),
   );
@@ -48,6 +49,7 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
       span: { from: Math.min(...spans.map(({ from }) => from)), to: Math.max(...spans.map(({ to }) => to)) },
     }),
     ...(zoneOffsetMinutes !== undefined && { zoneOffsetMinutes }),
+    ...(zoneAssumed && { zoneAssumed }),
   };
 }
 

@@ -11,13 +11,14 @@ import {
   outputStyleFor,
   recordingScriptBlocks,
   problemEntry,
+  withAssumedMark,
 } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
 import { withAllLogsSteps } from './allLogsStep.ts';
 import { findingPage } from './findingPage.ts';
-import { roleChartAround } from './roleChart.ts';
+import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 
 /**
@@ -25,7 +26,7 @@ import { recurrencePage, summaryPage } from './summaryPage.ts';
  * turns evidence and commands into links. Rejects with the signal's reason.
  */
 export async function editorPage(
-  { about, zoneOffsetMinutes = 0 }: PageParams,
+  { about, zoneOffsetMinutes = 0, zoneAssumed }: PageParams,
   workspace: Workspace,
   signal: AbortSignal,
 ): Promise<EditorPage> {
@@ -45,20 +46,27 @@ export async function editorPage(
   // Times omit the time zone, because the date under the page's title already shows it.
   const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
   const { shown, notes } = await prepareForDisplay(withAllLogsSteps(about), snapshot);
+  const startText = (at: number): string => withAssumedMark(style.dateTime(at), zoneAssumed);
   let page: Page;
-  if ('summary' in shown) page = summaryPage(shown.summary, zone, style);
+  if ('summary' in shown)
+    page = summaryPage(
+      shown.summary,
+      zone,
+      style,
+      await roleCharts(shown.summary.incidents, zone, snapshot, { signal }),
+    );
   else if ('recurrence' in shown) page = recurrencePage(shown.answer, shown.recurrence, style);
   else if ('problem' in shown)
     page = findingPage(
       problemEntry(shown.problem, style, ''),
-      shown.problem.undated ? '' : style.dateTime(shown.problem.from),
+      shown.problem.undated ? '' : startText(shown.problem.from),
     );
   else {
     const { incident } = shown;
-    const strip = await roleChartAround(incident, zone, snapshot, { signal });
+    const strip = await roleCharts([incident], zone, snapshot, { signal });
     page = findingPage(
       incidentEntry(incident, style),
-      style.dateTime(incident.from),
+      startText(incident.from),
       strip,
       recordingScriptBlocks([incident]),
     );
@@ -74,7 +82,8 @@ function renderPage(page: Page, uris: ReadonlyMap<string, string>): EditorPage {
       const uri = uris.get(name);
       return uri && commandLink(PAGE_COMMANDS.openLine, { uri, line: Number(line) - 1 });
     },
+    toPage: (target) => commandLink(PAGE_COMMANDS.showPage, target),
     toCopy: (text) => commandLink(PAGE_COMMANDS.copy, { text }),
   });
-  return { title: visibleText(page.title), body, style: LAYOUT_STYLE };
+  return { title: visibleText(page.label ?? page.title), body, style: LAYOUT_STYLE };
 }

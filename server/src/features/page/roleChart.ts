@@ -1,6 +1,8 @@
+import { t } from '@vscode/l10n';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
-import { instant } from '../../log/instant.ts';
+import { instant, type Interval } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -13,30 +15,42 @@ import { rolesIn } from '../servers/serverRoles.ts';
 const MARGIN_SHARE = 0.2;
 const MIN_MARGIN_MS = 2_000;
 
-/** Draws the roles of the servers around an incident. Returns nothing if no log shows a role. */
-export async function roleChartAround(
-  incident: Incident,
+/**
+ * Draws the roles of the servers around some incidents, in a chart for each ensemble whose logs show a role.
+ * Pauses and key lines are drawn only for a single incident.
+ */
+export async function roleCharts(
+  all: readonly Incident[],
   zone: string,
   snapshot: Snapshot,
   control: TaskControl,
 ): Promise<OutputBlock[]> {
-  const marginMs = Math.max(MIN_MARGIN_MS, MARGIN_SHARE * (incident.to - incident.from));
-  const span = { from: instant(incident.from - marginMs), to: instant(incident.to + marginMs) };
+  const numbered = all.map((incident, index) => ({ ...incident, number: index + 1 }));
+  const single = only(all);
+  const charts: OutputBlock[] = [];
   for (const ensembleSnapshot of await snapshot.ensembles(control.signal)) {
     const { cluster, history } = await findIncidents(ensembleSnapshot, control);
-    if (cluster.ensemble.name !== incident.ensemble) continue;
-    const pauses = await serverPausesIn(cluster, span, control);
+    const incidents = numbered.filter(({ ensemble }) => ensemble === cluster.ensemble.name);
+    if (incidents.length === 0) continue;
+    const span = spanAround(incidents);
+    const pauses = single ? await serverPausesIn(cluster, span, control) : [];
     const servers = cluster.servers.map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),
       roles: rolesIn(server, span, history),
       still: pauses.filter((pause) => pause.server === server).map(toProtocolPause),
-      lines: incident.lines.filter(({ node, undated }) => node === server.node && !undated),
+      lines: single?.lines.filter(({ node, undated }) => node === server.node && !undated) ?? [],
     }));
-    if (!servers.some(({ roles }) => roles.some(({ role }) => role !== 'unknown'))) return [];
-    return [
-      { svg: drawPicture({ ...span, zone, servers, incidents: [{ ...incident, number: 1 }] }, 'compact') },
-    ];
+    if (!servers.some(({ roles }) => roles.some(({ role }) => role !== 'unknown'))) continue;
+    if (incidents.length < all.length) charts.push({ text: t('Ensemble {0}', cluster.ensemble.name) });
+    charts.push({ svg: drawPicture({ ...span, zone, servers, incidents }, 'compact') });
   }
-  return [];
+  return charts;
+}
+
+function spanAround(incidents: readonly Incident[]): Interval {
+  const from = Math.min(...incidents.map((incident) => incident.from));
+  const to = Math.max(...incidents.map((incident) => incident.to));
+  const marginMs = Math.max(MIN_MARGIN_MS, (MARGIN_SHARE * (to - from)) / incidents.length);
+  return { from: instant(from - marginMs), to: instant(to + marginMs) };
 }

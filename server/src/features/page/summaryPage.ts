@@ -1,37 +1,37 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
-import { listSection, type OutputBlock, type Page } from '../render/blocks.ts';
-import { changeBlocks, findingBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
+import { type OutputBlock, type Page } from '../render/blocks.ts';
+import { changeBlocks, patternBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
 import {
   answerHeading,
   recordingScriptBlocks,
   omissionBlocks,
+  withAssumedMark,
   type OutputStyle,
 } from '../render/incidentBlocks.ts';
+import { commonDay, overviewBlocks } from '../render/overview.ts';
 import { findingPage } from './findingPage.ts';
 
-/**
- * Builds the summary page: the most important findings, recurrences and the effect of changes, then the rest.
- * Evidence starts collapsed.
- */
-export function summaryPage(answer: IncidentsAnswer, zone: string, baseStyle: OutputStyle): Page {
-  const style = withWholeSeconds(baseStyle);
-  const { recurrences } = answer;
-  const changes = recurrences.length > 0 ? changeBlocks(answer, style) : [];
-  const blocks = findingBlocks(changes.length > 0 ? { ...answer, changes: [] } : answer, style);
-  if (changes.length > 0) {
-    const insertAt = blocks.findIndex((block) => 'entry' in block) + recurrences.length;
-    const heading = 'entry' in (blocks[insertAt] ?? {}) ? [{ heading: t('Other incidents') }] : [];
-    blocks.splice(insertAt, 0, ...changes, ...heading);
-  }
+/** Builds the summary page. Repeated warnings are collapsed, unless nothing else was found. */
+export function summaryPage(
+  answer: IncidentsAnswer,
+  zone: string,
+  style: OutputStyle,
+  charts: readonly OutputBlock[] = [],
+): Page {
+  const patterns = patternBlocks(answer, withWholeSeconds(style));
+  const notes = otherNotes(answer).map((text) => ({ text }));
   return {
     title: t('Summary'),
     blocks: [
-      { text: answerHeading(answer, zone) },
+      { text: answerHeading(answer, zone, commonDay(answer, style)) },
       ...omissionBlocks(answer),
-      ...blocks.flatMap(withEvidenceCollapsed),
-      ...listSection(t('Notes'), otherNotes(answer)),
+      ...overviewBlocks(answer, style, charts),
+      ...notes,
+      ...(answer.summary.length > 0 && patterns.length > 0
+        ? [{ appendix: t('What repeats'), blocks: patterns.slice(1) }]
+        : patterns),
     ],
   };
 }
@@ -47,7 +47,7 @@ export function recurrencePage(answer: IncidentsAnswer, index: number, style: Ou
     recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(style)) : [];
   return findingPage(
     { ...entry, text: recurrence.words },
-    entry.prefix,
+    withAssumedMark(entry.prefix, answer.zoneAssumed && answer.ensembles.length === 1),
     changes,
     recordingScriptBlocks([recurrence]),
   );
@@ -58,14 +58,3 @@ const withWholeSeconds = (style: OutputStyle): OutputStyle => ({
   ...style,
   dateTime: (at) => style.dateTime(at).replace(/\.\d+ .*/, ''),
 });
-
-function withEvidenceCollapsed(block: OutputBlock): OutputBlock[] {
-  if (!('entry' in block)) return [block];
-  const { fields } = block.entry;
-  return [
-    { entry: { ...block.entry, fields: fields.filter((field) => !('quotes' in field)) } },
-    ...fields.flatMap((field) =>
-      'quotes' in field ? { appendix: field.heading ?? field.label, blocks: [{ quotes: field.quotes }] } : [],
-    ),
-  ];
-}

@@ -1,5 +1,8 @@
 import { t } from '@vscode/l10n';
 import type { Step } from '../../protocol/incidents.ts';
+import type { PageTarget } from '../../protocol/page.ts';
+import { textWidth } from '../../protocol/textWidth.ts';
+import { splitSentences } from '../findings/sentences.ts';
 
 /** A table cell. `code` is log text, and `time` stays on one line. */
 export type Cell = string | { readonly code: string } | { readonly time: string };
@@ -59,6 +62,20 @@ export interface Entry {
   /** What happened, and why. Empty if the summary above says it. */
   readonly text: string;
   readonly fields: readonly LabelledField[];
+  /** Identifies the entry for links from the overview. */
+  readonly target?: PageTarget;
+}
+
+/** A finding in the overview. Its title links to its details. */
+export interface OverviewRow {
+  /** Its number, or `!` for a problem. */
+  readonly marker: string;
+  /** Its start, and its ensemble if there are several. */
+  readonly time: string;
+  readonly title: string;
+  readonly text: string;
+  readonly target: PageTarget;
+  readonly fields?: readonly LabelledField[];
 }
 
 /**
@@ -77,6 +94,8 @@ export type OutputBlock =
   | { readonly step: Step }
   /** The few lines at the top of a page. Plain text leaves out the labels. */
   | { readonly summary: readonly LabelledField[] }
+  /** Headlines are sentences. Other rows are labels in columns. */
+  | { readonly overview: readonly OverviewRow[]; readonly areHeadlines?: boolean }
   /** A collapsed section and its title. */
   | { readonly appendix: string; readonly blocks: readonly OutputBlock[] }
   /** SVG, with all texts escaped. */
@@ -84,7 +103,18 @@ export type OutputBlock =
 
 export interface Page {
   readonly title: string;
+  /** A shorter title, for a tab. */
+  readonly label?: string;
   readonly blocks: readonly OutputBlock[];
+}
+
+const MAX_HEADING_WIDTH = 80;
+
+/** Makes a short first sentence the title, so that heading and text do not say the same. */
+export function withSentenceAsTitle(entry: Entry): Entry {
+  const [first] = splitSentences(entry.text);
+  if (first === undefined || textWidth(first) > MAX_HEADING_WIDTH) return entry;
+  return { ...entry, title: first.replace(/[.。]$/, ''), text: entry.text.slice(first.length).trim() };
 }
 
 /** Returns a heading and a list, or nothing if the list is empty. */

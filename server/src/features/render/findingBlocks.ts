@@ -4,7 +4,6 @@ import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
   Change,
-  Harm,
   Incident,
   IncidentCause,
   IncidentsAnswer,
@@ -12,6 +11,7 @@ import type {
   Problem,
   Recurrence,
 } from '../../protocol/incidents.ts';
+import type { PageTarget } from '../../protocol/page.ts';
 import { harmOfIncident } from '../findings/harm.ts';
 import { paragraph } from '../findings/sentences.ts';
 import { areAllExplained, isUnexplainedError } from '../incidents/patterns.ts';
@@ -59,31 +59,37 @@ export const findingBlocks = (findings: Findings, style: OutputStyle): OutputBlo
 ];
 
 /** Whether a summary is needed. A single incident or problem needs none. */
-const hasSummary = ({ incidents, problems }: Findings): boolean => incidents.length + problems.length > 1;
+export const hasSummary = ({ incidents, problems }: Findings): boolean =>
+  incidents.length + problems.length > 1;
 
-const numberOf = (index: number, { incidents }: Findings): number => incidents[index]?.number ?? index + 1;
+export const numberOf = (index: number, { incidents }: Findings): number =>
+  incidents[index]?.number ?? index + 1;
 
-const harmLabel = (harm: Harm): string =>
-  ({
-    data: t('Data'),
-    down: t('Still down'),
-    writes: t('Writes stopped'),
-    clients: t('Clients affected'),
-    recurring: t('Recurring'),
-    other: t('Other'),
-    restart: t('Restart'),
-  })[harm];
-
-/** The entries of the summary, each labelled with its harm. */
-export const summaryFields = (findings: Findings): LabelledField[] =>
-  findings.summary.map(({ words, harm, incidents: [first], problem }, position) => {
-    const { incidents, problems, ensembles } = findings;
+const summaryFields = ({ summary, incidents, problems, ensembles }: Findings): LabelledField[] =>
+  summary.map(({ words, incidents: [first], problem }) => {
     const { ensemble } = incidents[first ?? -1] ?? problems[problem ?? -1] ?? {};
-    return {
-      label: harm === findings.summary[position - 1]?.harm ? t('Also') : harmLabel(harm),
-      text: ensembles.length > 1 ? `${ensemble} · ${words}` : words,
-    };
+    return { label: '', text: ensembles.length > 1 ? `${ensemble} · ${words}` : words };
   });
+
+/**
+ * Lays out one incident or problem in full. Problems are numbered after the incidents. Returns nothing if
+ * there is no such number.
+ */
+export function numberedFindingBlocks(number: number, findings: Findings, style: OutputStyle): OutputBlock[] {
+  const finding = [...findings.incidents, ...findings.problems][number - 1];
+  if (!finding) return [];
+  const prefix = entryPrefix(`${number}.`, finding, findings, style);
+  if (!('kind' in finding)) return [{ entry: problemEntry(finding, style, prefix) }];
+  const recurrence = findings.recurrences.find(({ incidents }) => incidents.includes(number - 1));
+  if (!recurrence)
+    return [{ entry: incidentEntry(finding, style, prefix) }, ...recordingScriptBlocks([finding])];
+  // The advice for a recurrence knows what its occurrences have in common.
+  return [
+    { entry: incidentEntry({ ...finding, cause: recurrence.cause }, style, prefix) },
+    { entry: recurrenceEntry(recurrence, { ...findings, summary: [] }, { ...style, isFull: true }) },
+    ...recordingScriptBlocks([recurrence]),
+  ];
+}
 
 function entryPrefix(
   marker: string,
@@ -115,7 +121,13 @@ export function incidentBlocks(findings: Findings, style: OutputStyle): OutputBl
     const at = cause.at ?? lines[0];
     // A minor incident with the same unknown cause as a recurrence gets one line. A full entry would repeat
     // the recurrence's description.
-    if (!style.isFull && unknownCauseIds.has(cause.id) && harmOfIncident(incident) === 'other' && at)
+    if (
+      !style.isFull &&
+      !style.isLinked &&
+      unknownCauseIds.has(cause.id) &&
+      harmOfIncident(incident) === 'other' &&
+      at
+    )
       similar.push(`${prefix}  ${title}  ${locationText(at, style)}`);
     else
       entries.push(
@@ -133,7 +145,7 @@ export function incidentBlocks(findings: Findings, style: OutputStyle): OutputBl
  * Lays out a recurrence: what its occurrences share, what is ruled out, the evidence of one, and the advice.
  */
 export function recurrenceEntry(recurrence: Recurrence, findings: Findings, style: OutputStyle): Entry {
-  const { title, words, cause, inCommon, ruledOut, incidents: indexes } = recurrence;
+  const { title, words, cause, incidents: indexes } = recurrence;
   const [first, last, example] = [indexes[0], indexes.at(-1), recurrence.example].map(
     (index) => findings.incidents[index ?? 0] as Incident,
   ) as [Incident, Incident, Incident];
@@ -142,18 +154,15 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, styl
     numbers.length > MAX_NUMBERS
       ? [...numbers.slice(0, MAX_NUMBERS - 2), '…', ...numbers.slice(-1)]
       : numbers;
-  const traits = inCommon.map(({ words: trait, at }) =>
-    at ? `${trait} (${locationText(at, style)})` : trait,
-  );
   const isInSummary = findings.summary.some((entry) => entry.words === words);
   return {
     prefix: entryPrefix(t('Since'), first, findings, style),
     from: first.from,
+    target: recurrenceTarget(first),
     title,
     text: isInSummary ? '' : words,
     fields: [
-      ...listField(t('In common'), traits),
-      ...listField(t('Ruled out'), ruledOut),
+      ...comparisonFields(recurrence, style),
       ...textField(
         t('Incidents'),
         t('{0}. The last began at {1}.', shown.join(t(', ')), style.dateTime(last.from)),
@@ -172,12 +181,26 @@ export function recurrenceEntry(recurrence: Recurrence, findings: Findings, styl
   };
 }
 
+export const recurrenceTarget = ({ from, ensemble }: Incident): PageTarget => ({
+  is: 'recurrence',
+  began: from,
+  ensemble,
+});
+
+export const comparisonFields = ({ inCommon, ruledOut }: Recurrence, style: OutputStyle): LabelledField[] => [
+  ...listField(
+    t('In common'),
+    inCommon.map(({ words, at }) => (at ? `${words} (${locationText(at, style)})` : words)),
+  ),
+  ...listField(t('Ruled out'), ruledOut),
+];
+
 const adviceKey = (cause: IncidentCause): string =>
   adviceField(cause)
     .flatMap((field) => ('text' in field ? field.text : []))
     .join();
 
-const listField = (label: string, list: readonly string[]): LabelledField[] =>
+export const listField = (label: string, list: readonly string[]): LabelledField[] =>
   list.length === 0 ? [] : [{ label, text: paragraph(list), list }];
 
 export const problemBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] => [

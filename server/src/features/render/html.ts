@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { PageTarget } from '../../protocol/page.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeHtml } from './escapeHtml.ts';
 import {
@@ -7,7 +8,9 @@ import {
   type Entry,
   type LabelledField,
   type LinkedStep,
+  type OverviewRow,
   type Page,
+  withSentenceAsTitle,
   splitAtException,
   locationAndCount,
   type Quote,
@@ -33,11 +36,12 @@ ${htmlBody(page)}
 `;
 }
 
-/** The link targets of a page in an editor. A report has no links. */
+/** The link targets of a page in an editor. A report links only to its own entries. */
 export interface Links {
   /** Returns the link for a `file:line`, or undefined if that is not in a log. */
   toLocation(location: string): string | undefined;
   toCopy(command: string): string;
+  toPage(target: PageTarget): string;
 }
 
 /** Writes the title and the blocks of a page. */
@@ -69,6 +73,7 @@ function renderBlock(block: OutputBlock, links: Links | undefined): string {
   if ('svg' in block) return `<figure>${block.svg}</figure>`;
   if ('heading' in block) return `<h2>${sentence(block.heading)}</h2>`;
   if ('entry' in block) return renderEntry(block.entry, links);
+  if ('overview' in block) return renderOverview(block.overview, block.areHeadlines === true, links);
   if ('step' in block) return `<div>${renderStep(block.step, links)}</div>`;
   if ('text' in block) return `<p>${sentence(block.text)}</p>`;
   if ('code' in block) return `<p>${code(block.code)}</p>`;
@@ -79,17 +84,42 @@ function renderBlock(block: OutputBlock, links: Links | undefined): string {
   return 'quotes' in block ? renderQuotes(block.quotes, links) : renderTable(block);
 }
 
-function renderEntry({ prefix, title, text, fields }: Entry, links: Links | undefined): string {
+/** A target may contain log text, so an anchor is its hash. */
+function anchorOf(target: PageTarget): string {
+  let hash = 0;
+  for (const character of JSON.stringify(target)) hash = (hash * 31 + character.charCodeAt(0)) >>> 0;
+  return `${target.is}-${hash.toString(16)}`;
+}
+
+function renderOverview(
+  rows: readonly OverviewRow[],
+  areHeadlines: boolean,
+  links: Links | undefined,
+): string {
+  const body = rows.map(({ marker, time, title, text, target, fields = [] }) => {
+    const link = `<a href="${escapeHtml(links?.toPage(target) ?? `#${anchorOf(target)}`)}">${sentence(title)}</a>`;
+    const details = fields.length > 0 ? renderFields(fields, 'entry', links) : '';
+    const cells = areHeadlines
+      ? `<td>${link} ${sentence(text)}${details}</td>`
+      : `<td>${link}</td>${renderCell(text)}`;
+    return `<tr><th scope="row">${escapeHtml(marker)}</th>${renderCell({ time })}${cells}</tr>`;
+  });
+  return `<table class="overview${areHeadlines ? ' headlines' : ''}"><tbody>\n${body.join('\n')}\n</tbody></table>`;
+}
+
+function renderEntry(entry: Entry, links: Links | undefined): string {
+  const { prefix, title, text, fields, target } = entry.prefix === '' ? entry : withSentenceAsTitle(entry);
+  const id = target && !links ? ` id="${anchorOf(target)}"` : '';
   // A problem's prefix is just `!`, which is left out because no time follows it here.
   const heading =
-    prefix === '' ? '' : `<h3>${sentence(prefix === '!' ? title : `${prefix} · ${title}`)}</h3>`;
+    prefix === '' ? '' : `<h3${id}>${sentence(prefix === '!' ? title : `${prefix} · ${title}`)}</h3>`;
   return `${heading}${text && `<p>${sentence(text)}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 
 function renderFields(fields: readonly LabelledField[], className: string, links: Links | undefined): string {
   const rows = fields.map(
     (field) =>
-      `<tr><th scope="row">${escapeHtml(field.label)}</th><td>${renderFieldValue(field, links)}</td></tr>`,
+      `<tr>${field.label && `<th scope="row">${escapeHtml(field.label)}</th>`}<td>${renderFieldValue(field, links)}</td></tr>`,
   );
   return `<table class="${className}"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
@@ -110,7 +140,9 @@ function renderStep(step: LinkedStep, links: Links | undefined): string {
   const copy = links
     ? `<a href="${escapeHtml(links.toCopy(command))}" aria-label="${escapeHtml(t('Copy {0}', command))}">${t('Copy')}</a>`
     : '';
-  return `${sentence(stepText(step))}<pre>${code(command)}${copy}</pre>`;
+  // A script is easier to check with each command on a line of its own.
+  const lines = step.forNextTime ? command.split(/(?<=;) /) : [command];
+  return `${sentence(stepText(step))}<pre><code>${lines.map(escapeHtml).join('\n')}</code>${copy}</pre>`;
 }
 
 function renderLocation(quote: Quote, links: Links | undefined): string {
@@ -165,7 +197,10 @@ h3 { font-size: 1rem; margin: 1.5rem 0 .2rem; break-after: avoid; } h3 + p { mar
 .entry { font-size: 1em; } .entry > * > tr { break-inside: auto; } .entry > * > * > * { border: 0; }
 .entry > * > * > th { width: 6em; white-space: nowrap; }
 ol { margin: 0; padding-left: 1.3em; } pre { margin: .15rem 0 .3rem; padding: .15rem .5rem; border-left: 2px solid var(--line); white-space: pre-wrap; }
-.summary { margin-top: 1rem; border-left: 3px solid var(--still); } .summary th { padding-left: .8rem; }
+.summary { margin-top: 1rem; border-left: 3px solid var(--still); } .summary tr > :first-child { padding-left: .8rem; }
+.overview > * > * > th { width: 2em; padding-right: .5em; text-align: right; } .overview .time { width: 1%; color: var(--soft); }
+.headlines { margin-top: .6rem; font-size: 1em; box-shadow: -3px 0 var(--still); } .headlines > * > * > * { border: 0; }
+.headlines > * > * > td > a { font-weight: 600; } a[href^="#"] { color: var(--leader); text-decoration: none; }
 .quotes .time { width: 1%; } .quotes .place { float: right; margin-left: 1em; color: var(--soft); }
 .place ~ code { display: block; clear: both; } .entry .quotes tr:first-child td { padding-top: .1rem; }
 h1 + p { color: var(--soft); margin-top: -.5rem; } details { margin-top: 2rem; } summary { cursor: pointer; font-weight: 600; }

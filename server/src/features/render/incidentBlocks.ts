@@ -15,6 +15,7 @@ import type {
   Problem,
   ServerName,
 } from '../../protocol/incidents.ts';
+import { pageTargetOf } from '../../protocol/page.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { OutputBlock, Entry, LabelledField, Quote } from './blocks.ts';
@@ -31,6 +32,10 @@ export interface OutputStyle {
   readonly showsExplanations: boolean;
   /** Lists each incident of a recurrence, repeats advice, and lists all patterns. */
   readonly isFull?: boolean;
+  /** An overview links to the entries, so none is shortened to a line. */
+  readonly isLinked?: boolean;
+  /** Numbers the problems of an overview after the incidents, so that an option can name them. */
+  readonly numbersProblems?: boolean;
 }
 
 export const outputStyleFor = (zone: string, nameOf: OutputStyle['nameOf']): OutputStyle => ({
@@ -59,10 +64,15 @@ export const countTexts = ({
 ];
 
 /** Names the time zone of a page. A zero offset is called UTC, as in the timestamps. */
-export const zoneCaption = (zone: string): string => t('times in {0}', zoneLabel(zone));
+export const zoneCaption = (zone: string, isAssumed = false): string =>
+  t('times in {0}', withAssumedMark(zoneLabel(zone), isAssumed));
 
-export const answerHeading = (answer: IncidentsAnswer, zone: string): string =>
-  [...countTexts(answer), zoneCaption(zone)].join(' · ');
+/** Marks the time zone at the end of a text, if it was only assumed. */
+export const withAssumedMark = (text: string, isAssumed = false): string =>
+  isAssumed ? t('{0} (assumed)', text) : text;
+
+export const answerHeading = (answer: IncidentsAnswer, zone: string, day?: string): string =>
+  [...countTexts(answer), day, zoneCaption(zone, answer.zoneAssumed)].filter(Boolean).join(' · ');
 
 /** Says what was left out of the analysis. It belongs directly below the heading. */
 export const omissionBlocks = ({ omissions = [] }: Pick<IncidentsAnswer, 'omissions'>): OutputBlock[] =>
@@ -83,6 +93,7 @@ export function incidentEntry(incident: Incident, style: OutputStyle, prefix = '
   return {
     prefix,
     from: incident.from,
+    target: pageTargetOf(incident),
     title,
     text: withoutImpact(words, impact),
     fields: [
@@ -116,6 +127,7 @@ export const problemEntry = (
 ): Entry => ({
   prefix,
   from,
+  target: { is: 'problem', began: from, title },
   title,
   text: words,
   fields: [

@@ -6,7 +6,9 @@ import {
   type Cell,
   type Entry,
   type LabelledField,
+  type OverviewRow,
   type Page,
+  withSentenceAsTitle,
   splitAtException,
   renderSentence,
 } from './blocks.ts';
@@ -30,13 +32,19 @@ function renderBlock(block: OutputBlock, level: number): string[] {
       renderHeading(block.appendix, level),
       ...block.blocks.flatMap((part) => renderBlock(part, level + 1)),
     ];
-  if ('entry' in block) return renderEntry(block.entry, level + 1);
+  if ('overview' in block)
+    return [block.overview.map((row) => renderOverviewRow(row, block.areHeadlines ? ' ' : ' · ')).join('\n')];
+  if ('entry' in block)
+    return renderEntry(block.entry.prefix === '' ? block.entry : withSentenceAsTitle(block.entry), level + 1);
   if ('step' in block) return [renderStep(block.step)];
   if ('text' in block) return [sentence(block.text)];
   if ('code' in block) return [inlineCode(block.code)];
   if ('list' in block) return [block.list.map((text) => `- ${sentence(text)}`).join('\n')];
   return [renderTable('quotes' in block ? quoteTable(block.quotes) : block)];
 }
+
+const renderOverviewRow = ({ marker, time, title, text }: OverviewRow, separator: string): string =>
+  `- **${escapeMarkdown(`${marker} ${time}`.trim())}** ${sentence([title, text].filter(Boolean).join(separator))}`;
 
 const renderEntry = ({ prefix, title, text, fields }: Entry, level: number): string[] => [
   ...(prefix === '' ? [] : [renderHeading(`${prefix} · ${title}`, level)]),

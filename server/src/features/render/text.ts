@@ -2,12 +2,32 @@ import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { type OutputBlock, type Cell, type Entry, locationAndCount, type Quote } from './blocks.ts';
+import { paragraph } from '../findings/sentences.ts';
+import {
+  type OutputBlock,
+  type Cell,
+  type Entry,
+  type LabelledField,
+  locationAndCount,
+  type OverviewRow,
+  type Quote,
+} from './blocks.ts';
+import { wrapText } from './wrap.ts';
 
-/** The column at which our sentences wrap. Log lines never wrap. */
-const WIDTH = 120;
+const DEFAULT_WIDTH = 120;
 /** The width of a time difference, such as `−10.0 s`. */
 const DELTA_WIDTH = 10;
+const MIN_COLUMN_WIDTH = 30;
+
+let lineWidth = DEFAULT_WIDTH;
+
+/** Sets the column at which our sentences wrap. Log lines do not wrap here. */
+export function useLineWidth(columns = DEFAULT_WIDTH): void {
+  lineWidth = columns;
+}
+
+const wrap = (firstPrefix: string, text: string, indent: string): string[] =>
+  wrapText(firstPrefix, text, indent, lineWidth);
 
 /** Writes blocks for a terminal. */
 export function asText(blocks: readonly OutputBlock[]): string {
@@ -15,6 +35,7 @@ export function asText(blocks: readonly OutputBlock[]): string {
     const needsBlankLine =
       'heading' in block ||
       'summary' in block ||
+      'overview' in block ||
       ('entry' in block && block.entry.prefix !== '' && !('heading' in (blocks[index - 1] ?? {})));
     return [...(needsBlankLine && index > 0 ? [''] : []), ...linesOf(block)];
   });
@@ -24,7 +45,8 @@ export function asText(blocks: readonly OutputBlock[]): string {
 function linesOf(block: OutputBlock): string[] {
   if ('svg' in block || 'appendix' in block) return [];
   if ('summary' in block)
-    return block.summary.flatMap((field) => ('text' in field ? wrapText('', field.text, '  ') : []));
+    return block.summary.flatMap((field) => ('text' in field ? wrap('', field.text, '  ') : []));
+  if ('overview' in block) return overviewLines(block.overview, block.areHeadlines);
   if ('heading' in block) return [block.heading];
   if ('entry' in block) return entryLines(block.entry);
   if ('step' in block) return stepLines([block.step], '  ', '  ');
@@ -35,27 +57,48 @@ function linesOf(block: OutputBlock): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
+/** Writes the rows of an overview. The texts after labels form a column if there is room. */
+function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): string[] {
+  const widthOf = (key: 'marker' | 'time' | 'title'): number =>
+    Math.max(...rows.map((row) => textWidth(row[key])));
+  const [markerWidth, timeWidth, titleWidth] = [
+    Math.max(3, widthOf('marker')),
+    widthOf('time'),
+    widthOf('title'),
+  ];
+  const margin = ' '.repeat(markerWidth + 1);
+  return rows.flatMap(({ marker, time, title, text, fields = [] }) => {
+    const prefix = `${marker.padStart(markerWidth)} ${padToWidth(time, timeWidth)}  `;
+    const indent = ' '.repeat(textWidth(prefix));
+    if (areHeadlines)
+      return [...wrap(prefix, paragraph([title, text]), indent), ...fieldLines(fields, margin)];
+    const columns = `${prefix}${padToWidth(title, titleWidth)}  `;
+    return textWidth(columns) + MIN_COLUMN_WIDTH <= lineWidth
+      ? wrap(columns, text, ' '.repeat(textWidth(columns)))
+      : wrap(prefix, [title, text].filter(Boolean).join(' · '), `${indent}  `);
+  });
+}
+
 function entryLines({ prefix, title, text, fields }: Entry): string[] {
   const indent = prefix === '' ? '  ' : '   ';
+  return [...wrap(`${prefix}  `, text || title, indent), ...fieldLines(fields, indent)];
+}
+
+function fieldLines(fields: readonly LabelledField[], indent: string): string[] {
   const width = Math.max(0, ...fields.map(({ label }) => textWidth(label))) + 2;
   const continuationIndent = indent + ' '.repeat(width);
-  return [
-    ...wrapText(`${prefix}  `, text || title, indent),
-    ...fields.flatMap((field) => {
-      const label = indent + padToWidth(field.label, width);
-      if ('quotes' in field)
-        return quoteLines(field.quotes).map(
-          (line, index) => (index === 0 ? label : continuationIndent) + line,
-        );
-      if (field.list)
-        return field.list.flatMap((item, index) =>
-          wrapText(index === 0 ? label : continuationIndent, item, continuationIndent),
-        );
-      return field.steps
-        ? stepLines(field.steps, label, continuationIndent)
-        : wrapText(label, field.text, continuationIndent);
-    }),
-  ];
+  return fields.flatMap((field) => {
+    const label = indent + padToWidth(field.label, width);
+    if ('quotes' in field)
+      return quoteLines(field.quotes).map((line, index) => (index === 0 ? label : continuationIndent) + line);
+    if (field.list)
+      return field.list.flatMap((item, index) =>
+        wrap(index === 0 ? label : continuationIndent, item, continuationIndent),
+      );
+    return field.steps
+      ? stepLines(field.steps, label, continuationIndent)
+      : wrap(label, field.text, continuationIndent);
+  });
 }
 
 /** Writes the steps of advice. A command has a line of its own and never wraps, so that it can be copied. */
@@ -64,7 +107,7 @@ const stepLines = (steps: readonly Step[], label: string, continuationIndent: st
     const number = steps.length > 1 ? `${index + 1}. ` : '';
     const indent = continuationIndent + ' '.repeat(number.length);
     return [
-      ...wrapText((index === 0 ? label : continuationIndent) + number, stepText(step), indent),
+      ...wrap((index === 0 ? label : continuationIndent) + number, stepText(step), indent),
       ...(step.command === undefined ? [] : [`${indent}$ ${step.command}`]),
     ];
   });
@@ -100,23 +143,4 @@ function tableLines(rows: readonly (readonly Cell[])[]): string[] {
       })
       .join('  '),
   );
-}
-
-/**
- * Matches text that must stay on one line: a word, a quoted text (so that grep finds it), or a number with
- * its unit. Chinese wraps after punctuation.
- */
-const UNBREAKABLE = /(?:“[^”]*”?|\d (?:ms|s|min|h|[KMG]B)\b|[^ “，。；])+[，。；]* *|[ ，。；]+/g;
-
-function wrapText(firstPrefix: string, text: string, indent: string): string[] {
-  const lines: string[] = [];
-  let line = firstPrefix;
-  for (const [index, word] of (text.match(UNBREAKABLE) ?? []).entries()) {
-    if (index > 0 && textWidth(line + word.trimEnd()) > WIDTH) {
-      lines.push(line);
-      line = indent;
-    }
-    line += word;
-  }
-  return [...lines, line];
 }

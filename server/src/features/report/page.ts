@@ -6,14 +6,14 @@ import { formatMoment, offsetMinutes } from '../../log/zone.ts';
 import { otherNotes } from '../../protocol/incidents.ts';
 import type { Report, ReportedIncident } from '../../protocol/report.ts';
 import { paragraph, splitSentences } from '../findings/sentences.ts';
-import { type OutputBlock, type LabelledField, listSection, type Page } from '../render/blocks.ts';
 import {
-  changeBlocks,
-  incidentBlocks,
-  patternBlocks,
-  problemBlocks,
-  summaryFields,
-} from '../render/findingBlocks.ts';
+  type OutputBlock,
+  type Entry,
+  type LabelledField,
+  listSection,
+  type Page,
+} from '../render/blocks.ts';
+import { changeBlocks, incidentBlocks, patternBlocks, problemBlocks } from '../render/findingBlocks.ts';
 import {
   countTexts,
   zoneCaption,
@@ -24,13 +24,15 @@ import {
   omissionBlocks,
   problemEntry,
   quoteSection,
+  textField,
 } from '../render/incidentBlocks.ts';
+import { headlineOf, otherRows } from '../render/overview.ts';
 import { maskedNote } from '../render/secrets.ts';
 import { appendixOf, durationText, otherKeyLines } from './appendix.ts';
 import { clientSection } from './clients.ts';
 import { withShortPaths } from './paths.ts';
 import { drawPicture } from './picture.ts';
-import { occurrenceTables, overviewOf } from './recurring.ts';
+import { occurrenceTables } from './recurring.ts';
 
 /**
  * Lays out a report for any output format.
@@ -42,26 +44,12 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   const { report, nameOf } = withShortPaths(fullReport, pathOf, home);
   const { incidents, servers, zone, from, to, sections = [report] } = report;
   const time = timeFormatter(report);
-  const style: OutputStyle = { nameOf, time, dateTime: time, showsExplanations: true };
+  const style: OutputStyle = { nameOf, time, dateTime: time, showsExplanations: true, isLinked: true };
   const [singleIncident] = incidents.length === 1 ? incidents : [];
   const entry = singleIncident && incidentEntry(singleIncident, style);
   const [problem] = incidents.length === 0 && report.problems.length === 1 ? report.problems : [];
   const shownEntry = entry ?? (problem && problemEntry(problem, style, ''));
-  // A single incident or problem is described in the summary, below any problem that is more serious.
-  const summary = [
-    ...(shownEntry
-      ? summaryFields(report).slice(
-          0,
-          report.summary.findIndex((item) => item.problem === undefined || problem !== undefined),
-        )
-      : summaryFields(report)),
-    ...(shownEntry
-      ? [
-          { label: t('Cause'), text: shownEntry.text },
-          ...shownEntry.fields.filter((field) => 'text' in field),
-        ]
-      : []),
-  ];
+  const title = titleOf(report);
   const began = singleIncident && t('began at {0}', time(singleIncident.from));
   const formatToSecond = (at: number): string => formatMoment(at as Instant, zone).replace(/\.\d+ .*/, '');
   const until = formatToSecond(to).replace(formatToSecond(from).slice(0, 11), '');
@@ -70,18 +58,23 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
     // `to` is 0 if no line has a date. There is then no time range to show.
     ...(to === 0
       ? []
-      : [t('{0} to {1}', formatToSecond(from), until), ...(began ? [began] : []), zoneCaption(zone)]),
+      : [
+          t('{0} to {1}', formatToSecond(from), until),
+          ...(began ? [began] : []),
+          zoneCaption(zone, report.zoneAssumed),
+        ]),
   ];
   return {
-    title: titleOf(report),
+    title,
     blocks: [
       { text: scope.join(' · ') },
       ...omissionBlocks(report),
-      ...(summary.length > 0 ? [{ summary }] : []),
+      ...summaryBlocks(report, title, shownEntry, style),
       ...notedSection(report, style),
       ...sections.flatMap((section) => [
         ...(report.sections ? [{ heading: t('Ensemble {0}', section.ensembles[0]?.name ?? '') }] : []),
         ...(section.servers.length > 0 ? [{ svg: drawPicture({ ...section, zone }) }] : []),
+        ...(shownEntry ? [] : rowBlocks(report.sections ? { ...section, summary: [] } : section, style)),
         ...(singleIncident && section.incidents.length > 0
           ? singleIncidentBlocks(singleIncident, entry?.fields ?? [], style)
           : incidentSection(section, style, sections.length > 1)),
@@ -98,6 +91,49 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
       appendixOf(report, style),
     ],
   };
+}
+
+/**
+ * Lays out the headlines, without the sentences of the title. A `single` incident or problem is described in
+ * full instead, below any problem that is more serious.
+ */
+function summaryBlocks(
+  report: Report,
+  title: string,
+  single: Entry | undefined,
+  style: OutputStyle,
+): OutputBlock[] {
+  const { summary, incidents } = report;
+  const afterTitle = (text: string): string =>
+    paragraph(splitSentences(text).filter((sentence) => !title.includes(sentence.slice(0, -1))));
+  const singleRank = summary.findIndex(({ problem }) => problem === undefined || incidents.length === 0);
+  const headlines = (single && singleRank >= 0 ? summary.slice(0, singleRank) : summary).map(
+    (entry, rank) => {
+      const headline = headlineOf(entry, report, style);
+      const text = afterTitle(entry.words);
+      return rank > 0
+        ? headline
+        : { ...headline, title: text ? t('{0}: {1}', t('Details'), '').trim() : t('Details'), text };
+    },
+  );
+  const fields = single
+    ? [
+        ...textField(
+          afterTitle(single.text) === single.text ? t('Cause') : t('Details'),
+          afterTitle(single.text),
+        ),
+        ...single.fields.filter((field) => 'text' in field),
+      ]
+    : [];
+  return [
+    ...(headlines.length > 0 ? [{ overview: headlines, areHeadlines: true }] : []),
+    ...(fields.length > 0 ? [{ summary: fields }] : []),
+  ];
+}
+
+function rowBlocks(report: Report, style: OutputStyle): OutputBlock[] {
+  const overview = otherRows(report, style);
+  return overview.length > 0 ? [{ overview }] : [];
 }
 
 /** Lays out only the incidents of a report, for pasting into a ticket. */
@@ -124,7 +160,6 @@ const incidentSection = (report: Report, style: OutputStyle, hasHeading: boolean
   report.incidents.length === 0
     ? []
     : [
-        ...overviewOf(report, style),
         ...(hasHeading ? [] : [{ heading: t('Incidents') }]),
         ...incidentBlocks(report, style),
         ...occurrenceTables(report, style),

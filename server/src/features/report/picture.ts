@@ -54,13 +54,16 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
       : '';
     return `<g><title>${escapeHtml(incident.words)}</title>${number}<rect ${frame} y="${HEADER_HEIGHT - 8}" height="${height - HEADER_HEIGHT - 18}" fill="var(--still)" opacity=".09"/><rect ${frame} y="${HEADER_HEIGHT - 12}" height="4" fill="var(--still)"/></g>`;
   });
+  const lanes = servers
+    .map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact'))
+    .join('\n');
   return `<svg viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${t('Server roles over time')}" font-size="12" fill="var(--text)">
 <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="2" height="6" fill="var(--away)"/></pattern>
 <pattern id="down" width="8" height="8" patternUnits="userSpaceOnUse"><path d="M0 0L8 8M8 0L0 8" stroke="var(--away)"/></pattern></defs>
 ${bands.join('\n')}
 ${drawAxis(report, scale, height - 22)}
-${servers.map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact')).join('\n')}
-${legend()}
+${lanes}
+${legend(lanes)}
 </svg>`;
 }
 
@@ -167,8 +170,11 @@ const LEGEND_ENTRIES = [
 
 const LEGEND_ENTRY_WIDTH = 130;
 
-const legend = (): string =>
-  LEGEND_ENTRIES.map(
-    ([label, style], index) =>
-      `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(label)}</text>`,
-  ).join('');
+/** Explains the styles that the lanes use. */
+const legend = (lanes: string): string =>
+  LEGEND_ENTRIES.filter(([, style]) => lanes.includes(style))
+    .map(
+      ([label, style], index) =>
+        `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(label)}</text>`,
+    )
+    .join('');

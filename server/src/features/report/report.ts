@@ -137,6 +137,7 @@ async function ensembleReport(
     summary: summarise({ incidents, problems, recurrences }),
     recurrences,
     zone: mostCommonZone(cluster.ensemble),
+    ...(all.zoneAssumed && { zoneAssumed: true }),
     incidents,
     ...(all.totalOutages !== undefined && numbered.length > 1 && { totalOutages: all.totalOutages }),
     problems,

@@ -17,6 +17,7 @@ import type { ClientLane } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { splitSentences } from '../findings/sentences.ts';
 import {
   toProtocolDisruption,
   droppedLineOmissions,
@@ -129,7 +130,7 @@ export async function expiryProblems(
       ...(isTruncated && { atLeast: true as const }),
       cause,
       ...(heldTwice && { clientImpact: [heldTwice] }),
-      words: sentences(introSentence(last, group.length, isTruncated), words),
+      words: groupText(words, last, group.length, isTruncated),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };
@@ -154,22 +155,27 @@ const withExpiry = (title: string, { cause }: DiagnosedDisruption): string =>
 const isSamePause = ({ cause }: Incident | Problem, disruption: DiagnosedDisruption): boolean =>
   isApplicationPause(cause) && disruption.outcome !== 'expired' && isClientPause(disruption.cause);
 
-/** Says who was affected and how often, before the last disruption of a group is described. */
-function introSentence(
+/** Describes a group of disruptions: the cause of the last one first, then who was affected and how often. */
+function groupText(lastText: string, last: Disruption, count: number, isTruncated: boolean): string {
+  const [cause, ...rest] = splitSentences(lastText);
+  return sentences(cause, countSentence(last, count, isTruncated), ...rest);
+}
+
+function countSentence(
   { client, id, outcome }: Disruption,
   count: number,
   isTruncated: boolean,
 ): string | undefined {
   const name = client && !isPasted(client.log) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired')
-    return count > 1 ? t('This happened {0} times. The last one follows.', count) : undefined;
+    return count > 1 ? t('That was the last of {0} such disruptions.', count) : undefined;
   if (count === 1)
     return id === undefined
       ? t('{0} lost its session.', name)
       : t('{0} lost session {1}.', name, formatSessionId(id));
   return isTruncated
-    ? t('{0} lost at least {1} sessions in this way. The last one follows.', name, count)
-    : t('{0} lost {1} sessions in this way. The last one follows.', name, count);
+    ? t('{0} lost at least {1} sessions for this reason, and this was the last.', name, count)
+    : t('{0} lost {1} sessions for this reason, and this was the last.', name, count);
 }
 
 /**
