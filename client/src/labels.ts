@@ -43,16 +43,6 @@ export function correlationTitle({ pivot }: Correlation): string {
 export const correlationTitleWithWindow = (answer: Correlation): string =>
   visibleText(`${correlationTitle(answer)} · ${answer.window.reason}`);
 
-/**
- * Formats `9 · leader` for a row without room for the address. Without an id, uses the name derived from the
- * folder.
- */
-export const shortNodeLabel = (log: Parameters<typeof nodeLabel>[0]): string | undefined => {
-  const { myid, role } = log.member ?? {};
-  if (myid === undefined) return nodeLabel(log);
-  return role === undefined ? String(myid) : `${myid} · ${roleLabel(role)}`;
-};
-
 /** Lists a server's role changes in the window: `looking +0.034 s, follower +2.1 s`. */
 export const roleChangeText = ({ turns: roleChanges = [] }: MemberAt): string =>
   roleChanges.map(({ role, deltaMs }) => `${roleLabel(role)} ${formatDelta(deltaMs)}`).join(t(', '));

@@ -1,14 +1,13 @@
 // `npm run accuracy`: compares Log Lens's results for the given folders with their ground truth. Without a
-// folder, it runs the corpus tests if the corpus is present.
+// folder, it runs the corpus tests if LOG_LENS_RECORDINGS names their recordings.
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { accuracyOf } from './accuracyOf.mjs';
 
 const root = path.join(import.meta.dirname, '../..');
 const folders = process.argv.slice(2);
 
-if (folders.length === 0 && existsSync(path.join(root, '../shared/corpus'))) {
+if (folders.length === 0 && process.env.LOG_LENS_RECORDINGS) {
   const tests = spawnSync(process.execPath, ['test/run.mjs', '--only', 'corpus'], {
     cwd: root,
     stdio: 'inherit',

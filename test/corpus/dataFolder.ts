@@ -1,7 +1,7 @@
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** The tests in this folder read large recordings that are not in the repository. `npm run accuracy` runs them. */
-const DATA_FOLDER = new URL('../../../shared/', import.meta.url);
+const DATA_FOLDER = pathToFileURL(`${process.env['LOG_LENS_RECORDINGS']}/`);
 
 export const dataUrl = (path: string): URL => new URL(path, DATA_FOLDER);
 

@@ -9,6 +9,7 @@ export const SLOW_TESTS = [
   'terminal/',
   'thread/',
   'editors/',
+  'merge/',
   'passes/inThreads.test.ts',
   'passes/threads.test.ts',
   // These read recordings of real clusters, or thousands of generated inputs.

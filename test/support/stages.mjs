@@ -36,8 +36,12 @@ export const stages = {
     return runVsCodeSuite(options);
   },
   corpus: async ({ files }) => {
-    if (!fs.existsSync(path.join(root, '../shared/corpus')))
-      return { passed: 0, failed: 1, failures: ['There are no recordings in ../shared/corpus.'] };
+    if (!process.env.LOG_LENS_RECORDINGS)
+      return {
+        passed: 0,
+        failed: 1,
+        failures: ['Set LOG_LENS_RECORDINGS to the folder with the recordings.'],
+      };
     const { runUnitTests } = await import('./unitTests.mjs');
     return runUnitTests(files ?? filesOfStage('corpus'), { listsTests: files !== undefined });
   },

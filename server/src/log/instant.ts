@@ -33,6 +33,3 @@ export const UNDATED = -Infinity as Stamp;
 
 /** `moment` moved by `ms` milliseconds. */
 export const shift = (moment: Instant, ms: number): Instant => (moment + ms) as Instant;
-
-/** Milliseconds from `a` to `b`. Negative if `b` is earlier. */
-export const distance = (a: Instant, b: Instant): number => b - a;

@@ -133,7 +133,7 @@ async function resolveStartLine(
   if (log && isLog(log)) return resolveLine(snapshot, log, line);
   const uri = uriOfPath(path);
   const compressed = only(snapshot.logs.filter((candidate) => parseBundleUri(candidate.uri)?.file === uri));
-  if (compressed) return resolveLine(snapshot, compressed, line);
+  if (compressed && isArchiveName(path)) return resolveLine(snapshot, compressed, line);
   const reason = [...unusable, ...snapshot.nonLogFiles].find((file) => file.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
 }

@@ -29,6 +29,8 @@ export interface Disruption extends Interval {
   /** The negotiated timeout. */
   readonly timeoutMs: number | undefined;
   readonly requestedMs: number | undefined;
+  /** The servers' tickTime. Sessions expire only at multiples of it. */
+  readonly tickMs: number;
   readonly client: ClientLog | undefined;
   /** The client's lines, from the first failure on. Empty if only the servers show the disruption. */
   readonly events: readonly ClientEvent[];
@@ -42,7 +44,7 @@ export interface Disruption extends Interval {
   readonly outages: readonly KnownOutage[];
 }
 
-/** The default tickTime, in ms. Sessions expire only at multiples of it. */
+/** The default tickTime, in ms. */
 export const TICK_MS = 2_000;
 
 /** A client drops a connection that is silent for this fraction of the session timeout. */

@@ -37,6 +37,8 @@ export async function findDisruptions(
 ): Promise<Disruption[]> {
   const { id, life, client, session } = records;
   const timeoutMs = negotiatedTimeout(records);
+  // A leader pings twice in each tick.
+  const tickMs = 2 * Math.max(0, ...cluster.servers.map(({ pingMs }) => pingMs)) || TICK_MS;
   const disruptionOf = (
     span: Interval,
     outcome: SessionOutcome,
@@ -49,6 +51,7 @@ export async function findDisruptions(
     outcome,
     timeoutMs,
     requestedMs: session?.requestedMs,
+    tickMs,
     client,
     events,
     life,
@@ -79,7 +82,7 @@ export async function findDisruptions(
   }
   const outcome =
     openEpisode &&
-    (outcomeOf(openEpisode, timeoutMs) ??
+    (outcomeOf(openEpisode, timeoutMs, tickMs) ??
       (hasOnlyClientLogs && isUnintended(openEpisode) ? 'refused' : undefined));
   if (openEpisode && outcome) disruptions.push(disruptionOf(openEpisode, outcome, openEpisode.events));
   const closedEvent = session?.events.find(({ kind }) => kind === 'closed');
@@ -95,11 +98,15 @@ export async function findDisruptions(
  * Returns how a period without a connection ended, judging by the client's log alone. Undefined if that shows
  * only a closed socket, which a clean close logs too.
  */
-function outcomeOf({ events }: Episode, timeoutMs: number | undefined): SessionOutcome | undefined {
+function outcomeOf(
+  { events }: Episode,
+  timeoutMs: number | undefined,
+  tickMs: number,
+): SessionOutcome | undefined {
   const has = (...kinds: ClientEvent['kind'][]): boolean => events.some(({ kind }) => kinds.includes(kind));
   const [loss] = events as [ClientEvent];
   if (has('expired', 'expiry-injected')) return 'expired';
-  if (timeoutMs && silenceBefore(loss, timeoutMs) > 2 * timeoutMs + TICK_MS) return 'expired';
+  if (timeoutMs && silenceBefore(loss, timeoutMs) > 2 * timeoutMs + tickMs) return 'expired';
   if (loss.kind === 'connection-closed' && events.every((event) => event === loss || event.kind === 'closed'))
     return undefined;
   return has('closed') &&

@@ -3,7 +3,7 @@ import { shift } from '../../log/instant.ts';
 import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
 import { overlap, serverPausesIn } from '../pauses/serverPauses.ts';
 import { leadershipsOf } from '../roles/leaders.ts';
-import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE, TICK_MS } from './disruption.ts';
+import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
 
 /** How much the times in the logs of two servers may differ, in ms. */
@@ -39,7 +39,7 @@ export const findCausingServerPause = cached(
 
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
 export const findCausingOutages = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
-  const { events, outages, server, from, timeoutMs = 0 } = disruption;
+  const { events, outages, server, from, tickMs, timeoutMs = 0 } = disruption;
   const expiry = expiryOf(disruption);
   if (events.length > 0)
     return outages.filter((outage) =>
@@ -53,11 +53,11 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
   if (!expiry) return [];
   // A new leader restarts every session's timer, so abandoned sessions expire one timeout after the election.
   const isAfterElection = leadershipsOf(cluster).some(
-    (leadership) => Math.abs(expiry.at - timeoutMs - TICK_MS / 2 - leadership.from) <= TICK_MS,
+    (leadership) => Math.abs(expiry.at - timeoutMs - tickMs / 2 - leadership.from) <= tickMs,
   );
   return outages.filter((outage) =>
     outage.noWritesMs > 0 && isAfterElection
       ? true
-      : outage.server === server && Math.abs(outage.from - from) <= timeoutMs / 3 + TICK_MS,
+      : outage.server === server && Math.abs(outage.from - from) <= timeoutMs / 3 + tickMs,
   );
 });

@@ -7,22 +7,6 @@ import { byteOrderMark } from '../text/lines.ts';
 /** The maximum number of bytes that are read of a header line, or searched for a nearby one. */
 export const MAX_HEADER_BYTES = 16 << 10;
 
-/**
- * Reads the record whose header line starts at a byte, on the 0-based line `line`, without its continuation
- * lines. Undefined if no record starts there. Rejects with an I/O error.
- */
-export async function readHeaderAt(
-  source: ByteSource,
-  dialect: Dialect,
-  offset: number,
-  line: number,
-): Promise<LogRecord | undefined> {
-  const bytes = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - offset));
-  const all = bytes.subarray(0, await source.read(bytes, offset));
-  const lineFeed = all.indexOf(LF);
-  return parseHeaderLine(lineFeed < 0 ? all : all.subarray(0, lineFeed), dialect, offset, line);
-}
-
 /** Reads the record on a line from its bytes, which come without the line feed. */
 export function parseHeaderLine(
   bytes: Uint8Array,

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { expiryEvidence, expiryOf, refusalOf, TICK_MS } from '../../../facts/sessions/disruption.ts';
+import { expiryEvidence, expiryOf, refusalOf } from '../../../facts/sessions/disruption.ts';
 import { connectionErrors, fullText } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
 
@@ -23,7 +23,7 @@ export const clientEnded: Rule = {
       (error) =>
         error.at <= expiry.at && /Unable to read additional data|Connection reset/.test(fullText(error)),
     );
-    const hasLogEnded = client !== undefined && client.span.to <= from + 2 * TICK_MS;
+    const hasLogEnded = client !== undefined && client.span.to <= from + 2 * disruption.tickMs;
     const since = hangUp?.at ?? from;
     const hasReconnected = life.some(
       ({ kind, at }) => at > since && /^(?:moved|renewing|established)$/.test(kind),
