@@ -25,7 +25,9 @@ export default async (open) => {
       folder,
       settings: { 'files.autoSave': 'off', 'workbench.colorTheme': `Default ${theme} Modern` },
     });
-    await investigate(await open(themed('Dark')));
+    const workbench = await open(themed('Dark'));
+    await investigate(workbench);
+    await correlate(workbench);
 
     const chinese = await open({ ...themed('Light'), language: 'zh-cn' });
     await openFromIncident(chinese, /打开所有日志/);
@@ -43,8 +45,38 @@ async function openFromIncident(workbench, step) {
   await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
   await page.locator('.monaco-list-row', { hasText: '#1 ' }).click();
   await workbench.webview().getByRole('link', { name: step }).click();
+  await waitForCursorOn(workbench, '10:02:11.250');
   for (const text of [TRIGGER, 'Read timed out'])
     await eventually(() => workbench.isReadable(text, 0), Boolean, `"${text}" in view`);
+}
+
+const waitForCursorOn = (workbench, text) =>
+  eventually(
+    async () => workbench.lineText((await workbench.cursorPosition()).line),
+    (line) => line?.includes(text),
+    `the cursor on "${text}"`,
+  );
+
+const waitForTab = (workbench, tabName) =>
+  eventually(workbench.activeTab, (tab) => tab?.name === tabName, `the tab ${tabName}`);
+
+/** Correlate leads from a log to All Logs. There, a key goes to the next warning, and Correlate works too. */
+async function correlate(workbench) {
+  await workbench.openFile('zk-1/messages', 7);
+  await workbench.press('Control+Alt+k');
+  await workbench.page.locator('.quick-input-titlebar [aria-label="All Logs"]').click();
+  await waitForTab(workbench, 'All Logs');
+  await waitForCursorOn(workbench, 'Started Session 76');
+  await workbench.press('Control+Alt+w');
+  await waitForCursorOn(workbench, 'Read timed out');
+  await workbench.press('Control+Alt+k');
+  await eventually(
+    workbench.pickItems,
+    (items) => JSON.stringify(items).includes(TRIGGER),
+    'the trigger as a key line',
+  );
+  await workbench.screenshot('all-logs-correlate');
+  await workbench.press('Escape');
 }
 
 const waitForMarks = ({ page }, count) =>
@@ -79,6 +111,7 @@ async function investigate(workbench) {
   await workbench.screenshot('all-logs-filter');
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Hide Lines Like This' }).click();
   await waitForStatus(/18 of 472 records · routine hidden · not "Pushed/);
+  await waitForCursorOn(workbench, TRIGGER);
 
   // A search includes routine, and can be undone.
   await openFilter();
@@ -90,8 +123,8 @@ async function investigate(workbench) {
   await page.locator('.codelens-decoration a', { hasText: 'Undo Filter' }).click();
   await waitForStatus(/18 of 472 records/);
 
-  // Note the trigger.
-  await clickRow(TRIGGER);
+  // Note the trigger, which is nearest to the hidden line.
+  await waitForCursorOn(workbench, TRIGGER);
   await workbench.runCommand('Add to Notes');
   await workbench.choosePickItem('notes.md');
   await page.getByPlaceholder('Comment (optional)').fill(COMMENT);
@@ -101,27 +134,11 @@ async function investigate(workbench) {
   await page.mouse.move(700, 10);
   await workbench.screenshot('all-logs');
 
-  // The filter and the mark survive a reload. The keys go to the timeout, and correlate it.
+  // The filter and the mark survive a reload.
   await workbench.reload();
   await waitForStatus(/18 of 472 records · routine hidden · not "Pushed/);
   await waitForMarks(workbench, 1);
   await workbench.waitForLanguageMode('Log');
-  await clickRow(TRIGGER);
-  await workbench.press('Control+Alt+w');
-  await eventually(
-    async () => workbench.lineText((await workbench.cursorPosition()).line),
-    (text) => text?.includes('Read timed out'),
-    'the cursor on the timeout',
-  );
-  await workbench.press('Control+Alt+k');
-  await eventually(
-    workbench.pickItems,
-    (items) => JSON.stringify(items).includes(TRIGGER),
-    'the trigger as a key line',
-  );
-  await workbench.screenshot('all-logs-correlate');
-  await page.locator('.quick-input-titlebar [aria-label="All Logs"]').click();
-  await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'All Logs alone');
 
   await workbench.runCommand('Save Report…');
   await eventually(
@@ -137,7 +154,7 @@ async function investigate(workbench) {
   await workbench.press('Control+k');
   await workbench.press('Control+i');
   await page.locator('.monaco-hover a', { hasText: 'zk-1/messages:8' }).click();
-  await eventually(workbench.activeTab, (tab) => tab?.name === 'messages', 'the syslog');
+  await waitForTab(workbench, 'messages');
   await waitForMarks(workbench, 1);
   await workbench.runCommand('Show in Timeline');
   const timeline = workbench.webview();

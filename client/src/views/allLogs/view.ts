@@ -151,8 +151,11 @@ export class AllLogs implements vscode.Disposable {
 
   async #open(state: ViewState): Promise<boolean> {
     if (!(await this.#load(state))) return false;
-    const viewColumn = this.editor?.viewColumn ?? vscode.ViewColumn.Active;
-    const editor = await vscode.window.showTextDocument(this.#uri, { viewColumn, preview: false });
+    let { editor } = this;
+    if (!editor || editor !== vscode.window.activeTextEditor) {
+      const viewColumn = editor?.viewColumn ?? vscode.ViewColumn.Active;
+      editor = await vscode.window.showTextDocument(this.#uri, { viewColumn, preview: false });
+    }
     const line = lineOf(this.layout, this.merged.sources, state.anchor);
     editor.selection = new vscode.Selection(line, 0, line, 0);
     editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenter);
