@@ -1,5 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { bisect } from '../../log/bisect.ts';
+import { cached } from '../../log/cached.ts';
 import { instant, type Span, type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { blocksWhere, countRecords } from '../../reading/indexing/findBlocks.ts';
@@ -89,6 +90,9 @@ export const logToRead = (log: LogFile, timeIndex: TimeIndex): LogToRead => ({
 const asLatin1 = ({ buffer, byteOffset, length }: Uint8Array): string =>
   Buffer.from(buffer, byteOffset, length).toString('latin1');
 
+/** One buffer serves all searches of a request, because it reads one log at a time. */
+const bufferOf = cached(() => new Uint8Array(RUN_BYTES));
+
 /** Finds the blocks that may have a record to keep. */
 async function candidateBlocks(
   source: MergeSource,
@@ -101,7 +105,6 @@ async function candidateBlocks(
   if (!mark && !grep) return blocks;
   const { log, timeIndex } = source;
   const found: number[] = [];
-  let buffer = new Uint8Array();
   for (let at = 0; at < blocks.length;) {
     const first = blocks[at++] ?? 0;
     const run = [first];
@@ -111,8 +114,7 @@ async function candidateBlocks(
     )
       run.push(blocks[at++] ?? 0);
     const size = bufferSizeOfBlocks(timeIndex, first, first + run.length);
-    if (size > buffer.length) buffer = new Uint8Array(size + (size >> 2));
-    const bytes = buffer.subarray(0, size);
+    const bytes = size > RUN_BYTES ? new Uint8Array(size) : bufferOf(filter).subarray(0, size);
     await log.read((file) => file.read(bytes, timeIndex.offsets[first] ?? 0));
     const parts = run.map((index) =>
       bytes.subarray(bytesOfBlocks(timeIndex, first, index), bytesOfBlocks(timeIndex, first, index + 1)),
