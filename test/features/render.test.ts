@@ -7,6 +7,7 @@ import { findingBlocks } from '../../server/src/features/render/findingBlocks.ts
 import { asHtml } from '../../server/src/features/render/html.ts';
 import {
   answerHeading,
+  evidenceField,
   type OutputStyle,
   outputStyleFor,
   zoneCaption,
@@ -224,6 +225,19 @@ Problems
     assert.match(textOf({ incidents: [] }), /What repeats/);
     const quoted = [{ ...pattern, at: location, count: 1 }];
     assert.doesNotMatch(textOf({ incidents: [], problems: [problem], patterns: quoted }), /What repeats/);
+  });
+});
+
+describe('evidence', () => {
+  const timesOf = (...instants: number[]): (string | undefined)[] =>
+    evidenceField(
+      instants.map((instant) => ({ ...location, instant, text: '' })),
+      outputStyleFor('UTC', String),
+    ).flatMap((field) => ('quotes' in field ? field.quotes.map(({ time }) => time) : []));
+
+  it('has dates only if it spans a long time', () => {
+    assert.equal(timesOf(AT, AT + 1_000)[1], '02:47:22.000 UTC');
+    assert.equal(timesOf(AT, AT + 3 * 86_400_000)[1], '2024-03-08 02:47:21.000 UTC');
   });
 });
 

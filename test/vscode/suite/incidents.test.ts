@@ -96,10 +96,7 @@ describe('Incidents', function () {
       page,
     );
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(page));
-    assert.match(
-      text,
-      /<h1>Server 8 paused for 12\.9 s \(Full GC\)[^]*<td>Server 8 paused for 12\.9 s \(Full GC/,
-    );
+    assert.match(text, /<h1>Server 8 paused for 12\.9 s \(Full GC\)[^]*<td>It rejoined after 13\.1 s/);
     await vscode.workspace.fs.delete(page);
   });
 

@@ -191,10 +191,16 @@ export function recordingScriptBlocks(findings: readonly { readonly cause: Incid
   return step ? [{ heading: t('What to record') }, { step }] : [];
 }
 
-export const evidenceField = (lines: readonly IncidentLine[], style: OutputStyle): LabelledField[] =>
-  lines.length === 0
-    ? []
-    : [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, style)) }];
+/** Evidence that spans more than this is shown with dates. */
+const MAX_SPAN_WITHOUT_DATES_MS = 12 * 3_600_000;
+
+export function evidenceField(lines: readonly IncidentLine[], style: OutputStyle): LabelledField[] {
+  if (lines.length === 0) return [];
+  const instants = lines.flatMap((line) => (line.undated ? [] : line.instant));
+  const needsDates = Math.max(...instants) - Math.min(...instants) > MAX_SPAN_WITHOUT_DATES_MS;
+  const lineStyle = needsDates ? { ...style, time: style.dateTime } : style;
+  return [{ label: t('Evidence'), quotes: lines.map((line) => evidenceQuote(line, lineStyle)) }];
+}
 
 export const locationText = ({ uri, line }: LineLocation, { nameOf }: OutputStyle): string =>
   `${nameOf(uri)}:${line + 1}`;
