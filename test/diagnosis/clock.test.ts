@@ -103,6 +103,23 @@ describe('a clock step', () => {
     await checkNoDiagnosis('clock/step', { ...ensemble(), 'zk-2/gc.log': gcLog(0) });
   });
 
+  it('is not reported for a Mac that slept', async () => {
+    const on = (system: string): Files => ({
+      ...ensemble({
+        2: ['zookeeper.version=3.8.0', `os.name=${system}`].map(
+          (property) => `10:00:02.400 INFO ZooKeeperServer: Server environment:${property}`,
+        ),
+      }),
+      'zk-2/gc.log': gcLog(120),
+    });
+    await checkNoDiagnosis('clock/step', on('Mac OS X'));
+    await checkDiagnosis('clock/step', on('Linux'), {
+      certainty: 'likely',
+      words: /by 2 min/,
+      evidence: /GC/,
+    });
+  });
+
   it('is not reported for a constant offset, daylight saving time, a quiet period or a server that catches up', async () => {
     await checkNoDiagnosis(
       'clock/step',

@@ -58,6 +58,18 @@ describe('a server that drops out', () => {
     await checkNoDiagnosis('jvm-pause/gc', { ...dropped(), 'zk-1/kafkaServer-gc.log': longGc });
   });
 
+  it('was paused for the sum of two GCs in a row', () => {
+    const young = gcLine(
+      '10:01:06.000',
+      'GC(6) Pause Young (Allocation Failure) 900M->900M(1024M) 6000.000ms',
+    );
+    return checkDiagnosis(
+      'jvm-pause/gc',
+      { ...dropped(), 'zk-1/gc.log': gcLog(young, fullGc('10:01:15.000', 9_000)) },
+      { certainty: 'proven', words: /paused for 15 s/, evidence: /Full GC/ },
+    );
+  });
+
   it('may have paused even if the GC log of another JVM shows no pause', async () => {
     const { gc } = await correlate('10:03:00', { ...dropped(), 'zk-1/kafkaServer-gc.log': gcLog() });
     assert.equal(gc?.find(({ node }) => node === 'zk-1')?.verdict, 'unknown');
@@ -306,4 +318,16 @@ describe('servers whose logs are silent together', () => {
         evidence: /timed out/,
       },
     ));
+});
+
+it('two fsyncs are a possible disk stall if one outlasts the timeout, but a single one may be a freeze', async () => {
+  const fsync = (time: string, ms: number): string =>
+    `${time} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:3 took ${ms}ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide`;
+  const long = fsync('10:01:30', 14_000);
+  await checkDiagnosis('disk/slow-fsync', ensemble({ 3: [long, fsync('10:01:40', 4_000)] }), {
+    certainty: 'possible',
+    words: /Two fsyncs on server 3 took up to 14 s/,
+    evidence: /14000ms/,
+  });
+  await checkNoDiagnosis('disk/slow-fsync', ensemble({ 3: [long] }));
 });

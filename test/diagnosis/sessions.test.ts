@@ -137,6 +137,21 @@ describe('a client that was cut off', () => {
       fix: /Add the servers' logs/,
     }));
 
+  it('was not cut off from a server on its own host', async () => {
+    const local = Object.fromEntries(
+      Object.entries(cutOff).map(([name, text]) => [
+        name,
+        text.replace(/\S+:2181/g, 'localhost/127.0.0.1:2181'),
+      ]),
+    );
+    await checkDiagnosisOfSession(
+      'server-paused/same-host',
+      { ...expired, ...local },
+      { certainty: 'possible', outcome: 'expired', words: /host stalled/, evidence: /2001ms/ },
+    );
+    await checkNoDiagnosisOfSession('server-paused/same-host', { ...expired, ...cutOff });
+  });
+
   it('was not cut off if the next server answers', () =>
     checkNoDiagnosisOfSession('client-link/cut', { ...healthy, ...moved }));
 });

@@ -77,6 +77,7 @@ export async function diagnose(
     cwd: folder.path,
   });
   assert.ok(out.startsWith('{'), err);
+  assert.doesNotMatch(out, /The check for \S+ failed/);
   return JSON.parse(out) as IncidentsAnswer;
 }
 

@@ -7,21 +7,14 @@ import { isStuck } from '../facts/outages/stuck.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
-import { timed } from '../log/timings.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
+import { askRule } from './askRule.ts';
 import type { SearchScope } from './bugs/bug.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
 import { hedged } from './hedge.ts';
 import { withRepair } from './repairs.ts';
-import {
-  type Diagnosed,
-  type DiagnosedOutage,
-  type Finding,
-  type ProblemFinding,
-  type Rule,
-  type SessionFinding,
-} from './rule.ts';
+import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding, Rule, SessionFinding } from './rule.ts';
 import { rules } from './rules/index.ts';
 
 const RANKS: Readonly<Record<Certainty, number>> = { proven: 0, likely: 1, possible: 2 };
@@ -34,12 +27,13 @@ const rank = ({ isSymptom, certainty }: Finding | SessionFinding): number =>
  * then the order of the rules.
  */
 async function askRules<Result extends Finding | SessionFinding>(
+  cluster: Cluster,
   question: (rule: Rule) => Promise<Result | undefined> | Result | undefined,
   bugScope?: SearchScope,
 ): Promise<Diagnosed<Result>[]> {
   const findings: Diagnosed<Result>[] = [];
   for (const rule of rules) {
-    const finding = await timed('rule', rule.id, () => question(rule));
+    const finding = await askRule(rule, cluster, () => question(rule));
     if (!finding) continue;
     const diagnosed = hedged({ id: rule.id, kind: rule.kind, ...finding });
     findings.push(bugScope ? await withKnownBug(diagnosed, bugScope) : diagnosed);
@@ -67,7 +61,7 @@ const isProvenCause = ({ certainty, isSymptom }: Finding): boolean => certainty 
  */
 async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
   const causesIn = async (run: ServerOutage): Promise<Diagnosed<Finding>[]> =>
-    (await askRules((rule) => rule.whyNotJoined?.(run, cluster), bugScopeOf(run, run, cluster))).map(
+    (await askRules(cluster, (rule) => rule.whyNotJoined?.(run, cluster), bugScopeOf(run, run, cluster))).map(
       (finding) => withRepair(finding, run, outage, cluster),
     );
   const earlier: Diagnosed<Finding>[] = [];
@@ -104,6 +98,7 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
 export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Promise<DiagnosedOutage> {
   const findings = await askRules(
+    cluster,
     (rule) => rule.whyDown?.(outage, cluster),
     bugScopeOf(outage, onsetOf(outage), cluster),
   );
@@ -158,7 +153,7 @@ export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<readonly DiagnosedOutage[]> {
-  const [shared] = await askRules((rule) => rule.sharedCause?.(outages, cluster));
+  const [shared] = await askRules(cluster, (rule) => rule.sharedCause?.(outages, cluster));
   if (!shared) return outages;
   const { outage, effects = [], ...cause } = shared;
   const others = outages
@@ -170,7 +165,7 @@ export async function diagnoseTogether(
 
 /** Finds out why many sessions expired at once. */
 export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>
-  (await askRules((rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
+  (await askRules(cluster, (rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
 
 /** Finds out why a session was disrupted. */
 export async function diagnoseDisruption(
@@ -181,7 +176,7 @@ export async function diagnoseDisruption(
   const span = { from: shift(disruption.from, -NEAR_MS), to: disruption.to };
   const bugScope = { cluster, servers: [], clients: disruption.client ? [disruption.client] : [], span };
   return (
-    await askRules((rule) => rule.whyDisrupted?.(disruption, cluster), bugScope)
+    await askRules(cluster, (rule) => rule.whyDisrupted?.(disruption, cluster), bugScope)
   )[0] as Diagnosed<SessionFinding>;
 }
 
@@ -189,7 +184,7 @@ export async function diagnoseDisruption(
 export async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<ProblemFinding>[]> {
   const problems: Diagnosed<ProblemFinding>[] = [];
   for (const rule of rules)
-    for (const problem of (await timed('rule', rule.id, () => rule.problems?.(cluster))) ?? []) {
+    for (const problem of (await askRule(rule, cluster, () => rule.problems?.(cluster))) ?? []) {
       const { from, to, servers, subject } = problem;
       // A problem without servers concerns only the client that is its subject.
       const clients = (cluster.ensemble.clients ?? []).filter(

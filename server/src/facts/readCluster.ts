@@ -1,21 +1,24 @@
-import type { Snapshot } from '../workspace/snapshot.ts';
 import { t } from '@vscode/l10n';
 import { readingProblem } from '../files/logFile.ts';
-import { instant, type Interval } from '../log/instant.ts';
+import { instant, type Interval, shift } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
+import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { findExcerptLogs } from './excerpts/excerptLogs.ts';
 import { withQuietEnds } from './history/coverage.ts';
+import { withRefusals } from './history/refusals.ts';
 import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
+import { failuresIn } from './outages/outages.ts';
 import { splitGcLogsByProcess } from './pauses/otherProcesses.ts';
 import { inferFromPeers } from './roles/inferFromPeers.ts';
 import { withRunTimeouts } from './setup/runTimeouts.ts';
@@ -97,7 +100,7 @@ export async function readCluster(
     };
     return withRunTimeouts(server, { tickTime, syncLimit });
   });
-  const servers = withQuietEnds(withLogs);
+  const servers = await withRefusals(withQuietEnds(withLogs));
   const excerptServers = withLogs.filter((server) => server.hasOnlyExcerpts);
   const fromPeers = await inferFromPeers(
     realMembers.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
@@ -113,7 +116,9 @@ export async function readCluster(
   // The complete logs of others show more of a server's roles than its own excerpt does.
   const withInferredRoles = excerptServers.map((server): Server => {
     const { periods = [], peerReports } = inferred.find(({ myid }) => myid === server.myid) ?? {};
-    return periods.length > 0 && peerReports ? { ...server, periods, peerReports } : server;
+    return periods.length > 0 && peerReports
+      ? { ...server, periods: withOwnLastLine(periods, server), peerReports }
+      : server;
   });
   return {
     name: ensemble.name,
@@ -131,6 +136,23 @@ export async function readCluster(
     notesUris,
     logs: datedLogs,
   };
+}
+
+/** Ends an inferred `down` at the server's own last line, if a new process wrote that and did not fail. */
+function withOwnLastLine(periods: readonly RolePeriod[], server: Server): readonly RolePeriod[] {
+  const [down, at] = [periods.at(-1), server.periods.at(-1)?.to];
+  if (down?.role !== 'down' || at === undefined || at - down.from < server.timeoutMs) return periods;
+  if (failuresIn(server, { from: shift(at, -server.timeoutMs), to: at }).length > 0) return periods;
+  const from = instant(Math.min(at, down.to));
+  const running = {
+    role: 'looking',
+    from,
+    to: instant(Math.max(at, down.to)),
+    knownUntil: down.knownUntil ?? at,
+  } as const;
+  // The same object has to stay, because it is the key of its peer's report.
+  Object.assign(down, { to: from });
+  return [...periods, running];
 }
 
 /** Builds a cluster from the roles alone, without reading a log. It serves while large logs are being read. */

@@ -14,6 +14,8 @@ import { endsWithRemoval } from './plannedChanges.ts';
 export interface Impact {
   readonly short: string;
   readonly sentence: string;
+  /** True if it says only that the logs do not show this. */
+  readonly isUnknown?: true;
 }
 
 /**
@@ -34,6 +36,7 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
   } = incident;
   if (isQuorumUnknown && noWrites.atLeastMs < TOLERANCE_MS)
     return {
+      isUnknown: true,
       short: t('quorum unknown'),
       sentence: missingWitness
         ? t(
@@ -85,6 +88,7 @@ export function recoveryImpact(
   if (stillOut.length > 0) return stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
   if (outages.some(({ isEndUnknown }) => isEndUnknown))
     return {
+      isUnknown: true,
       short: t('duration unknown'),
       sentence:
         kind === 'not-joined'
@@ -94,7 +98,7 @@ export function recoveryImpact(
   if (kind === 'flapping') return flappingImpact(incident, subject, cluster);
   const bounds = durationBounds(incident, cluster);
   const duration = formatBounds(bounds);
-  if (primary.mayHaveNoticedLate && subject !== undefined)
+  if (primary.silentSince !== undefined && !primary.cause.pause && subject !== undefined)
     return {
       short: t('duration unknown'),
       sentence: t(
@@ -193,9 +197,11 @@ function stillOutImpact(stillOut: readonly Server[], subject: string | undefined
 
 type OutageState = ReturnType<typeof processIn> | 'read-only' | 'standalone';
 
-function lastStateOf({ periods, peerReports }: Server): OutageState {
+function lastStateOf({ periods, peerReports, logs }: Server): OutageState {
   const last = periods.at(-1);
   if (!last) return 'down';
+  // Its peers saw it end. They would not see a new process that cannot reach them.
+  if (last.role === 'down' && logs.length === 0) return 'unresponsive';
   if (last.isSplitBrain) return 'standalone';
   return last.role === 'read-only' ? 'read-only' : processIn(last, peerReports?.get(last));
 }

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { isPastedText } from '../facts/excerpts/shortExcerpts.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
 import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
@@ -42,7 +43,11 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.dropout ? 0 : outageServers.length + stillOut.length;
   const isEndUnknown = primary.dropout !== undefined && outages.some((outage) => outage.isEndUnknown);
-  const impact = isEndUnknown ? [] : [recovery.sentence, quorum?.sentence ?? []].flat();
+  // Nobody expects a few pasted lines to show the whole outage.
+  const isPaste = isPastedText(cluster);
+  const impact = isEndUnknown
+    ? []
+    : [recovery, quorum].flatMap((part) => (part && !(isPaste && part.isUnknown) ? part.sentence : []));
   const isCauseUnknown = isUnknownCause(cause) && !lastFailure(primary);
   return {
     words: joinSentences([
@@ -50,10 +55,10 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       ...others,
       repair?.text,
       ...otherFaults,
-      primary.isStartUnknown && t('The outage began before the logs start.'),
+      primary.isStartUnknown && !isPaste ? t('The outage began before the logs start.') : undefined,
       ...impact,
       busiestWriter && writerText(busiestWriter),
-      unknownText(isCauseUnknown, isEndUnknown),
+      unknownText(isCauseUnknown, isEndUnknown && !isPaste),
     ]),
     impact: [...effects, ...impact],
     title: titleOf(incident, similar),

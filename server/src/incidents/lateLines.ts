@@ -5,7 +5,7 @@ import { TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { linesOf } from '../facts/links/dropouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
-import { hasRecordIn } from '../facts/pauses/logSilences.ts';
+import { silencesOf } from '../facts/pauses/serverPauses.ts';
 import { shift } from '../log/instant.ts';
 import type { GroupedIncident } from './classify.ts';
 import type { OutageGroup } from './groupOutages.ts';
@@ -48,12 +48,19 @@ export function withoutStaleReports(
   });
 }
 
-/** Marks a follower that may have been dropped long before it noticed. Only its leader's log would show that. */
+/** Marks a server that may have been dropped long before it noticed. Only the other end would show when. */
 export async function withLateNotice(outage: DiagnosedOutage, cluster: Cluster): Promise<DiagnosedOutage> {
   const { server, from, cause } = outage;
   const { leader, lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
-  if (!cause.isSymptom || lost?.category !== 'leader-hung-up' || leaderKeptLeading === false) return outage;
-  if (leader && from <= (leader.quietUntil ?? -Infinity) + TOLERANCE_MS) return outage;
-  const before = { from: shift(from, -server.timeoutMs), to: shift(from, -server.pingMs) };
-  return (await hasRecordIn(server.logs, before)) ? outage : { ...outage, mayHaveNoticedLate: true };
+  const isUnexplained =
+    cause.isSymptom &&
+    lost?.category === 'leader-hung-up' &&
+    leaderKeptLeading !== false &&
+    from > (leader?.quietUntil ?? -Infinity) + TOLERANCE_MS;
+  if (!isUnexplained && !cause.pause?.isLowerBound) return outage;
+  const before = shift(from, -server.pingMs);
+  const [silence] = await silencesOf(server, { from: before, to: before }, {});
+  return silence && silence.to - silence.from >= server.timeoutMs - server.pingMs
+    ? { ...outage, silentSince: silence.from }
+    : outage;
 }

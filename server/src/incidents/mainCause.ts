@@ -43,6 +43,7 @@ export function mainCauseOf({ primary, outages }: GroupedIncident): MainCause {
     joinFailure,
     ...primary.alsoSeen,
     ...(outage?.alsoSeen ?? []),
+    ...outages.flatMap(({ cause, isOwnFault }) => (isOwnFault ? cause : [])),
     ...otherFaults.map((other) => other.joinFailure),
   ].filter(
     (cause, index, causes): cause is Diagnosed<Finding> =>

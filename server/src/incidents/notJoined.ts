@@ -2,9 +2,10 @@ import { t } from '@vscode/l10n';
 import { diagnoseWait } from '../diagnosis/diagnose.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { outagesIn } from '../facts/history/history.ts';
 import { failedStarts, lastFailure } from '../facts/outages/failedStarts.ts';
 import { type JoinWait, waitsToJoin } from '../facts/outages/joining.ts';
-import { failuresIn } from '../facts/outages/outages.ts';
+import { failuresIn, type ServerOutage, peerReportOf } from '../facts/outages/outages.ts';
 import { allServers, leaderDuring } from '../facts/roles/leaders.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
@@ -25,7 +26,8 @@ export async function withNotJoined(
     cluster.omissions.add(
       t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, servers.length),
     );
-  for (const server of servers.slice(0, MAX_SERVERS)) waits.push(...(await waitsToJoin(server, cluster)));
+  for (const server of servers.slice(0, MAX_SERVERS))
+    for (const wait of await waitsToJoin(server, cluster)) waits.push(...afterKnownOutages(wait, cluster));
   const evident = await diagnoseWaits(
     waits.filter(({ shownBy }) => shownBy !== 'nothing'),
     existingIncidents,
@@ -81,11 +83,20 @@ export async function withNotJoined(
   ];
 }
 
+/** Returns what is left of a wait after the outages that the logs of its peers show for the same time. */
+function afterKnownOutages(wait: JoinWait, cluster: Cluster): JoinWait[] {
+  const known = outagesIn(cluster).outages.findLast(
+    (outage) => peerReportOf(outage) && isPartOf(outage, wait),
+  );
+  if (!known || wait.shownBy === 'roles') return [wait];
+  return known.isOpen || wait.to - known.to < wait.server.timeoutMs ? [] : [{ ...wait, from: known.to }];
+}
+
 const overlap = (a: Interval, b: Interval): boolean => a.from <= b.to && b.from <= a.to;
 
 const isSameServer = (a: Server, b: Server): boolean => (a.myid ?? a.node) === (b.myid ?? b.node);
 
-const isPartOf = (outage: DiagnosedOutage, wait: Interval & { readonly server: Server }): boolean =>
+const isPartOf = (outage: ServerOutage, wait: Interval & { readonly server: Server }): boolean =>
   isSameServer(outage.server, wait.server) && overlap(outage, wait);
 
 /** Diagnoses waits to join. Keeps those that have a cause, are too long, or end in a failure. */

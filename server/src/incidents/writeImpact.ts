@@ -26,8 +26,14 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     );
     const own = runs.filter((run) => !isOfLater(run)).flatMap((run) => run.phases);
     const unknown = own.filter(({ writes, isPresumedStopped }) => writes === 'unknown' && !isPresumedStopped);
+    const { pause } = primary.cause;
+    // A leader's pause of unknown start stopped writes for its known length, but at an unknown time.
+    const undated =
+      pause?.isLowerBound && primary.lostRole.role === 'leading' && unknown.length > 0
+        ? [{ from, to: Math.min(pause.to, from + primary.server.timeoutMs) }]
+        : [];
     const noWrites = {
-      atLeastMs: lengthOf(own.filter(({ writes }) => writes === 'no')),
+      atLeastMs: Math.max(lengthOf(undated), lengthOf(own.filter(({ writes }) => writes === 'no'))),
       atMostMs: lengthOf(own),
     };
     const hasStopped =
@@ -35,7 +41,6 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     const isQuorumUnknown =
       phases.length === 0 ||
       lengthOf(unknown) > (hasStopped ? TOLERANCE_MS : 0) ||
-      (unknown.length > 0 && primary.cause.pause?.isLowerBound === true) ||
       outages.some(
         ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),
       );

@@ -7,7 +7,10 @@ import { lastHeardByWitness, witnessAfter } from '../roles/witnesses.ts';
 import { TOLERANCE_MS } from './coverage.ts';
 
 /** An outage, with the pause that a rule found as its cause. */
-export type ExplainedOutage = ServerOutage & { readonly cause?: { readonly pause?: ServerPause } };
+export type ExplainedOutage = ServerOutage & {
+  readonly cause?: { readonly pause?: ServerPause };
+  readonly isOwnFault?: boolean;
+};
 
 /** An outage with what is certain about its ends. `to` is infinite if it lasts when the logs end. */
 export interface Absence extends Span {
@@ -30,7 +33,13 @@ export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Abs
   const next = isOpen ? undefined : periodBegunBy(server, outage.to);
   const end = isOpen || isEndUnknown ? 'earliest' : dropout ? 'latest' : (next?.startBound ?? 'exact');
   const last = periodBegunBy(server, to - 1);
-  const seenUntil = dropout ? nextRole.from : isOpen || end === 'latest' ? last?.knownUntil : undefined;
+  // Warnings show single moments. The server may have served in between.
+  const seenUntil =
+    dropout || (isEndUnknown && outage.lostRole.role === 'unknown')
+      ? nextRole.from
+      : isOpen || end === 'latest'
+        ? last?.knownUntil
+        : undefined;
   const certain = {
     from:
       start === 'earliest' ? provenDownFrom(outage, cluster) : start === 'assumed' ? noticedAt(outage) : from,
@@ -40,9 +49,9 @@ export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Abs
 });
 
 function startOf(outage: ExplainedOutage): Absence['start'] {
-  const { server, from, nextRole, isStartUnknown, mayHaveNoticedLate, cause } = outage;
+  const { server, from, nextRole, isStartUnknown, silentSince, cause } = outage;
   const report = peerReportOf(outage);
-  if (isStartUnknown || mayHaveNoticedLate || cause?.pause?.isLowerBound) return 'latest';
+  if (isStartUnknown || silentSince !== undefined || cause?.pause?.isLowerBound) return 'latest';
   if (nextRole.startsAtLastRecord) return 'earliest';
   if (cause?.pause || outage.stall) return 'exact';
   if (report?.how === 'looking' || report?.how === 'missed') return 'latest';

@@ -61,7 +61,7 @@ export function joinPieces(pieces: readonly Piece[], shutdownAt: number): Cluste
       ({ state }) => state === 'led' || (state === 'no-quorum' && shutdownAt === Infinity),
     ) + 1;
   if (stop > 0 && lengthOf(merged.slice(stop)) <= STOPPING_MS) merged.length = stop;
-  while (merged.at(-1)?.state === 'unknown') merged.pop();
+  if (merged.at(-1)?.state === 'unknown' && lengthOf(merged.slice(-1)) <= STOPPING_MS) merged.pop();
   return merged.map((group) => group.toPeriod());
 }
 

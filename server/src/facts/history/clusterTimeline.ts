@@ -9,7 +9,7 @@ import { periodsEndingAfter } from '../roles/periods.ts';
 import type { ClusterPeriod, LeadershipEnd } from './clusterPeriod.ts';
 import { type Piece, joinPieces } from './clusterPieces.ts';
 import { TOLERANCE_MS } from './coverage.ts';
-import { type History, type Phase, outagesIn } from './history.ts';
+import { type History, type Phase, outagesIn, isStray } from './history.ts';
 import type { State } from './serverHistory.ts';
 
 /** Summarises a history as periods with one leader, or without one. Empty if no log shows an ensemble. */
@@ -29,7 +29,9 @@ export function clusterTimeline(history: History): ClusterPeriod[] {
 
 /** The voters that have an id, without servers that only ever ran standalone. */
 export const votersAt = (at: number, cluster: Cluster): QuorumMember[] =>
-  quorumsOf(cluster).votersAt(at).filter(isInEnsemble);
+  quorumsOf(cluster)
+    .votersAt(at)
+    .filter((voter) => isInEnsemble(voter) && !isStray(voter, cluster));
 
 const isInEnsemble = cached(
   ({ myid, periods }: QuorumMember): boolean =>

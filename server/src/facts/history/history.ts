@@ -3,6 +3,7 @@ import { cached } from '../../log/cached.ts';
 import { type Span, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
+import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
 import { type Cluster, type Server, isServing } from '../cluster.ts';
 import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
 import { isQuorumWithout, quorumsOf } from '../quorum.ts';
@@ -59,6 +60,7 @@ export class History {
     const own = this.#servers.map((history) => history.stateAt(at));
     // Of two servers that believe to lead, the one that was elected later does.
     const [leader] = own
+      .filter(({ server }) => !isStray(server, this.cluster))
       .filter(
         ({ serving, period }) =>
           serving === 'yes' && (period?.role === 'leading' || period?.role === 'standalone'),
@@ -105,11 +107,14 @@ export class History {
   /** Nobody serves without its leader, and the leader's log would show the loss of a follower. */
   #underLeader(state: State, leader: State | undefined, states: readonly State[], at: number): State {
     const { period, serving, absence, isLogged } = state;
+    if (period?.role === 'leading' && serving === 'yes' && leader && leader.server.myid !== state.server.myid)
+      return { ...state, serving: 'no' };
     if (!period || absence || !isServing(period) || period.role === 'leading' || period.role === 'standalone')
       return state;
     if (!isLogged && leader?.period && at < (leader.server.quietUntil ?? at)) {
       const hasJoined =
-        Math.max(period.from, period.knownUntil ?? period.to) >= electedAt(leader) - TOLERANCE_MS;
+        period.from >= electedAt(leader) - TOLERANCE_MS ||
+        (period.knownUntil ?? period.to) > electedAt(leader) + TOLERANCE_MS;
       if (hasJoined) return { ...state, serving: 'yes', process: 'running' };
     }
     const followed = serving === 'yes' ? leadershipFollowedIn(period, this.cluster) : undefined;
@@ -167,12 +172,19 @@ export class History {
   }
 }
 
-/** Whether a server was only seen voting, before a follower joined a leader that no line identifies. */
-const mayLead = ({ isLogged, process, period }: State, witness: State | undefined): boolean =>
-  !isLogged &&
-  process === 'running' &&
-  witness?.period?.role === 'following' &&
-  (period?.from ?? Infinity) < witness.period.from;
+/** Whether a server was last seen before a follower joined a leader that no line identifies. */
+const mayLead = ({ isLogged, period }: State, witness: State | undefined): boolean =>
+  !isLogged && witness?.period?.role === 'following' && (period?.from ?? Infinity) < witness.period.from;
+
+/** Whether another server has the same id and a longer log. This one is then a copy, or from another ensemble. */
+export const isStray = cached((server: QuorumMember, { servers }: Cluster): boolean => {
+  const coveredMs = ({ periods }: QuorumMember): number =>
+    (periods.at(-1)?.to ?? 0) - (periods[0]?.from ?? 0);
+  const [longest = server] = servers
+    .filter(({ myid }) => myid !== undefined && myid === server.myid)
+    .sort((a, b) => coveredMs(b) - coveredMs(a));
+  return longest !== server;
+});
 
 const electedAt = ({ period }: State): number => (!period || period.beganBefore ? -Infinity : period.from);
 

@@ -2,11 +2,12 @@ import { bisect } from '../../log/bisect.ts';
 import type { Span } from '../../log/instant.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
-import { type Cluster, MAX_UNLOGGED_MS, type Server, isServing, timeoutAt } from '../cluster.ts';
+import { type Cluster, type Server, isServing, timeoutAt } from '../cluster.ts';
 import { peerReportOf } from '../outages/outages.ts';
 import { processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { type Absence, noticedAt } from './absence.ts';
+import { TOLERANCE_MS } from './coverage.ts';
 
 export type Known = 'yes' | 'no' | 'unknown';
 
@@ -31,6 +32,8 @@ export class ServerHistory {
   /** For each absence, the latest end of it and all earlier ones. */
   readonly #ends: readonly number[];
   readonly #logged: Span;
+  /** If it leads as its log begins: since when. That log may begin with a timeout on a learner. */
+  readonly #ledSince: number;
 
   constructor(server: Server, absences: readonly Absence[], { ensemble }: Cluster) {
     this.server = server;
@@ -41,12 +44,17 @@ export class ServerHistory {
       ? []
       : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);
     this.#logged = { from: own[0]?.from ?? Infinity, to: own.at(-1)?.to ?? -Infinity };
+    const [first] = server.periods;
+    this.#ledSince =
+      first?.beganBefore && first.role === 'leading'
+        ? first.from - server.timeoutMs - TOLERANCE_MS
+        : Infinity;
   }
 
   /** All times at which its state may change. */
   changes(): number[] {
     const { periods, quietUntil = Infinity } = this.server;
-    const times = [this.#logged.from - MAX_UNLOGGED_MS, this.#logged.to, quietUntil];
+    const times = [this.#ledSince, this.#logged.to, quietUntil];
     for (const { from, servingFrom = from, knownUntil = from } of periods)
       times.push(from, servingFrom, knownUntil);
     for (const absence of this.#absences) {
@@ -56,6 +64,7 @@ export class ServerHistory {
         to,
         certain.from,
         certain.to,
+        outage.silentSince ?? from,
         outage.cause?.pause?.to ?? to,
         earliestElection(absence),
       );
@@ -68,12 +77,15 @@ export class ServerHistory {
     const next = this.#absences[bisect(this.#ends.length, (index) => (this.#ends[index] ?? Infinity) > at)];
     const absence = next && next.from <= at ? next : undefined;
     const [first] = server.periods;
-    const period =
-      periodBegunBy(server, at) ??
-      (first?.beganBefore && first.from - at <= MAX_UNLOGGED_MS ? first : undefined);
+    const logged = periodBegunBy(server, at) ?? (at >= this.#ledSince ? first : undefined);
+    // A process that died unnoticed is `down` from its last record, but its peers may have heard it for longer.
+    const period = !absence && next && logged === next.outage.nextRole ? next.outage.lostRole : logged;
     const isLogged = this.#logged.from <= at && at < this.#logged.to;
     const isCertain = absence && absence.certain.from <= at && at < absence.certain.to;
-    const serving = absence ? (isCertain ? 'no' : 'unknown') : this.#servingIn(period, at, isLogged);
+    const mayBeOut =
+      absence !== undefined ||
+      (next?.outage.isOwnFault === true && (next.outage.silentSince ?? Infinity) <= at);
+    const serving = isCertain ? 'no' : mayBeOut ? 'unknown' : this.#servingIn(period, at, isLogged);
     const isPresumedOut = absence ? at < absence.certain.from : !period && first?.role === 'starting';
     const process =
       serving === 'unknown' && !isPresumedOut
@@ -99,7 +111,9 @@ export class ServerHistory {
     // Some versions never log that they serve. What peers report without an outage may be stale.
     const mayServe =
       isMemberRole(period) && (period === periods.at(-1) || period.to - period.from > 3 * timeoutMs);
-    return mayServe || (period.role !== 'down' && this.server.peerReports?.has(period)) ? 'unknown' : 'no';
+    const isShown =
+      isLogged || period.role === 'down' || (period.role === 'looking' && period.knownUntil === undefined);
+    return mayServe || !isShown ? 'unknown' : 'no';
   }
 }
 
@@ -107,6 +121,7 @@ export class ServerHistory {
 export const earliestElection = ({ outage, from }: Absence): number =>
   outage.lostRole.role === 'leading' &&
   !outage.nextRole.startsAtLastRecord &&
+  !outage.cause?.pause?.isLowerBound &&
   peerReportOf(outage)?.how !== 'looking'
     ? Math.min(noticedAt(outage), from + timeoutAt(outage.server, from))
     : from;

@@ -30,7 +30,12 @@ export async function waitsToJoin(server: Server, cluster: Cluster): Promise<Joi
 /** Finds the wait of a server without a log, which kept voting although its peer had a leader. */
 function waitsByVotes(server: Server): JoinWait[] {
   const [nextRole, next] = server.periods;
-  if (!nextRole || server.peerReports?.get(nextRole)?.how !== 'looking' || (next && !isServing(next)))
+  if (
+    !nextRole ||
+    server.peerReports?.get(nextRole)?.how !== 'looking' ||
+    (nextRole.knownUntil ?? 0) < nextRole.to ||
+    (next && !isServing(next))
+  )
     return [];
   const { from, to } = nextRole;
   const lostRole = { role: 'unknown', from, to: from } as const;

@@ -35,8 +35,8 @@ export interface ServerOutage extends Interval {
   readonly isEndUnknown?: true;
   /** True if the server was already unavailable when its logs begin: `from` is then not a start. */
   readonly isStartUnknown?: true;
-  /** True if its log was silent before it found its connection closed. It may have been out meanwhile. */
-  readonly mayHaveNoticedLate?: true;
+  /** Set if it may have been out for long before it noticed. This is the time of its previous record. */
+  readonly silentSince?: Instant;
   /** Set if the server lost no role, and the outage is this pause or fsync itself. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
   /** Set if the outage is known only from a lost connection in an excerpt. */

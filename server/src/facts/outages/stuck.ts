@@ -1,5 +1,6 @@
-import type { Cluster, Server } from '../cluster.ts';
-import { isQuorum, isQuorumWithout } from '../quorum.ts';
+import type { Cluster } from '../cluster.ts';
+import { historyOf } from '../history/history.ts';
+import { isQuorumWithout } from '../quorum.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
 import { failsToStartNow } from './failedStarts.ts';
 import type { ServerOutage } from './outages.ts';
@@ -10,16 +11,21 @@ import type { ServerOutage } from './outages.ts';
  */
 export function isStuck(outage: ServerOutage, cluster: Cluster): boolean {
   const { server, to, isOpen, isEndUnknown } = outage;
-  const isDown = ({ periods }: Server): boolean => periods.at(-1)?.role === 'down';
   if (failsToStartNow(outage)) return true;
-  if (!isOpen || isEndUnknown || isDown(server)) return false;
-  // After a restart, peers without a log are assumed to be up. Without a restart, one of them may be the
+  if (!isOpen || isEndUnknown || server.periods.at(-1)?.role === 'down') return false;
+  // After a restart, peers in an unknown state are assumed to run. Without a restart, one of them may be the
   // reason for the missing quorum.
-  return periodsBegunIn(server, 'starting', outage).length > 0
-    ? isQuorumWithout([...cluster.servers, ...cluster.serversWithoutLogs].filter(isDown), to, cluster)
-    : isQuorum(
-        cluster.servers.filter((other) => !isDown(other)),
-        to,
-        cluster,
-      );
+  const wasRestarted = periodsBegunIn(server, 'starting', outage).length > 0;
+  const absent = historyOf(cluster)
+    .at(to)
+    .states.filter(
+      (state) =>
+        state.server !== server &&
+        (state.process === 'down' || (!wasRestarted && state.process !== 'running')),
+    );
+  return isQuorumWithout(
+    absent.map((state) => state.server),
+    to,
+    cluster,
+  );
 }

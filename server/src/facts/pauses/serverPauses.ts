@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from '../../files/findPauses.ts';
 import { type Instant, instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
@@ -6,8 +7,8 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, isServing, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { capturesRuleOutFreeze } from '../links/capturedActivity.ts';
 import { serverName } from '../names.ts';
+import { enclosingSpan } from '../omissions.ts';
 import { NEAR_MS } from '../outages/failures.ts';
-import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from '../../files/findPauses.ts';
 import { inferFreezes } from './inferredFreezes.ts';
 import { jointFreezes } from './jointFreezes.ts';
 import { logsThatMayOverlap, type LogSilence, silencesIn } from './logSilences.ts';
@@ -68,9 +69,24 @@ export async function pauseUntil(
   cluster: Cluster,
 ): Promise<ServerPause | undefined> {
   const span = { from: shift(at, -server.timeoutMs - NEAR_MS), to: at };
-  return (await serverPausesIn(cluster, span)).find(
+  const last = (await serverPausesIn(cluster, span)).find(
     (pause) => pause.server === server && pause.to >= at - server.pingMs * 2 - 1_000,
   );
+  return last?.cause === 'gc' ? withAdjacentGcs(last) : last;
+}
+
+/** A server gets nothing done between two GCs that are this close, in ms. */
+const MAX_GC_GAP_MS = 20;
+
+/** Extends a GC pause by the one directly before or after it, as when a young GC fails and a full GC follows. */
+async function withAdjacentGcs(pause: ServerPause): Promise<ServerPause> {
+  const around = { from: shift(pause.from, -MAX_GC_GAP_MS), to: shift(pause.to, MAX_GC_GAP_MS) };
+  const all = [
+    pause,
+    ...(await gcPausesOf(pause.server, around)).filter((other) => overlap(other, around) >= 0),
+  ];
+  const { from, to } = enclosingSpan(all);
+  return { ...pause, from: instant(from), to: instant(to) };
 }
 
 /**

@@ -5,7 +5,7 @@ import { type Cluster, periodAt, type Server, WITHOUT_LOGS } from '../cluster.ts
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { allServers } from '../roles/leaders.ts';
 import { lastPeriod } from '../roles/periods.ts';
-import { type PeerAddress, lastAddressIn } from './addresses.ts';
+import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
 const placeholders = cached(() => new Map<number, Server>());
 
@@ -60,4 +60,23 @@ export async function listenerOf(server: Server | undefined, at: Instant): Promi
   const line = server && (await startupOf(server, at)).findLast(({ kind }) => kind === 'election-port-bound');
   const address = line && lastAddressIn(line.text);
   return address && { ...line, address };
+}
+
+/** Whether a peer had successfully bound exactly the address that was dialed. */
+export async function isListening({
+  peer,
+  at,
+  address,
+}: {
+  readonly peer: Server | undefined;
+  readonly at: Instant;
+  readonly address: PeerAddress;
+}): Promise<boolean> {
+  const listener = await listenerOf(peer, at);
+  if (!listener || listener.at > at || listener.address.port !== address.port) return false;
+  const failures = await messagesOf(listener.server, ['election-listener-failed'], {
+    from: listener.at,
+    to: shift(listener.at, 1_000),
+  });
+  return failures.length === 0 && [WILDCARD, address.ip].includes(listener.address.ip);
 }

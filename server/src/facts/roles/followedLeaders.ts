@@ -4,8 +4,15 @@ import { only } from '../../log/listsBy.ts';
 import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type FollowedLeader, isSameEpoch, MAX_UNLOGGED_MS, type Server, isServing } from '../cluster.ts';
-import { periodsInRole } from './periods.ts';
+import {
+  type FollowedLeader,
+  isSameEpoch,
+  MAX_UNLOGGED_MS,
+  type Server,
+  isServing,
+  USUAL_TIMING,
+} from '../cluster.ts';
+import { periodsInRole, periodBegunBy } from './periods.ts';
 
 /** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
@@ -84,6 +91,7 @@ export function withLostLeaders(
       (leadership) => leadership.from >= to && leadership.from - to < ELECTION_MS,
     );
     if (!isReplaced && entry.keptLeading === undefined) return entry;
+    if (!isReplaced && isOutlasted(entry.period, servers)) return { ...entry, keptLeading: true };
     const electionSigns = signs.slice(
       countBelow(times, to - ELECTION_MS),
       countBelow(times, to + ELECTION_MS),
@@ -94,6 +102,18 @@ export function withLostLeaders(
       keptLeading: false,
     };
   });
+}
+
+/** Whether another server went on following the same leader for long, and nobody found a new one meanwhile. */
+function isOutlasted(lost: RolePeriod, servers: readonly Pick<Server, 'periods'>[]): boolean {
+  const later = lost.to + USUAL_TIMING.timeoutMs + ELECTION_MS;
+  const roles = servers
+    .flatMap((server) => periodBegunBy(server, later) ?? [])
+    .filter((period) => isServing(period) && period.to > later);
+  return (
+    roles.length > 0 &&
+    roles.every((period) => period.role === 'following' && period.from < lost.to && isSameEpoch(period, lost))
+  );
 }
 
 /**

@@ -53,7 +53,8 @@ class RoleInference {
     const current = this.periods.at(-1);
     if (current?.role === role && isServing(current)) {
       if (!differ(vote?.round, this.#round) && !differ(epoch, current.epoch)) {
-        if (startBound === 'earliest') return;
+        // A follower's vote does not show that it was following all the time.
+        if (startBound && role === 'following') return;
         current.knownUntil = Math.max(current.knownUntil, until);
         return;
       }
@@ -86,7 +87,14 @@ class RoleInference {
       if (hasFailed) this.periods.pop();
       else if (vote) this.#addMissedEpoch(observation, service);
       else if (how !== 'ended') service.knownUntil = at;
-    }
+    } else if (
+      service &&
+      vote?.leader === vote?.serverId &&
+      at - service.knownUntil > observation.reporter.timeoutMs
+    )
+      // It has newer data than when it was first seen, so it had joined in between.
+      this.#mayHaveServed ||=
+        Number(vote?.zxid) > Number(this.#lastVote?.vote?.zxid) && service === this.periods[0];
     if (vote) this.#lastVote = observation;
     const current = this.periods.at(-1);
     if (current && !isServing(current)) {
@@ -140,10 +148,10 @@ class RoleInference {
     if (ms < SAME_EVENT_MS) return true;
     if (service.startBound !== 'earliest' || !vote || !last || (vote.epoch ?? 0) > (last.epoch ?? 0))
       return false;
-    // The votes of one round are one election. A failed sync leads to a new round with the same data.
-    return vote.round === last.round
-      ? ms < MAX_VOTE_GAP_MS
-      : vote.zxid === last.zxid && ms < 3 * reporter.timeoutMs;
+    // A server that served has newer data. One that keeps looking doubles the time between its votes, and one
+    // that fails to sync votes again after its timeout.
+    const dueMs = Math.min(MAX_VOTE_GAP_MS, Math.max(3 * this.#voteGapMs, 2.5 * reporter.timeoutMs));
+    return vote.zxid === last.zxid && ms < dueMs;
   }
 
   /** Begins the outage at the first election whose epoch the sender of a vote has never been in. */

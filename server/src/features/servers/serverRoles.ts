@@ -1,4 +1,4 @@
-import type { Cluster, Server } from '../../facts/cluster.ts';
+import { type Cluster, type Server, isServing } from '../../facts/cluster.ts';
 import type { History } from '../../facts/history/history.ts';
 import type { Interval } from '../../log/instant.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';
@@ -9,7 +9,8 @@ export function rolesIn(server: Server, span: Interval, history: History): RoleS
   for (const { from, to, states } of history.phasesIn(span)) {
     const state = states.find((other) => other.server === server);
     if (!state?.period) continue;
-    const isKnown = state.serving !== 'unknown' || state.isPresumedOut || state.isLogged;
+    const isKnown =
+      state.serving !== 'unknown' || state.isPresumedOut || (state.isLogged && !isServing(state.period));
     const { role = 'unknown', epoch } = isKnown ? state.period : {};
     const [last, serving] = [spans.at(-1), state.serving === 'yes'];
     if (last?.role === role && last.epoch === epoch && last.serving === serving) last.to = to;

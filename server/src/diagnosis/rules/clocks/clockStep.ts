@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { commitLines, type ServerStep, serverSteps } from '../../../facts/clocks/serverSteps.ts';
-import type { Cluster } from '../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
+import { lastFullBanner, propertyIn } from '../../../facts/setup/banners.ts';
 import type { Instant } from '../../../log/instant.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -16,13 +17,16 @@ export const clockStep: Rule = {
     evidence:
       "The server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or the dates in its GC log leap against the JVM's uptime, or the timestamps of its log go back. A constant offset and a daylight saving change are no steps.",
     lookalike:
-      'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes.',
+      'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes. On macOS, a leap forward of a minute or more counts as sleep.',
     fix: 'Let NTP or chrony slew the clock instead of stepping it: limit `makestep` to the first updates after boot, or run `ntpd -x`. Remove `ntpdate` jobs, and turn off time sync by the hypervisor.',
   },
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
     for (const server of cluster.servers) {
-      const steps = await serverSteps([...server.logs, ...server.gcLogs], server.periods, server.omissions);
+      const steps = await withoutSleep(
+        await serverSteps([...server.logs, ...server.gcLogs], server.periods, server.omissions),
+        server,
+      );
       const [first] = steps;
       const last = steps.at(-1);
       if (!first || !last) continue;
@@ -51,6 +55,15 @@ export const clockStep: Rule = {
     return problems;
   },
 };
+
+const MIN_SLEEP_MS = 60_000;
+
+/** Drops the leaps of a Mac that slept. Its JVM's uptime stops meanwhile. */
+async function withoutSleep(steps: readonly ServerStep[], server: Server): Promise<readonly ServerStep[]> {
+  const others = steps.filter(({ source, byMs }) => source !== 'uptime' || byMs < MIN_SLEEP_MS);
+  if (others.length === steps.length) return steps;
+  return propertyIn(await lastFullBanner(server), 'os.name')?.startsWith('Mac') ? others : steps;
+}
 
 /** Returns the time of the last record before a step, with the clock correction applied. */
 function timeOf(step: ServerStep): Instant {

@@ -20,7 +20,7 @@ export const slowFsync: ExcerptRule = {
   doc: {
     title: 'The disk stalls',
     evidence:
-      '`fsync-ing the write ahead log` took most of tickTime × syncLimit, and the process was not paused meanwhile. Without an outage, five fsyncs of 1 s or more, or three if one took half that timeout, are a problem. In a short excerpt, one is enough.',
+      '`fsync-ing the write ahead log` took most of tickTime × syncLimit, and the process was not paused meanwhile. Without an outage, five fsyncs of 1 s or more, three if one took half that timeout, or two if one took all of it, are a problem. In a short excerpt, one is enough.',
     lookalike:
       'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot. Level WARN hides the monitor’s reports below 10 s, so the cause is then only possible, unless a line or a GC during an fsync shows that the process ran.',
     fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [use faster storage](#use-faster-storage) at the same path.',
@@ -48,12 +48,15 @@ export const slowFsync: ExcerptRule = {
       const [first, last] = [fsyncs[0], fsyncs.at(-1)];
       const [longest] = fsyncs.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
       const ms = longest?.ms ?? 0;
-      if (!first || !last || fsyncs.length < (ms < server.timeoutMs / 2 ? MIN_SLOW_FSYNCS : MIN_IF_VERY_SLOW))
-        continue;
+      // The longer the stalls, the fewer lines they leave.
+      const minCount =
+        ms < server.timeoutMs / 2 ? MIN_SLOW_FSYNCS : ms < server.timeoutMs ? MIN_IF_VERY_SLOW : 2;
+      if (!first || !last || fsyncs.length < minCount) continue;
+      const isFew = fsyncs.length < MIN_IF_VERY_SLOW;
       const name = serverName(server);
       const { length: count } = fsyncs;
       const isSample = sampledSpans(server.logs, 'fsync-slow').length > 0;
-      const isDoubtful = await mayBeHiddenFreezes(fsyncs, server, cluster);
+      const isDoubtful = isFew || (await mayBeHiddenFreezes(fsyncs, server, cluster));
       problems.push({
         // A host that gets no CPU time also prolongs an fsync.
         certainty: isDoubtful ? 'possible' : 'likely',
@@ -63,20 +66,26 @@ export const slowFsync: ExcerptRule = {
         count,
         ...(isSample && { atLeast: true }),
         label: t('Slow fsync'),
-        text: isDoubtful
+        text: isFew
           ? t(
-              'At least {1} fsyncs on {0} took 1 s or more, possibly because its disk is slow. A process that gets too little CPU looks the same at level WARN.',
+              'Two fsyncs on {0} took up to {1}, possibly because its disk stalled.',
               name,
-              count,
+              formatDuration(ms),
             )
-          : isSample
-            ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
-            : t(
-                'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
+          : isDoubtful
+            ? t(
+                'At least {1} fsyncs on {0} took 1 s or more, possibly because its disk is slow. A process that gets too little CPU looks the same at level WARN.',
                 name,
                 count,
-                formatDuration(ms),
-              ),
+              )
+            : isSample
+              ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
+              : t(
+                  'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
+                  name,
+                  count,
+                  formatDuration(ms),
+                ),
         fix: isDoubtful ? diskOrCpuFix : slowDiskFix,
         evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, formatDuration(ms)), count)],
       });

@@ -7,17 +7,21 @@ import { portsMixedUp } from './config/portsMixedUp.ts';
 import { serverLists } from './config/serverLists.ts';
 import { timingsDiffer } from './config/timings.ts';
 import { wrongAddress } from './config/wrongAddress.ts';
+import { wrongPeerId } from './config/wrongPeerId.ts';
 import { ownNameUnresolved } from './dns/ownNameUnresolved.ts';
 import { peerUnresolved } from './dns/peerUnresolved.ts';
 import { staleAddress } from './dns/staleAddress.ts';
+import { clientOnElectionPort } from './ports/clientOnElectionPort.ts';
 import { electionBlocked } from './ports/electionBlocked.ts';
 import { loopback } from './ports/loopback.ts';
 import { noCallback } from './ports/noCallback.ts';
 import { notLocal } from './ports/notLocal.ts';
+import { peersDown } from './ports/peersDown.ts';
 import { peersRefuse } from './ports/peersRefuse.ts';
 import { portInUse } from './ports/portInUse.ts';
 import { quorumBlocked } from './ports/quorumBlocked.ts';
 import { secondStart } from './ports/secondStart.ts';
+import { separateLoopbacks } from './ports/separateLoopbacks.ts';
 import { slowElection } from './ports/slowElection.ts';
 import { wildcard } from './ports/wildcard.ts';
 import { certificateExpired } from './security/certificateExpired.ts';
@@ -60,9 +64,11 @@ export const joiningRules: readonly Rule[] = [
   handshakeFailed,
   quorumSasl,
   loopback,
+  separateLoopbacks,
   staleAddress,
   peerUnresolved,
   wrongAddress,
+  wrongPeerId,
   serverLists,
   wildcard,
   quorumBlocked,
@@ -70,7 +76,9 @@ export const joiningRules: readonly Rule[] = [
   initLimitExceeded,
   slowSync,
   noCallback,
+  peersDown,
   peersRefuse,
   timingsDiffer,
   slowElection,
+  clientOnElectionPort,
 ];

@@ -7,6 +7,7 @@ import { clientLink } from './clientLink.ts';
 import { clientSilent } from './clientSilent.ts';
 import { closedCleanly } from './closedCleanly.ts';
 import { connectionLimit } from './connectionLimit.ts';
+import { localStall } from './localStall.ts';
 import { newerZxid } from './newerZxid.ts';
 import { quorumLost } from './quorumLost.ts';
 import { sessionRequestTooLarge } from './requestTooLarge.ts';
@@ -26,6 +27,7 @@ export const sessionRules: readonly Rule[] = [
   serverPaused,
   quorumLost,
   clientLink,
+  localStall,
   clientEnded,
   clientSilent,
 ];

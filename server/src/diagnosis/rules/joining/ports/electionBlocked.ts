@@ -1,13 +1,11 @@
 import { t } from '@vscode/l10n';
-import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
 import { beganWithSilence } from '../../../../facts/outages/failures.ts';
-import { lastAddressIn, showAddress, WILDCARD } from '../../../../facts/peers/addresses.ts';
+import { isLoopback, lastAddressIn, showAddress, WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, type Dial, failedCallbacks, peersOf } from '../../../../facts/peers/dials.ts';
 import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
-import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
-import { shift } from '../../../../log/instant.ts';
+import { isRunning, listenerOf, isListening } from '../../../../facts/peers/peers.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findingParts.ts';
@@ -28,7 +26,8 @@ export const electionBlocked: Rule = {
     if (beganWithSilence(outage)) return undefined;
     const refused: Dial[] = [];
     for (const dial of await blockingDials(outage, cluster, 'refused'))
-      if (isRunning(dial.peer, dial.at) && (await isListening(dial))) refused.push(dial);
+      if (isRunning(dial.peer, dial.at) && !isLoopback(dial.address.ip) && (await isListening(dial)))
+        refused.push(dial);
     const outgoing = [
       ...(await blockingDials(outage, cluster, 'blocked')),
       ...(elapsedMs(refused) >= server.timeoutMs ? refused : []),
@@ -79,14 +78,3 @@ export const electionBlocked: Rule = {
     ];
   },
 };
-
-/** Whether the peer had successfully bound exactly the address that was dialed. */
-async function isListening({ peer, at, address }: Dial): Promise<boolean> {
-  const listener = await listenerOf(peer, at);
-  if (!listener || listener.at > at || listener.address.port !== address.port) return false;
-  const failures = await messagesOf(listener.server, ['election-listener-failed'], {
-    from: listener.at,
-    to: shift(listener.at, 1_000),
-  });
-  return failures.length === 0 && [WILDCARD, address.ip].includes(listener.address.ip);
-}

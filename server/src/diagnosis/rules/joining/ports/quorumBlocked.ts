@@ -12,6 +12,7 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
+import { listsBy } from '../../../../log/listsBy.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findingParts.ts';
 
@@ -35,14 +36,18 @@ export const quorumBlocked: Rule = {
     // opened its quorum port yet.
     const isLeading = ({ peer, at }: Dial): boolean =>
       leaderVotes.some((vote) => vote.at < at && peerIdOf(vote) === peer?.myid);
-    const dials = quorum.filter(
+    const failed = quorum.filter(
       (dial) =>
         (dial.failure === 'blocked' || (dial.failure === 'refused' && isLeading(dial))) &&
         isRunning(dial.peer, dial.at) !== false,
     );
+    // The last attempts may follow a repair, and go to another address.
+    const [dials = []] = [...listsBy(failed, ({ address }) => showAddress(address)).values()].sort(
+      (a, b) => b.length - a.length,
+    );
     const [first, last] = [dials[0], dials.at(-1)];
     if (!first || !last || !persists(dials, outage)) return undefined;
-    const { peer, address } = last;
+    const { peer = last.peer, address } = first;
     const laterVotes = votes.filter((vote) => vote.at >= first.at && (!peer || peerIdOf(vote) === peer.myid));
     const hasConnected = filterByKind(own, 'leader-connected', 'getting-diff', 'getting-snapshot').some(
       ({ at }) => at > first.at && (at < last.at || neverJoined(outage)),

@@ -1,0 +1,39 @@
+import { t } from '@vscode/l10n';
+import { isLoopback } from '../../../facts/sessions/attempts.ts';
+import { clientEvidence, expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
+import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import type { Rule } from '../../rule.ts';
+
+export const localStall: Rule = {
+  id: 'server-paused/same-host',
+  kind: 'stood-still',
+  doc: {
+    title: 'A server does not answer a client on its own host',
+    evidence:
+      'The client times out on a loopback address, and so does its next attempt. No network is between them.',
+    fix: 'Check the host for swapping, a lack of CPU and a slow disk, and the GC log of the server for a pause.',
+  },
+  whyDisrupted(disruption, cluster) {
+    const [loss, ...later] = disruption.events;
+    const attempt = later.find(({ kind }) => kind === 'connect-timeout');
+    if (loss?.kind !== 'read-timeout' || !attempt || !isLoopback(loss.server ?? '')) return undefined;
+    if (findCausingOutages(disruption, cluster).length > 0) return undefined;
+    return {
+      certainty: 'possible',
+      servers: [],
+      label: t('Server or host stalled'),
+      text: t('the server or the whole host stalled'),
+      detail: t('The client connects over loopback, and got no answer twice.'),
+      fix: () => [
+        t(
+          'Check the host for swapping, a lack of CPU and a slow disk at that time, and the GC log of the server for a pause.',
+        ),
+      ],
+      evidence: [
+        lossEvidence(disruption),
+        clientEvidence(attempt, disruption, t('the next attempt timed out too')),
+        expiryEvidence(disruption),
+      ],
+    };
+  },
+};

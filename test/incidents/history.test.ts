@@ -1,0 +1,203 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { rules } from '../../server/src/diagnosis/rules/index.ts';
+import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { nodes } from '../../server/src/features/servers/nodes.ts';
+import { timeline } from '../../server/src/features/timeline/timeline.ts';
+import {
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+  leads,
+  runs,
+  serverLog,
+  starts,
+} from '../support/diagnosis.ts';
+import { vote } from '../support/peerLines.ts';
+import { snapshotOf } from '../support/recordedRuns.ts';
+
+const CONFIG = `tickTime=2000\nsyncLimit=5\n${[1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('')}`;
+const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
+
+const losesLeader = (time: string, exception = TIMED_OUT): string =>
+  `${time} WARN Follower: Exception when following the leader\n${exception}\n${time}.010 INFO QuorumPeer: LOOKING`;
+const dropsServer1 = (time: string): string =>
+  `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler:\n${TIMED_OUT}\n${time}.001 INFO LearnerHandler: Synchronously closing socket to learner 1.`;
+const acceptsServer1 = (time: string): string =>
+  `${time} INFO LearnerHandler: Follower sid: 1 : info : 10.0.0.1:2888:3888:participant`;
+const firstWrite = (time: string, epoch: number): string =>
+  `${time}.500 WARN Follower: Got zxid 0x${epoch}00000001 expected 0x1`;
+
+/** The files of one server, from the election of server 3 on. */
+const filesOf = (myid: number, ...lines: readonly string[]): Files => ({
+  [`zk-${myid}/zoo.cfg`]: CONFIG,
+  [`zk-${myid}/zookeeper.log`]: serverLog(
+    myid,
+    starts('10:00:00'),
+    ...[1, 2, 3].map((id) => vote('10:00:01', id, { leader: 3, epoch: 0, zxid: '0x0' })),
+    ...(myid === 3
+      ? [leads('10:00:02'), acceptsServer1('10:00:02.250')]
+      : [follows('10:00:02'), firstWrite('10:00:02', 1)]),
+    ...lines,
+  ),
+});
+
+const wordsOf = async (files: Files): Promise<string> =>
+  (await diagnose(files)).incidents.map(({ words }) => words).join('\n');
+
+describe("the leader's log", () => {
+  const twice = filesOf(
+    3,
+    dropsServer1('10:01:00'),
+    acceptsServer1('10:01:05'),
+    dropsServer1('10:03:00'),
+    acceptsServer1('10:03:20'),
+    runs('10:05:00'),
+  );
+  const BOTH =
+    /^.*rejoined after about 15 s\. The quorum was kept.*\n.*rejoined after about 30 s\. The quorum was kept.*$/;
+
+  it('alone shows each dropout and rejoin', async () => assert.match(await wordsOf(twice), BOTH));
+
+  it('continues a log that was copied during an outage', async () =>
+    assert.match(await wordsOf({ ...twice, ...filesOf(1, losesLeader('10:01:00')) }), BOTH));
+
+  it('outranks a queued vote that arrives just after the join', async () =>
+    assert.match(
+      await wordsOf(
+        filesOf(
+          3,
+          dropsServer1('10:01:00'),
+          acceptsServer1('10:01:05'),
+          vote('10:01:05.200', 1),
+          runs('10:05:00'),
+        ),
+      ),
+      /It rejoined/,
+    ));
+
+  it('shows that a dropped server runs only if it votes', async () => {
+    assert.match(await wordsOf(filesOf(3, dropsServer1('10:01:00'), runs('10:05:00'))), /still unresponsive/);
+    assert.match(
+      await wordsOf(filesOf(3, dropsServer1('10:01:00'), vote('10:04:50', 1), runs('10:05:00'))),
+      /still outside the quorum/,
+    );
+  });
+});
+
+describe("in a follower's log", () => {
+  const TIMES = ['10:01:00', '10:01:20', '10:01:40'];
+
+  it('votes with the same data are one outage, whose length is a lower bound', async () =>
+    assert.match(
+      await wordsOf(filesOf(2, ...TIMES.map((time) => vote(time, 1, { round: 2 })), runs('10:05:00'))),
+      /^.*outside the quorum for at least 40 s.*$/,
+    ));
+
+  it('votes with newer data are separate outages, even in the same round', async () => {
+    const votes = TIMES.map((time, index) => vote(time, 1, { round: 2, zxid: `0x10000001${index}` }));
+    assert.equal((await diagnose(filesOf(2, ...votes, runs('10:05:00')))).incidents.length, 3);
+  });
+
+  const afterElection = (time: string): Files =>
+    filesOf(
+      2,
+      losesLeader('10:01:00'),
+      ...[2, 3].map((id) => vote('10:01:01', id, { leader: 3, round: 2 })),
+      follows('10:01:02'),
+      firstWrite('10:01:02', 2),
+      vote(time, 1, { round: 2 }),
+      runs('14:00:00'),
+    );
+
+  it('a late vote belongs to the election before it', async () =>
+    assert.match(await wordsOf(afterElection('10:01:05')), /^.*Servers 1 and 2 lost the leader.*$/));
+
+  it('a vote from an old epoch shows an absence since the next one began', async () =>
+    assert.match(await wordsOf(afterElection('13:01:05')), /\nServer 1 was absent.*at least 3 h/));
+
+  const findsConnectionClosed = (lastLine: string): Files =>
+    filesOf(
+      1,
+      runs(lastLine),
+      losesLeader('10:02:00', 'java.io.EOFException'),
+      vote('10:02:00.020', 1, { round: 2 }),
+      vote('10:02:00.030', 3, { state: 'LEADING' }),
+      follows('10:02:01'),
+      runs('10:05:00'),
+    );
+
+  it('a closed connection after a silence has an unknown start, also in the timeline', async () => {
+    const snapshot = await snapshotOf(findsConnectionClosed('10:00:30'));
+    const [incident] = (await incidents(snapshot)).incidents;
+    assert.match(incident?.words ?? '', /may have been out since its previous log line/);
+    assert.equal(incident?.outages[0]?.startUnknown, true);
+    const unknown = (await timeline(snapshot))?.lanes[0]?.roles.filter(({ role }) => role === 'unknown');
+    assert.deepEqual(
+      unknown?.map(({ from, to }) => to - from),
+      [90_000],
+    );
+  });
+
+  it('a closed connection has a known start if it logged just before', async () =>
+    assert.match(await wordsOf(findsConnectionClosed('10:01:57')), /rejoined after 1\.3 s/));
+});
+
+it('a leader that lost power led until its followers last heard it, not only until its last record', async () => {
+  const files = {
+    ...filesOf(1, losesLeader('10:02:00'), follows('10:02:01'), runs('10:05:00')),
+    ...filesOf(2, losesLeader('10:02:00'), leads('10:02:01', 2), runs('10:05:00')),
+    ...filesOf(3, starts('10:03:00'), follows('10:03:01')),
+  };
+  const [, , election] = (await nodes(await snapshotOf(files))).cluster.stretches;
+  assert.equal(election && Math.round((election.to - election.from) / 1_000), 11);
+});
+
+it('a follower that lost power counts as down once the leader has missed it', async () => {
+  const files = {
+    ...filesOf(1, starts('10:03:00'), follows('10:03:01')),
+    ...filesOf(
+      2,
+      losesLeader('10:02:00', 'java.io.EOFException'),
+      '10:02:00.020 WARN QuorumCnxManager: Connection broken for id 3, my id = 2',
+      leads('10:03:01', 2),
+      runs('10:05:00'),
+    ),
+    ...filesOf(3, dropsServer1('10:01:00'), runs('10:02:00'), starts('10:04:00'), follows('10:04:01')),
+  };
+  assert.match(await wordsOf(files), /kept at first.*\n.*Server 1 was already down.*The quorum was lost/);
+});
+
+it('an outage is dated with the syncLimit of its own run', async () => {
+  const startsWith = (time: string, syncLimit: number): string =>
+    starts(time).replace(
+      '\n',
+      `\n${time}.100 INFO QuorumPeer: tickTime set to 2000\n${time}.100 INFO QuorumPeer: syncLimit set to ${syncLimit}\n`,
+    );
+  const log = serverLog(
+    1,
+    startsWith('10:00:00', 2),
+    follows('10:00:02'),
+    losesLeader('10:01:00'),
+    follows('10:01:02'),
+    runs('10:02:59'),
+    startsWith('10:03:00', 15),
+    follows('10:03:02'),
+  );
+  assert.match(await wordsOf({ ...ensemble(), 'zk-1/zookeeper.log': log }), /rejoined after about 6 s/);
+});
+
+it('an error in one rule is reported, and the others still answer', async (context) => {
+  const rule = rules.find(({ id }) => id === 'disk/slow-fsync');
+  context.mock.method(rule as Required<(typeof rules)[number]>, 'whyDown', () => {
+    throw new TypeError('broken');
+  });
+  const answer = await incidents(
+    await snapshotOf(ensemble({ 1: [starts('10:01:00'), follows('10:01:02')] })),
+  );
+  assert.deepEqual(answer.omissions, [
+    'The check for disk/slow-fsync failed, so that cause may be missing: “broken”.',
+  ]);
+  assert.equal(answer.incidents[0]?.cause.id, 'ended/unclear');
+});
