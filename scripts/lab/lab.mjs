@@ -13,7 +13,7 @@ import { DEBIAN_SCRIPTS, findJars, findMissing, unshareFlags } from './requireme
 const USAGE = `Usage: npm run lab -- [OPTION…] [FAULT…]
        npm run lab -- [OPTION…] --chaos SEED…
 
-  --chaos            Draw faults from each seed, and print the truth beside the answer
+  --chaos            Draw faults from each seed, and judge the answers against the truth
   --class-path PATH  ZooKeeper's jars instead of Debian's, such as 'apache-zookeeper/lib/*'
   --scripts FOLDER   The folder of zkServer.sh instead of Debian's
   --keep FOLDER      Keep the logs and the answers of log-lens there

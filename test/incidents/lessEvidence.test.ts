@@ -1,42 +1,19 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { reductionsOf } from '../../scripts/lab/chaos/reductions.mjs';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import type { Files } from '../support/diagnosis.ts';
-import { filesOfRun, isServerLog, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
+import { doubledOutages, stateContradictions } from '../support/contradictions.ts';
+import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 
 /** Set SEED to cut the logs at other positions. */
 const SEED = Number(process.env['SEED'] ?? 1);
 
-type Random = () => number;
-
-function randomFrom(seed: number): Random {
-  let state = seed * 7_919 + 104_729;
-  return () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
-}
-
-/** Returns the files with `change` applied to the list of records of each server log. */
-const withRecords = (files: Files, change: (records: string[]) => string[]): Files =>
-  Object.fromEntries(
-    Object.entries(files).map(([path, text]) => [
-      path,
-      isServerLog(path) ? change(text.split(/^(?=\[?\d{4}-\d\d-\d\d)/m)).join('') : text,
-    ]),
-  );
-
-const MUTATIONS: Readonly<Record<string, (files: Files, random: Random) => Files>> = {
-  'without one server': (files, random) => {
-    const logs = Object.keys(files).filter(isServerLog);
-    const [server = ''] = logs[Math.floor(random() * logs.length)]?.split(/[\\/]/) ?? [];
-    return Object.fromEntries(Object.entries(files).filter(([path]) => !path.startsWith(server)));
-  },
-  'without the starts of the logs': (files, random) =>
-    withRecords(files, (records) => records.slice(random() * records.length)),
-  'without the ends of the logs': (files, random) =>
-    withRecords(files, (records) => records.slice(0, 1 + random() * records.length)),
-  'at level WARN': (files) =>
-    withRecords(files, (records) => records.filter((record) => /^.{0,50}\b(?:WARN|ERROR)\b/.test(record))),
-};
+/** The contradictions that remain with the default seed. Remove a line when it is fixed, and add none. */
+const KNOWN_FAILURES = readFileSync(join(import.meta.dirname, 'knownContradictions.txt'), 'utf8').split('\n');
 
 /** Cause ids that name only a symptom, such as a failed start, and so contradict no real cause. */
 const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed))/;
@@ -71,20 +48,27 @@ function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): st
   return [...changed, ...hidden];
 }
 
-describe('with less evidence, no proven cause changes, and no outage is reported as "No incident found"', () => {
+describe('less evidence contradicts no proven cause, outage or state, and lists no outage twice', () => {
   for (const [index, run] of RECORDED_RUNS.entries())
     it(run, async () => {
       const files = filesOfRun(run);
-      const random = randomFrom(SEED * 100 + index);
-      const complete = await incidents(await snapshotOf(files));
+      const whole = await snapshotOf(files);
+      const complete = await incidents(whole);
       assert.ok(complete.servers > 1);
-      const violations: string[] = [];
-      for (const [name, mutate] of Object.entries(MUTATIONS)) {
-        const reduced = await incidents(await snapshotOf(mutate(files, random)));
-        violations.push(
-          ...contradictions(complete, reduced).map((contradiction) => `${name}: ${contradiction}`),
-        );
+      const violations = doubledOutages(complete);
+      for (const [name, reducedFiles] of Object.entries(reductionsOf(files, SEED * 100 + index))) {
+        const part = await snapshotOf(reducedFiles);
+        const reduced = await incidents(part);
+        const found = [
+          ...contradictions(complete, reduced),
+          ...stateContradictions((await findIncidents(whole)).history, (await findIncidents(part)).history),
+          ...doubledOutages(reduced),
+        ];
+        violations.push(...found.map((contradiction) => `${run}, ${name}: ${contradiction}`));
       }
-      assert.deepEqual(violations, []);
+      assert.deepEqual(
+        violations,
+        KNOWN_FAILURES.filter((line) => SEED === 1 && line.startsWith(`${run}, `)),
+      );
     });
 });

@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
+import type { Span } from '../../server/src/log/instant.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { NodeRole } from '../../server/src/protocol/nodes.ts';
 import { ensemble, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
@@ -14,21 +15,40 @@ const isAvailable = ({ role, serves, beganBefore, from }: NodeRole, at: number):
   role === 'standalone' ||
   (/following|leading|observing/.test(role) && (serves ?? (beganBefore ? from : Infinity)) <= at);
 
+const overlapMs = (span: Span, others: readonly Span[]): number =>
+  others.reduce(
+    (sum, { from, to }) => sum + Math.max(0, Math.min(to, span.to) - Math.max(from, span.from)),
+    0,
+  );
+
 /** Lists where the Nodes view, the timeline or the Correlate command contradict the Incidents view. */
 async function disagreements(files: Files): Promise<string[]> {
   const snapshot = await snapshotOf(files);
   const all = (await incidents(snapshot)).incidents.filter(({ outages }) => outages.length > 0);
-  const [servers, lanes] = [(await nodes(snapshot)).nodes, (await timeline(snapshot))?.lanes ?? []];
+  const [{ nodes: servers, cluster }, lanes] = [
+    await nodes(snapshot),
+    (await timeline(snapshot))?.lanes ?? [],
+  ];
   const disagreeing: string[] = [];
   for (const { node, from, to, how } of all.flatMap(({ outages }) => outages)) {
     // A frozen server keeps its role until it wakes, so the end of an outage is compared.
     const at = to - 0.5;
     const covers = (span: { from: number; to: number }): boolean => span.from <= at && at < span.to;
     const role = servers.find(({ name }) => name === node)?.roles.find(covers);
-    const laneRole = lanes.find((lane) => lane.node === node)?.roles.find(covers);
+    const servingSpans = lanes.find((lane) => lane.node === node)?.roles.filter(({ serving }) => serving);
     const outage = `${node} ${how} at ${new Date(from).toISOString()}`;
     if (to > from && (!role || isAvailable(role, at))) disagreeing.push(`Nodes: ${outage}`);
-    if (to > from && laneRole?.serving !== false) disagreeing.push(`Timeline: ${outage}`);
+    if (!servingSpans || overlapMs({ from, to }, servingSpans) > 0) disagreeing.push(`Timeline: ${outage}`);
+  }
+  const leaderless = cluster.stretches.filter(({ state }) => state.startsWith('no-'));
+  for (const incident of all)
+    if (incident.noWritesMs > overlapMs(incident, leaderless) + 1)
+      disagreeing.push(`Leaders: ${incident.words}`);
+  // The first period is the startup, and a reconfiguration may hold a short election without an incident.
+  for (const period of leaderless.filter((other) => other !== cluster.stretches[0])) {
+    const stops = all.filter(({ noWritesMs }) => noWritesMs > 0);
+    if (period.to - period.from - overlapMs(period, stops) > 5_000)
+      disagreeing.push(`Incidents: ${period.details}`);
   }
   const last = all.at(-1);
   if (!last) return disagreeing;

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { isServerLog } from '../../scripts/lab/chaos/reductions.mjs';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
@@ -33,7 +34,7 @@ export const RECORDED_RUNS = [
   '../../samples/recorded/incident',
 ];
 
-export const isServerLog = (path: string): boolean => /(?:zookeeper|server|zk-\d)\.log$/.test(path);
+export { isServerLog };
 
 /** Returns the decompressed server logs, GC logs and configuration of a recording. */
 export function filesOfRun(run: string): Files {

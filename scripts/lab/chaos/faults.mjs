@@ -12,7 +12,7 @@ import { poll, sleep } from '../wait.mjs';
  * @property {import('../workload.mjs').Workload} workload
  *
  * @typedef {object} ChaosFault
- * @property {string} name
+ * @property {string} name also the key of its causes in judge.mjs
  * @property {(context: FaultContext) => string} describe
  * @property {(context: FaultContext) => Promise<unknown>} begin
  * @property {(context: FaultContext) => Promise<unknown>} [repair] absent if the fault is over at once

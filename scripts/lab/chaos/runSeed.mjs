@@ -48,6 +48,7 @@ export async function runSeed(seed, { installation, folder, keepFolder }) {
       gaps: Object.fromEntries(writes.map(([name, times]) => [name, gapsIn(times, start, end)])),
       stalls: gapsIn(ticks, start, end),
       modes: Object.fromEntries(ensemble.servers.map(({ name }, index) => [name, modes[index] ?? 'out'])),
+      start,
       end,
     };
   } finally {
@@ -89,7 +90,15 @@ async function injectFaults(faults, { ensemble, workload }) {
     const { mode, ...servers } = await chooseServers(targetChoice, [...available], ensemble);
     const context = { ...servers, workload };
     const { server } = context;
-    const record = (text) => actions.push({ at: Date.now(), fault: fault.name, server: server.name, text });
+    const record = (text, isRepair = false) =>
+      actions.push({
+        at: Date.now(),
+        fault: fault.name,
+        server: server.name,
+        peer: context.peer.name,
+        isRepair,
+        text,
+      });
     const run = async () => {
       available.delete(server);
       record(`${fault.describe(context)} (it was ${mode ?? 'out'})`);
@@ -97,7 +106,7 @@ async function injectFaults(faults, { ensemble, workload }) {
       if (fault.repair) {
         await sleep(seconds * 1000);
         if (!isRepaired) return;
-        record(`${fault.name} of ${server.name} is repaired`);
+        record(`${fault.name} of ${server.name} is repaired`, true);
         await fault.repair(context);
       }
       await awaitWrite(server, workload);

@@ -2,13 +2,14 @@
 
 /**
  * @typedef {{ from: number, to: number, isOpen: boolean }} Gap `isOpen` if it lasts until the end of the run
- * @typedef {{ at: number, fault: string, server: string, text: string }} Action
+ * @typedef {{ at: number, fault: string, server: string, peer: string, isRepair: boolean, text: string }} Action
  * @typedef {object} Truth
  * @property {string} seed
  * @property {Action[]} actions
  * @property {Record<string, Gap[]>} gaps periods without a write, by server name; `any` is for all servers
  * @property {Gap[]} stalls when the lab's own process did not run, so that the servers may have frozen too
  * @property {Record<string, string>} modes each server's mode at the end, such as `leader`
+ * @property {number} start when all servers had accepted their first write
  * @property {number} end when the logs were collected
  */
 

@@ -1,0 +1,1 @@
+export function judge(answer: object, truth: object): { falsehoods: string[]; missed: string[] };
