@@ -135,12 +135,13 @@ let recentSearches: readonly {
 }[] = [];
 const MAX_RECENT_SEARCHES = 48;
 
-/** Chooses a search method: hashes for many needles, and byte pairs for a few. */
+/** Chooses a search method: hashes for many needles or little input, and byte pairs otherwise. */
 function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyTexts | readonly NeedleGroup[] {
   const cachedSearch = recentSearches.find((entry) => areEqual(needles, entry.needles));
-  if (cachedSearch && (sample.length < SMALL_BYTES || 'table' in cachedSearch.search))
+  const usesHashes = needles.length > MAX_NEEDLES || (needles.length > 1 && sample.length < SMALL_BYTES);
+  if (cachedSearch && (sample.length < SMALL_BYTES || (usesHashes && 'table' in cachedSearch.search)))
     return cachedSearch.search;
-  const many = needles.length > MAX_NEEDLES ? manyTexts(needles, sample) : undefined;
+  const many = usesHashes ? manyTexts(needles, sample) : undefined;
   const search = many ?? groupsOf(needles, sample);
   recentSearches = [{ needles, search }, ...recentSearches.filter((entry) => entry !== cachedSearch)].slice(
     0,
