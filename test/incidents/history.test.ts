@@ -15,6 +15,7 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { vote } from '../support/peerLines.ts';
+import { dropsOut, logsWith } from '../support/recurringDropouts.ts';
 import { snapshotOf } from '../support/recordedRuns.ts';
 
 const CONFIG = `tickTime=2000\nsyncLimit=5\n${[1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('')}`;
@@ -114,6 +115,12 @@ describe("in a follower's log", () => {
   it('a late vote belongs to the election before it', async () =>
     assert.match(await wordsOf(afterElection('10:01:05')), /^.*Servers 1 and 2 lost the leader.*$/));
 
+  it("a delayed vote from the leader's own election is no outage", async () =>
+    assert.equal(
+      await wordsOf(filesOf(2, vote('10:00:09', 3, { epoch: 0, zxid: '0x0' }), runs('10:05:00'))),
+      '',
+    ));
+
   it('a vote from an old epoch shows an absence since the next one began', async () =>
     assert.match(await wordsOf(afterElection('13:01:05')), /\nServer 1 was absent.*at least 3 h/));
 
@@ -200,4 +207,17 @@ it('an error in one rule is reported, and the others still answer', async (conte
     'The check for disk/slow-fsync failed, so that cause may be missing: “broken”.',
   ]);
   assert.equal(answer.incidents[0]?.cause.id, 'ended/unclear');
+});
+
+it('the leaders are the same before and after hundreds of dropouts are diagnosed', async () => {
+  const snapshot = await snapshotOf(
+    logsWith(
+      Array.from({ length: 260 }, (_, index) => dropsOut(60 + 30 * index)),
+      9_000,
+    ),
+  );
+  const { cluster } = await nodes(snapshot);
+  assert.equal(cluster.stretches.at(-1)?.details, 'epoch 1 · 2 to 3 of 3 available · until the logs end');
+  await incidents(snapshot);
+  assert.deepEqual((await nodes(snapshot)).cluster, cluster);
 });

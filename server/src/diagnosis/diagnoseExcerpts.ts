@@ -3,6 +3,7 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME } from '../facts/messages/messages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
+import { askRule } from './askRule.ts';
 import { fittingBugsText } from './bugs/fittingBugs.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
 import { isExcerptRule } from './excerptRule.ts';
@@ -23,7 +24,7 @@ export async function diagnoseExcerpts(
   const hasCause = existingFindings.some((finding) => !isUnknownCause(finding));
   for (const server of hasCause ? [] : shortExcerpts(cluster))
     for (const rule of rules.filter(isExcerptRule)) {
-      const problem = await rule.inExcerpt(server, cluster);
+      const problem = await askRule(rule, cluster, () => rule.inExcerpt(server, cluster));
       if (problem)
         problems.push(
           await withFittingBugs(hedged({ id: rule.id, kind: rule.kind, ...problem }), server, cluster),

@@ -1,14 +1,17 @@
 import { t } from '@vscode/l10n';
 import { diagnoseOutage, diagnoseTogether } from '../diagnosis/diagnose.ts';
-import type { Cluster } from '../facts/cluster.ts';
-import { History, outagesIn } from '../facts/history/history.ts';
+import { type Cluster, isServing } from '../facts/cluster.ts';
+import { History, outagesIn, historyOf } from '../facts/history/history.ts';
 import { findExcerptOutages, leaderOutageOf } from '../facts/links/excerptOutages.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { withUnloggedElection } from '../facts/outages/elections.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { findStalls } from '../facts/outages/stalls.ts';
-import { readCluster } from '../facts/readCluster.ts';
+import { readCluster, clusterOfRoles } from '../facts/readCluster.ts';
+import { allServers } from '../facts/roles/leaders.ts';
+import { periodsEndingAfter } from '../facts/roles/periods.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
+import { cachedAsync } from '../log/cached.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
@@ -85,6 +88,33 @@ export async function findIncidents(
   return search.incidents;
 }
 
+/** With more role changes than this, finding all incidents takes too long if only the history is needed. */
+const MANY_PERIODS = 500;
+
+/** Finds the history of a snapshot. While large logs are being read, it has only the roles known so far. */
+export async function findHistory(snapshot: Snapshot, control: TaskControl): Promise<History> {
+  const ensemble = await snapshot.ensemble(control.signal);
+  if (ensemble.partlyReadLogs.length > 0) return historyOf(clusterOfRoles(ensemble));
+  return ensemble.members.some(({ periods }) => periods.length > MANY_PERIODS) && !incidentsIfReady(snapshot)
+    ? historyOfLeaders(ensemble, snapshot)
+    : (await findIncidents(snapshot, control)).history;
+}
+
+/** Diagnoses only the outages that may have cost the leader or the quorum, which a lone follower's does not. */
+const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot): Promise<History> => {
+  const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot);
+  const { outages } = outagesIn(cluster);
+  const relevant = outages.filter(
+    ({ server, lostRole, from, to }) =>
+      lostRole.role === 'leading' ||
+      allServers(cluster).some(
+        (other) =>
+          other !== server && !periodsEndingAfter(other, from - MARGIN_MS, to + MARGIN_MS).every(isServing),
+      ),
+  );
+  return (await incidentsWithin({ from: -Infinity, to: Infinity }, relevant, cluster)).history;
+});
+
 /** Returns the incidents of a snapshot if they have been found already. */
 export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefined =>
   searches.get(snapshot)?.incidents;
@@ -137,7 +167,7 @@ async function incidentsWithin(
   const history = new History(
     cluster,
     [
-      ...allOutages.filter((outage) => !analysed.has(outage)),
+      ...outagesIn(cluster).outages.filter((outage) => !analysed.has(outage)),
       ...new Set(grouped.flatMap(({ primary, outages }) => [primary, ...outages])),
     ],
     await spansWithWrites(grouped, cluster),

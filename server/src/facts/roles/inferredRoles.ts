@@ -130,8 +130,11 @@ class RoleInference {
     if (isServing(last) ? end - last.knownUntil <= slackMs : isWatched()) last.knownUntil = Infinity;
   }
 
-  /** Whether a vote was sent before the join that the leader has just logged. */
+  /** Whether a vote was sent before its sender won an election, or before the join that was just logged. */
   #isQueuedVote({ at, vote }: PeerObservation, service: InferredPeriod): boolean {
+    const isOld =
+      (vote?.round ?? NaN) <= (this.#round ?? NaN) || (vote?.epoch ?? NaN) < (service.epoch ?? NaN);
+    if (service.role === 'leading' && isOld && at <= service.knownUntil) return true;
     return (
       vote !== undefined &&
       service.startBound === undefined &&

@@ -6,7 +6,7 @@ import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts'
 import { clusterOfRoles } from '../../facts/readCluster.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { valuesOf } from '../../grouping/groups.ts';
-import { findIncidents } from '../../incidents/incidents.ts';
+import { findHistory } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { LocatedFact } from '../../log/server.ts';
 import { formatMoment, offsetMinutes } from '../../log/zone.ts';
@@ -52,10 +52,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
 
 async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefined): Promise<EnsembleNodes> {
   const ensemble = await snapshot.ensemble(signal);
-  const history =
-    ensemble.partlyReadLogs.length > 0
-      ? historyOf(clusterOfRoles(ensemble))
-      : (await findIncidents(snapshot, { signal })).history;
+  const history = await findHistory(snapshot, { signal });
   const name = snapshot.ensembleName;
   const members = ensemble.members.filter((member) => !isOnlyInWrongList(member, ensemble));
   return {
