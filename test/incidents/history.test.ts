@@ -221,3 +221,17 @@ it('the leaders are the same before and after hundreds of dropouts are diagnosed
   await incidents(snapshot);
   assert.deepEqual((await nodes(snapshot)).cluster, cluster);
 });
+
+it('a leader that was replaced before the other logs begin does not show that the quorum was kept', async () => {
+  const files = {
+    ...filesOf(
+      3,
+      runs('10:01:59'),
+      '10:02:00 INFO QuorumPeer: LOOKING',
+      follows('10:02:01'),
+      runs('10:05:00'),
+    ),
+    'zk-2/zookeeper.log': serverLog(2, leads('10:01:58', 2), runs('10:05:00')),
+  };
+  assert.match(await wordsOf(files), /^Server 3 \(leader\).*do not show whether the quorum was kept/);
+});

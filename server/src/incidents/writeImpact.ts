@@ -40,6 +40,8 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       own.length > unknown.length || outages.some(({ lostRole }) => lostRole.role === 'leading');
     const isQuorumUnknown =
       phases.length === 0 ||
+      // Every change of leader stops writes. If none stopped here, they did before this leader noticed.
+      (primary.lostRole.role === 'leading' && runs.length === 0) ||
       lengthOf(unknown) > (hasStopped ? TOLERANCE_MS : 0) ||
       outages.some(
         ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),
