@@ -6,7 +6,6 @@ import {
   type Hit,
   type MemberAt,
   type NodeRole,
-  nodeLabel,
   offsetText,
   roleLabel,
   type UnreadFile,

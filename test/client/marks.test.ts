@@ -61,7 +61,7 @@ it('a mark underlines the level, else a separator, else the first word of the me
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
 });
 
-it('the Incidents view lists problems after the incidents, each with its evidence', async () => {
+it('the Incidents view lists problems after the incidents, and leaves their evidence to the page', async () => {
   const result = await answer;
   const root = children(undefined, result);
   assert.match(headingText(result) ?? '', /^2 incidents · 1 problem · 3 servers/);
@@ -71,6 +71,6 @@ it('the Incidents view lists problems after the incidents, each with its evidenc
   );
   assert.deepEqual(
     children(root[3], result).map(({ kind }) => kind),
-    ['line'],
+    [],
   );
 });

@@ -68,7 +68,7 @@ async function checkAtReadTimeout(page) {
     .locator('.monaco-list-row', { hasText: 'Full GC' })
     .first()
     .waitFor({ timeout: windowLimitMs });
-  await incidents.locator('.monaco-list-row', { hasText: 'quorum.pcap' }).first().waitFor();
+  await incidents.locator('.monaco-list-row', { hasText: 'Packet loss' }).first().waitFor();
 
   const timeout = { file: 'zk-5/zookeeper.log', line: 286 };
   await eventually(activeTab, (tab) => tab?.path.endsWith(timeout.file), 'the focus in the log');

@@ -91,6 +91,12 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     return this.#answer;
   }
 
+  /** Waits for an answer about the logs as they are now, unless the last one is. */
+  async makeCurrent(): Promise<void> {
+    await this.#loading;
+    if (this.#isStale || !this.#answer) await this.refresh();
+  }
+
   /** Requests the answer again. The old one stays until the new one arrives. */
   async refresh(): Promise<void> {
     const serialise = (): string => JSON.stringify([this.#answer, this.#errorMessage]);

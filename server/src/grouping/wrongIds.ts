@@ -12,9 +12,14 @@ export function correctWrongIds(groups: readonly Group[]): void {
     const [mostFrequent, ...others] = statedIds(group);
     const unusedId = others.find((id) => !byId.has(id) && timesStated(id, group) > 1);
     if (unusedId === undefined) continue;
+    // A copy of a log that covers the same time would state both ids.
     const isOwner = (other: Group): boolean =>
       statedIds(other).length === 1 &&
-      activitiesOf(other).some((a) => activitiesOf(group).some((b) => ranConcurrently(a, b)));
+      activitiesOf(other).some((a) =>
+        activitiesOf(group).some(
+          (b) => ranConcurrently(a, b) || (group.logs.length === 1 && a.from <= b.from && b.to <= a.to),
+        ),
+      );
     if (byId.get(mostFrequent)?.some(isOwner)) group.realId = unusedId;
   }
 }

@@ -3,7 +3,8 @@ import * as vscode from 'vscode';
 import { activeLine, knownEvent, logUri, openLog, until } from './incident';
 
 describe('All Logs', function () {
-  this.timeout(120_000);
+  // Longer than one wait, so that a failure names what it waited for.
+  this.timeout(180_000);
   const timeout = knownEvent('first.readTimedOut');
 
   after(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));

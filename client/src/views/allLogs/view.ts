@@ -40,6 +40,7 @@ export class AllLogs implements vscode.Disposable {
   readonly #storage: vscode.Memento;
   readonly #listeners: vscode.Disposable;
   readonly #undoStack: ViewState[] = [];
+  #state: ViewState;
   #text = '';
   #modifiedAt = Date.now();
   #request: vscode.CancellationTokenSource | undefined;
@@ -51,6 +52,7 @@ export class AllLogs implements vscode.Disposable {
     this.#server = server;
     this.#incidents = incidents;
     this.#storage = storage;
+    this.#state = storage.get<ViewState>(STATE_KEY) ?? { filter: DEFAULT_FILTER, anchor: {} };
     const files = {
       stat: () => ({
         type: vscode.FileType.File,
@@ -145,10 +147,6 @@ export class AllLogs implements vscode.Disposable {
     this.#listeners.dispose();
   }
 
-  get #state(): ViewState {
-    return this.#storage.get<ViewState>(STATE_KEY) ?? { filter: DEFAULT_FILTER, anchor: {} };
-  }
-
   async #open(state: ViewState): Promise<boolean> {
     if (!(await this.#load(state))) return false;
     let { editor } = this;
@@ -167,7 +165,9 @@ export class AllLogs implements vscode.Disposable {
     const pinned = uri === undefined || line === undefined ? [] : [{ uri, line }];
     const merged = await this.#ask({ filter: { ...state.filter, pinned }, at });
     if (!merged) return false;
-    if (!this.#incidents.answer) await this.#incidents.refresh();
+    // Once the document is open, a newer answer redraws it.
+    if (!this.editor) await this.#incidents.makeCurrent();
+    this.#state = state;
     void this.#storage.update(STATE_KEY, state);
     await this.#draw(merged);
     return true;
