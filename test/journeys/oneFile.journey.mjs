@@ -55,11 +55,15 @@ export default async (open) => {
       const rows = await workbench.pickItems();
       const others = rows.filter(({ label }) => /orders\.log|messages/.test(label ?? ''));
       assert.deepEqual(
-        others.map(({ description }) => /order 42 failed|controller is back/.exec(description ?? '')?.[0]),
-        ['order 42 failed', 'controller is back'],
+        others.map(
+          ({ description }) => /I\/O timeout|order 42 failed|controller is back/.exec(description ?? '')?.[0],
+        ),
+        ['I/O timeout', 'order 42 failed', 'controller is back'],
       );
     });
     await workbench.screenshot('one-file');
+    // The first key line is the trigger in the system log.
+    await workbench.press('ArrowDown');
     await workbench.press('ArrowDown');
     await workbench.press('Enter');
     await eventually(

@@ -97,7 +97,7 @@ export const laterTruncation = (
 ): Truncation | undefined => (a && b && a.byte > b.byte ? a : (b ?? a));
 
 /** Joins the tables of consecutive parts of a log, given in file order, and applies the limit. */
-export function joinTables(tables: readonly MessageTable[]): MessageTable {
+export function joinTables(tables: readonly MessageTable[], earlierFloods = 0): MessageTable {
   const names = new Set(tables.flatMap((table) => [...table.keys()]));
   const joined = [...names].sort().map((name): [string, KindColumn] => {
     const columns = tables.flatMap((table) => table.get(name) ?? []);
@@ -105,7 +105,7 @@ export function joinTables(tables: readonly MessageTable[]): MessageTable {
     const truncation = columns.map((column) => column.truncation).reduce(laterTruncation);
     return [name, { mode: columns[0]?.mode ?? true, rows, truncation }];
   });
-  const limit = rowLimit(joined.filter(([, column]) => isFlood(column)).length);
+  const limit = rowLimit(earlierFloods + joined.filter(([, column]) => isFlood(column)).length);
   return new Map(joined.map(([name, column]) => [name, withinLimit(column, limit)]));
 }
 

@@ -75,11 +75,17 @@ export interface Pass<Result> {
 export const keyOfOptions = ({ share = 1, fullTexts = [] }: PassOptions): string =>
   [share, ...fullTexts].join('\n');
 
+/** The packed form of each unpacked result. Packing it again would unpack all of its rows first. */
+const packedResults = new WeakMap<object, unknown>();
+
 /** Serialises the result of a cached pass. */
 export const toBytes = <Result>(pass: Pass<Result>, result: Result): Uint8Array =>
-  serialize(pass.pack ? pass.pack(result) : result);
+  serialize(pass.pack ? (packedResults.get(result as object) ?? pass.pack(result)) : result);
 
 export function fromBytes<Result>(pass: Pass<Result>, bytes: Uint8Array): Result {
   const data: unknown = deserialize(bytes);
-  return pass.unpack ? pass.unpack(data) : (data as Result);
+  if (!pass.unpack) return data as Result;
+  const result = pass.unpack(data);
+  packedResults.set(result as object, data);
+  return result;
 }

@@ -61,7 +61,14 @@ export const scanLog: Pass<ScannedLog> = {
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
     const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
     const last = Math.max(from, await findHeaderBefore(source, dialect, size));
-    const body = await searchMessages(source, dialect, texts, { from, to: last, line }, control);
+    const body = await searchMessages(
+      source,
+      dialect,
+      texts,
+      { from, to: last, line },
+      control,
+      skipped.length,
+    );
     const tail = await searchMessages(source, dialect, texts, { from: last, to: size, line: body.line });
     const table = joinTables([
       ...(isGrown ? [tableBefore(earlier.table, from)] : []),

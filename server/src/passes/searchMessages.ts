@@ -42,7 +42,8 @@ const MAX_TRACE_LINES = 200;
 /**
  * Finds the records that contain any of the texts, in a byte range of a log. It works from the end to the
  * start, so that it keeps the newest records of a flood and need not parse the older ones. Also returns the
- * line at the end. Rejects with the signal's reason or an I/O error.
+ * line at the end. `floods` counts the kinds that exceeded their limit in newer files.
+ * Rejects with the signal's reason or an I/O error.
  */
 export async function searchMessages(
   source: ByteSource,
@@ -50,6 +51,7 @@ export async function searchMessages(
   texts: readonly SearchText[],
   range: RecordRange,
   { signal, progress }: TaskControl = {},
+  floods = 0,
 ): Promise<{ readonly table: MessageTable; readonly counts: TextCounts; readonly line: number }> {
   const prepared = prepare(texts, dialect.catalogue?.beforeMessage ?? '');
   const { modes } = prepared;
@@ -58,7 +60,7 @@ export async function searchMessages(
   const partResults: { readonly table: PartTable; readonly lineCount: number }[] = [];
   const allSearches = searches;
   let { needles } = prepared;
-  let limit = MAX_ROWS;
+  let limit = rowLimit(floods);
   for (const { from, to, line } of parts.toReversed()) {
     if (searches.length === 0 && range.endLine !== undefined) break;
     const table = new PartTable(modes, line);
@@ -74,7 +76,7 @@ export async function searchMessages(
     const end = await searchRecords(source, dialect, wanted, (header) => table.take(header, active), {
       signal,
     });
-    limit = rowLimit(allSearches.filter(({ count }) => count > MAX_ROWS).length);
+    limit = rowLimit(floods + allSearches.filter(({ count }) => count > MAX_ROWS).length);
     searches =
       from === range.from ? [] : active.filter((search) => search.shouldContinue(from, table, limit));
     if (searches.length < active.length) needles = searches.map(({ needle }) => needle);
@@ -91,7 +93,7 @@ export async function searchMessages(
   const counts = allSearches
     .filter(({ count }) => count > 0)
     .map(({ text, count, outsideBursts }) => [text.text, { count, outsideBursts }] as const);
-  return { table: joinTables(tables), counts: new Map(counts), line };
+  return { table: joinTables(tables, floods), counts: new Map(counts), line };
 }
 
 interface PreparedTexts {

@@ -17,7 +17,7 @@ import {
   type ScannedException,
   type ScannedKind,
 } from './logMessage.ts';
-import { recordsInSpan, type WantedKinds } from './messagesInBlocks.ts';
+import { newQueryLimit, recordsInSpan, type WantedKinds } from './messagesInBlocks.ts';
 import { samplingNote, spanBefore } from './scannedRows.ts';
 
 export type { JavaException, MessageKind, ScannedKind };
@@ -106,10 +106,13 @@ async function findMessages(
       } else if (span.from <= to && span.to >= from)
         logsToRead.set(datedLog, [...(logsToRead.get(datedLog) ?? []), name]);
   }
+  const limit = newQueryLimit();
+  const ordered = span ? await newestFirst([...logsToRead.keys()], span) : [];
   if (span)
-    for (const [datedLog, names] of logsToRead) {
+    for (const datedLog of ordered) {
+      const wanted = isScanned ? (logsToRead.get(datedLog) ?? []) : wantedKinds;
       // An unreadable log is reported elsewhere.
-      const inSpan = await recordsInSpan(datedLog, isScanned ? names : wantedKinds, span).catch(
+      const inSpan = await recordsInSpan(datedLog, wanted, span, limit, datedLog === ordered.at(-1)).catch(
         () => undefined,
       );
       const messages = inSpan?.records.filter(isWanted).map((record) => withServer(record, datedLog, server));
@@ -126,6 +129,18 @@ async function findMessages(
     server.logs.length > 1 ? withoutCopies(distinct) : distinct,
     isSample ? { isSample: true as const } : {},
   );
+}
+
+/** Sorts the logs that overlap a span by their first record. Those that begin together keep their order. */
+async function newestFirst(logs: readonly DatedLog[], span: Interval): Promise<readonly DatedLog[]> {
+  if (logs.length < 2) return logs;
+  const starts = new Map<DatedLog, number>();
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
+    const range = (await log.timeIndex().catch(() => undefined))?.range;
+    if (range && clock.toInstant(range.max) >= span.from) starts.set(datedLog, clock.toInstant(range.min));
+  }
+  return [...starts].sort(([, a], [, b]) => b - a).map(([datedLog]) => datedLog);
 }
 
 const longSpanNote = (): string => t('Some messages were searched only in parts of a long period.');
