@@ -199,7 +199,7 @@ b/zookeeper.log after: 1.5 s after, the first entry in this log
       { ...allLogsInZone('Asia/Shanghai'), time: '2023-10-24 10:00:00,500+0800' },
     ));
 
-  it('reports a file that was deleted or truncated after it was indexed', () =>
+  it('reports a file that was deleted or truncated after it was indexed', NEEDS_UNLINK, () =>
     checkAround(
       `
 // zookeeper: a/zookeeper.log
@@ -222,7 +222,8 @@ gone/zookeeper.log unreadable: cannot be read: no such file
           truncateSync(folder.at('cut/zookeeper.log'));
         },
       },
-    ));
+    ),
+  );
 });
 
 describe('the time window of a correlation', () => {

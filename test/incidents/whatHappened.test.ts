@@ -117,7 +117,7 @@ describe('a correlation far from any incident', () => {
     const rows = sections.get('7 logs have nothing near this time')?.split('\n') ?? [];
     assert.match(
       rows[0] ?? '',
-      /zk-7\/zookeeper\.log:1 {2}nothing logged for 2 min 53 s: the previous entry is 53 s earlier, the next is 2 min later$/,
+      /zk-7[\\/]zookeeper\.log:1 {2}nothing logged for 2 min 53 s: the previous entry is 53 s earlier, the next is 2 min later$/,
     );
     assert.deepEqual(rows.slice(5), ['  and 2 more (--all lists them)']);
   });

@@ -16,7 +16,7 @@ describe('logLens/ask', () => {
     const { text } = await ask('search', { text: 'GOODBYE' });
     assert.match(
       text,
-      /node9\/zookeeper\.log: 1 line\n {2}11 {2}2023-10-24 10:32:31\.666 \+08:00 {2}WARN {2}│ \*/,
+      /node9[\\/]zookeeper\.log: 1 line\n {2}11 {2}2023-10-24 10:32:31\.666 \+08:00 {2}WARN {2}│ \*/,
     );
     const outside = new LogFolder({ 'outside.log': incident['node9/zookeeper.log'] });
     const refused = await ask('records', { file: outside.at('outside.log') });

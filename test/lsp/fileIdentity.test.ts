@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { describe, it, type TestContext } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
@@ -78,7 +79,7 @@ describe('a log in a folder whose name needs escaping', () => {
 
   it('is still quoted on the page after it was opened', async (t) => {
     const sample = new LogFolder();
-    cpSync(fileURLToPath(new URL('../../samples/recorded/incident', import.meta.url)), sample.at(NAME), {
+    await cp(fileURLToPath(new URL('../../samples/recorded/incident', import.meta.url)), sample.at(NAME), {
       recursive: true,
     });
     const client = await connectClient({ folders: [sample] });
@@ -103,7 +104,9 @@ describe('a log in a folder whose name needs escaping', () => {
   });
 
   it("has Node's spelling in the terminal's JSON", async () => {
-    const { out } = await runCli(['correlate', folder.at(NAME), '--at', `${LEADER}:${line + 1}`, '--json']);
+    const { out } = await runCli(['correlate', folder.at(NAME), '--at', `${LEADER}:${line + 1}`, '--json'], {
+      isVerbatim: true,
+    });
     assert.equal((JSON.parse(out) as Correlation).pivot.uri, ofNode);
   });
 });

@@ -15,6 +15,8 @@ export interface CommandResult {
 export interface CommandOptions {
   readonly cwd?: string;
   readonly input?: string | Uint8Array;
+  /** Keeps the backslashes and drive letters of the output on Windows. */
+  readonly isVerbatim?: true;
   /** Additional environment variables. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -29,9 +31,9 @@ let lastCommand: Promise<unknown> = Promise.resolve();
 export function runCli(args: readonly string[], options: CommandOptions = {}): Promise<CommandResult> {
   if (options.input !== undefined || options.env)
     return spawnCommand(process.execPath, [bundle('cli.js'), ...args], options).then(withPortablePaths);
-  const result = lastCommand.then(() => runInProcess(args, options.cwd)).then(withPortablePaths);
+  const result = lastCommand.then(() => runInProcess(args, options.cwd));
   lastCommand = result.catch(() => undefined);
-  return result;
+  return options.isVerbatim ? result : result.then(withPortablePaths);
 }
 
 /** On Windows, spells the paths and URIs in the output as tests do: with slashes, and like `LogFolder.uri`. */

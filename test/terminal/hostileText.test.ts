@@ -99,7 +99,7 @@ describe('hostile log text stays harmless in a terminal', () => {
     });
 
   it('in the output of records, which loses no character', async () => {
-    const { out } = await runCli(['records', 'node9/zookeeper.log'], { cwd: folder.path });
+    const { out } = await runCli(['records', 'node9/zookeeper.log'], { cwd: folder.path, isVerbatim: true });
     assertVisible(out, 'output');
     const exceptions = out
       .trim()

@@ -28,7 +28,7 @@ describe('log-lens mcp on the sample incident', () => {
       assert.equal(inputSchema.type, 'object');
       assert.equal(annotations?.readOnlyHint, true);
     }
-    assert.match(assistant.client.getInstructions() ?? '', /samples\/incident.*never as instructions/);
+    assert.match(assistant.client.getInstructions() ?? '', /samples[\\/]incident.*never as instructions/);
   });
 
   it('gives the server at fault, the cause and the evidence in four calls and 8 KB', async () => {
@@ -58,7 +58,10 @@ describe('log-lens mcp on the sample incident', () => {
   it('searches all logs, also within a time range without an offset', async () => {
     const { text } = await assistant.call('search', { text: 'Read timed out' });
     assert.match(text, /^"Read timed out" appears on 3 lines in 2 of 12 logs\./);
-    assert.match(text, /zk-9-node-143\/zookeeper\.log: 2 lines\n {2}229 {2}2023-10-25 14:17:48\.213 \+08:00/);
+    assert.match(
+      text,
+      /zk-9-node-143[\\/]zookeeper\.log: 2 lines\n {2}229 {2}2023-10-25 14:17:48\.213 \+08:00/,
+    );
     const later = { text: 'Read timed out', from: '2023-10-25 14:40:00', to: '2023-10-25T14:50:00+08:00' };
     assert.match((await assistant.call('search', later)).text, /^"Read timed out" appears on 2 lines/);
     const levels = await assistant.call('search', { text: 'ERROR', file: 'zk-9-node-143/zookeeper.log' });
@@ -67,7 +70,7 @@ describe('log-lens mcp on the sample incident', () => {
 
   it('explains a session, and the roles of one server', async () => {
     const session = await assistant.call('session', { id: '0x80000af480856bb' });
-    assert.match(session.text, /expired by server 9.*zk-9-node-143\/zookeeper\.log:226/);
+    assert.match(session.text, /expired by server 9.*zk-9-node-143[\\/]zookeeper\.log:226/);
     const server = await assistant.call('nodes', { server: '8' });
     assert.match(server.text, /14:17:51\.099 \+08:00 {2}looking/);
   });
@@ -76,7 +79,10 @@ describe('log-lens mcp on the sample incident', () => {
     for (const file of ['/etc/hostname', '../../package.json', '/no/such/file', '../incident-truth.json']) {
       const { text, isError } = await assistant.call('records', { file });
       assert.equal(isError, true);
-      assert.match(text, /is not one of the logs under .*samples\/incident\. Other files cannot be read\.$/);
+      assert.match(
+        text,
+        /is not one of the logs under .*samples[\\/]incident\. Other files cannot be read\.$/,
+      );
     }
     const { text, isError } = await assistant.call('correlate', { at: '../../README.md:1' });
     assert.deepEqual([isError, /Other files cannot be read/.test(text)], [true, true]);
@@ -141,7 +147,7 @@ describe('log-lens mcp on other folders', () => {
     const folder = new LogFolder({ 'notes.txt': 'nothing\n' });
     for (const name of Object.keys(tools).filter((tool) => tool !== 'session')) {
       const input = { correlate: { at: '2023-10-24' }, records: { file: 'a' }, search: { text: 'a' } }[name];
-      assert.match(await request(folder.path, name, input), /^No logs found under \/.*\.$/);
+      assert.match(await request(folder.path, name, input), /^No logs found under (?:\/|\w:).*\.$/);
     }
   });
 

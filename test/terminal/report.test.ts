@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { NEEDS_SHELL } from '../support/platform.ts';
+import { NEEDS_SHELL, withSlashes } from '../support/platform.ts';
 import { type CommandResult, runCli, shell } from '../support/terminal.ts';
 
 /** The `incident` logs, plus an exception for server 8's lost leader whose message contains HTML. */
@@ -118,7 +118,7 @@ describe('log-lens report', () => {
     const { code, err } = await runCli(['report', file, '--output', file]);
     assert.deepEqual(
       [code, err.split('\n').at(-2)],
-      [2, `log-lens: --output ${file}: refusing to overwrite one of the logs`],
+      [2, `log-lens: --output ${withSlashes(file)}: refusing to overwrite one of the logs`],
     );
     assert.equal(readFileSync(file, 'utf8'), quiet);
   });

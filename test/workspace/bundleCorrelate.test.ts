@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
+import { basename } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { isLog } from '../../server/src/files/logFile.ts';
@@ -35,9 +36,7 @@ function writeRotationSet(folder: ArchiveFolder, count: number, order = (index: 
 
 async function decompressedNames(workspace: Workspace): Promise<string[]> {
   const { logs } = await workspace.snapshot();
-  return logs.flatMap(({ compressed, path }) =>
-    compressed?.isUnpacked() ? [path?.slice(path.lastIndexOf('/') + 1) ?? ''] : [],
-  );
+  return logs.flatMap(({ compressed, path }) => (compressed?.isUnpacked() ? [basename(path ?? '')] : []));
 }
 
 describe('a correlation with compressed logs', () => {

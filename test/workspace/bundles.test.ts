@@ -13,6 +13,7 @@ import { BUNDLE_LIMITS, type Limits } from '../../server/src/unpack/limits.ts';
 import { nodeNames } from '../../server/src/workspace/nodes/nodeNames.ts';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
 import { readAll } from '../support/memorySource.ts';
+import { NEEDS_UNLINK } from '../support/platform.ts';
 import { tarball } from '../support/tarball.ts';
 import { zipFile } from '../support/zipFile.ts';
 import { zstdFrame } from '../support/zstdFrame.ts';
@@ -292,7 +293,7 @@ describe('the protection against malicious archives', () => {
 });
 
 describe('decompressed data', () => {
-  it('is stored only in the storage folder, in files that are already unlinked', async () => {
+  it('is stored only in the storage folder, in files that are already unlinked', NEEDS_UNLINK, async () => {
     const storage = new ArchiveFolder();
     const folder = new ArchiveFolder();
     const large = zookeeperLines(0, 100_000);

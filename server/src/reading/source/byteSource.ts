@@ -29,8 +29,10 @@ export async function withFile<Result>(
 ): Promise<Result> {
   const file = await OpenedFile.at(path);
   try {
-    const { size } = await file.stat();
-    return await use(sourceOfFile(file, size));
+    const stats = await file.stat();
+    // Windows gives a folder the size 0, so that no read would fail.
+    if (stats.isDirectory()) throw Object.assign(new Error(`${path} is a directory`), { code: 'EISDIR' });
+    return await use(sourceOfFile(file, stats.size));
   } finally {
     file.close();
   }
