@@ -3,6 +3,7 @@ import { rmSync, truncateSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { correlateAround, checkAround } from '../support/checkAround.ts';
 import { zookeeperLine } from '../support/lines.ts';
+import { NEEDS_UNLINK } from '../support/platform.ts';
 
 const allLogsInZone = (value: string): { settings: { zones: { pattern: string; value: string }[] } } => ({
   settings: { zones: [{ pattern: '*', value }] },

@@ -107,7 +107,10 @@ describe('a log in a folder whose name needs escaping', () => {
     const { out } = await runCli(['correlate', folder.at(NAME), '--at', `${LEADER}:${line + 1}`, '--json'], {
       isVerbatim: true,
     });
-    assert.equal((JSON.parse(out) as Correlation).pivot.uri, ofNode);
+    assert.equal(
+      (JSON.parse(out) as Correlation).pivot.uri,
+      ofNode.replace(/\/[a-z]:/, (drive) => drive.toUpperCase()),
+    );
   });
 });
 

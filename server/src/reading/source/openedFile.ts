@@ -57,7 +57,7 @@ export class OpenedFile {
   }
 
   /** Returns the current size and link count. Rejects with an I/O error, or if the file is closed. */
-  async stat(): Promise<{ readonly size: number; readonly nlink: number }> {
+  async stat(): Promise<{ readonly size: number; readonly nlink: number; isDirectory(): boolean }> {
     const descriptor = this.#checkedDescriptor();
     return this.#calls.run<Stats>(
       this.#path,
