@@ -5,7 +5,8 @@ import { instant } from '../../server/src/log/instant.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { stoppedTogether } from '../../server/src/workspace/nodes/deaths.ts';
-import { type LogRoleHistory, roleAt, rolePeriods } from '../../server/src/workspace/nodes/roles.ts';
+import { roleAt } from '../../server/src/workspace/nodes/ensemble.ts';
+import { type LogRoleHistory, rolePeriods } from '../../server/src/workspace/nodes/roles.ts';
 
 const PEER = 'QuorumPeer[myid=8](plain=10.255.0.141:2181)(secure=disabled)';
 
@@ -218,10 +219,10 @@ describe('the roles of a server', () => {
         ['looking', 50, undefined],
       ],
     );
-    assert.equal(roleAt(periods, instant(MINUTE + 5_000))?.role, 'following');
-    assert.equal(roleAt(periods, instant(MINUTE + 20_000))?.role, 'unknown');
-    assert.equal(roleAt(periods, instant(MINUTE - 1)), undefined);
-    assert.equal(roleAt(periods, instant(MINUTE + 51_000)), undefined);
+    assert.equal(roleAt({ periods }, instant(MINUTE + 5_000))?.role, 'following');
+    assert.equal(roleAt({ periods }, instant(MINUTE + 20_000))?.role, 'unknown');
+    assert.equal(roleAt({ periods }, instant(MINUTE - 1)), undefined);
+    assert.equal(roleAt({ periods }, instant(MINUTE + 51_000)), undefined);
   });
 });
 

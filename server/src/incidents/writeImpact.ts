@@ -7,6 +7,9 @@ import { countBelow } from '../log/bisect.ts';
 import { type Span, instant, shift } from '../log/instant.ts';
 import { type DiagnosedIncident, type GroupedIncident, kindByRole } from './classify.ts';
 
+/** No leader is replaced faster than this, in ms. */
+const MIN_ELECTION_MS = 100;
+
 const lengthOf = (spans: readonly Span[]): number =>
   Math.round(spans.reduce((sum, { from, to }) => sum + to - from, 0));
 
@@ -41,7 +44,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     const isQuorumUnknown =
       phases.length === 0 ||
       // Every change of leader stops writes. If none stopped here, they did before this leader noticed.
-      (primary.lostRole.role === 'leading' && runs.length === 0) ||
+      (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? TOLERANCE_MS : 0) ||
       outages.some(
         ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),

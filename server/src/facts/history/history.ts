@@ -12,6 +12,7 @@ import { periodsInRole } from '../roles/periods.ts';
 import { type Absence, type ExplainedOutage, absenceOf } from './absence.ts';
 import { TOLERANCE_MS } from './coverage.ts';
 import { type Known, ServerHistory, type State, earliestElection } from './serverHistory.ts';
+import { type UnseenEnd, unseenEnds } from './unseenEnds.ts';
 
 /** The state of the ensemble at one moment. */
 export interface Moment {
@@ -35,6 +36,7 @@ export class History {
   readonly cluster: Cluster;
   readonly #servers: readonly ServerHistory[];
   readonly #absences: readonly Absence[];
+  readonly #unseenEnds: readonly UnseenEnd[];
   readonly #isSizeKnown: boolean;
   /** Spans in which a leader is proven to have had a quorum, whatever the list of voters suggests. */
   #spansWithQuorum: readonly Span[];
@@ -48,6 +50,7 @@ export class History {
       (server) => new ServerHistory(server, byServer.get(server.node) ?? [], cluster),
     );
     this.#spansWithQuorum = spansWithWrites;
+    this.#unseenEnds = unseenEnds(outages, cluster);
     this.#isSizeKnown = isSizeKnown(cluster);
   }
 
@@ -66,8 +69,17 @@ export class History {
           serving === 'yes' && (period?.role === 'leading' || period?.role === 'standalone'),
       )
       .sort((a, b) => electedAt(b) - electedAt(a) || 0);
-    const states = own.map((state) => this.#underLeader(state, leader, own, at));
-    const witness = leader ?? states.find(({ serving, isLogged }) => serving === 'yes' && isLogged);
+    const isUnproven =
+      leader?.isLogged === false &&
+      this.#unseenEnds.some(({ term, from, to }) => term === leader.period && from <= at && at < to);
+    const states = own
+      .map((state) => this.#underLeader(state, leader, own, at))
+      .map((state): State =>
+        isUnproven && state.serving === 'yes' ? { ...state, serving: 'unknown', process: 'unknown' } : state,
+      );
+    const witness = isUnproven
+      ? undefined
+      : (leader ?? states.find(({ serving, isLogged }) => serving === 'yes' && isLogged));
     const isStoppedBy = (isOut: (state: State) => boolean): boolean => {
       const out = states.filter((state) => isOut(state) && !mayLead(state, witness));
       if (out.length === 0) return false;
@@ -108,7 +120,8 @@ export class History {
   #underLeader(state: State, leader: State | undefined, states: readonly State[], at: number): State {
     const { period, serving, absence, isLogged } = state;
     if (period?.role === 'leading' && serving === 'yes' && leader && leader.server.myid !== state.server.myid)
-      return { ...state, serving: 'no' };
+      // Before its log begins, it may have followed the other one.
+      return { ...state, serving: at < period.from ? 'unknown' : 'no' };
     if (!period || absence || !isServing(period) || period.role === 'leading' || period.role === 'standalone')
       return state;
     if (!isLogged && leader?.period && at < (leader.server.quietUntil ?? at)) {
@@ -152,7 +165,7 @@ export class History {
       span.to,
       ...this.#servers.flatMap((history) => history.changes()),
       ...membershipOf(ensemble).reconfigurations.map(({ at }) => at),
-      ...this.#spansWithQuorum.flatMap(({ from, to }) => [from, to]),
+      ...[...this.#spansWithQuorum, ...this.#unseenEnds].flatMap(({ from, to }) => [from, to]),
     ]);
     const times = [...changes].filter((at) => start <= at && at <= span.to).sort((a, b) => a - b);
     return times

@@ -4,7 +4,7 @@ import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
 import { type Cluster, type Server, isServing, timeoutAt } from '../cluster.ts';
 import { peerReportOf } from '../outages/outages.ts';
-import { processIn } from '../roles/inferredRoles.ts';
+import { differ, processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { type Absence, noticedAt } from './absence.ts';
 import { TOLERANCE_MS } from './coverage.ts';
@@ -84,7 +84,7 @@ export class ServerHistory {
     const isCertain = absence && absence.certain.from <= at && at < absence.certain.to;
     const mayBeOut =
       absence !== undefined ||
-      (next?.outage.isOwnFault === true && (next.outage.silentSince ?? Infinity) <= at);
+      (next !== undefined && (next.outage.silentSince ?? Infinity) <= at && wasDropped(next));
     const serving = isCertain ? 'no' : mayBeOut ? 'unknown' : this.#servingIn(period, at, isLogged);
     const isPresumedOut = absence ? at < absence.certain.from : !period && first?.role === 'starting';
     const process =
@@ -116,6 +116,11 @@ export class ServerHistory {
     return mayServe || !isShown ? 'unknown' : 'no';
   }
 }
+
+/** Whether a server lost its role while its leader went on. An observer then returns to the same epoch. */
+const wasDropped = ({ outage: { server, lostRole, to, isOwnFault, isOpen } }: Absence): boolean =>
+  isOwnFault === true ||
+  (lostRole.role === 'observing' && !isOpen && !differ(periodBegunBy(server, to)?.epoch, lostRole.epoch));
 
 /** The earliest time at which a lost leader can be replaced: its followers first wait for their timeout. */
 export const earliestElection = ({ outage, from }: Absence): number =>

@@ -17,7 +17,7 @@ export function periodsFrom(
   peers: readonly Peer[],
   initial?: InferredPeriod,
 ): Pick<RoleInference, 'periods' | 'peerReports'> {
-  const inference = new RoleInference(peers.map(({ server }) => server));
+  const inference = new RoleInference(peers);
   const first = observations.find(({ onlyConfirms, role }) => !onlyConfirms || role === 'following');
   if (initial) inference.periods.push(initial);
   else if (first && wasAvailableBefore(first) && !hasNotJoined(first, peers)) {
@@ -35,6 +35,8 @@ class RoleInference {
   readonly periods: InferredPeriod[] = [];
   readonly peerReports = new Map<RolePeriod, PeerReport>();
   readonly #witnesses: readonly Server[];
+  /** False if no log has a vote, as when that logger is turned off. Only a leader then notices a return. */
+  readonly #hasVotes: boolean;
   #lastVote: PeerObservation | undefined;
   /** The time between its last two votes, if they belong to one search for a leader. */
   #voteGapMs = 0;
@@ -43,8 +45,9 @@ class RoleInference {
   /** True if it may have served unobserved since the current outage began. */
   #mayHaveServed = false;
 
-  constructor(witnesses: readonly Server[]) {
-    this.#witnesses = witnesses;
+  constructor(peers: readonly Peer[]) {
+    this.#witnesses = peers.map(({ server }) => server);
+    this.#hasVotes = peers.some(({ signs }) => signs.some(({ leader }) => leader !== undefined));
   }
 
   addService(observation: PeerObservation): void {
@@ -101,6 +104,10 @@ class RoleInference {
       // Only a vote shows that a server which was down or silent is running.
       const isBack = how === 'looking' && processIn(current, this.peerReports.get(current)) !== 'running';
       if (observation.isDelayed) return;
+      // A leader that loses it had accepted it, perhaps before that leader's log begins.
+      const [first] = observation.reporter.periods;
+      this.#mayHaveServed ||=
+        how === 'silence' && first?.role === 'leading' && current.knownUntil < first.from && first.from < at;
       this.#confirmOutage(current, until);
       if (role === 'down' ? current.role === 'down' : !isBack) return;
     }
@@ -123,10 +130,11 @@ class RoleInference {
     if (last !== initial) last.to = instant(Math.max(last.from, end));
     const slackMs = last.role === 'leading' ? (this.#witnesses[0]?.timeoutMs ?? 0) : 0;
     const isWatched = (): boolean =>
+      !this.#mayHaveJoinedUnseen(last, end) &&
       this.#unwatchedMs(last, end) <=
-      (unwatchedMs({ from: end - 1, to: end }, this.#witnesses, isServing) > 0
-        ? TOLERANCE_MS
-        : MAX_VOTE_GAP_MS);
+        (unwatchedMs({ from: end - 1, to: end }, this.#witnesses, isServing) > 0
+          ? TOLERANCE_MS
+          : MAX_VOTE_GAP_MS);
     if (isServing(last) ? end - last.knownUntil <= slackMs : isWatched()) last.knownUntil = Infinity;
   }
 
@@ -178,8 +186,17 @@ class RoleInference {
   /** Notes that an outage lasted until `at`, unless the server may have served in between. */
   #confirmOutage(outage: InferredPeriod, at: number): void {
     this.#mayHaveServed ||=
-      at - outage.knownUntil > MAX_VOTE_GAP_MS && this.#unwatchedMs(outage, at) > MAX_VOTE_GAP_MS;
+      this.#mayHaveJoinedUnseen(outage, at) ||
+      (at - outage.knownUntil > MAX_VOTE_GAP_MS && this.#unwatchedMs(outage, at) > MAX_VOTE_GAP_MS);
     if (!this.#mayHaveServed) outage.knownUntil = Math.max(outage.knownUntil, at);
+  }
+
+  /** Whether a leader without a log served for a while, and no log would show who joined it. */
+  #mayHaveJoinedUnseen({ knownUntil: from }: InferredPeriod, to: number): boolean {
+    if (this.#hasVotes) return false;
+    const msWithout = (test: (period: RolePeriod) => boolean): number =>
+      unwatchedMs({ from, to }, this.#witnesses, test);
+    return msWithout(({ role }) => role === 'leading') - msWithout(isServing) > TOLERANCE_MS;
   }
 
   /** Any running server would notice a start, but only one in the quorum would notice a join. */

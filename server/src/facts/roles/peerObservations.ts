@@ -221,9 +221,24 @@ const isEnding = ({ periods }: Server, at: Instant): boolean =>
   periods.some(({ role, from, to }) => role === 'down' && from - at < SAME_EVENT_MS && at <= to);
 
 /** Derives observations from a leader's lines about a server that followed it. */
-function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[]): PeerObservation[] {
+function inferFromLeader(myid: number, { server, signs }: Peer, peers: readonly Peer[]): PeerObservation[] {
+  const joins = signs.filter(({ kind }) => kind === 'joined');
+  const times = joins.map(({ at }) => at);
+  // A learner that hangs up in its sync may be unnamed. It connected just before, and is the next to connect.
+  const failedToSync = (at: Instant): boolean => {
+    const index = countBelow(times, at);
+    const [last, next] = [joins[index - 1], joins[index]];
+    return (
+      last?.serverId === myid &&
+      next?.serverId === myid &&
+      at - last.at < SAME_EVENT_MS &&
+      periodAt(server, last.at) === periodAt(server, next.at)
+    );
+  };
   return server.troubles.flatMap(({ category, learnerId, at, uri, line }): PeerObservation[] => {
-    if (learnerId !== myid || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
+    const isOwn =
+      learnerId === undefined ? category === 'learner-hung-up' && failedToSync(at) : learnerId === myid;
+    if (!isOwn || (category !== 'learner-silence' && category !== 'learner-hung-up')) return [];
     // The followers of a server that never got to lead may have found another leader long before.
     const term = lastPeriod(server, 'leading', at);
     if ((term && !isServing(term)) || isDeposed(server, at, peers)) return [];
@@ -232,7 +247,10 @@ function inferFromLeader(myid: number, { server }: Peer, peers: readonly Peer[])
       return [{ ...base, at: shift(at, -timeoutAt(server, at)), until: at, how: 'silence' }];
     const current = periodAt(server, at);
     if (current?.role !== 'leading' || current.to - at < SAME_EVENT_MS + 2 * server.pingMs) return [];
-    return [{ ...base, at, how: 'hung-up' }];
+    // A join is dated to when the leader began to serve, and its failure must not come before it.
+    const servesAt = instant(Math.max(at, current.servingFrom ?? at));
+    const isLastTry = failedToSync(at) && countBelow(times, at) === countBelow(times, servesAt);
+    return [{ ...base, at: isLastTry ? servesAt : at, how: 'hung-up' }];
   });
 }
 

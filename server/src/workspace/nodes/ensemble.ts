@@ -182,7 +182,7 @@ export function isObserver({ node, periods }: Member): boolean {
 }
 
 /** Returns a server's role at an instant, or undefined if no log covers it. */
-export const roleAt = ({ periods }: Member, at: Instant): RolePeriod | undefined =>
+export const roleAt = ({ periods }: Pick<Member, 'periods'>, at: Instant): RolePeriod | undefined =>
   periods.findLast(({ from, to }) => from <= at && at <= to);
 
 /** Collects when servers lost their connections to a peer, by the peer's id and in time order. */

@@ -361,8 +361,3 @@ export function lastRole(periods: readonly RolePeriod[]): FinalRole | undefined 
     ...(last.role === 'down' && { downSince: last.from }),
   };
 }
-
-/** Returns the period that contains an instant. Undefined before the first and after the last. */
-export function roleAt(periods: readonly RolePeriod[], moment: Instant): RolePeriod | undefined {
-  return periods.findLast(({ from, to }) => from <= moment && moment <= to);
-}

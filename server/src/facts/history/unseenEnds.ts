@@ -1,0 +1,43 @@
+import type { Span } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import type { Cluster } from '../cluster.ts';
+import { leaderLinkOf } from '../links/leaderLink.ts';
+import { type ServerOutage, isInOwnLog } from '../outages/outages.ts';
+import { leadershipFollowedIn } from '../roles/leaders.ts';
+import { periodBegunBy } from '../roles/periods.ts';
+import { TOLERANCE_MS } from './coverage.ts';
+
+/** The last part of a leader's term, for which only its own log could prove a quorum. */
+export interface UnseenEnd extends Span {
+  readonly term: RolePeriod;
+}
+
+/**
+ * Finds when a leader may have been without a quorum, although its followers kept their roles.
+ *
+ * A leader that steps down hangs up on all followers, one timeout after it last heard a quorum. If one of them
+ * finds no leader and others notice only later, those were probably frozen, and their quiet logs prove nothing.
+ */
+export function unseenEnds(outages: readonly ServerOutage[], cluster: Cluster): UnseenEnd[] {
+  const byTerm = listsBy(
+    outages.filter(
+      (outage) =>
+        outage.lostRole.role === 'following' && outage.nextRole.role === 'looking' && isInOwnLog(outage),
+    ),
+    ({ lostRole }) => leadershipFollowedIn(lostRole, cluster),
+  );
+  return [...byTerm].flatMap(([term, losses]) => {
+    // A process that ends also hangs up, but had its quorum until then.
+    if (!term || periodBegunBy(term.server, term.to + TOLERANCE_MS)?.role === 'down') return [];
+    const to = losses.reduce((last, { nextRole }) => Math.max(last, nextRole.from), -Infinity);
+    return losses.flatMap((outage) => {
+      const { server, nextRole, isOpen } = outage;
+      if (to - nextRole.from <= TOLERANCE_MS || (nextRole.to < to && !isOpen)) return [];
+      const { lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
+      return lost?.category === 'leader-hung-up' && !leaderKeptLeading
+        ? { from: Math.max(term.from, lost.at - server.timeoutMs - server.pingMs), to, term: term.period }
+        : [];
+    });
+  });
+}
