@@ -43,7 +43,22 @@ async function openFromIncident(workbench, step) {
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
-  await page.locator('.monaco-list-row', { hasText: '#1 ' }).click();
+  // VS Code drops a click on a row that is still being redrawn.
+  await eventually(
+    async () => {
+      await page.locator('.monaco-list-row', { hasText: '#1 ' }).click();
+      return page
+        .locator('iframe.webview')
+        .first()
+        .waitFor({ state: 'attached', timeout: 15_000 })
+        .then(
+          () => true,
+          () => false,
+        );
+    },
+    Boolean,
+    'the page of the incident',
+  );
   await workbench.webview().getByRole('link', { name: step }).click();
   await waitForCursorOn(workbench, '10:02:11.250');
   for (const text of [TRIGGER, 'Read timed out'])
