@@ -1,5 +1,8 @@
 import { eventually } from './eventually.mjs';
 
+/** A point in the activity bar, below its icons. */
+const EMPTY_SPOT = { x: 24, y: 500 };
+
 /**
  * @typedef {object} TreeRow
  * @property {string} label
@@ -17,6 +20,9 @@ export function workbenchParts(page, input) {
   const menuLabels = page.locator('.monaco-menu:visible .action-menu-item .action-label');
   const toasts = page.locator('.notifications-toasts .notification-list-item');
 
+  /** The tooltip of the row under a resting pointer covers other rows, and Playwright waits for it forever. */
+  const dismissTooltip = () => page.mouse.move(EMPTY_SPOT.x, EMPTY_SPOT.y);
+
   const viewNamed = async (name) => {
     const header = page.locator(`.pane-header[aria-label="${name} Section"]`);
     // A view alone in its container has no header; its tree carries the name.
@@ -25,6 +31,7 @@ export function workbenchParts(page, input) {
     if (!(await view.isVisible())) await input.runCommand(`Focus on ${name} View`);
     await view.waitFor();
     if ((await header.count()) > 0 && (await header.getAttribute('aria-expanded')) === 'false') {
+      await dismissTooltip();
       await header.click();
     }
     return view;
@@ -51,10 +58,15 @@ export function workbenchParts(page, input) {
     },
 
     /** @param {string} viewName @param {string} label */
-    clickTreeRow: async (viewName, label) => (await treeRow(viewName, label)).click(),
+    async clickTreeRow(viewName, label) {
+      await dismissTooltip();
+      await (await treeRow(viewName, label)).click();
+      await dismissTooltip();
+    },
 
     /** @param {string} viewName @param {string} label */
     async expandTreeRow(viewName, label) {
+      await dismissTooltip();
       const row = await treeRow(viewName, label);
       if ((await row.getAttribute('aria-expanded')) === 'false')
         await row.locator('.monaco-tl-twistie').click();
