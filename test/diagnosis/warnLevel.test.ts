@@ -141,6 +141,26 @@ describe('the diagnosis of a follower that logs at level WARN and is dropped aft
     ));
 });
 
+describe('a follower at level WARN that is quiet after it joined a new leader', () => {
+  const wasFrozen = async (timeout: string, ...leaderLines: readonly string[]): Promise<boolean> => {
+    const { incidents } = await diagnose(
+      warnLevelLogs({
+        1: [losesLeader('10:01:10', TIMED_OUT), losesLeader('10:03:00', CLOSED)],
+        2: [losesLeader('10:01:10.020', TIMED_OUT)],
+        3: [...leaderLines, drops(timeout, 1, TIMED_OUT)],
+      }),
+    );
+    return incidents.some(({ words }) => /Server 1 probably paused or froze/.test(words));
+  };
+
+  for (const time of ['10:01:20', '10:01:50'])
+    it(`did not freeze if its old leader times out on it only at ${time}`, async () =>
+      assert.equal(await wasFrozen(time), false));
+
+  it('froze if that leader was running at the first loss', async () =>
+    assert.equal(await wasFrozen('10:01:50', drops('10:01:10.100', 2, TIMED_OUT)), true));
+});
+
 describe('a connection that times out at both ends, at level WARN', () => {
   const timingOut = (...ownLines: readonly string[]): Files =>
     warnLevelLogs({

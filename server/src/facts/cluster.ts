@@ -179,3 +179,7 @@ export const isSameEpoch = (a: RolePeriod, b: RolePeriod): boolean =>
 
 /** How long before its log begins a server is assumed to have had its first logged role, in ms. */
 export const MAX_UNLOGGED_MS = 120_000;
+
+/** A server's timeout in ms or, if that is only assumed, two ticks: the Docker image sets syncLimit to 2. */
+export const shortestTimeoutOf = ({ isTimeoutAssumed, timeoutMs, pingMs }: Server): number =>
+  isTimeoutAssumed ? Math.min(timeoutMs, 4 * pingMs) : timeoutMs;

@@ -1,6 +1,6 @@
 import { bisect } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { isLoopback, type LinkLine } from './linkLines.ts';
 
 /** One lost connection between a leader and a learner, with the lines that both ends wrote about it. */
@@ -34,13 +34,26 @@ const COINCIDENCE_MS = 2_000;
 /** A later line that shows the learner serving is not taken as the end of its dropout. In ms. */
 const REJOIN_MS = 300_000;
 
-/** Groups lines into dropouts. Input and result are in time order. `timeoutMs` is tickTime × syncLimit. */
-export function findDropouts(lines: readonly LinkLine[], timeoutMs: number): Dropout[] {
+/**
+ * Groups lines into dropouts. Input and result are in time order. `timeoutMs` is tickTime × syncLimit.
+ * `hasAllWarnings` says whether a missing line in a log is evidence.
+ */
+export function findDropouts(
+  lines: readonly LinkLine[],
+  timeoutMs: number,
+  hasAllWarnings: (uri: string) => boolean,
+): Dropout[] {
   const onLeader = leaderDropouts(lines.filter(({ side }) => side === 'leader'));
   const onLearners = learnerDropouts(lines.filter(({ side }) => side === 'learner'));
   identifyByCoincidence(onLeader, onLearners);
   const merged = new Set<Dropout>();
-  for (const { leader, learner } of possiblePairs(onLeader, onLearners, timeoutMs)) {
+  const linesByLog = listsBy(lines, ({ uri }) => uri);
+  const isPair = (leader: Dropout, learner: Dropout): boolean =>
+    mayBeSame(leader, learner, timeoutMs) ||
+    leader.leaderLines.some(
+      ({ uri }) => hasAllWarnings(uri) && isLateTimeout(leader, learner, linesByLog.get(uri) ?? []),
+    );
+  for (const { leader, learner } of possiblePairs(onLeader, onLearners, timeoutMs, isPair)) {
     if (merged.has(leader) || learner.leaderLines.length > 0) continue;
     merged.add(leader);
     learner.leaderLines.push(...leader.leaderLines);
@@ -152,12 +165,13 @@ function possiblePairs(
   onLeader: readonly Dropout[],
   onLearners: readonly Dropout[],
   timeoutMs: number,
+  isPair: (leader: Dropout, learner: Dropout) => boolean,
 ): { leader: Dropout; learner: Dropout }[] {
   const reachMs = Math.max(LEARNER_LATE_MS, timeoutMs + COINCIDENCE_MS);
   const pairs: { leader: Dropout; learner: Dropout; distance: number }[] = [];
   for (const learner of onLearners) {
     for (const leader of dropoutsNear(onLeader, learner.at, reachMs)) {
-      if (!mayBeSame(leader, learner, timeoutMs)) continue;
+      if (!isPair(leader, learner)) continue;
       // A match by myid beats any match by time alone.
       const penalty = leader.myid !== undefined && leader.myid === learner.myid ? 0 : reachMs;
       pairs.push({ leader, learner, distance: Math.abs(learner.at - leader.at) + penalty });
@@ -193,4 +207,16 @@ function mayBeSame(leader: Dropout, learner: Dropout, timeoutMs: number): boolea
   const mayBeLate = learnerLine.kind !== 'timeout' && (gaveUp || (isNamed && !kinds.has('closed')));
   const noticeMs = timeoutMs + COINCIDENCE_MS;
   return lateMs >= -noticeMs && lateMs <= (mayBeLate ? Math.max(LEARNER_LATE_MS, noticeMs) : noticeMs);
+}
+
+/**
+ * Whether a leader timed out on a connection that its learner had given up earlier, as it does after a freeze.
+ * A server that was running would have logged a lost connection then, as that leader or as another of its learners.
+ */
+function isLateTimeout(leader: Dropout, learner: Dropout, linesOfLeader: readonly LinkLine[]): boolean {
+  if (leader.myid === undefined || leader.myid !== learner.myid || leader.at < learner.at) return false;
+  if (leader.leaderLines[0]?.kind !== 'timeout' || learner.learnerLines[0]?.kind !== 'timeout') return false;
+  const since = learner.at - COINCIDENCE_MS;
+  const next = bisect(linesOfLeader.length, (index) => (linesOfLeader[index]?.at ?? Infinity) >= since);
+  return (linesOfLeader[next]?.at ?? Infinity) >= leader.at - COINCIDENCE_MS;
 }

@@ -37,7 +37,7 @@ export async function findExcerptOutages(
   const { excerpts, fragments } = cluster.excerptLogs;
   const lines = await readLinkLines([...excerpts, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
-  const all = findDropouts(lines, timeoutMs);
+  const all = findDropouts(lines, timeoutMs, (uri) => isWarnLog(uri, cluster));
   const probes = findPortProbes(all, cluster);
   const probeDropouts = new Set([...probes.values()].flat());
   const dropouts = all

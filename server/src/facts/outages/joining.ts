@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { type Cluster, isServing, type Server, shortestTimeoutOf } from '../cluster.ts';
 import { TOLERANCE_MS } from '../history/coverage.ts';
 import type { LogMessage } from '../messages/logMessage.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
@@ -156,7 +156,8 @@ const MAX_WAITS = 100;
 const LOSSES = ['learner-lost-leader', 'leader-gave-up', 'leader-lost-learner'];
 
 /** Splits messages into runs. A run ends at a sign that the server was available, or at a long silence. */
-function runsOf(messages: readonly Message[], { timeoutMs }: Server): Message[][] {
+function runsOf(messages: readonly Message[], server: Server): Message[][] {
+  const timeoutMs = shortestTimeoutOf(server);
   const runs: Message[][] = [[]];
   for (const message of messages) {
     const { at, kind = '' } = message;

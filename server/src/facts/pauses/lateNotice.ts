@@ -73,9 +73,12 @@ function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
   const { server, lostRole, dropout } = outage;
   const report = peerReportOf(outage);
   if (report) return report.how === 'silence' ? report.loggedAt : undefined;
-  const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) =>
-    lostRole.role === 'leading' ? learnerLines : myid === server.myid ? leaderLines : [],
-  );
+  const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) => {
+    if (lostRole.role === 'leading') return learnerLines;
+    // If the learner logged the loss first, the leader was the late one.
+    const noticedAt = learnerLines[0]?.at ?? Infinity;
+    return myid === server.myid ? leaderLines.filter(({ at }) => at < noticedAt) : [];
+  });
   return lines?.find(({ kind }) => kind === 'timeout' || kind === 'no-ack')?.at;
 }
 

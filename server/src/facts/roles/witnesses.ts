@@ -2,7 +2,15 @@ import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isSameEpoch, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
+import {
+  type Cluster,
+  isSameEpoch,
+  isServing,
+  periodAt,
+  type Server,
+  troublesBetween,
+  timeoutAt,
+} from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { lastPeriod } from './periods.ts';
 
@@ -28,6 +36,9 @@ const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[
 function isTimeoutOn(reporter: Server, { category, learnerId, at }: TroubleMessage, server: Server): boolean {
   if (category === 'learner-silence') return learnerId !== undefined && learnerId === server.myid;
   if (category !== 'leader-silence') return false;
+  // A log of warnings shows no epoch, but nobody waits for a server that has long been a follower itself.
+  const awaited = periodAt(server, shift(at, -timeoutAt(reporter, at)));
+  if (awaited?.role === 'following' && isServing(awaited) && awaited.to > at) return false;
   const [leadership, followed] = [lastBefore(server, 'leading', at), lastBefore(reporter, 'following', at)];
   if (!leadership || !followed || (leadership.to < followed.from && !isSameEpoch(leadership, followed)))
     return false;
