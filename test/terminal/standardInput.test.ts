@@ -94,3 +94,14 @@ describe('large standard input', () => {
     assert.deepEqual(await causesIn('-', { input: LARGE_LOG, env }), ['disk/full']);
   });
 });
+
+it('corrects the clock of standard input with --offset=-=TIME', async () => {
+  const startOf = async (...options: readonly string[]): Promise<number> => {
+    const { out, err } = await runCli(['incidents', '-', '--zone', 'UTC', '--json', ...options], {
+      input: LOG,
+    });
+    assert.ok(out, err);
+    return new Date((JSON.parse(out) as IncidentsAnswer).incidents[0]?.from ?? NaN).getTime();
+  };
+  assert.equal((await startOf()) - (await startOf('--offset=-=+2s')), 2_000);
+});

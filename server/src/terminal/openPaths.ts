@@ -101,7 +101,10 @@ export async function openPaths(
     ...parts.filter(isFromOtherProgram),
     ...foreign.flatMap(({ genericLog }) => genericLog ?? []),
   ];
-  for (const offset of settings.offsets) checkOffsetMatchesLog(offset, [...logFiles, ...parts, ...others]);
+  const offsets = settings.offsets.map((offset) =>
+    input && offset.pattern === STDIN_PATH ? { ...offset, pattern: input.uri } : offset,
+  );
+  for (const offset of offsets) checkOffsetMatchesLog(offset, [...logFiles, ...parts, ...others]);
   const nearbyFiles = await catalogue.findAll([...new Set(nearbyUris)].filter((uri) => !logs.has(uri)));
   const foreignUris = new Set(foreign.map(({ uri }) => uri));
   const nearbyForeign = nearbyFiles.unusable.filter(
@@ -120,7 +123,13 @@ export async function openPaths(
   const neighbours = new Set([...nearbyLogs, ...nearbyForeign].map(({ uri }) => uri));
   const snapshot = new Snapshot(
     { logs: [...logFiles, ...nearbyLogs], unusable: [...foreign, ...nearbyForeign], notes, isCut },
-    { settings, bundles: catalogue.bundles, reader: catalogue.reader, nameOf: displayPath, limits },
+    {
+      settings: { ...settings, offsets },
+      bundles: catalogue.bundles,
+      reader: catalogue.reader,
+      nameOf: displayPath,
+      limits,
+    },
   );
   const isUsed = (log: LogFile): boolean => !snapshot.unusedExcerpts.includes(log);
   const usedParts = parts.filter((log) => isUsed(log) && !isFromOtherProgram(log));
@@ -269,11 +278,11 @@ export async function openSessions(
 
 function checkOffsetMatchesLog(offset: Settings['offsets'][number], logs: readonly LogFile[]): void {
   const names = nodeNames(logs);
-  const isUsed = logs.some((log) => settingFor([offset], log.path ?? '', names.get(log.path ?? '')));
+  const isUsed = logs.some((log) => settingFor([offset], log.path ?? log.uri, names.get(log.path ?? '')));
   if (isUsed || logs.length === 0) return;
   const nodes = [...new Set(names.values())].join(', ');
   throw new UsageError(
-    `--offset ${offset.pattern}: no log is of that node${nodes ? `; the nodes are ${nodes}` : ''}`,
+    `--offset ${offset.pattern}: no log has that server name or path${nodes ? `. The names are ${nodes}` : ''}`,
   );
 }
 
