@@ -1,5 +1,6 @@
 import { describe, it } from 'node:test';
 import {
+  checkCausesWhenPadded,
   checkDiagnosis,
   checkNoDiagnosis,
   ensemble,
@@ -112,6 +113,11 @@ describe('votes of server 2, whose quorum port refuses connections,', () => {
 
   it('show no wrong myid if they come from an unlisted address', () =>
     checkNoDiagnosis('config-mismatch/peer-myid', comingFrom('10.9.9.9')));
+
+  it('show that the earlier refusals on its election port are over, in a short log as in a large one', async () => {
+    await checkNoDiagnosis('unreachable-port/refused', comingFrom('10.9.9.9'));
+    await checkCausesWhenPadded(comingFrom('10.9.9.9'), ['unknown/not-joined possible']);
+  });
 });
 
 describe('a broken election connection with a huge id', () => {

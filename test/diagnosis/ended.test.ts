@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
+  checkCausesWhenPadded,
   checkDiagnosis,
   checkNoDiagnosis,
   diagnose,
@@ -285,6 +286,11 @@ describe('the diagnosis of memory problems', () => {
     });
     await checkNoDiagnosis('memory/out-of-memory', restarted({ 'kafkaServer.out': OOM_OUTPUT }));
   });
+
+  it("finds an OutOfMemoryError in a container's output if many records follow it", () =>
+    checkCausesWhenPadded(restarted({}, `${runs('10:01:00')}\n${OOM_OUTPUT}`), [
+      'memory/out-of-memory proven',
+    ]));
 
   it('finds an OutOfMemoryError at the end of the only log', () =>
     checkDiagnosis(

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
+  checkCausesWhenPadded,
   checkDiagnosis,
   checkNoDiagnosis,
   diagnose,
@@ -37,6 +38,19 @@ describe('a few pasted lines', () => {
     await checkDiagnosis('dns/peer-unresolved', pasted(lookup), expected);
     await checkNoDiagnosis('dns/peer-unresolved', pasted(lookup, runs('10:05:00')));
     await checkNoDiagnosis('dns/peer-unresolved', pasted(follows('09:59:00'), lookup));
+  });
+
+  it('prove no DNS fault by a failed lookup that the server outlives, just as a large log does not', async () => {
+    const lookup = `10:00:00 WARN QuorumPeer: Failed to resolve address: zk2.test\n${UNKNOWN_HOST}`;
+    for (const files of [lookup, cannotDial('10:00:00', UNKNOWN_HOST)].flatMap((line) => [
+      pasted(line, runs('10:05:00')),
+      pasted(follows('09:59:00'), line),
+    ])) {
+      const { incidents, problems, notes } = await diagnose(files);
+      assert.deepEqual([...incidents, ...problems], []);
+      assert.match(notes.join('\n'), /zk2\.test.*The host name could not be resolved/);
+      await checkCausesWhenPadded(files, []);
+    }
   });
 
   it('are enough to find an unreachable peer, but a refused connection does not count', async () => {

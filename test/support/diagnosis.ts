@@ -181,10 +181,16 @@ async function checkPadded(
 ): Promise<void> {
   const hash = createHash('sha1').update(`${process.env['PAD_SEED'] ?? ''}${JSON.stringify(files)}`);
   if (hash.digest().readUInt32BE() % PAD_EVERY !== 0) return;
+  await checkCausesWhenPadded(files, causesOf(findings));
+}
+
+const causesOf = (findings: readonly { readonly cause: IncidentCause }[]): string[] =>
+  findings.map(({ cause }) => `${cause.id} ${cause.certainty}`);
+
+/** Checks the causes in padded logs, whatever the sample. A cause is written as `network/timeout likely`. */
+export async function checkCausesWhenPadded(files: AnyFiles, causes: readonly string[]): Promise<void> {
   const { incidents, problems } = await diagnose(padLogs(files, PAD_BYTES));
-  const causesOf = (all: typeof findings): string[] =>
-    all.map(({ cause }) => `${cause.id} ${cause.certainty}`);
-  assert.deepEqual(causesOf([...incidents, ...problems]), causesOf(findings), 'Other causes in large logs.');
+  assert.deepEqual(causesOf([...incidents, ...problems]), causes, 'Other causes in large logs.');
 }
 
 const OLD_VERSIONS = ['3.4.14', '3.5.9'];

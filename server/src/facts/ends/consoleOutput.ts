@@ -94,7 +94,7 @@ async function printedBetween({ logs }: Server, from: Instant, to: Instant | und
   return (await Promise.all(logs.map((log) => printedIn(log, from, to).catch(() => [])))).flat();
 }
 
-/** The maximum number of blocks that are read, counted from the end of the range. */
+/** The maximum number of blocks with untimed lines that are read, counted from the end of the range. */
 const MAX_BLOCKS = 2;
 const STACK_TRACE = /Exception\b|\tat |^\s|^java\.lang\.\w{1,30}Error|Caused by: /;
 
@@ -106,7 +106,12 @@ async function printedIn(
   const timeIndex = await log.timeIndex();
   const [from, to] = [clock.toStamp(since), until === undefined ? Infinity : clock.toStamp(until)];
   const printedLines: RawLine[] = [];
-  for (const index of blocksWhere(timeIndex, (min, max) => min < to && max >= from).slice(-MAX_BLOCKS)) {
+  const { lines, recordCounts } = timeIndex;
+  // Other threads may log many more records between the output and the end of the process.
+  const blocks = blocksWhere(timeIndex, (min, max) => min < to && max >= from).filter(
+    (index) => (lines[index + 1] ?? 0) - (lines[index] ?? 0) > (recordCounts[index] ?? 0),
+  );
+  for (const index of blocks.slice(-MAX_BLOCKS)) {
     const cachedBlock = await blockAt(log, index);
     const { bytes, offset, firstLine } = cachedBlock.block;
     const section = sectionOf(bytes, offset, firstLine);

@@ -12,6 +12,7 @@ import {
 } from '../../../facts/excerpts/excerptRecords.ts';
 import { whyHarmless } from '../../../facts/messages/harmless.ts';
 import { serverName } from '../../../facts/names.ts';
+import { lastAddressIn } from '../../../facts/peers/addresses.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
@@ -44,6 +45,8 @@ export async function exceptionProblems(
       losses.some((loss) => thrownAt(loss)?.failure?.category === failure?.category);
     const failed = excerpt.records
       .filter((record) => hasFailed(record, excerpt))
+      // For a single server, `peerUnresolved` has judged these, in a log of any size.
+      .filter((record) => cluster.servers.length > 1 || !isPeerLookup(record))
       .filter(
         (record) =>
           !clientLinesIn(record, client).some(
@@ -71,6 +74,12 @@ export const hasFailed = (record: ExcerptRecord, excerpt: Excerpt): record is Fa
   whyHarmless(record) === undefined &&
   // Peers and their names come and go while an ensemble starts.
   !(record.kind === 'peer-unreachable' && recoveryAfter(record, excerpt));
+
+/** Whether the name of a peer did not resolve. That proves no DNS fault: a stopped pod has no DNS record. */
+const isPeerLookup = ({ kind, message, exception }: FailedRecord): boolean =>
+  exception.failure?.category === 'dns' &&
+  (kind === 'peer-name-unresolved' ||
+    (kind === 'peer-unreachable' && lastAddressIn(message)?.name !== undefined));
 
 const recoveryAfter = ({ at }: ExcerptRecord, { records }: Excerpt): ExcerptRecord | undefined =>
   records.find(

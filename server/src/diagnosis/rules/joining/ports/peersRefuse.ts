@@ -115,13 +115,15 @@ export const peersRefuse: ExcerptRule = {
 };
 
 /**
- * Drops the failed connection attempts that precede the last time that either server joined a leader. At
- * level WARN, a join shows only as the zxid warning about the first proposal.
+ * Drops the failed connection attempts that precede the last time that either server found a leader. At
+ * level WARN, that shows only as the zxid warning about the first proposal.
  */
 async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
   const joinedAt = new Map<number | undefined, number>();
   for (const server of servers) {
-    const joined = (await messagesOf(server, ['zxid-expected-after-joining'], ALL_TIME)).at(-1);
+    const joined = (
+      await messagesOf(server, ['role-following', 'role-leading', 'zxid-expected-after-joining'], ALL_TIME)
+    ).at(-1);
     if (joined) joinedAt.set(server.myid, joined.at);
   }
   return dials.filter((dial) =>
