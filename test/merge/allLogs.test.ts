@@ -195,6 +195,18 @@ describe('a correlation', () => {
     assert.equal(out.match(/a rare message/g)?.length, 1);
   });
 
+  it('says if it searched only some logs for rare messages', async () => {
+    const others = Object.fromEntries(
+      Array.from({ length: 45 }, (_, index) => [
+        `app-${index}/messages`,
+        syslog(every(10, `job${index}: ok`)),
+      ]),
+    );
+    const { out, err } = await cli({ ...files, ...others }, 'correlate', '--at', at);
+    assert.match(out + err, /Only 40 of \d+ logs were searched for rare messages\./);
+    assert.match(out, /a rare message.*\n.*fwreload/);
+  });
+
   it('ignores a rare message long before the trouble, or after it', async () => {
     const messages = syslog([...every(10, 'sshd: login'), [60, 'yum: update'], [143, 'monit: alert']]);
     assert.doesNotMatch(

@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import { messageRates } from '../../facts/routine/messageRates.ts';
 import { routineTest } from '../../facts/routine/routine.ts';
 import { messageTemplate } from '../../facts/routine/template.ts';
@@ -40,14 +41,17 @@ const WORK_KINDS = new Set([
   'reconfiguration-requested',
 ]);
 
-/** Finds the rare messages before the incident or timeout of a correlation, the most striking first. */
+/**
+ * Finds the rare messages before the incident or timeout of a correlation, the most striking first. `note` is
+ * set if logs were left out.
+ */
 export async function findTriggers(
   answer: Correlation,
   logs: readonly DatedLog[],
   incidentStarts: readonly number[],
-): Promise<Trigger[]> {
+): Promise<{ triggers: Trigger[]; note?: string }> {
   const onset = onsetOf(answer);
-  if (!onset) return [];
+  if (!onset) return { triggers: [] };
   const isElsewhere = ({ node }: DatedLog): boolean => node !== (answer.incident?.first ?? answer.pivot).node;
   const candidates = logs
     .filter((dated) => hasDates(dated) && (isFromOtherProgram(dated.log) || dated.log.dialect.catalogue))
@@ -59,14 +63,18 @@ export async function findTriggers(
         clock.toInstant(range.max) >= onset.from - LOOK_BACK_MS
       );
     })
-    .sort((a, b) => Number(isElsewhere(a)) - Number(isElsewhere(b)))
-    .slice(0, MAX_LOGS);
+    .sort((a, b) => Number(isElsewhere(a)) - Number(isElsewhere(b)));
   // An unreadable log is reported with the correlation's logs.
-  const found = await mapConcurrently(candidates, 1, (dated) =>
+  const found = await mapConcurrently(candidates.slice(0, MAX_LOGS), 1, (dated) =>
     triggersIn(dated, onset, incidentStarts).catch(() => []),
   );
   const rank = ({ chance, dated }: Trigger): number => chance * (isElsewhere(dated) ? OTHER_HOST_FACTOR : 1);
-  return found.flat().sort((a, b) => rank(a) - rank(b));
+  return {
+    triggers: found.flat().sort((a, b) => rank(a) - rank(b)),
+    ...(candidates.length > MAX_LOGS && {
+      note: t('Only {0} of {1} logs were searched for rare messages.', MAX_LOGS, candidates.length),
+    }),
+  };
 }
 
 /** Returns the period in which the trouble began: the incident's start, and that of the timeout on the line. */

@@ -69,7 +69,7 @@ export async function withWhatHappened(
       : {}),
   };
   const starts = nearbyIncidents.serverIncidents.map(({ from }) => from);
-  const triggers = await findTriggers(extended, [...otherLogs, ...cluster.logs], starts);
+  const { triggers, note } = await findTriggers(extended, [...otherLogs, ...cluster.logs], starts);
   const lines = await chooseKeyLines(
     extended,
     { cluster, at, window: windowSpan, span, pauses: loggedPauses, triggers },
@@ -77,7 +77,10 @@ export async function withWhatHappened(
   );
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
-  return withOmissions({ ...extended, ...lines }, omissionNotes(nearbyIncidents, span));
+  return withOmissions({ ...extended, ...lines }, [
+    ...omissionNotes(nearbyIncidents, span),
+    ...(note ? [note] : []),
+  ]);
 }
 
 /** An incident with outages, or a burst of expired sessions. */
