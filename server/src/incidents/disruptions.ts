@@ -14,7 +14,6 @@ import {
   type Disruption,
   type KnownOutage,
   refusalOf,
-  TICK_MS,
 } from '../facts/sessions/disruption.ts';
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
 import { findDisruptions, type SessionRecords } from '../facts/sessions/findDisruptions.ts';
@@ -80,7 +79,7 @@ export async function describeDisruption(
     wasTimeoutCapped &&
     expired !== undefined &&
     !clientSideExpiry &&
-    disruption.to - disruption.from + TICK_MS < requestedMs;
+    disruption.to - disruption.from + disruption.tickMs < requestedMs;
   const sentences = [
     outcomeSentence(disruption, cluster),
     cause.detail,
