@@ -1,5 +1,17 @@
+import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { checkDiagnosis, checkNoDiagnosis, follows, leads, serverLog, starts } from '../support/diagnosis.ts';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+  leads,
+  runs,
+  serverLog,
+  starts,
+} from '../support/diagnosis.ts';
 import {
   cannotFollow,
   cannotListen,
@@ -54,6 +66,28 @@ describe('the diagnosis of DNS failures', () => {
       'dns/own-name-unresolved',
       restarted([...cannotListen(unresolved), follows('10:04:27')], { 3: callbacks.slice(0, 6) }),
     );
+  });
+
+  it('finds it if the server joins first, and exits when its listener gives up', async () => {
+    const exitsAfter = (...lastLines: readonly string[]): Files =>
+      ensemble({
+        1: [
+          runs('10:03:58'),
+          starts('10:04:00'),
+          follows('10:04:01'),
+          '10:04:02 ERROR QuorumCnxManager: Exception while listening to address zk1.test:3888\njava.net.SocketException: Unresolved address',
+          ...lastLines,
+          '10:04:04.010 ERROR ServiceUtils: Exiting JVM with code 14',
+          starts('10:04:30'),
+          follows('10:04:32'),
+        ],
+      });
+    const givesUp =
+      "10:04:04 ERROR QuorumCnxManager: As I'm leaving the listener thread, I won't be able to participate in leader election any longer: zk1.test:3888";
+    const causeOfLast = async (files: Files): Promise<string | undefined> =>
+      (await diagnose(files)).incidents.at(-1)?.cause.id;
+    assert.equal(await causeOfLast(exitsAfter(givesUp)), 'dns/own-name-unresolved');
+    assert.notEqual(await causeOfLast(exitsAfter()), 'dns/own-name-unresolved');
   });
 
   it('finds a name that resolves to an old address', async () => {

@@ -1,4 +1,5 @@
 import type { Cluster } from '../facts/cluster.ts';
+import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import { NEAR_MS, onsetOf } from '../facts/outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../facts/outages/outages.ts';
@@ -95,6 +96,22 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
   );
 }
 
+/**
+ * Finds why a server could not open its election port, if it exited for that reason. It may join in the meantime,
+ * over the connections that it opens itself.
+ */
+async function findListenerFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
+  if (outage.nextRole.role !== 'down' || !isInOwnLog(outage)) return [];
+  const onset = onsetOf(outage);
+  const errors = await messagesOf(outage.server, ['election-listener-failed'], onset);
+  const [error] = errors;
+  if (!error || !errors.some(({ text }) => text.includes('leaving the listener thread'))) return [];
+  const run: ServerOutage = { ...outage, from: error.at, to: onset.to, isOpen: true };
+  return (await askRules(cluster, (rule) => rule.whyNotJoined?.(run, cluster)))
+    .filter(isProvenCause)
+    .slice(0, 1);
+}
+
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
 export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Promise<DiagnosedOutage> {
   const findings = await askRules(
@@ -103,10 +120,9 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     bugScopeOf(outage, onsetOf(outage), cluster),
   );
   // The fallback rules always answer, so the list is never empty.
-  const [cause, ...others] = findings.map((finding) => withRepair(finding, outage, outage, cluster)) as [
-    Diagnosed<Finding>,
-    ...Diagnosed<Finding>[],
-  ];
+  const [cause, ...others] = [...(await findListenerFailures(outage, cluster)), ...findings].map((finding) =>
+    withRepair(finding, outage, outage, cluster),
+  ) as [Diagnosed<Finding>, ...Diagnosed<Finding>[]];
   const joinFailures = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
   const [joinFailure, ...otherJoinFailures] = joinFailures.filter(
     // Without the server's own log, a mere symptom is not reported.
