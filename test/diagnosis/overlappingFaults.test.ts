@@ -63,6 +63,23 @@ describe('a follower that stays unavailable for an unknown reason', () => {
     );
   });
 
+  it('is reported with "quorum was kept at first" also if its log ends with its exit', async () => {
+    const exits = ['10:01:00 ERROR ServiceUtils: Exiting JVM with code 14'];
+    const files = ensemble({
+      2: [runs('10:01:58'), starts('10:02:20'), follows('10:02:22')],
+      3: [
+        '10:02:08 INFO Leader: Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]',
+        '10:02:08.100 INFO QuorumPeer: LOOKING',
+        leads('10:02:22', 2),
+      ],
+    });
+    const exited = serverLog(1, starts('10:00:00'), follows('10:00:02'), ...exits);
+    assert.match(
+      await impactIn({ ...files, 'zk-1/zookeeper.log': exited }),
+      /The quorum was kept at first\./,
+    );
+  });
+
   it('is reported with "quorum was kept" if the other servers keep running', async () =>
     assert.match(await impactIn(stillOut), /The quorum was kept\./));
 });

@@ -18,6 +18,10 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
   const { cluster } = history;
   const { shutdownAt } = outagesIn(cluster);
   const starts = incidents.map(({ from }) => from);
+  const lastQuorumLoss = incidents.findLast(
+    (incident) =>
+      incident.kind === 'quorum-lost' && history.phasesIn(incident).some(({ writes }) => writes === 'no'),
+  );
   return incidents.map((incident): DiagnosedIncident => {
     const { from, to, kind, primary, outages } = incident;
     const later = incidents.slice(countBelow(starts, from + 1), countBelow(starts, to));
@@ -50,6 +54,8 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
         ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),
       );
     const last = own.at(-1);
+    // Such an incident ends with the log of its server, but the outage does not.
+    const isStillOut = outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
     return {
       ...incident,
       kind: kind === 'quorum-lost' && (!hasStopped || own.length === 0) ? kindByRole(primary) : kind,
@@ -65,11 +71,14 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
         last?.to === to &&
         outages.some(({ isOpen }) => isOpen) &&
         history.at(cluster.span?.to ?? to).writes !== 'yes',
-      isQuorumLostLater: runs.some(
-        (run) =>
-          isOfLater(run) &&
-          (lengthOf([run]) > primary.server.timeoutMs || later.some((other) => other.kind === 'quorum-lost')),
-      ),
+      isQuorumLostLater:
+        (isStillOut && (lastQuorumLoss?.from ?? -Infinity) > to) ||
+        runs.some(
+          (run) =>
+            isOfLater(run) &&
+            (lengthOf([run]) > primary.server.timeoutMs ||
+              later.some((other) => other.kind === 'quorum-lost')),
+        ),
     };
   });
 }
