@@ -227,3 +227,30 @@ describe('a follower that rejoined after a timeout, and then loses a leader that
     assert.doesNotMatch(incidents[1]?.words ?? '', /cut off|quorum was lost/);
   });
 });
+
+describe('a server without a log that last voted while no leader was known', () => {
+  const votes = (time: string, myid: number): string =>
+    `${time} INFO FastLeaderElection: Notification: my state:LOOKING; n.sid:${myid}, n.state:LOOKING, n.leader:${myid}, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x100000005, message format version:0x2, n.config version:0x0`;
+  const isStillOut = async (...lastLines: readonly string[]): Promise<boolean> => {
+    const log = serverLog(
+      1,
+      starts('10:00:00'),
+      follows('10:00:02'),
+      '10:00:50 WARN QuorumCnxManager: Connection broken for id 2, my id = 1\njava.io.EOFException',
+      losesLeader('10:01:00', 'java.io.EOFException'),
+      '10:01:00.100 INFO QuorumPeer: LOOKING',
+      votes('10:01:10', 2),
+      ...lastLines,
+      '10:01:40 INFO FastLeaderElection: Notification time out: 25600 ms',
+    );
+    const { incidents } = await diagnose({ 'zk-1/zookeeper.log': log });
+    const outages = incidents.flatMap((incident) => incident.outages).filter(({ myid }) => myid === 2);
+    assert.equal(outages.length, 1);
+    return outages[0]?.endUnknown !== true;
+  };
+
+  it('may have joined unseen', async () => assert.equal(await isStillOut(), false));
+
+  it('is still outside the quorum if it votes as the logs end', async () =>
+    assert.equal(await isStillOut(votes('10:01:39', 2)), true));
+});

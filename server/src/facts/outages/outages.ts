@@ -10,7 +10,7 @@ import {
   type ServerPause,
   troublesBetween,
 } from '../cluster.ts';
-import { MAX_VOTE_GAP_MS } from '../history/coverage.ts';
+import { MAX_VOTE_GAP_MS, unwatchedMs } from '../history/coverage.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { isQuorum } from '../quorum.ts';
@@ -155,8 +155,13 @@ export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, clus
 function mayHaveRejoined(server: Server, cluster: Cluster): boolean {
   const last = server.periods.at(-1);
   const end = cluster.span?.to ?? 0;
-  if (last?.knownUntil === undefined || processIn(last, server.peerReports?.get(last)) !== 'running')
-    return false;
+  if (last?.knownUntil === undefined) return false;
+  const process = processIn(last, server.peerReports?.get(last));
+  if (process === 'down') return false;
+  // Only a server in the quorum would have noticed a join.
+  const others = cluster.servers.filter((other) => other !== server);
+  if (unwatchedMs({ from: last.knownUntil, to: end }, others, isServing) > server.timeoutMs / 2) return true;
+  if (process !== 'running') return false;
   // A new leader's log shows a server as absent only once that had time to join.
   const ledFrom = leadershipsOf(cluster).at(-1)?.from ?? -Infinity;
   return (ledFrom > last.from && end - ledFrom < server.timeoutMs) || end - last.knownUntil > MAX_VOTE_GAP_MS;
