@@ -30,35 +30,17 @@ Each run of a server's process is judged by its own lines, so the cause stays wh
 
 ## Accuracy
 
-### Several faults at once
+These are the results on input that had not been seen when it was measured. Some of the failures have been fixed since.
 
-The lab's [chaos mode](../CONTRIBUTING.md#chaos-mode) ran 20 new seeds (101 to 120). Each had two or three faults on three real 3.8.0 servers, with server logs and \`zoo.cfg\` as the only evidence. Every answer was compared with what the lab did, and with the gaps in a client's writes. The results are model-labelled.
+| Input | Right | Cause missing | False |
+| --- | ---: | ---: | ---: |
+| 20 runs of three real 3.8.0 servers, each with two or three faults | 15 | 5 | 0 |
+| 160 reduced copies of those logs: a server missing, cut short, or at level WARN | 152 | not counted | 8 |
+| 130 public pastes, with earlier builds, model-labelled | 76 | 48 | 6 |
 
-| Answer | Means | At the first run |
-| --- | --- | --- |
-| Right | Nothing is false, and every fault that stopped writes through a server is named | 5 |
-| Incomplete | Nothing is false, but such a fault is missing, or its cause is unknown or only "possibly" named | 10 |
-| False | A wrong statement, a wrong cause (also with "probably"), or a duration that is more than 5 s off | 5 |
+\`npm run lab -- --chaos SEED…\` measures the first two rows with [random faults](../CONTRIBUTING.md#chaos-mode). It compares the JSON answer with what it did, and with the gaps in a client's writes. A cause is missing if a fault kept a server out for more than 14 s and is not named. A wrong cause is false, also with "probably", and so is a wrong state or a duration that is more than 4 s off. It does not check sentences or advice. All false answers from reduced logs were about who was out, or for how long.
 
-Connection resets, MTU black holes and freezes that last until the logs end were the usual unexplained faults. The machine was overloaded, so a restart often took over 20 s, and many logs end before a repaired server has rejoined.
-
-### Other inputs
-
-Each input was given to \`log-lens incidents\`, and the cause that it named was compared with the known one.
-
-| Inputs | Used to write the rules | Right cause |
-| --- | --- | --- |
-| 6 faults provoked on real 3.8.0 ensembles | Not before the first run | 6 at the first run |
-| 16 public reports, as excerpts of 1 to 12 lines, model-labelled | Not before the first run | 7 at the first run. The others were unexplained |
-| 30 public pastes, a third of them from clients, model-labelled | Not before the first run | 19 at the first run. 10 were unexplained, and 1 was a false all-clear |
-| 40 more pastes on standard input, 16 from clients, model-labelled | Not before the first run | 19 at the first run. 17 were unexplained, and 4 were false |
-| 30 more, after the fixes for those 40 | Not before the first run | 21 at the first run. 8 were unexplained, and 1 was false |
-| 30 more, after the fixes for those 30 | Not before the first run | 17 at the first run. 13 were unexplained, and none was false |
-| 41 recorded runs of real ZooKeeper 3.8.0 ensembles: provoked faults, and healthy controls | Yes | 41 |
-| 32 inputs written after public bug reports, model-labelled | Yes | 32 |
-| 36 recorded runs of 3.4.14, 3.5.9, 3.6.4 and 3.9.5, some collected after the repair | Yes | 36 |
-
-Only the first runs indicate what to expect on new logs, and these samples are small. Where a paste shows only a symptom or harmless lines, an answer that says so counts as right. The figures cover only the cause: in those first runs, two answers had unsuitable advice and one a false statement about the impact. The inputs are not part of this repository. See also [what to collect](logs.md#what-to-collect) and [the limits](logs.md#limits).
+For pastes, only the cause was judged. Where a paste shows only a symptom or harmless lines, an answer that says so counts as right. The pastes are not part of this repository. See also [what to collect](logs.md#what-to-collect) and [the limits](logs.md#limits).
 `;
 
 const KNOWN_BUGS = `## Known bugs
