@@ -110,9 +110,6 @@ export function changeLabel({ heading, logged, command, words, verdict }: Change
 export const timeWithSecondsText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 8);
 
-/** Returns a server's id if it is known, or else its name. */
-export const serverLabel = ({ node, myid }: ServerName): string => (myid === undefined ? node : String(myid));
-
 /** Formats `Server 8`, for the start of a sentence. */
 export const serverTitle = ({ node, myid }: ServerName): string =>
   myid === undefined ? node : t('Server {0}', myid);
