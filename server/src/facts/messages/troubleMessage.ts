@@ -1,3 +1,4 @@
+import { HOST_FAILURES } from '../../cluster/exceptions/hostFailures.ts';
 import { type LogMessage, loggedText, type MessageKind, type ScannedKind } from './logMessage.ts';
 
 /**
@@ -32,7 +33,7 @@ export interface TroubleMessage extends LogMessage {
   readonly ms: number | undefined;
 }
 
-export const DISK_FULL = /No space left on device|Disk quota exceeded|not enough space on the disk/;
+const DISK_FULL = HOST_FAILURES.diskFull.pattern;
 /** Other IOExceptions are about damaged data, epochs, packets or connections. */
 const DISK_ERROR =
   /Input\/output error|Read-only file system|Stale (?:NFS )?file handle|Structure needs cleaning|SyncFailedException/;

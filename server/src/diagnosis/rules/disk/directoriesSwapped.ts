@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { repairInPlace } from '../../../advice/dataPlan.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const directoriesSwapped = errorRule({
@@ -10,7 +11,7 @@ export const directoriesSwapped = errorRule({
     evidence: 'A start fails with `Log directory has snapshot files` or `Snapshot directory has log files`.',
     fix: 'This follows when `dataLogDir` is added or swapped with `dataDir`. If that was a mistake, change it back. Otherwise [repair the files](#repair-the-files): move `log.*` to `dataLogDir/version-2`, and all other files to `dataDir/version-2`.',
   },
-  pattern: /Log directory has snapshot files|Snapshot directory has log files/,
+  pattern: SERVER_FAILURES.directoriesSwapped.pattern,
   describe: ({ reason, name }) => ({
     label: t('dataDir and dataLogDir mixed up'),
     verbPhrase: reason.includes('has log files')

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { freeSpace } from '../../../advice/disk.ts';
-import { DISK_FULL } from '../../../facts/messages/troubleMessage.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const diskFull = errorRule({
@@ -13,7 +13,7 @@ export const diskFull = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: '[Free space](#free-space), [restart](#restart) the server, and set `autopurge.purgeInterval`. If that fails with `EOFException`, move the `log.*` of 0 bytes out of `version-2`. Never delete files in `version-2` by hand.',
   },
-  pattern: DISK_FULL,
+  pattern: HOST_FAILURES.diskFull.pattern,
   isAlsoInConsoleOutput: true,
   describe: () => ({
     label: t('Disk full'),
