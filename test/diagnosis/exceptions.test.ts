@@ -270,6 +270,16 @@ describe('an exception under an unknown message', () => {
     await checkNoDiagnosis('unknown/exception', paste('lang.InterruptedException'));
   });
 
+  it('rules out an all-clear in whole logs, unless a client caused it', async () => {
+    const logs = (exception: string): Files =>
+      ensemble({ 2: ['10:01:00 WARN QuorumPeer: Oh dear', `java.${exception}`] });
+    const { patterns, notes } = await diagnose(logs('io.IOException: Input/output error'));
+    assert.match(patterns[0]?.template ?? '', /Input\/output error/);
+    assert.match(notes.join(' '), /but some errors are not explained/);
+    const reset = await diagnose(logs('net.SocketException: Connection reset'));
+    assert.doesNotMatch(reset.notes.join(' '), /not explained/);
+  });
+
   it('of another library is no cause, but rules out an all-clear', async () => {
     const text = `${inApplication(CLIENT, 'Opening socket connection to server zk-1/10.0.0.1:2181.')}${inApplication('com.example.Mail', 'Not sent')}java.net.UnknownHostException: mail\n`;
     const { problems, notes } = await diagnose({ 'paste.log': text });

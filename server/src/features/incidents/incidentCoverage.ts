@@ -21,6 +21,7 @@ interface AnswerCounts {
   readonly incidents: number;
   readonly problems: number;
   readonly omissions: number;
+  readonly unexplainedErrors: number;
 }
 
 /** Says which servers and times an answer covers, and what the logs cannot show. */
@@ -97,6 +98,8 @@ function allClearNotes(
 function allClearText({ servers, size }: Cluster, from: string, to: string, counts: AnswerCounts): string {
   if (counts.omissions > 0)
     return t('No incident found between {0} and {1}, but the analysis is incomplete.', from, to);
+  if (counts.problems === 0 && counts.unexplainedErrors > 0 && size <= servers.length)
+    return t('No incident found between {0} and {1}, but some errors are not explained.', from, to);
   if (size > servers.length)
     return t('No outage of {0} found between {1} and {2}.', formatServerList(servers), from, to);
   return counts.problems > 0

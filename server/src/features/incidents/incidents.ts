@@ -49,7 +49,7 @@ import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { lineNotes } from './lineNotes.ts';
 import { omissionNotes } from './omissions.ts';
-import { areAllExplained, hasRestart, findPatterns } from './patterns.ts';
+import { areAllExplained, hasRestart, findPatterns, isUnexplainedError } from './patterns.ts';
 import { withSeparateExcerpts } from './separateExcerpts.ts';
 import { withUndated } from './undated.ts';
 
@@ -143,7 +143,14 @@ async function incidentsOfEnsemble(
     ...expiries.omissions,
     ...patternResult.omissions,
   ]);
-  const counts = { incidents: described.length, problems: problems.length, omissions: omissions.length };
+  const counts = {
+    incidents: described.length,
+    problems: problems.length,
+    omissions: omissions.length,
+    unexplainedErrors: patternResult.patterns.filter((pattern) =>
+      isUnexplainedError(pattern, { incidents: described, problems }),
+    ).length,
+  };
   return {
     summary: summarise({ incidents: described, problems, recurrences }),
     recurrences,

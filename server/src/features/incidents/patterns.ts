@@ -1,3 +1,5 @@
+import { thrownIn } from '../../cluster/exceptions/readException.ts';
+import { isStoreFailure } from '../../cluster/exceptions/securityFailures.ts';
 import { explainsErrors, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
@@ -25,6 +27,12 @@ export const hasRestart = (incidents: readonly Pick<Incident, 'cause'>[]): boole
 const ROUTINE_ERROR =
   /\b(?:Socket|SocketTimeout|EOF|Connect|Interrupted|ClosedChannel|CancelledKey|EndOfStream)Exception|Broken pipe|Connection reset|^(?:Failed connect to|Exiting JVM|ZKShutdownHandler is not|Last transaction was partial|Invalid configuration, only one server)/;
 
+/** Whether a text has an exception that no peer or client can cause. It is an error at any level. */
+function statesOwnFault(text: string): boolean {
+  const failure = thrownIn([text])?.failure;
+  return isStoreFailure(failure) || ['disk', 'memory', 'file-limit'].includes(failure?.category ?? '');
+}
+
 interface IncidentsAndProblems {
   readonly incidents: readonly Incident[];
   readonly problems: readonly Problem[];
@@ -38,7 +46,7 @@ export function isUnexplainedError(
   { level, template, from, to }: Pattern,
   { incidents, problems }: IncidentsAndProblems,
 ): boolean {
-  if (level === 'WARN' || ROUTINE_ERROR.test(template)) return false;
+  if ((level === 'WARN' || ROUTINE_ERROR.test(template)) && !statesOwnFault(template)) return false;
   const causes = [...incidents.filter(({ cause }) => explainsErrors(cause)), ...problems];
   const isCovered = (at: number): boolean =>
     causes.some((cause) => cause.from - LEAD_MS <= at && ('open' in cause || at <= cause.to + LEAD_MS));
