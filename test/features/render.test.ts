@@ -180,6 +180,14 @@ Problems
     assert.match(textOf({ incidents: [{ ...incident, lines }] }), /FOLLOWING {2}← server 1 rejoined\n/);
   });
 
+  it('do not repeat the headline after a line', () => {
+    const lines = [
+      { ...location, instant: AT, level: 'INFO', title: 'server 1 dropped out', text: 'LOOKING' },
+    ];
+    const words = 'Server 1 dropped out. Cause unknown.';
+    assert.match(textOf({ incidents: [{ ...incident, words, lines }] }), / {2}LOOKING\n/);
+  });
+
   it('leave out startup warnings if there is no incident, unless they continue', () => {
     const refused = { ...pattern, template: 'Cannot open channel to … Connection refused' };
     assert.doesNotMatch(textOf({ incidents: [], patterns: [refused] }), /What repeats/);

@@ -98,10 +98,22 @@ export function incidentEntry(incident: Incident, style: OutputStyle, prefix = '
     text: withoutImpact(words, impact),
     fields: [
       ...impactField([...impact, ...clientImpact]),
-      ...evidenceField(lines, style),
+      ...evidenceField(lines, style).map((field) => withoutRepeatedHeadline(field, words)),
       ...(hasAdvice ? [...adviceField(incident.cause), ...otherAdviceFields(incident)] : []),
       ...textField(t('Also seen'), others.join(t('; '))),
     ],
+  };
+}
+
+/** Drops the short note of an evidence line if it is the first sentence of the headline. */
+function withoutRepeatedHeadline(field: LabelledField, headline: string): LabelledField {
+  if (!('quotes' in field)) return field;
+  const isRepeat = ({ brief }: Quote): boolean =>
+    brief !== undefined &&
+    ['.', '。'].some((stop) => headline.toLowerCase().startsWith(brief.toLowerCase() + stop));
+  return {
+    ...field,
+    quotes: field.quotes.map((quote) => (isRepeat(quote) ? { ...quote, brief: undefined } : quote)),
   };
 }
 
