@@ -1,20 +1,18 @@
 import { t } from '@vscode/l10n';
+import type { History } from '../facts/history/history.ts';
+import { cached } from '../log/cached.ts';
 import type { Instant } from '../log/instant.ts';
 import { merged } from '../log/merged.ts';
-import type { Correlation } from '../protocol/correlation.ts';
+import type { Correlation, PivotHit } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { ensembleOfLog } from '../workspace/ensembles/joinEnsembles.ts';
-import { type Ensemble, type Member, roleAt } from '../workspace/nodes/ensemble.ts';
-import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { isUnsynced } from '../workspace/nodes/unsynced.ts';
-
-/** The limit on role changes listed for one server. An unstable server has hundreds. */
-const MAX_ROLE_CHANGES = 10;
+import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
+import { roleChangesIn, serverRoleAt } from './serverRole.ts';
 
 /**
- * Adds each log's server, and its role at the pivot, to a correlation. Sets `membersPending` instead if the
- * servers are not identified yet.
+ * Adds each log's server, and its provisional role at the pivot, to a correlation. Sets `membersPending`
+ * instead if the servers are not identified yet.
  */
 export async function withMembers(
   correlation: Correlation,
@@ -24,34 +22,19 @@ export async function withMembers(
   const ensemble = ensembleOfLog(allServers, correlation.pivot.uri ?? '') ?? allServers;
   const answer =
     ensemble === allServers ? correlation : withoutOtherEnsembles(correlation, ensemble, allServers);
-  const { pivot, window, logs } = answer;
-  const at = pivot.instant as Instant;
-  const members = new Map<Member, MemberAt>();
-  const memberOf = (uri: string | undefined, node: string | undefined): MemberAt | undefined => {
-    const member = uri === undefined ? undefined : ensemble.memberOf(uri);
-    if (!member) return undefined;
-    const described = members.get(member) ?? memberWithRoleChanges(member, at, window);
-    members.set(member, described);
-    // With only a name, `member` would just repeat the log's `node` field.
-    if (isNameOnly(described)) return undefined;
-    return node === undefined || node === described.name ? described : { ...described, name: node };
-  };
-  const completed: Correlation = { ...answer };
+  const completed: Correlation = { ...answer, pivot: ensemble.addresses.withNames(answer.pivot) };
   if (completed.membersPending) delete completed.membersPending;
-  const pivotMember = memberOf(pivot.uri, pivot.node);
-  completed.pivot = { ...ensemble.addresses.withNames(pivot), ...(pivotMember && { member: pivotMember }) };
-  completed.logs = await mapConcurrently(logs, 1, (log) => {
-    const member = memberOf(log.uri, log.node);
+  completed.logs = await mapConcurrently(answer.logs, 1, (log) => {
     const hits = log.hits.map((hit) => ensemble.addresses.withNames(hit));
     const nearest = log.nearest && ensemble.addresses.withNames(log.nearest);
-    return merged(log, { hits, ...(nearest && { nearest }), ...(member && { member }) });
+    return merged(log, { hits, ...(nearest && { nearest }) });
   });
   if (answer.packets)
     completed.packets = answer.packets.map((verdict) => ({
       ...verdict,
       words: ensemble.addresses.named(verdict.words),
     }));
-  return completed;
+  return withRoles(completed, ensemble);
 }
 
 /**
@@ -82,30 +65,40 @@ function isNameOnly(member: MemberAt): boolean {
   return true;
 }
 
-/** Describes a server and its role at an instant. */
-export const memberAt = (member: Member, at: Instant): MemberAt => memberInPeriod(member, roleAt(member, at));
-
-/** Describes a server and its role in a period, or only the server if there is no period. */
-export function memberInPeriod({ node, periods }: Member, period: RolePeriod | undefined): MemberAt {
-  const { myid, name, addresses } = node;
-  const described: MemberAt = { name };
-  if (myid !== undefined) described.myid = myid;
-  if (addresses[0] !== undefined) described.address = addresses[0];
-  if (period !== undefined && period.role !== 'unknown') described.role = period.role;
-  if (period && isUnsynced(period, periods)) described.unsynced = true;
-  if (period?.epoch !== undefined) described.epoch = period.epoch;
-  if (period?.note !== undefined) described.note = period.note;
-  return described;
+/** Describes a server without its role. */
+export function memberIdentity({ node: { myid, name, addresses } }: Member): MemberAt {
+  const [address] = addresses;
+  return { name, ...(myid !== undefined && { myid }), ...(address !== undefined && { address }) };
 }
 
-function memberWithRoleChanges(member: Member, at: Instant, { from, to }: Correlation['window']): MemberAt {
-  const roleChanges = member.periods
-    .filter((period) => period.role !== 'unknown' && period.from > from && period.from <= to)
-    .slice(0, MAX_ROLE_CHANGES)
-    .map((period) => ({
-      deltaMs: period.from - at,
-      role: period.role,
-      ...(period.epoch === undefined ? {} : { epoch: period.epoch }),
-    }));
-  return { ...memberAt(member, at), ...(roleChanges.length > 0 ? { turns: roleChanges } : {}) };
+/** Describes a server and its role at an instant. Without a history, the role is provisional. */
+export const memberAt = (member: Member, at: Instant, history?: History): MemberAt => ({
+  ...memberIdentity(member),
+  ...serverRoleAt(member, at, history),
+});
+
+/** Replaces the provisional roles of an ensemble's servers with those in its history. */
+export const withRolesFrom = (history: History, answer: Correlation): Promise<Correlation> =>
+  withRoles(answer, history.cluster.ensemble, history);
+
+async function withRoles(answer: Correlation, ensemble: Ensemble, history?: History): Promise<Correlation> {
+  const at = answer.pivot.instant as Instant;
+  const describe = cached((member: Member): MemberAt => {
+    const turns = roleChangesIn(member, answer.window, at, history);
+    return { ...memberAt(member, at, history), ...(turns.length > 0 && { turns }) };
+  });
+  const withMember = <Log extends Pick<PivotHit, 'uri' | 'node' | 'member'>>(log: Log): Log => {
+    const member = log.uri === undefined ? undefined : ensemble.memberOf(log.uri);
+    if (!member) return log;
+    const described = describe(member);
+    // With only a name, `member` would just repeat the log's `node` field.
+    if (!log.member && isNameOnly(described)) return log;
+    const name = log.member?.name ?? log.node ?? described.name;
+    return merged(log, { member: name === described.name ? described : { ...described, name } });
+  };
+  return {
+    ...answer,
+    pivot: withMember(answer.pivot),
+    logs: await mapConcurrently(answer.logs, 1, withMember),
+  };
 }

@@ -20,6 +20,7 @@ import { troubleLines } from '../features/document/troubleLines.ts';
 import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
 import { isLog } from '../files/logFile.ts';
+import { incidentsIfReady } from '../incidents/incidents.ts';
 import {
   type CompactParams,
   type CompactRange,
@@ -153,12 +154,14 @@ export async function cursorAt(
   if (!documentWithClock) return null;
   const { snapshot } = documentWithClock;
   if (!snapshot.ensembleIfBuilt) background.whenIdle('servers', () => followUp.findServers(snapshot));
-  const servers = snapshot.forLog(documentWithClock.log.uri).ensembleIfBuilt;
+  const ensembleSnapshot = snapshot.forLog(documentWithClock.log.uri);
+  const servers = ensembleSnapshot.ensembleIfBuilt;
+  const history = incidentsIfReady(ensembleSnapshot)?.history;
   const uri = documentWithClock.log.convertedUri ?? documentWithClock.log.uri;
   const member = servers?.memberOf(uri);
   const owner = servers?.roster.owners.get(uri);
   return {
-    ...cursor({ ...documentWithClock, member, addresses: servers?.addresses }, params),
+    ...cursor({ ...documentWithClock, member, history, addresses: servers?.addresses }, params),
     ...(owner && { reason: reasonText(owner.reason, snapshot.nameOf) }),
     // Without any server, a GC log may be that of any Java program.
     ...(servers && owner && !member && servers.members.length > 0 && { isUnassigned: true }),

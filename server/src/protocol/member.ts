@@ -5,7 +5,10 @@ export interface MemberAt {
   name: string;
   /** Its first host or address, without port. */
   address?: string;
-  /** As {@link NodeRole.role}. Absent if the logs that were read do not show it. */
+  /**
+   * As {@link NodeRole.role}, or `paused` (by a GC), `frozen` or `unavailable` if it could not act in its last
+   * role. Absent if the logs that were read do not show it.
+   */
   role?: string;
   /** Present if it keeps failing to sync with its leader in that role, and so serves no clients. */
   unsynced?: true;
@@ -49,7 +52,7 @@ export const displayText = ({ text, named }: { text: string; named?: string }): 
 export interface LogOwner {
   uri: string;
   myid?: number;
-  /** `8 · 10.255.0.141 · leader at the end`. */
+  /** `8 · 10.255.0.141 · leader at the end of its log`. */
   label: string;
 }
 

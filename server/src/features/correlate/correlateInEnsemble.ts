@@ -3,7 +3,7 @@ import {
   type CorrelationScope,
   type CorrelationStart,
 } from '../../correlation/correlateLogs.ts';
-import { withoutOtherEnsembles } from '../../correlation/members.ts';
+import { withoutOtherEnsembles, withRolesFrom } from '../../correlation/members.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -54,6 +54,8 @@ export async function withWhatHappenedAround(
   }
   const ensembles = snapshot.forLog(answer.pivot.uri).knownEnsembles;
   const answers: Correlation[] = [];
+  let withRoles = answer;
+  let withIncident: Correlation | undefined;
   for (const ensembleSnapshot of ensembles) {
     const incidents =
       (isKnown ? incidentsIfReady(ensembleSnapshot) : undefined) ??
@@ -61,6 +63,8 @@ export async function withWhatHappenedAround(
     const otherLogs = await ensembleSnapshot.dateOtherLogs();
     if (ensembles.length === 1)
       return withDisruption(await withWhatHappened(answer, incidents, otherLogs, control), answer.incident);
+    withRoles = await withRolesFrom(incidents.history, withRoles);
+    if (withIncident) continue;
     const filtered = withoutOtherEnsembles(
       answer,
       await ensembleSnapshot.ensemble(),
@@ -70,10 +74,11 @@ export async function withWhatHappenedAround(
     const { incident } = result;
     if (incident) {
       const words = withEnsembleName(ensembleSnapshot.ensembleName, incident.words);
-      return { ...result, logs: answer.logs, scope: answer.scope, incident: { ...incident, words } };
+      withIncident = { ...result, scope: answer.scope, incident: { ...incident, words } };
     }
     answers.push(result);
   }
+  if (withIncident) return { ...withIncident, logs: withRoles.logs };
   const pauses = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.still ?? []).map((pause) => ({
       ...pause,
@@ -83,5 +88,5 @@ export async function withWhatHappenedAround(
   const omissions = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.omissions ?? []).map((note) => withEnsembleName(ensembleName, note)),
   );
-  return withOmissions({ ...answer, still: pauses }, omissions);
+  return withOmissions({ ...withRoles, still: pauses }, omissions);
 }

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { withRolesFrom } from '../../correlation/members.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
@@ -27,8 +28,8 @@ const AFTERMATH_MS = 10_000;
 const LOOK_BACK_MS = 300_000;
 
 /**
- * Adds to a correlation the incident that its line belongs to, pauses and freezes, and the key lines. Rejects
- * with the signal's reason.
+ * Adds to a correlation the incident that its line belongs to, pauses and freezes, the key lines and the
+ * final roles. Rejects with the signal's reason.
  */
 export async function withWhatHappened(
   answer: Correlation,
@@ -60,7 +61,7 @@ export async function withWhatHappened(
   const quiet = quietNodes(answer.logs, cluster);
   await yielder.yieldIfDue();
   const extended: Correlation = {
-    ...answer,
+    ...(await withRolesFrom(nearbyIncidents.history, answer)),
     ...(incident ? { incident } : {}),
     still,
     ...(writers.length > 0 && { writers: [...writers] }),

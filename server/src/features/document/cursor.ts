@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { memberAt, memberInPeriod } from '../../correlation/members.ts';
+import { memberAt, memberIdentity } from '../../correlation/members.ts';
+import type { History } from '../../facts/history/history.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { Instant } from '../../log/instant.ts';
@@ -17,6 +18,8 @@ export interface CursorContext {
   readonly clock: Clock;
   /** The server that wrote the log, if known. */
   readonly member: Member | undefined;
+  /** Undefined until the incidents are found. */
+  readonly history?: History | undefined;
   /** Undefined until the servers are identified. */
   readonly addresses?: AddressBook | undefined;
 }
@@ -36,12 +39,12 @@ export function cursor(
 }
 
 function timesAt(
-  { source, dialect, clock, member }: CursorContext,
+  { source, dialect, clock, member, history }: CursorContext,
   { line, anchorLine = line }: Pick<CursorParams, 'line' | 'anchorLine'>,
 ): CursorAnswer {
   const surrounding = recordAtLine(source, dialect, line);
   const at = instantOf(surrounding?.record, clock, dialect);
-  if (at === undefined) return member ? { member: memberInPeriod(member, undefined) } : {};
+  if (at === undefined) return member ? { member: memberIdentity(member) } : {};
   const previous = instantOf(surrounding?.previous, clock, dialect);
   const anchorInstant =
     anchorLine === line
@@ -49,7 +52,7 @@ function timesAt(
       : instantOf(recordAtLine(source, dialect, anchorLine)?.record, clock, dialect);
   const { name, reason, assumed, plusMinusMs } = clock.zone;
   return {
-    ...(member ? { member: memberAt(member, at) } : {}),
+    ...(member ? { member: memberAt(member, at, history) } : {}),
     instant: at,
     zone: {
       name,

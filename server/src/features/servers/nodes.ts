@@ -14,7 +14,7 @@ import { roleLabel } from '../../protocol/member.ts';
 import type { EnsembleNodes, Node, NodeRole, NodesAnswer } from '../../protocol/nodes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import type { Member } from '../../workspace/nodes/ensemble.ts';
+import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { factsInWholeLog } from '../../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList } from '../../workspace/nodes/membership.ts';
 import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
@@ -94,8 +94,7 @@ function toProtocolNode(
   const ownFacts = node.facts.filter(({ serverId }) => serverId === undefined);
   const firstValueOf = (trait: LocatedFact['trait']): string | undefined =>
     valuesOf(ownFacts, trait)[0] ?? node.facts.find((fact) => fact.trait === trait)?.value;
-  const serverLog = node.logs.find(({ dialect }) => dialect.catalogue) ?? node.logs[0];
-  const zone = serverLog && clocks.get(serverLog.uri)?.zone;
+  const zone = zoneOf(node, clocks);
   const numbers = (['tickTime', 'initLimit', 'syncLimit'] as const).flatMap((trait) => {
     const value = lastValueOf(ownFacts, trait);
     return value === undefined ? [] : [[trait, Number(value)] as const];
@@ -123,7 +122,7 @@ function toProtocolNode(
       ...(isDurationUnknown(period, periods[index + 1]) && { durationUnknown: true as const }),
       ...(zone ? { zoneOffsetMinutes: offsetMinutes(zone.name, period.from) } : {}),
     })),
-    ...toProtocolLastRole(periods, zone?.name ?? 'UTC'),
+    ...toProtocolLastRole({ node, periods }, clocks),
     conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(toRecordLocation) })),
     evidence: node.facts.map(({ trait, value, count, at }) => ({
       what: trait,
@@ -132,6 +131,11 @@ function toProtocolNode(
       at: toRecordLocation(at),
     })),
   };
+}
+
+function zoneOf({ logs }: Member['node'], clocks: Ensemble['clocks']): Clock['zone'] | undefined {
+  const serverLog = logs.find(({ dialect }) => dialect.catalogue) ?? logs[0];
+  return serverLog && clocks.get(serverLog.uri)?.zone;
 }
 
 /** Converts a period to the protocol, where some of its fields were released under other names. */
@@ -163,7 +167,10 @@ const ACTIVE_ROLES = new Set(['leading', 'following', 'observing', 'standalone',
  * Describes the last role: `leader until shutdown`, `follower at the end of its log`, or `down since
  * 2026-11-23 08:20:50.376 +08:00, previously leader`.
  */
-function toProtocolLastRole(periods: readonly RolePeriod[], zone: string): Pick<Node, 'last'> {
+export function toProtocolLastRole(
+  { node, periods }: Member,
+  clocks: Ensemble['clocks'],
+): Pick<Node, 'last'> {
   const last = lastRole(periods);
   if (!last) return {};
   const { period, downSince, isStopped } = last;
@@ -171,7 +178,7 @@ function toProtocolLastRole(periods: readonly RolePeriod[], zone: string): Pick<
   const unsynced = isUnsynced(period, periods);
   const name = roleLabel(role, unsynced);
   if (downSince !== undefined) {
-    const since = t('down since {0}', formatMoment(downSince, zone));
+    const since = t('down since {0}', formatMoment(downSince, zoneOf(node, clocks)?.name ?? 'UTC'));
     const words = ACTIVE_ROLES.has(role) ? t('{0}, previously {1}', since, name) : since;
     return { last: { role, to, downSince, words } };
   }

@@ -1,4 +1,5 @@
-import { type Cluster, type Server, isServing } from '../../facts/cluster.ts';
+import { knownPeriodOf } from '../../correlation/serverRole.ts';
+import type { Cluster, Server } from '../../facts/cluster.ts';
 import type { History } from '../../facts/history/history.ts';
 import type { Interval } from '../../log/instant.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';
@@ -9,9 +10,7 @@ export function rolesIn(server: Server, span: Interval, history: History): RoleS
   for (const { from, to, states } of history.phasesIn(span)) {
     const state = states.find((other) => other.server === server);
     if (!state?.period) continue;
-    const isKnown =
-      state.serving !== 'unknown' || state.isPresumedOut || (state.isLogged && !isServing(state.period));
-    const { role = 'unknown', epoch } = isKnown ? state.period : {};
+    const { role = 'unknown', epoch } = knownPeriodOf(state) ?? {};
     const [last, serving] = [spans.at(-1), state.serving === 'yes'];
     if (last?.role === role && last.epoch === epoch && last.serving === serving) last.to = to;
     else spans.push({ role, ...(epoch !== undefined && { epoch }), from, to, serving });
