@@ -3,7 +3,7 @@ import {
   awaitedUris,
   type Correlation,
   LOGS_PER_PARTIAL_RESULT,
-  type MemberAt,
+  isRoleUnread,
   type SettledParams,
 } from '#protocol';
 import type { Correlations, CurrentCorrelation } from './correlations.ts';
@@ -64,4 +64,4 @@ const involvesAny = ({ pivot, logs }: Correlation, uris: readonly string[]): boo
 
 /** Whether a server's role is missing because a part of its log was not read yet. */
 const lacksRole = ({ pivot, logs }: Correlation): boolean =>
-  [pivot, ...logs].some(({ member }: { member?: MemberAt }) => member?.note && member.role === undefined);
+  [pivot, ...logs].some(({ member }) => member && isRoleUnread(member));

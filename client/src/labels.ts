@@ -32,7 +32,7 @@ export function commonStartDay(
 /** Formats `Around 10:32:31.666 +08:00 · server 9 (leader)`. */
 export function correlationTitle({ pivot }: Correlation): string {
   const time = timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes);
-  const { myid, name = pivot.node, role } = pivot.member ?? {};
+  const { myid, name = pivot.node, state, role = state } = pivot.member ?? {};
   const server = myid === undefined ? name : t('server {0}', myid);
   const label = server !== undefined && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
   return visibleText([t('Around {0}', time), label].filter(Boolean).join(' · '));
@@ -48,7 +48,7 @@ export const roleChangeText = ({ turns: roleChanges = [] }: MemberAt): string =>
 
 /** Describes a server at the correlated time, for a tooltip. */
 export function memberText(member: MemberAt): string {
-  const { myid, name, address, role, epoch, note } = member;
+  const { myid, name, address, state, role = state, epoch, note } = member;
   const roleChanges = roleChangeText(member);
   const parts = [
     name,

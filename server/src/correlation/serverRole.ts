@@ -1,43 +1,45 @@
 import { t } from '@vscode/l10n';
 import { isServing } from '../facts/cluster.ts';
-import type { History } from '../facts/history/history.ts';
+import type { History, Moment } from '../facts/history/history.ts';
 import type { State } from '../facts/history/serverHistory.ts';
 import { serverName } from '../facts/names.ts';
-import type { Instant } from '../log/instant.ts';
+import { type Instant, instant, type Span } from '../log/instant.ts';
 import { type MemberAt, roleLabel } from '../protocol/member.ts';
 import { type Member, roleAt } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isUnsynced } from '../workspace/nodes/unsynced.ts';
 
 /** What a server was doing at one instant. Empty if that is unknown. */
-export type ServerRole = Pick<MemberAt, 'role' | 'unsynced' | 'epoch' | 'note'>;
+export type ServerRole = Pick<MemberAt, 'role' | 'state' | 'unsynced' | 'epoch' | 'note'>;
 
 /** The period of a state, unless the logs do not show whether it still lasted. */
 export const knownPeriodOf = ({ period, serving, isPresumedOut, isLogged }: State): RolePeriod | undefined =>
   period && (serving !== 'unknown' || isPresumedOut || (isLogged && !isServing(period))) ? period : undefined;
 
+const stateOf = ({ node }: Member, { states }: Moment): State | undefined =>
+  states.find(({ server }) => server.node === node.name);
+
 /** Returns a server's role in the history. Until that is built, the server's own log gives a provisional one. */
 export function serverRoleAt(member: Member, at: Instant, history: History | undefined): ServerRole {
-  const own = roleAt(member, at);
   const span = history?.cluster.span;
-  const state =
-    span && span.from <= at && at <= span.to
-      ? history.at(at).states.find(({ server }) => server.node === member.node.name)
-      : undefined;
-  if (!state) return roleInPeriod(own, member);
+  const state = span && span.from <= at && at <= span.to ? stateOf(member, history.at(at)) : undefined;
+  return state ? roleInState(state, member, at) : roleInPeriod(roleAt(member, at), member);
+}
+
+function roleInState(state: State, member: Member, at: Instant): ServerRole {
   const { server, serving, process, absence } = state;
   const period = knownPeriodOf(state);
-  if (process === 'frozen' && serving === 'no')
-    return withoutRole(absence?.outage.cause?.pause?.cause === 'gc' ? 'paused' : 'frozen', state);
+  if (process === 'frozen' && serving === 'no') return withoutRole(state, at);
   if (!period || period.role === 'unknown') {
-    if (serving === 'no') return withoutRole('unavailable', state);
+    if (serving === 'no') return withoutRole(state, at);
     // A line proves the role that it was logged in, but not for how long that role lasted.
+    const own = roleAt(member, at);
     const isOwnLine = at === own?.from || at === own?.to;
     return own?.role === 'unknown' || (isOwnLine && !absence) ? roleInPeriod(own, member) : {};
   }
   const hasServed = isServing(period) && (period.beganBefore ?? (period.servingFrom ?? period.from) <= at);
-  if (process === 'unresponsive' || (hasServed && absence) || (hasServed && serving === 'no'))
-    return serving === 'no' ? withoutRole('unavailable', state) : {};
+  if (process === 'unresponsive' || (hasServed && (absence || serving === 'no')))
+    return serving === 'no' ? withoutRole(state, at) : {};
   const reporter = server.peerReports?.get(period)?.reporter;
   return {
     ...roleInPeriod(period, server),
@@ -46,10 +48,11 @@ export function serverRoleAt(member: Member, at: Instant, history: History | und
 }
 
 /** Describes a server that could not act in the role that it last logged. */
-function withoutRole(role: 'paused' | 'frozen' | 'unavailable', { absence, period }: State): ServerRole {
+function withoutRole({ absence, period }: State, at: Instant): ServerRole {
+  const pause = absence?.outage.cause?.pause;
   const last = period && isServing(period) ? period : absence?.outage.lostRole;
   return {
-    role,
+    state: pause?.cause === 'gc' && pause.from <= at && at < pause.to ? 'paused' : 'unavailable',
     ...(last && last.role !== 'unknown' && { note: t('previously {0}', roleLabel(last.role)) }),
   };
 }
@@ -67,29 +70,34 @@ function roleInPeriod(period: RolePeriod | undefined, { periods }: Pick<Member, 
 
 /** The limit on role changes listed for one server. An unstable server has hundreds. */
 const MAX_ROLE_CHANGES = 10;
-/** A server takes up to this long to log that it lost its role, in ms. That wait is not listed as a change. */
-const MAX_NOTICE_MS = 1_000;
 
-/** Lists the changes of a server's role in a window, with their distance from `at`. */
+/** Lists the roles that a server took in a window, with their distance from `at`. */
 export function roleChangesIn(
   member: Member,
-  window: { readonly from: number; readonly to: number },
+  window: Span,
   at: Instant,
   history: History | undefined,
 ): NonNullable<MemberAt['turns']> {
-  const starts = (history?.phasesIn(window) ?? member.periods)
-    .map(({ from }) => from as Instant)
-    .filter((from) => window.from < from && from <= window.to);
-  const changes: NonNullable<MemberAt['turns']> = [];
-  let previous = serverRoleAt(member, window.from as Instant, history);
-  for (const from of starts) {
-    const { role, epoch } = serverRoleAt(member, from, history);
-    if (role === undefined || (role === previous.role && epoch === previous.epoch)) continue;
-    const [last, deltaMs] = [changes.at(-1), from - at];
-    if (last?.role === 'unavailable' && deltaMs - last.deltaMs < MAX_NOTICE_MS) changes.pop();
-    if (changes.length === MAX_ROLE_CHANGES) break;
-    changes.push({ deltaMs, role, ...(epoch !== undefined && { epoch }) });
-    previous = { role, ...(epoch !== undefined && { epoch }) };
+  return (history ? rolesTakenIn(window, member, history) : member.periods)
+    .filter(({ role, from }) => role !== 'unknown' && window.from < from && from <= window.to)
+    .slice(0, MAX_ROLE_CHANGES)
+    .map(({ from, role, epoch }) => ({ deltaMs: from - at, role, ...(epoch !== undefined && { epoch }) }));
+}
+
+/** The roles in the history that begin in a window, each at the time from which it is known. */
+function rolesTakenIn({ from, to }: Span, member: Member, history: History): RolePeriod[] {
+  const roles: RolePeriod[] = [];
+  let previous: RolePeriod | undefined;
+  for (const phase of history.phasesIn({ from, to: to + 1 })) {
+    const [state, start] = [stateOf(member, phase), instant(phase.from)];
+    const period = state?.period;
+    if (!period || period === previous) continue;
+    // A server that resumes after a pause, or whose log begins, takes no new role.
+    if (start === from || period.beganBefore) previous = period;
+    else if (roleInState(state, member, start).role === period.role) {
+      roles.push({ ...period, from: start });
+      previous = period;
+    }
   }
-  return changes;
+  return roles;
 }

@@ -9,7 +9,7 @@ import type { Instant } from '../log/instant.ts';
 import {
   awaitedUris,
   type Correlation,
-  type MemberAt,
+  isRoleUnread,
   notifications,
   type SettledParams,
 } from '../protocol/index.ts';
@@ -215,6 +215,3 @@ export class FollowUp {
     }
   }
 }
-
-/** Whether a role is unknown because part of a log was not read. Only that case has a note but no role. */
-const isRoleUnread = ({ role, note }: MemberAt): boolean => role === undefined && note !== undefined;

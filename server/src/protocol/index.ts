@@ -42,7 +42,7 @@ export {
   sourceUriOf,
 } from './documentUris.ts';
 export { commands, requests, notifications } from './methods.ts';
-export { memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
+export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
 export { parseEnteredTime, type LogTimes } from './enteredTime.ts';
 export { foldCopies, type FoldedLogs, foldRotatedFiles, hasNothingToShow } from './foldLogs.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';

@@ -5,11 +5,10 @@ export interface MemberAt {
   name: string;
   /** Its first host or address, without port. */
   address?: string;
-  /**
-   * As {@link NodeRole.role}, or `paused` (by a GC), `frozen` or `unavailable` if it could not act in its last
-   * role. Absent if the logs that were read do not show it.
-   */
+  /** As {@link NodeRole.role}. Absent if it had none, or if the logs that were read do not show it. */
   role?: string;
+  /** Present instead of `role` if it could not act in its last role: `paused` by a GC, or else `unavailable`. */
+  state?: 'paused' | 'unavailable';
   /** Present if it keeps failing to sync with its leader in that role, and so serves no clients. */
   unsynced?: true;
   epoch?: number;
@@ -32,10 +31,14 @@ const ROLE_NAMES: Readonly<Record<string, string>> = {
 export const roleLabel = (role: string, unsynced = false): string =>
   unsynced ? 'joining' : (ROLE_NAMES[role] ?? role);
 
+/** Whether a role is unknown because part of a log was not read. Only that case has just a note. */
+export const isRoleUnread = ({ role, state, note }: MemberAt): boolean =>
+  role === undefined && state === undefined && note !== undefined;
+
 /** Formats the known parts of `8 · 10.255.0.141 · leader`. The result contains untrusted log text. */
-export function memberLabel({ myid, name, address, role, unsynced }: MemberAt): string {
+export function memberLabel({ myid, name, address, role, state, unsynced }: MemberAt): string {
   const addressOrName = address ?? (myid === undefined || name === `server ${myid}` ? undefined : name);
-  const parts = [myid ?? name, addressOrName, role === undefined ? undefined : roleLabel(role, unsynced)];
+  const parts = [myid ?? name, addressOrName, role === undefined ? state : roleLabel(role, unsynced)];
   return parts.filter((part) => part !== undefined).join(' · ');
 }
 

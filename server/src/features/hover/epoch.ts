@@ -1,4 +1,6 @@
-import type { Instant } from '../../log/instant.ts';
+import type { History } from '../../facts/history/history.ts';
+import { leadershipFollowedIn, leadershipsOf } from '../../facts/roles/leaders.ts';
+import { type Instant, instant } from '../../log/instant.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 
 /** The leader and start of one epoch, as far as the logs show them. */
@@ -14,6 +16,8 @@ export interface EpochInfo {
     /** True if the server was already leading when its log begins. */
     readonly beganBefore: boolean;
   }[];
+  /** The leader according to the logs of its peers. Present only if no log of a leader shows the epoch. */
+  readonly inferredLeader?: Member;
   /** When the first server followed in this epoch, if a log shows it. */
   readonly firstFollowedAt?: Instant;
   /** The lowest and highest epoch in the logs. Present only if this epoch is not in them. */
@@ -22,8 +26,13 @@ export interface EpochInfo {
   readonly pendingLogs: number;
 }
 
-/** Finds the leader of an epoch, and when the epoch began. */
-export function findEpoch({ members, partlyReadLogs }: Ensemble, epoch: number): EpochInfo {
+/** Finds the leader of an epoch, and when the epoch began. Without a history, only a leader's own log counts. */
+export function findEpoch(
+  { members, partlyReadLogs }: Ensemble,
+  epoch: number,
+  history?: History,
+): EpochInfo {
+  const ends = history && lastLedIn(epoch, history);
   const periods = members.flatMap((member) => member.periods.map((period) => ({ member, period })));
   const epochPeriods = periods.filter(({ period }) => period.epoch === epoch);
   const leaders = epochPeriods
@@ -32,7 +41,7 @@ export function findEpoch({ members, partlyReadLogs }: Ensemble, epoch: number):
       member,
       beganBefore: beganBefore === true,
       from,
-      to,
+      to: instant(Math.max(from, Math.min(to, ends?.get(member.node.name) ?? to))),
       ...(servingFrom === undefined ? {} : { servingFrom }),
     }))
     .sort((a, b) => a.from - b.from);
@@ -41,15 +50,34 @@ export function findEpoch({ members, partlyReadLogs }: Ensemble, epoch: number):
     .map(({ period }) => period.servingFrom ?? period.from)
     .sort((a, b) => a - b)[0];
   const allEpochs = periods.flatMap(({ period }) => period.epoch ?? []);
+  const inferredLeader =
+    leaders.length === 0 && ends?.size === 1 ? members.find(({ node }) => ends.has(node.name)) : undefined;
   return {
     epoch,
     leaders,
+    ...(inferredLeader && { inferredLeader }),
     ...(firstFollowedAt === undefined ? {} : { firstFollowedAt }),
     ...(epochPeriods.length === 0 && allEpochs.length > 0
       ? { knownRange: { min: Math.min(...allEpochs), max: Math.max(...allEpochs) } }
       : {}),
     pendingLogs: partlyReadLogs.length,
   };
+}
+
+/** Finds until when a quorum followed the leader of an epoch, by that leader's name. */
+function lastLedIn(epoch: number, history: History): Map<string, number> {
+  const { cluster } = history;
+  const ends = new Map<string, number>();
+  for (const leadership of leadershipsOf(cluster).filter(({ period }) => period.epoch === epoch)) {
+    const last = history.phasesIn(leadership).findLast(({ writes, witness }) => {
+      const period = writes === 'yes' ? witness?.period : undefined;
+      return period?.role === 'leading'
+        ? period === leadership.period
+        : period && leadershipFollowedIn(period, cluster) === leadership;
+    });
+    if (last) ends.set(leadership.server.node, last.to);
+  }
+  return ends;
 }
 
 /** Formats a server's known id, address and name without duplicates: `9 · 10.255.0.143 · node9`. */

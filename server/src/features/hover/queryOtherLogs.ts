@@ -2,6 +2,7 @@ import { readZxid } from '../../cluster/ids.ts';
 import { connectionsAround } from '../../correlation/connections/connectionsAround.ts';
 import { connectionHistory } from '../../facts/links/connectionHistory.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
+import { incidentsIfReady } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
 import { waitUpTo } from '../../reading/promises.ts';
@@ -60,7 +61,8 @@ export async function queryOtherLogs(
     const all = await resultOrReading(snapshot.ensemble());
     if (all === 'reading') return { ...base, epoch: all };
     const logEnsemble = ensembleOfLog(all, log.uri);
-    return logEnsemble ? { ...base, epoch: findEpoch(logEnsemble, epoch) } : base;
+    const history = incidentsIfReady(snapshot.forLog(log.uri))?.history;
+    return logEnsemble ? { ...base, epoch: findEpoch(logEnsemble, epoch, history) } : base;
   }
   const ping = token.kind === 'fact' ? token.explanation.ping : undefined;
   if (ping && ping.durationMs >= MIN_PAUSE_MS && stamp !== undefined && Number.isFinite(stamp))

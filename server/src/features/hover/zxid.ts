@@ -37,10 +37,16 @@ function epochRows(epochInfo: EpochInfo | 'reading', zone: string): [string, str
   }
   const withPending = (text: string): string =>
     epochInfo.pendingLogs > 0 ? t('{0} (logs read only in part: {1})', text, epochInfo.pendingLogs) : text;
-  if (epochInfo.firstFollowedAt !== undefined)
+  const { firstFollowedAt, inferredLeader } = epochInfo;
+  if (firstFollowedAt !== undefined)
     return [
-      [t('Leader'), withPending(t("unknown: the leader's log for this epoch is missing"))],
-      [t('Epoch started'), t('{0} or earlier', formatMoment(epochInfo.firstFollowedAt, zone))],
+      [
+        t('Leader'),
+        inferredLeader
+          ? formatMember(inferredLeader)
+          : withPending(t("unknown: the leader's log for this epoch is missing")),
+      ],
+      [t('Epoch started'), t('{0} or earlier', formatMoment(firstFollowedAt, zone))],
     ];
   return [[t('Epoch started'), withPending(unknownText(epochInfo))]];
 }

@@ -10,7 +10,7 @@ import { dateLogs } from '../dating/dating.ts';
 import { AddressBook } from './addressBook.ts';
 import { roleHistoriesOf } from './roleHistories.ts';
 import { stoppedTogether, withDeaths } from './deaths.ts';
-import { type RolePeriod, rolePeriods } from './roles.ts';
+import { type RolePeriod, rolePeriods, servingSince } from './roles.ts';
 import { type Roster, type RosterNode, rosterOf, type RosterSources } from './roster.ts';
 import { withoutSecondStarts } from './secondStarts.ts';
 
@@ -228,7 +228,10 @@ function withEpochs(
         : period.role === 'following' || period.role === 'observing'
           ? epochOfLeader(period, leading)
           : undefined;
-    return epoch === undefined ? period : { ...period, epoch };
+    // An epoch has only one leader.
+    const isTaken =
+      period.role === 'leading' && leading.some((other) => other.epoch === epoch && !periods.includes(other));
+    return epoch === undefined || isTaken ? period : { ...period, epoch };
   });
 }
 
@@ -243,10 +246,13 @@ function epochOfLeader(learner: RolePeriod, leading: readonly RolePeriod[]): num
 }
 
 function epochOfFollowers(
-  { from, to }: RolePeriod,
+  leader: RolePeriod,
   withEpoch: readonly RolePeriod[],
   hasEnded: boolean,
 ): number | undefined {
+  // A leader that never got its quorum has no followers. Those of that time have another leader.
+  if (servingSince(leader) === undefined) return undefined;
+  const { from, to } = leader;
   // A follower that outlasts this leader has another one, which was elected while this one was frozen.
   const followers = withEpoch.filter(
     (other) =>
