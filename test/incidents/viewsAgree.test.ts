@@ -178,7 +178,7 @@ describe('a leader that was paused and replaced', () => {
     const args = ['correlate', new LogFolder(files).path, ...options];
     const answer = JSON.parse((await runCli([...args, '--json'])).out) as Correlation;
     const member = answer.logs.find(({ node }) => node === 'zk-3')?.member;
-const label = member && memberLabel(member);
+    const label = member && memberLabel(member);
     return [label, member?.role, member?.state, member?.turns?.map(({ role }) => role)];
   }
 
