@@ -1,6 +1,7 @@
 import {
   detectGenericLog,
   HEAD_BYTES,
+  isRotatedByLogger,
   type JoinedLog,
   JoinedLogFinder,
   mainMyid,
@@ -38,8 +39,6 @@ const WINDOWS = 8;
 const WINDOW_BYTES = 4 << 10;
 /** How many bytes of a line are needed to identify its server. */
 const LINE_PREFIX_BYTES = 400;
-/** The logger rotated this file, so nobody joined it. */
-const ROTATED = /\.(?:log|out)[._-]\d[\d._-]{0,30}$/;
 /** A compressed file with one of the logger's own names is not decompressed just to look for other servers. */
 const USUAL_NAME = /^(?:zookeeper|server)\.(?:log|out)|-server-|\d{4}-\d\d-\d\d/;
 const [LF, SPACE] = [0x0a, 0x20];
@@ -58,7 +57,7 @@ export async function serversInFile(
   const withAllBytes = (source.size > headBytes.length && source.unpack) || ((use) => use(source));
   if (mixesServers(head.lines)) return withAllBytes(splitInterleaved);
   const maxUnpackedBytes = USUAL_NAME.test(head.name) ? HEAD_BYTES : MAX_BYTES_ON_SUSPICION;
-  if (ROTATED.test(head.name) || (source.unpack && source.size > maxUnpackedBytes)) return [];
+  if (isRotatedByLogger(head.name) || (source.unpack && source.size > maxUnpackedBytes)) return [];
   return withAllBytes(async (whole) =>
     (await mayBeJoined(whole, headBytes, dialect)) ? splitJoined(whole, dialect) : [],
   );

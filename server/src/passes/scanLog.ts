@@ -1,3 +1,4 @@
+import { cached } from '../log/cached.ts';
 import type { SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
@@ -54,9 +55,7 @@ export const scanLog: Pass<ScannedLog> = {
   unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
   read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [] } = {}) => {
     const { size } = source;
-    const allTexts = dialect.catalogue?.scanTexts() ?? [];
-    const skipped = allTexts.filter(({ text }) => fullTexts.includes(text));
-    const texts = skipped.length > 0 ? allTexts.filter((text) => !skipped.includes(text)) : allTexts;
+    const { texts, skipped } = splitTexts(dialect.catalogue?.scanTexts() ?? [], fullTexts);
     const resume = earlier?.readTo;
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
     const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
@@ -114,6 +113,21 @@ export const scanLog: Pass<ScannedLog> = {
     };
   },
 };
+
+type SplitTexts = Readonly<Record<'texts' | 'skipped', readonly SearchText[]>>;
+
+const splitsOf = cached((_all: readonly SearchText[]) => new Map<string, SplitTexts>());
+
+/** Separates the texts that reached their limit. Rotated files get the same arrays, and so share one search. */
+function splitTexts(all: readonly SearchText[], full: readonly string[]): SplitTexts {
+  const key = full.join('\n');
+  const split = splitsOf(all).get(key) ?? {
+    texts: all.filter(({ text }) => !full.includes(text)),
+    skipped: all.filter(({ text }) => full.includes(text)),
+  };
+  splitsOf(all).set(key, split);
+  return split;
+}
 
 /** With more commits than this, only a sample is kept. */
 const MAX_COMMITS = 2_000;
