@@ -2,7 +2,7 @@ import type { Cluster } from '../facts/cluster.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import { NEAR_MS, onsetOf } from '../facts/outages/failures.ts';
-import { isInOwnLog, type ServerOutage } from '../facts/outages/outages.ts';
+import { failuresIn, isInOwnLog, type ServerOutage } from '../facts/outages/outages.ts';
 import { earlierRuns, hasFailedToStart, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
 import { isStuck } from '../facts/outages/stuck.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
@@ -103,9 +103,9 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
 async function findListenerFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
   if (outage.nextRole.role !== 'down' || !isInOwnLog(outage)) return [];
   const onset = onsetOf(outage);
-  const errors = await messagesOf(outage.server, ['election-listener-failed'], onset);
-  const [error] = errors;
-  if (!error || !errors.some(({ text }) => text.includes('leaving the listener thread'))) return [];
+  if (!failuresIn(outage.server, onset).some(({ kind }) => kind === 'election-listener-failed')) return [];
+  const [error] = await messagesOf(outage.server, ['election-listener-failed'], onset);
+  if (!error) return [];
   const run: ServerOutage = { ...outage, from: error.at, to: onset.to, isOpen: true };
   return (await askRules(cluster, (rule) => rule.whyNotJoined?.(run, cluster)))
     .filter(isProvenCause)

@@ -8,6 +8,7 @@ import {
   periodAt,
   type Server,
   type ServerPause,
+  shortestTimeoutOf,
   troublesBetween,
   timeoutAt,
 } from '../cluster.ts';
@@ -22,7 +23,6 @@ import {
   witnessAfter,
   witnessBefore,
 } from '../roles/witnesses.ts';
-import { timingsOf } from '../setup/timings.ts';
 import { slowFsyncBefore } from '../storage/slowFsync.ts';
 import type { LogSilence } from './logSilences.ts';
 
@@ -90,7 +90,7 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
   if (!witness || witness.trouble.at > silence.to + SLACK_MS) return inferFromVotes(server, silence, cluster);
   const { peer, trouble } = witness;
   if (
-    loggedWhileAwaited(silence, witness, cluster) ||
+    loggedWhileAwaited(silence, witness) ||
     timedOutToo(server, silence, witness) ||
     noticedAtOnce(server, trouble) ||
     noticedTimeout(server, trouble) ||
@@ -108,15 +108,8 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
  * Whether a server logged while its peer was already waiting for it, which shows that it was running. This
  * also avoids blaming the learners when a frozen leader resumes and times out on them.
  */
-function loggedWhileAwaited(
-  { from }: LogSilence,
-  { peer, trouble }: Witness,
-  { ensemble }: Cluster,
-): boolean {
-  const { tickTime, syncLimit } = timingsOf(ensemble.memberOf(trouble.uri), ensemble);
-  // If the timeout is unknown, assume at most two ticks, because the Docker image sets syncLimit to 2.
-  const waitedMs =
-    tickTime && syncLimit ? timeoutAt(peer, trouble.at) : Math.min(peer.timeoutMs, 4 * peer.pingMs);
+function loggedWhileAwaited({ from }: LogSilence, { peer, trouble }: Witness): boolean {
+  const waitedMs = Math.min(timeoutAt(peer, trouble.at), shortestTimeoutOf(peer));
   return from > trouble.at - waitedMs + Math.min(2 * peer.pingMs + SLACK_MS, waitedMs / 2);
 }
 

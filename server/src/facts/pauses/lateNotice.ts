@@ -1,10 +1,15 @@
 import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
-import { type Cluster, type Server, type ServerPause, troublesBetween } from '../cluster.ts';
+import {
+  type Cluster,
+  type Server,
+  type ServerPause,
+  shortestTimeoutOf,
+  troublesBetween,
+} from '../cluster.ts';
 import { isWarnLog, wasJoiningAt } from '../links/warnLogs.ts';
 import { messagesOf } from '../messages/messages.ts';
 import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
-import { timingsOf } from '../setup/timings.ts';
 import { silencesIn } from './logSilences.ts';
 
 /** The tolerance for clock differences and busy hosts, in ms. */
@@ -29,13 +34,7 @@ export async function freezeByLateNotice(
   const timedOutAt = timeoutOfPeers(outage);
   if (!server.hasOnlyExcerpts || timedOutAt === undefined) return undefined;
   const { timeoutMs, pingMs } = server;
-  const { tickTime, syncLimit } = timingsOf(
-    cluster.ensemble.memberOf(server.logs[0]?.log.uri ?? ''),
-    cluster.ensemble,
-  );
-  const isTimeoutKnown = tickTime !== undefined && syncLimit !== undefined;
-  // If the timeout is unknown, assume a short one of two ticks (four pings), as in the Docker image.
-  const silentFrom = shift(timedOutAt, -(isTimeoutKnown ? timeoutMs : 4 * pingMs));
+  const silentFrom = shift(timedOutAt, -shortestTimeoutOf(server));
   const silence = await warningGapAt(timedOutAt, server, cluster);
   if (!silence || silence.from > silentFrom + pingMs + SLACK_MS) return undefined;
   const lateMs = silence.to - timedOutAt;
@@ -64,7 +63,7 @@ export async function freezeByLateNotice(
     to: silence.to,
     cause: 'process',
     how: t('another server timed out waiting for it, and it noticed the closed connection only later'),
-    ...(!isTimeoutKnown && { isLowerBound: true }),
+    ...(server.isTimeoutAssumed && { isLowerBound: true }),
   };
 }
 
