@@ -25,6 +25,8 @@ const losesLeader = (time: string, exception = TIMED_OUT): string =>
   `${time} WARN Follower: Exception when following the leader\n${exception}\n${time}.010 INFO QuorumPeer: LOOKING`;
 const dropsServer1 = (time: string): string =>
   `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler:\n${TIMED_OUT}\n${time}.001 INFO LearnerHandler: Synchronously closing socket to learner 1.`;
+const losesLearner = (time: string): string =>
+  `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler:\njava.io.EOFException`;
 const acceptsServer1 = (time: string): string =>
   `${time} INFO LearnerHandler: Follower sid: 1 : info : 10.0.0.1:2888:3888:participant`;
 const firstWrite = (time: string, epoch: number): string =>
@@ -234,4 +236,43 @@ it('a leader that was replaced before the other logs begin does not show that th
     'zk-2/zookeeper.log': serverLog(2, leads('10:01:58', 2), runs('10:05:00')),
   };
   assert.match(await wordsOf(files), /^Server 3 \(leader\).*do not show whether the quorum was kept/);
+});
+
+describe('a leader that loses a follower, while the state of the other is unknown,', () => {
+  const noWritesWith = async (...lines: readonly string[]): Promise<unknown> =>
+    (await diagnose(filesOf(3, dropsServer1('10:01:00'), ...lines, runs('10:05:00')))).incidents[0]?.noWrites;
+
+  it('may have had no quorum for a timeout before it steps down', async () =>
+    assert.deepEqual(
+      await noWritesWith(
+        losesLearner('10:01:00.500'),
+        '10:01:01 INFO QuorumPeer: LOOKING',
+        leads('10:01:10', 2),
+        acceptsServer1('10:01:10.100'),
+      ),
+      { atLeastMs: 9_200, atMostMs: 20_200 },
+    ));
+
+  it('had a quorum if it goes on leading', async () =>
+    assert.deepEqual(await noWritesWith(acceptsServer1('10:01:10')), { atLeastMs: 0, atMostMs: 0 }));
+});
+
+describe('a server whose log ends in a sync', () => {
+  const wordsIfEndedAt = (time: string): Promise<string> =>
+    wordsOf({
+      ...filesOf(2, runs('10:05:00')),
+      ...filesOf(
+        3,
+        `${time} WARN QuorumCnxManager: Connection broken for id 1, my id = 3`,
+        losesLearner(`${time}.001`),
+        runs('10:05:00'),
+      ),
+      'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), '10:00:02.300 INFO QuorumPeer: FOLLOWING'),
+    });
+
+  it('had joined if its process ends later', async () =>
+    assert.match(await wordsIfEndedAt('10:00:17'), /^Server 1 (?:probably )?stopped or crashed/));
+
+  it('had not joined if its process ends at once', async () =>
+    assert.match(await wordsIfEndedAt('10:00:04'), /^Server 1 did not join/));
 });

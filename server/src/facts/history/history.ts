@@ -6,12 +6,18 @@ import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
 import { type Cluster, type Server, isServing } from '../cluster.ts';
 import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
-import { isQuorumWithout, quorumsOf } from '../quorum.ts';
+import { isQuorum, isQuorumWithout, quorumsOf } from '../quorum.ts';
 import { allServers, leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import { type Absence, type ExplainedOutage, absenceOf } from './absence.ts';
 import { TOLERANCE_MS } from './coverage.ts';
-import { type Known, ServerHistory, type State, earliestElection } from './serverHistory.ts';
+import {
+  type Known,
+  ServerHistory,
+  type State,
+  earliestElection,
+  quorumProvenUntil,
+} from './serverHistory.ts';
 import { type UnseenEnd, unseenEnds } from './unseenEnds.ts';
 
 /** The state of the ensemble at one moment. */
@@ -106,8 +112,18 @@ export class History {
         ({ serving, isPresumedOut, absence }) =>
           serving === 'no' || (isPresumedOut && (!witness || absence !== undefined)),
       );
+    const mayLackQuorum =
+      leader?.period !== undefined &&
+      at >= quorumProvenUntil(leader.server, leader.period) &&
+      states.some(({ serving, absence }) => serving === 'no' && absence) &&
+      !isQuorum(
+        states.flatMap(({ server, serving }) => (serving === 'yes' ? server : [])),
+        at,
+        this.cluster,
+      );
     const isLed =
-      witness !== undefined || this.#spansWithQuorum.some(({ from, to }) => from <= at && at < to);
+      (witness !== undefined && !mayLackQuorum) ||
+      this.#spansWithQuorum.some(({ from, to }) => from <= at && at < to);
     return {
       states,
       witness,

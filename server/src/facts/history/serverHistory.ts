@@ -1,11 +1,11 @@
 import { bisect } from '../../log/bisect.ts';
-import type { Span } from '../../log/instant.ts';
+import { type Span, shift } from '../../log/instant.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
-import { type Cluster, type Server, isServing, timeoutAt } from '../cluster.ts';
+import { type Cluster, type Server, isServing, timeoutAt, troublesBetween } from '../cluster.ts';
 import { peerReportOf } from '../outages/outages.ts';
 import { differ, processIn } from '../roles/inferredRoles.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import { periodBegunBy, periodsInRole } from '../roles/periods.ts';
 import { type Absence, noticedAt } from './absence.ts';
 import { TOLERANCE_MS } from './coverage.ts';
 
@@ -32,7 +32,7 @@ export class ServerHistory {
   /** For each absence, the latest end of it and all earlier ones. */
   readonly #ends: readonly number[];
   readonly #logged: Span;
-  /** If it leads as its log begins: since when. That log may begin with a timeout on a learner. */
+  /** If it leads as its log begins: since when. An early loss of a learner shows that it led before. */
   readonly #ledSince: number;
 
   constructor(server: Server, absences: readonly Absence[], { ensemble }: Cluster) {
@@ -45,9 +45,14 @@ export class ServerHistory {
       : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);
     this.#logged = { from: own[0]?.from ?? Infinity, to: own.at(-1)?.to ?? -Infinity };
     const [first] = server.periods;
+    const marginMs = server.timeoutMs + TOLERANCE_MS;
     this.#ledSince =
-      first?.beganBefore && first.role === 'leading'
-        ? first.from - server.timeoutMs - TOLERANCE_MS
+      first?.beganBefore &&
+      first.role === 'leading' &&
+      troublesBetween(server, { from: first.from, to: shift(first.from, marginMs) }).some(({ category }) =>
+        category.startsWith('learner-'),
+      )
+        ? first.from - marginMs
         : Infinity;
   }
 
@@ -57,6 +62,8 @@ export class ServerHistory {
     const times = [this.#ledSince, this.#logged.to, quietUntil];
     for (const { from, servingFrom = from, knownUntil = from } of periods)
       times.push(from, servingFrom, knownUntil);
+    for (const period of periodsInRole(this.server, 'leading'))
+      times.push(quorumProvenUntil(this.server, period));
     for (const absence of this.#absences) {
       const { from, to, certain, outage } = absence;
       times.push(
@@ -116,6 +123,17 @@ export class ServerHistory {
     return mayServe || !isShown ? 'unknown' : 'no';
   }
 }
+
+/**
+ * Until when a leader's role proves its quorum. A leader counts a lost follower for one more timeout and checks
+ * once per tick, so it may have had no quorum for that long when it steps down.
+ */
+export const quorumProvenUntil = (server: Server, term: RolePeriod): number =>
+  term.role === 'leading' &&
+  term.knownUntil === undefined &&
+  periodBegunBy(server, term.to)?.role === 'looking'
+    ? Math.max(term.servingFrom ?? -Infinity, term.to - timeoutAt(server, term.to) - 2 * server.pingMs)
+    : Infinity;
 
 /** Whether a server lost its role while its leader went on. An observer then returns to the same epoch. */
 const wasDropped = ({ outage: { server, lostRole, to, isOwnFault, isOpen } }: Absence): boolean =>

@@ -20,7 +20,7 @@ import { scannedRows } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { type DatedPeerSign, followedLeaders, withLostLeaders } from './followedLeaders.ts';
 import { periodsFrom } from './inferredRoles.ts';
-import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
+import { type Peer, type PeerObservation, SAME_EVENT_MS, observationsOf } from './peerObservations.ts';
 
 /** The smallest usual ensemble. */
 const MIN_SERVERS = 3;
@@ -210,8 +210,13 @@ function withPeriodsOutsideLog(server: Server, peers: readonly Peer[], end: numb
     )
     .filter(({ at }) => at > last.to && endsEarly(server, at, end));
   // If its log ends in a sync that the leader never gave up on, it joined at some time after that.
+  // The later end of its process does not show that the sync failed.
+  const [next] = later;
+  const hasEnded = later.some(({ how, at }) => how === 'ended' && at - (next?.at ?? at) < SAME_EVENT_MS);
   const isSyncing =
-    isMemberRole(last) && !isServing(last) && (later[0]?.at ?? end) - last.to > 2 * server.timeoutMs;
+    isMemberRole(last) &&
+    !isServing(last) &&
+    (next?.at ?? end) - last.to > (hasEnded ? TOLERANCE_MS : 2 * server.timeoutMs);
   const join = observations.findLast(
     ({ at, vote }) => !vote && last.from - TOLERANCE_MS <= at && at <= last.to,
   );
