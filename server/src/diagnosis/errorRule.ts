@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { directoryNames } from '../advice/data.ts';
 import type { Deployment } from '../advice/deployment.ts';
+import { type Failure, statesFailure } from '../cluster/exceptions/failure.ts';
 import { quotedLine, type RawLine } from '../facts/attachments/attachments.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { type ConsoleOutput, consoleOutputs, lastOutputOf } from '../facts/ends/consoleOutput.ts';
@@ -36,8 +37,8 @@ export type ErrorTexts = Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAl
 
 /** The definition of a rule for a cause that a single fatal error states. */
 interface ErrorRule extends Pick<Rule, 'id' | 'kind' | 'doc'> {
-  /** Matches the `reason` of the error. */
-  readonly pattern: RegExp;
+  /** The `reason` of the error must state one of these. */
+  readonly failures: readonly Failure[];
   /** Set if a start script fails with the same message. */
   readonly isAlsoInConsoleOutput?: true;
   /** Set if the error can only prevent a server from joining, and never begins an outage. */
@@ -51,15 +52,16 @@ const MAX_TRAILING_LINES = 4;
 
 /** Makes a rule that looks for an error at the start of an outage, during it, and in console output. */
 export function errorRule({
-  pattern,
+  failures,
   isAlsoInConsoleOutput,
   isOnlyAtJoin,
   describe,
   ...rule
 }: ErrorRule): Rule {
-  const matches = ({ reason }: FatalError): boolean => pattern.test(reason);
+  const matches = ({ reason }: FatalError): boolean => statesFailure(reason, ...failures);
   const findInConsole = ({ lines }: ConsoleOutput): RawLine | undefined =>
-    isAlsoInConsoleOutput && lines.slice(-MAX_TRAILING_LINES).find(({ text }) => pattern.test(text));
+    isAlsoInConsoleOutput &&
+    lines.slice(-MAX_TRAILING_LINES).find(({ text }) => statesFailure(text, ...failures));
 
   async function explain(
     outage: ServerOutage,

@@ -25,6 +25,8 @@ export interface FailureTexts {
 export interface Failure extends FailureTexts, Readonly<Partial<Record<Actor, Partial<FailureTexts>>>> {
   /** Matches the class without its package, and the message: `SocketException: Connection reset`. */
   readonly pattern: RegExp;
+  /** Texts that are too general for `pattern`, but mean the same in a fatal error or a failed handshake. */
+  readonly inContext?: RegExp;
   /** Must match the frame that threw it, if its text is too general. */
   readonly frame?: RegExp;
   /** Defaults to the name of the class. */
@@ -38,3 +40,7 @@ export interface Failure extends FailureTexts, Readonly<Partial<Record<Actor, Pa
   /** Set if it says more than its causes do: a missing file matters less than that it is the key store. */
   readonly explainsItsCauses?: true;
 }
+
+/** Whether a text states one of some failures. The caller must know that it was fatal, or ended a handshake. */
+export const statesFailure = (text: string, ...failures: readonly Failure[]): boolean =>
+  failures.some(({ pattern, inContext }) => pattern.test(text) || inContext?.test(text));

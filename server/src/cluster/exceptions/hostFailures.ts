@@ -12,7 +12,7 @@ export const HOST_FAILURES = {
     client: { meaning: "A disk of the client's host is full.", check: 'Check df -h and df -i on that host.' },
   },
   diskError: {
-    pattern: /Input\/output error|Stale (?:NFS )?file handle|Structure needs cleaning|^SyncFailedException/,
+    pattern: /Input\/output error|Stale (?:NFS )?file handle|Structure needs cleaning|SyncFailedException/,
     category: 'disk',
     title: 'Disk error',
     meaning: 'The disk or its file system returns errors.',
@@ -28,6 +28,8 @@ export const HOST_FAILURES = {
   noAccess: {
     pattern:
       /^AccessDeniedException|^(?:FileNotFound|FileSystem)Exception: .{0,300}(?:Permission denied|Access is denied|not permitted)|(?:Cannot write to|Unable to create) (?:data|snap) directory/,
+    inContext:
+      /Permission denied|AccessDeniedException|Access is denied|Operation not permitted|dub path \S{1,200} writable\] FAILED/,
     category: 'disk',
     title: 'No access to a file',
     meaning: 'The user that runs this process cannot access this path.',
@@ -67,6 +69,7 @@ export const HOST_FAILURES = {
   },
   outOfMemory: {
     pattern: /^OutOfMemoryError/,
+    inContext: /OutOfMemoryError/,
     category: 'memory',
     title: 'Out of memory',
     meaning: 'The JVM ran out of memory, so any part of the process may fail from here on.',

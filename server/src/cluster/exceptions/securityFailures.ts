@@ -29,7 +29,7 @@ export const SECURITY_FAILURES = {
       'Check the location, password and type of that store, and that this process can read it (keytool -list).',
   },
   certificateExpired: {
-    pattern: /^Certificate(?:Expired|NotYetValid)Exception|certificate_expired|validity check failed/,
+    pattern: /Certificate(?:Expired|NotYetValid)Exception|certificate_expired|validity check failed/,
     category: 'tls',
     title: 'Certificate not valid now',
     meaning: 'A certificate has expired or is not valid yet.',
@@ -37,6 +37,7 @@ export const SECURITY_FAILURES = {
   },
   untrusted: {
     pattern: /PKIX path building failed|unable to find valid certification path|does not chain with any/,
+    inContext: /PKIX path building|signature check failed|[Nn]o trusted certificate|trust anchor/,
     category: 'tls',
     title: 'Certificate not trusted',
     meaning: 'This side does not trust the certificate of the other end.',
@@ -63,6 +64,10 @@ export const SECURITY_FAILURES = {
     title: 'TLS on one side only',
     meaning: 'This side expects TLS, but the other end did not use it.',
     check: 'Check which program is at the other end, and that both ends use TLS on this port.',
+  },
+  needsNetty: {
+    pattern: /SSL isn't supported in NIOServerCnxn/,
+    meaning: 'secureClientPort is set, but the default connection factory does not support TLS.',
   },
   clockSkew: {
     pattern: /Clock skew too great|Ticket not yet valid/,

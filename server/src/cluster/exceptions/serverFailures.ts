@@ -1,5 +1,14 @@
 import type { Failure } from './failure.ts';
 
+const KEEP_DATA =
+  'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.';
+const DAMAGED_FILE = {
+  category: 'data-damaged',
+  title: 'Damaged data file',
+  meaning: 'A transaction log or snapshot is damaged, so the data cannot be loaded from it.',
+  check: KEEP_DATA,
+} as const;
+
 /** Failures of a server's data and role. */
 export const SERVER_FAILURES = {
   directoriesSwapped: {
@@ -10,31 +19,45 @@ export const SERVER_FAILURES = {
     meaning: 'Snapshots belong in dataDir, and transaction logs in dataLogDir.',
     check: 'Compare the two settings with where the files are.',
   },
+  directoryMissing: {
+    pattern: /Missing (?:data|snap) directory|data(?:Log)?Dir \S{1,200} is missing/,
+    inContext:
+      /version-2\S{0,60} \((?:No such file or directory|The system cannot find)|^NoSuchFileException: \S{1,200}version-2/,
+    meaning: 'The data directory does not exist.',
+    check: 'Check that path, and the setting that names it.',
+  },
   noSnapshot: {
     pattern: /No snapshot found, but/,
     category: 'data-damaged',
     title: 'Transaction logs without a snapshot',
     meaning:
       'The data directory has no valid snapshot. That is expected after an upgrade from 3.4. In any other case, snapshots were lost or damaged.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
-  damagedFile: {
-    pattern:
-      /^IOException: (?:CRC (?:check failed|corruption)|Not able to find valid snapshots|Transaction log: )/,
-    category: 'data-damaged',
-    title: 'Damaged data file',
-    meaning: 'A transaction log or snapshot is damaged, so the data cannot be loaded from it.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+  damagedSnapshot: { ...DAMAGED_FILE, pattern: /^IOException: CRC corruption/ },
+  noValidSnapshot: { ...DAMAGED_FILE, pattern: /Not able to find valid snapshots/ },
+  damagedLog: {
+    ...DAMAGED_FILE,
+    pattern: /^IOException: (?:CRC check failed|Transaction log: )/,
+    // A smaller length is that of a real transaction which exceeds jute.maxbuffer.
+    inContext:
+      /CRC check failed|has invalid magic number|Unreasonable length = (?:-|\d{9})|Failed to process transaction/,
+  },
+  unfitLog: {
+    pattern: /No log files found to truncate|^Not able to truncate/,
+    inContext: /^(?:NoNode|NodeExists)Exception/,
+    meaning: "The transaction logs do not fit the snapshot or the leader's history.",
+  },
+  missingAcl: {
+    pattern: /Failed to fetch acls for/,
+    meaning: 'A znode refers to an ACL that the database lacks.',
   },
   missingParent: {
     pattern: /Invalid Datatree, unable to find parent/,
     category: 'data-damaged',
     title: 'Inconsistent snapshot',
     meaning: 'The snapshot has a znode without its parent, so it cannot be loaded.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
   truncatedFile: {
     pattern: /^EOFException/,
@@ -43,8 +66,7 @@ export const SERVER_FAILURES = {
     title: 'Truncated file',
     meaning:
       'A transaction log or snapshot is empty or truncated, typically after a full disk or a power loss. The preceding lines show which file was being read.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
   invalidRecord: {
     pattern: /^IOException: (?:Unreasonable length|Len error)/,
@@ -52,31 +74,31 @@ export const SERVER_FAILURES = {
     title: 'Invalid length in a data file',
     meaning:
       'A file in the data directory contains an invalid record length. The file is corrupt, or jute.maxbuffer is smaller than when the file was written.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
   epochFiles: {
-    pattern: /^IOException: The (?:current|accepted) epoch, /,
+    pattern: /The (?:current|accepted) epoch, /,
     title: 'Inconsistent epoch files',
     meaning:
       'The epoch files do not fit the data. The server ended while it joined, or its files were restored in part.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
+  },
+  invalidEpoch: {
+    pattern: /Found .{0,300}(?:current|accepted)Epoch/,
+    meaning: 'An epoch file has no number.',
   },
   olderLeader: {
-    pattern: /^IOException: Leaders epoch, /,
+    pattern: /Leaders epoch, /,
     title: 'Leader has an older epoch',
     meaning: "This server's data is from another ensemble, or the other servers lost theirs.",
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
   followerAhead: {
     pattern: /Follower is ahead of the leader/,
     title: 'Follower ahead of the leader',
     meaning:
       'The leader rejected a follower that has newer data or a newer configuration. Once, during an election, this is normal.',
-    check:
-      'Add the logs of all servers from their last start. Keep every data directory as it is until they show whose data is right.',
+    check: KEEP_DATA,
   },
   noMyid: {
     pattern: /myid file is missing/,

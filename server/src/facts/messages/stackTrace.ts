@@ -8,6 +8,7 @@ import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { sectionOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
+import type { LogMessage } from './logMessage.ts';
 import type { Message } from './messages.ts';
 
 /** Reads the stack trace below a message. Empty if there is none, or if the log cannot be read. */
@@ -23,13 +24,15 @@ export const loggingClassOf = ({ fields }: Pick<Message, 'fields'>): string =>
     .split('.')
     .at(-1) ?? '';
 
-const exceptionLines = ({ text, exceptions }: Message): string[] => [
+const exceptionLines = ({ text, exceptions }: LogMessage): string[] => [
   text,
   ...exceptions.map(({ type, message }) => (message ? `${type}: ${message}` : type)),
 ];
 
 /** Says how a message failed, without reading its stack trace from the log. */
-export const thrownBy = cached((message: Message): Thrown | undefined => thrownIn(exceptionLines(message)));
+export const thrownBy = cached((message: LogMessage): Thrown | undefined =>
+  thrownIn(exceptionLines(message)),
+);
 
 /** Reads the exception of a message with its stack trace. */
 export const readExceptionOf = async (message: Message): Promise<ExceptionReading | undefined> =>

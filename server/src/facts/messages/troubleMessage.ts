@@ -1,3 +1,4 @@
+import { statesFailure } from '../../cluster/exceptions/failure.ts';
 import { HOST_FAILURES } from '../../cluster/exceptions/hostFailures.ts';
 import { type LogMessage, loggedText, type MessageKind, type ScannedKind } from './logMessage.ts';
 
@@ -33,16 +34,13 @@ export interface TroubleMessage extends LogMessage {
   readonly ms: number | undefined;
 }
 
-const DISK_FULL = HOST_FAILURES.diskFull.pattern;
-/** Other IOExceptions are about damaged data, epochs, packets or connections. */
-const DISK_ERROR =
-  /Input\/output error|Read-only file system|Stale (?:NFS )?file handle|Structure needs cleaning|SyncFailedException/;
+const { diskFull, diskError, readOnly, outOfMemory } = HOST_FAILURES;
 
 function failureCategory(message: LogMessage): TroubleCategory {
   const text = loggedText(message);
-  if (DISK_FULL.test(text)) return 'disk-full';
-  if (text.includes('OutOfMemoryError')) return 'out-of-memory';
-  return DISK_ERROR.test(text) ? 'disk-failed' : 'failed';
+  if (statesFailure(text, diskFull)) return 'disk-full';
+  if (statesFailure(text, outOfMemory)) return 'out-of-memory';
+  return statesFailure(text, diskError, readOnly) ? 'disk-failed' : 'failed';
 }
 
 const timedOut = ({ fields }: LogMessage): boolean => String(fields['exception']).includes('Read timed out');
@@ -74,7 +72,7 @@ const CATEGORIZERS: { readonly [Kind in MessageKind]?: Kind extends ScannedKind 
   'leader-lost-learner': (message) => (timedOut(message) ? 'learner-silence' : 'learner-hung-up'),
   'learner-transaction-timeout': () => 'learner-silence',
   'learner-lost-leader': (message) =>
-    DISK_FULL.test(loggedText(message))
+    statesFailure(loggedText(message), diskFull)
       ? 'disk-full'
       : timedOut(message)
         ? 'leader-silence'

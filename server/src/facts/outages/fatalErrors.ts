@@ -1,3 +1,5 @@
+import { statesFailure } from '../../cluster/exceptions/failure.ts';
+import { SERVER_FAILURES } from '../../cluster/exceptions/serverFailures.ts';
 import { cached } from '../../log/cached.ts';
 import { type Interval, shift } from '../../log/instant.ts';
 import { isServing, type Server } from '../cluster.ts';
@@ -45,7 +47,7 @@ export const errorsAtOnset = cached(async (outage: ServerOutage) =>
  */
 export const errorsDuring = cached(async (outage: ServerOutage): Promise<FatalError[]> => {
   const errors = await errorsIn(outage.server, outage);
-  const last = errors.findLast(({ reason }) => NO_SNAPSHOT.test(reason));
+  const last = errors.findLast(({ reason }) => statesFailure(reason, ...NO_SNAPSHOT));
   if (!last) return errors;
   const start = outage.server.periods.findLast(({ role, from }) => role === 'starting' && from <= last.at);
   const span = { from: start?.from ?? shift(last.at, -LOADING_MS), to: last.at };
@@ -53,7 +55,7 @@ export const errorsDuring = cached(async (outage: ServerOutage): Promise<FatalEr
   return [...invalidSnapshots.map(withReason), ...errors].sort((a, b) => a.at - b.at);
 });
 
-export const NO_SNAPSHOT = /No snapshot found, but|Not able to find valid snapshots/;
+export const NO_SNAPSHOT = [SERVER_FAILURES.noSnapshot, SERVER_FAILURES.noValidSnapshot];
 /** How far before a failure to search for invalid snapshots if the process start is not logged, in ms. */
 const LOADING_MS = 60_000;
 /** The records about one failure follow each other within this time, in ms. */

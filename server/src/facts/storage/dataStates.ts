@@ -1,8 +1,10 @@
+import { statesFailure } from '../../cluster/exceptions/failure.ts';
+import { SERVER_FAILURES } from '../../cluster/exceptions/serverFailures.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { withReason } from '../outages/fatalErrors.ts';
+import { NO_SNAPSHOT, withReason } from '../outages/fatalErrors.ts';
 import { nextServing } from '../roles/periods.ts';
 import { digestMismatchesOf } from './digestMismatches.ts';
 import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
@@ -19,9 +21,9 @@ export interface DataState {
   readonly isSurvivor?: boolean;
 }
 
+const { damagedLog, truncatedFile, epochFiles, missingAcl, noMyid } = SERVER_FAILURES;
 /** Load failures that lie in the files, and not in permissions, memory or settings. */
-const DAMAGE =
-  /CRC check|^EOFException|magic number|length = (?:-|\d{9})|No snapshot found|valid snapshots|epoch, |Failed to (?:process transaction|fetch acls)/;
+const DAMAGE = [damagedLog, truncatedFile, ...NO_SNAPSHOT, epochFiles, missingAcl];
 
 export const dataStateOf = cached(async (server: Server, cluster: Cluster): Promise<DataState> => {
   const fault = await faultOf(server);
@@ -66,8 +68,8 @@ async function faultOf(server: Server): Promise<DataState['fault']> {
   const failures = (await messagesOf(server, ['database-unreadable', 'start-failed']))
     .filter((line) => line.at > lastLoad && hasNotServedSince(line))
     .map(withReason);
-  if (failures.at(-1)?.reason.includes('myid file is missing')) return 'emptied';
-  if (failures.some(({ kind, reason }) => kind === 'database-unreadable' && DAMAGE.test(reason)))
+  if (statesFailure(failures.at(-1)?.reason ?? '', noMyid)) return 'emptied';
+  if (failures.some(({ kind, reason }) => kind === 'database-unreadable' && statesFailure(reason, ...DAMAGE)))
     return 'damaged';
   if (hasNotServedSince(emptyVotesIn(positions).at(-1))) return 'emptied';
   // A snapshot from the leader replaces all data.

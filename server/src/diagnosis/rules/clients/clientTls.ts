@@ -3,6 +3,8 @@ import type { Deployment } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean, listCertificates } from '../../../advice/inspect.ts';
 import { restart, restartIfChanged } from '../../../advice/restart.ts';
 import type { AdviceStep, Steps } from '../../../advice/step.ts';
+import { statesFailure } from '../../../cluster/exceptions/failure.ts';
+import { SECURITY_FAILURES } from '../../../cluster/exceptions/securityFailures.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
@@ -100,7 +102,7 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
         "The client rejected the server's certificate. Add its CA to the client's truststore, and check its expiry date and host names.",
       ),
     );
-  if (/PKIX|certification path|trust anchor|trusted certificate|signature check failed/i.test(reason))
+  if (statesFailure(reason, SECURITY_FAILURES.untrusted) || reason.includes('PKIX'))
     return [
       {
         text: t(

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { resync } from '../../../advice/dataPlan.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { readZxid } from '../../../cluster/ids.ts';
 import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import { emptyVotesIn, positionsOf } from '../../../facts/storage/lostWrites.ts';
@@ -15,7 +16,7 @@ export const epochAhead = errorRule({
     evidence: 'Its attempts to follow fail with `Leaders epoch, … is less than accepted epoch`.',
     fix: 'Either its data is from another ensemble, or the other servers lost theirs. Find out which has the data that you need. Only if the others do, [resync](#resync) this server.',
   },
-  pattern: REFUSAL,
+  failures: [SERVER_FAILURES.olderLeader],
   isOnlyAtJoin: true,
   async describe(fault) {
     const { outage, reason, cluster } = fault;

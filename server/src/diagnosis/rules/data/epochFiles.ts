@@ -4,6 +4,7 @@ import { resync } from '../../../advice/dataPlan.ts';
 import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { shell } from '../../../advice/shell.ts';
 import type { AdviceStep } from '../../../advice/step.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -16,8 +17,7 @@ export const epochFiles = errorRule({
       'A start fails with `The current epoch, …, is older than the last zxid`, with `The accepted epoch, … is less than the current epoch`, or on an epoch file without a number.',
     fix: 'The server was killed or its disk was full while it joined, or files were restored in part. [Resync](#resync) it. Without a quorum, [repair the files](#repair-the-files): `currentEpoch` must be at least the epoch of the last zxid, and `acceptedEpoch` at least `currentEpoch`.',
   },
-  pattern:
-    /The current epoch, \w{1,16}, is older than|The (?:accepted|current) epoch, \w{1,16} is less than|Found .{0,300}(?:current|accepted)Epoch/,
+  failures: [SERVER_FAILURES.epochFiles, SERVER_FAILURES.invalidEpoch],
   describe: (fault) => ({
     label: t('Inconsistent epoch files'),
     verbPhrase: t('could not start because {0}', describeConflict(fault.reason)),

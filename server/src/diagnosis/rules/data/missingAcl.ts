@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { resync } from '../../../advice/dataPlan.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../facts/names.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -16,7 +17,7 @@ export const missingAcl: Rule = {
         '`ACL not available for long` or `Failed to fetch acls for`, as the database loads or when a client uses that znode.',
       fix: 'If the other servers do not log this, [resync](#resync) this one.',
     },
-    pattern: /Failed to fetch acls for/,
+    failures: [SERVER_FAILURES.missingAcl],
     describe: () => ({
       label: t('Missing ACL'),
       verbPhrase: t('failed because a znode refers to an ACL that its database lacks'),

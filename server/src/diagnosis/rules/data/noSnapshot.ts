@@ -23,7 +23,7 @@ export const noSnapshot = errorRule({
       'Snapshots that exist but are damaged. The log then skips them at level INFO, so for an excerpt the answer names both.',
     fix: 'Right after an upgrade from 3.4, [repair the files](#repair-the-files) by setting `snapshot.trust.empty=true`. Upgrade to 3.5.7 or later first: 3.5.6 would start empty. Remove the setting once a snapshot exists. In any other case `dataDir` was lost or is not mounted, and that setting would hide missing data: mount it, or [resync](#resync) the server.',
   },
-  pattern: SERVER_FAILURES.noSnapshot.pattern,
+  failures: [SERVER_FAILURES.noSnapshot],
   async describe(fault) {
     const { outage } = fault;
     if (outage && (await errorsDuring(outage)).some(({ kind }) => kind === 'snapshot-invalid'))

@@ -1,8 +1,16 @@
 import { t } from '@vscode/l10n';
 import { resync } from '../../../advice/dataPlan.ts';
+import { statesFailure } from '../../../cluster/exceptions/failure.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { errorsDuring, NO_SNAPSHOT } from '../../../facts/outages/fatalErrors.ts';
+import { errorsDuring, type FatalError, NO_SNAPSHOT } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
+
+/** An intact snapshot is also skipped if it cannot be read, or if it exceeds jute.maxbuffer. */
+const mayBeIntact = ({ reason }: FatalError): boolean =>
+  statesFailure(reason, HOST_FAILURES.noAccess, HOST_FAILURES.diskError, HOST_FAILURES.tooManyFiles) ||
+  /length = \d{1,8}$/.test(reason);
 
 export const damagedSnapshot = errorRule({
   id: 'data-damaged/snapshot',
@@ -13,16 +21,14 @@ export const damagedSnapshot = errorRule({
       'A start skips each snapshot as invalid, and fails with `Not able to find valid snapshots` or `No snapshot found`.',
     fix: '[Resync](#resync) the server. Without a quorum, it needs the data of another server, or a backup.',
   },
-  pattern: NO_SNAPSHOT,
+  failures: NO_SNAPSHOT,
   async describe(fault) {
     const { outage, reason, name } = fault;
     const skipped = (outage ? await errorsDuring(outage) : []).filter(
       ({ kind }) => kind === 'snapshot-invalid',
     );
-    if (skipped.length === 0 && reason.includes('No snapshot found')) return undefined;
-    // An intact snapshot is also skipped if it cannot be read, or if it exceeds jute.maxbuffer.
-    if (skipped.some((error) => /denied|Input\/output|open files|length = \d{1,8}$/.test(error.reason)))
-      return undefined;
+    if (skipped.length === 0 && statesFailure(reason, SERVER_FAILURES.noSnapshot)) return undefined;
+    if (skipped.some(mayBeIntact)) return undefined;
     return {
       label: t('Damaged snapshot'),
       verbPhrase: t('could not start because its snapshots are damaged'),

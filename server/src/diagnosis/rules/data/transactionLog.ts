@@ -5,6 +5,7 @@ import { commonValue, hasScripts, type Deployment } from '../../../advice/deploy
 import { supports, versionNote } from '../../../advice/names.ts';
 import { shell } from '../../../advice/shell.ts';
 import { sentences, type AdviceStep } from '../../../advice/step.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { errorRule } from '../../errorRule.ts';
 
@@ -19,10 +20,7 @@ export const damagedTransactionLog = errorRule({
       'A record that only exceeds `jute.maxbuffer`, which has a plausible length. An empty key store fails with `EOFException` too, but inside a TLS error.',
     fix: 'If the newest `log.*` has 0 bytes, as after a full disk, move only that file aside and restart. Otherwise [resync](#resync) the server. Without a quorum, restore a backup. The last resort for a CRC error is `zkTxnLogToolkit.sh -r`: it keeps the damaged transaction as it is, and writes a `.fixed` file that must replace the log.',
   },
-  // `Unreasonable length` matches only if it is negative or huge. A smaller value is a real transaction that
-  // exceeds jute.maxbuffer.
-  pattern:
-    /CRC check failed|^EOFException|has invalid magic number|Unreasonable length = (?:-|\d{9})|No log files found to truncate|^Not able to truncate|Failed to process transaction|^(?:NoNode|NodeExists)Exception/,
+  failures: [SERVER_FAILURES.damagedLog, SERVER_FAILURES.truncatedFile, SERVER_FAILURES.unfitLog],
   describe(fault) {
     const { reason, error } = fault;
     const isLoading = error?.kind === 'database-unreadable' || error?.kind === 'start-failed';

@@ -18,7 +18,7 @@ export const dataWiped = errorRule({
       'A volume that is not mounted, or a changed `dataDir`. The log cannot show which, so check both before you write a new `myid`.',
     fix: 'Check that the data volume is mounted. If the data is gone and the other servers have a quorum, write the `myid` file again and [restart](#restart) the server, which syncs from the leader. Never start a majority empty: it would overwrite the data of the rest.',
   },
-  pattern: SERVER_FAILURES.noMyid.pattern,
+  failures: [SERVER_FAILURES.noMyid],
   describe({ error, name }) {
     if (!error || !wasAvailableBefore(error)) return undefined;
     return {

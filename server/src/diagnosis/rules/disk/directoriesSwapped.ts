@@ -11,7 +11,7 @@ export const directoriesSwapped = errorRule({
     evidence: 'A start fails with `Log directory has snapshot files` or `Snapshot directory has log files`.',
     fix: 'This follows when `dataLogDir` is added or swapped with `dataDir`. If that was a mistake, change it back. Otherwise [repair the files](#repair-the-files): move `log.*` to `dataLogDir/version-2`, and all other files to `dataDir/version-2`.',
   },
-  pattern: SERVER_FAILURES.directoriesSwapped.pattern,
+  failures: [SERVER_FAILURES.directoriesSwapped],
   describe: ({ reason, name }) => ({
     label: t('dataDir and dataLogDir mixed up'),
     verbPhrase: reason.includes('has log files')

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { errorRule, pathName } from '../../errorRule.ts';
 
 export const directoryMissing = errorRule({
@@ -11,8 +12,7 @@ export const directoryMissing = errorRule({
       'A start fails with `Missing data directory`, or a file in `version-2` cannot be created (`No such file or directory`).',
     fix: 'Check that the volume is mounted, and that nothing deletes the directory. Do not keep `dataDir` in `/tmp`. Create the directory only on a new server, because the server then starts empty. Then [restart](#restart) it.',
   },
-  pattern:
-    /Missing (?:data|snap) directory|data(?:Log)?Dir \S{1,200} is missing|version-2\S{0,60} \((?:No such file or directory|The system cannot find)|^NoSuchFileException: \S{1,200}version-2/,
+  failures: [SERVER_FAILURES.directoryMissing],
   describe: ({ reason, name }) => ({
     label: t('Data directory missing'),
     verbPhrase: t('did not find the data directory'),

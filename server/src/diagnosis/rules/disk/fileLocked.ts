@@ -11,7 +11,7 @@ export const fileLocked = errorRule({
     evidence: 'A write or a start fails with `being used by another process` or `Device or resource busy`.',
     fix: 'Make sure that only one server uses the directory, and exclude it from virus scanners and backup tools. Then [restart](#restart) the server.',
   },
-  pattern: HOST_FAILURES.fileLocked.pattern,
+  failures: [HOST_FAILURES.fileLocked],
   describe: ({ reason, name }) => ({
     label: t('File in use'),
     verbPhrase: t('could not access a file that was in use'),

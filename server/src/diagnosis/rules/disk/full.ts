@@ -13,7 +13,7 @@ export const diskFull = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: '[Free space](#free-space), [restart](#restart) the server, and set `autopurge.purgeInterval`. If that fails with `EOFException`, move the `log.*` of 0 bytes out of `version-2`. Never delete files in `version-2` by hand.',
   },
-  pattern: HOST_FAILURES.diskFull.pattern,
+  failures: [HOST_FAILURES.diskFull],
   isAlsoInConsoleOutput: true,
   describe: () => ({
     label: t('Disk full'),

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { directoryNames } from '../../../advice/data.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../advice/restart.ts';
+import { statesFailure } from '../../../cluster/exceptions/failure.ts';
 import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
@@ -17,12 +18,14 @@ export const diskIoError = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Check `dmesg`, and repair or replace the volume that holds `dataDir` and `dataLogDir`. [Restart](#restart) the server once the volume works.',
   },
-  pattern: HOST_FAILURES.diskError.pattern,
+  failures: [HOST_FAILURES.diskError],
   isAlsoInConsoleOutput: true,
   async describe(fault) {
     // A write that ran out of memory or space fails with further I/O errors.
     const others = fault.outage ? await errorsAtOnset(fault.outage) : [];
-    const isEffect = others.some(({ reason }) => /No space left|OutOfMemoryError/.test(reason));
+    const isEffect = others.some(({ reason }) =>
+      statesFailure(reason, HOST_FAILURES.diskFull, HOST_FAILURES.outOfMemory),
+    );
     if (isEffect && others.some(({ line }) => line === fault.error?.line)) return undefined;
     return {
       label: t('Disk error'),

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../advice/restart.ts';
 import { pathArg, shell } from '../../../advice/shell.ts';
+import { HOST_FAILURES } from '../../../cluster/exceptions/hostFailures.ts';
 import { errorRule, pathIn, pathName } from '../../errorRule.ts';
 
 /** Matches a Windows path that has lost its backslashes, or in which one became a control character. */
@@ -17,8 +18,7 @@ export const noPermission = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Make the user that runs ZooKeeper the owner of `dataDir` and `dataLogDir` (`chown -R`, or `securityContext.fsGroup` in Kubernetes), and [restart](#restart) the server. A start as root leaves files behind that another user cannot write.',
   },
-  pattern:
-    /Permission denied|AccessDeniedException|Access is denied|Operation not permitted|(?:Cannot write to|Unable to create) (?:data|snap) directory|dub path \S{1,200} writable\] FAILED/,
+  failures: [HOST_FAILURES.noAccess],
   isAlsoInConsoleOutput: true,
   describe({ reason, name }) {
     // These errors are not about files. For example, a socket gets the same message at a privileged port, or

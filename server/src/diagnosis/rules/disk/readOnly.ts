@@ -14,7 +14,7 @@ export const diskReadOnly = errorRule({
       'The output of another program. Output that does not name ZooKeeper is used only if there is no server log.',
     fix: 'Check `dmesg` first: Linux remounts a file system read-only after disk errors, and those need a repair. Otherwise mount the volume read-write; in Kubernetes, check `readOnly` and `readOnlyRootFilesystem`. Then [restart](#restart) the server.',
   },
-  pattern: HOST_FAILURES.readOnly.pattern,
+  failures: [HOST_FAILURES.readOnly],
   isAlsoInConsoleOutput: true,
   describe: ({ reason, name }) => ({
     label: t('Read-only file system'),

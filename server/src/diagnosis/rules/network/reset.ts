@@ -1,11 +1,15 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
+import type { Failure } from '../../../cluster/exceptions/failure.ts';
+import { NETWORK_FAILURES } from '../../../cluster/exceptions/networkFailures.ts';
 import { type Cluster, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { LinkLine } from '../../../facts/links/linkLines.ts';
 import { isWarnLog } from '../../../facts/links/warnLogs.ts';
+import type { LogMessage } from '../../../facts/messages/logMessage.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
+import { thrownBy } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { NEAR_MS } from '../../../facts/outages/failures.ts';
@@ -20,8 +24,12 @@ import { keptRunning } from './brokenLink.ts';
 const wasAborted = ({ text }: TroubleMessage): boolean =>
   /connection abort|connection was aborted/.test(text);
 
-const wasReset = (trouble: TroubleMessage): boolean =>
-  /Connection reset|Broken pipe/.test(trouble.text) || wasAborted(trouble);
+const { reset: resetByPeer, brokenPipe, closed, closedLocally } = NETWORK_FAILURES;
+
+const failedWith = (message: LogMessage, ...failures: readonly Failure[]): boolean =>
+  failures.some((failure) => failure === thrownBy(message)?.failure);
+
+const wasReset = (trouble: TroubleMessage): boolean => failedWith(trouble, resetByPeer, brokenPipe);
 
 /** Only one thread sees a reset. The others find the socket closed within this time, in ms. */
 const SAME_RESET_MS = 100;
@@ -29,13 +37,13 @@ const SAME_RESET_MS = 100;
 /** Finds where a learner logged a reset of the connection that it lost, in the reading thread or in one that was writing. */
 async function findResetLine(lost: TroubleMessage, server: Server): Promise<LineLocation | undefined> {
   if (wasReset(lost)) return lost;
-  if (!/EOFException|Socket closed/.test(lost.text)) return undefined;
+  if (!failedWith(lost, closed, closedLocally)) return undefined;
   const span = { from: shift(lost.at, -SAME_RESET_MS), to: shift(lost.at, SAME_RESET_MS) };
   const writes = filterByPattern(
     await messagesOf(server, 'warnings', span),
     /during packet send|from thread : Follower/,
   );
-  return filterByPattern(writes, /Connection reset/)[0];
+  return writes.find((write) => failedWith(write, resetByPeer));
 }
 
 /** A learner's leader, and the error with which each of them lost the connection. */

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { listCertificates } from '../../../../advice/inspect.ts';
 import { restart, restartChangedServers } from '../../../../advice/restart.ts';
+import { SECURITY_FAILURES } from '../../../../cluster/exceptions/securityFailures.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern, fullText } from '../../../../facts/peers/joinLog.ts';
@@ -19,7 +20,7 @@ export const certificateExpired: Rule = {
   async whyNotJoined(outage, cluster) {
     const lines = filterByPattern(
       await tlsFailures(outage, cluster),
-      /CertificateExpired|NotYetValid|certificate_expired|validity check failed/,
+      SECURITY_FAILURES.certificateExpired.pattern,
     );
     const last = lines.at(-1);
     if (!last) return undefined;

@@ -1,8 +1,10 @@
 import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
+import { statesFailure } from '../../../../cluster/exceptions/failure.ts';
+import { SECURITY_FAILURES } from '../../../../cluster/exceptions/securityFailures.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { certificateOwner, tlsFailures } from '../../../../facts/peers/handshakes.ts';
-import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
+import { fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
 import {
   configEvidence,
@@ -21,9 +23,9 @@ export const certificateUntrusted: Rule = {
     fix: 'Give the server that is out a certificate from the common CA, or put that CA into its `ssl.quorum.trustStore.location`. Then [restart](#restart) the servers that changed.',
   },
   async whyNotJoined(outage, cluster) {
-    const lines = filterByPattern(
-      await tlsFailures(outage, cluster),
-      /PKIX path building|signature check failed|unknown_ca|No trusted certificate|trust anchor/,
+    const lines = (await tlsFailures(outage, cluster)).filter(
+      (line) =>
+        statesFailure(fullText(line), SECURITY_FAILURES.untrusted) || fullText(line).includes('unknown_ca'),
     );
     const last = lines.at(-1);
     if (!last) return undefined;

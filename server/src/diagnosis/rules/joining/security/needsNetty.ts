@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { clientTlsSettings } from '../../../../advice/settings.ts';
+import { SECURITY_FAILURES } from '../../../../cluster/exceptions/securityFailures.ts';
 import { errorRule } from '../../../errorRule.ts';
 
 export const tlsNeedsNetty = errorRule({
@@ -11,7 +12,7 @@ export const tlsNeedsNetty = errorRule({
     evidence: "The server exits with `SSL isn't supported in NIOServerCnxn`.",
     fix: 'Set `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory` and the `ssl.*` stores, or remove `secureClientPort` if no client uses TLS. Then [restart](#restart) the server.',
   },
-  pattern: /SSL isn't supported in NIOServerCnxn/,
+  failures: [SECURITY_FAILURES.needsNetty],
   describe: () => ({
     label: t('TLS needs Netty'),
     verbPhrase: t('could not start, because secureClientPort needs Netty'),
