@@ -48,6 +48,25 @@ describe('the time zone of a log', () => {
       { zones: [{ pattern: 'node2', value: 'Europe/Berlin' }] },
     ));
 
+  it('is not taken from Java 8 on macOS, whose offsets can have the wrong sign', () => {
+    const from = (system: string): string =>
+      `OpenJDK 64-Bit Server VM (25.181-b13) for ${system}-amd64 JRE (1.8.0_181-b13), built on Jul  7 2018\n` +
+      '2023-10-24T10:00:00.000+0800: 5.000: [GC (Allocation Failure) 100K->10K(900K), 0.0100000 secs]\n';
+    return checkZones(
+      {
+        'node2/zookeeper.log': zookeeper,
+        'node2/gc.log': from('bsd'),
+        'node3/zookeeper.log': zookeeper,
+        'node3/gc.log': from('linux'),
+      },
+      {
+        'node2/gc.log': '-08:00 set by you for "node2"',
+        'node3/gc.log': "+08:00 from the log's timestamps",
+      },
+      { zones: ['node2', 'node3'].map((pattern) => ({ pattern, value: '-08:00' })) },
+    );
+  });
+
   it('is that of the GC log in the same folder', () =>
     checkZones(
       {

@@ -106,7 +106,11 @@ function reasonForNoEvents({ lines }: FileHead, foreign: number): string {
   return t('no GC events found, the first line is "{0}"', shown);
 }
 
+/** The banner of Java 8 or earlier on macOS. Its UTC offsets can have the wrong sign, so they are ignored. */
+const MAC_BANNER = / for bsd-\w+ JRE \(1\.[678]\./;
+
 function legacyDialectFor(lines: readonly string[]): Dialect {
+  const ignoresOffset = lines.slice(0, 3).some((line) => MAC_BANNER.test(line));
   const reader = new StampReader();
   const encoder = new TextEncoder();
   let dateCount = 0;
@@ -120,8 +124,9 @@ function legacyDialectFor(lines: readonly string[]): Dialect {
     if (!reader.readPrefix(bytes, 0, bytes.length)) continue;
     if (!Number.isNaN(reader.date)) {
       dateCount++;
-      if (Number.isNaN(offset)) offset = reader.offsetMinutes;
-      if (Number.isNaN(startedAt) && !restarted) startedAt = reader.date - reader.uptime;
+      if (Number.isNaN(offset) && !ignoresOffset) offset = reader.offsetMinutes;
+      if (Number.isNaN(startedAt) && !restarted)
+        startedAt = (ignoresOffset ? reader.localDate : reader.date) - reader.uptime;
     }
     if (Number.isNaN(reader.uptime)) continue;
     uptimeCount++;

@@ -20,6 +20,8 @@ export class StampReader {
    * The last date read, in milliseconds. It is true time if an offset was written, and otherwise read as UTC.
    */
   date = NaN;
+  /** The same date without its offset, read as UTC. */
+  localDate = NaN;
   /** The UTC offset after that date in minutes, or NaN. */
   offsetMinutes = NaN;
   /** The last uptime read, in milliseconds. */
@@ -53,7 +55,8 @@ export class StampReader {
     }
     // A comma before the milliseconds without a time zone is log4j's style, never the JVM's.
     if (separator === COMMA && Number.isNaN(offset)) return false;
-    this.date = seconds + millis - (Number.isNaN(offset) ? 0 : offset * 60_000);
+    this.localDate = seconds + millis;
+    this.date = this.localDate - (Number.isNaN(offset) ? 0 : offset * 60_000);
     this.offsetMinutes = offset;
     this.position = next;
     return true;
@@ -95,9 +98,7 @@ export class StampReader {
    */
   readPrefix(bytes: Uint8Array, start: number, end: number): boolean {
     this.position = start;
-    this.date = NaN;
     this.uptime = NaN;
-    this.offsetMinutes = NaN;
     let at = bytes[start] === SPACE ? start + 1 : start;
     let hasTimestamp = false;
     while (this.readDate(bytes, at, end) && bytes[this.position] === COLON) {
@@ -106,6 +107,7 @@ export class StampReader {
     }
     if (!hasTimestamp) {
       this.date = NaN;
+      this.localDate = NaN;
       this.offsetMinutes = NaN;
     }
     if (this.readSeconds(bytes, at, end)) {
@@ -142,6 +144,9 @@ export function parseGcDate(text: string): number {
   const offset = (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
   return wallTime + Number(millis) - offset * 60_000;
 }
+
+/** Parses a date like {@link parseGcDate}, but ignores its UTC offset. */
+export const parseLocalDate = (text: string): number => parseGcDate(text.slice(0, ISO_SECONDS + 4));
 
 const encoder = new TextEncoder();
 

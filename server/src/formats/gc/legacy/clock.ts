@@ -6,6 +6,9 @@ import { type Stamp, stamp, UNDATED } from '../../../log/instant.ts';
  */
 export type LegacyTimeBase = 'utc' | 'local' | 'uptime' | 'none';
 
+/** The timestamps of a line in milliseconds, or NaN if missing. `localDate` ignores the UTC offset. */
+type Printed = Readonly<Record<'date' | 'localDate' | 'uptime', number>>;
+
 /**
  * Start times closer than this count as the same, because dates and uptimes are rounded. Uptimes may also go
  * back by this much.
@@ -80,11 +83,10 @@ export class LegacyClock {
     this.startedAt = starts.initial;
   }
 
-  /**
-   * Returns the timestamp of the next header line. Its date and uptime are in milliseconds, or NaN if
-   * missing.
-   */
-  next(date: number, uptime: number): Stamp {
+  /** Returns the timestamp of the next header line. */
+  next(printed: Printed): Stamp {
+    const { uptime } = printed;
+    const date = this.#dateOf(printed);
     if (!Number.isNaN(uptime) && (this.timeBase === 'utc' || this.timeBase === 'local')) {
       if (!Number.isNaN(date)) {
         this.startedAt = this.starts.addStart(date - uptime);
@@ -94,13 +96,19 @@ export class LegacyClock {
       }
       this.uptime = uptime;
     }
-    return this.stampOf(date, uptime, this.startedAt);
+    return this.stampOf(printed, this.startedAt);
   }
 
   /** Returns the timestamp for a date and an uptime, given that the JVM started at `startedAt`. */
-  stampOf(date: number, uptime: number, startedAt: number): Stamp {
+  stampOf(printed: Printed, startedAt: number): Stamp {
     if (this.timeBase === 'none') return UNDATED;
+    const { uptime } = printed;
+    const date = this.#dateOf(printed);
     const ms = this.timeBase === 'uptime' ? uptime : !Number.isNaN(date) ? date : startedAt + uptime;
     return !Number.isNaN(ms) ? stamp(ms) : UNDATED;
+  }
+
+  #dateOf({ date, localDate }: Printed): number {
+    return this.timeBase === 'local' ? localDate : date;
   }
 }

@@ -89,7 +89,7 @@ function recordsOf(section: Section, group: LineGroup, clock: LegacyClock): LogR
   const records = events.map((event) => {
     const stamp = startsHeaderLine(joined, event)
       ? group.stamp
-      : clock.stampOf(event.prefix.date, event.prefix.uptime, group.startedAt);
+      : clock.stampOf(event.prefix, group.startedAt);
     const text = joined.text.slice(event.start, event.end).split('\n', 1)[0] ?? '';
     return recordOf(
       event.gcEvent,

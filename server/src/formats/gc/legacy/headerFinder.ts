@@ -62,7 +62,7 @@ export class LegacyHeaderFinder implements HeaderFinder {
         ? startsOutsideBrackets(bytes, at, end, hasTimestamp)
         : this.interrupts(bytes, at, end, hasTimestamp);
     if (isStart) {
-      this.stamp = hasTimestamp ? this.clock.next(reader.date, reader.uptime) : UNDATED;
+      this.stamp = hasTimestamp ? this.clock.next(reader) : UNDATED;
       this.depth = 0;
       this.linesOpen = 0;
       this.inCmsRemark = isCmsRemark(bytes, at, end);

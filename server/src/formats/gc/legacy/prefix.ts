@@ -1,5 +1,5 @@
 import { parseDecimal } from '../quantities.ts';
-import { parseGcDate } from '../stamps.ts';
+import { parseGcDate, parseLocalDate } from '../stamps.ts';
 
 /** The optional values printed before an event: `DATE: UPTIME: #ID: `. */
 export interface EventPrefix {
@@ -7,6 +7,8 @@ export interface EventPrefix {
   readonly start: number;
   /** The date in milliseconds. NaN if missing. */
   readonly date: number;
+  /** The same date without its offset, read as UTC. */
+  readonly localDate: number;
   /** Milliseconds since the JVM started; NaN when missing. */
   readonly uptime: number;
   readonly gcId?: number;
@@ -28,6 +30,7 @@ export function prefixBefore(text: string, end: number): EventPrefix {
   return {
     start: from + (match?.index ?? end - from),
     date: date === undefined ? NaN : parseGcDate(date),
+    localDate: date === undefined ? NaN : parseLocalDate(date),
     uptime: uptime === undefined ? NaN : parseDecimal(uptime) * 1000,
     ...(id !== undefined && { gcId: Number(id) }),
   };

@@ -4,7 +4,7 @@ import { explainDetail } from '../details.ts';
 import { explainGcEvent, explainCpu, explainGeneration, explainId, explainUptime } from '../explain.ts';
 import { limitLine } from '../limitLine.ts';
 import { parseDecimal } from '../quantities.ts';
-import { parseGcDate } from '../stamps.ts';
+import { parseGcDate, parseLocalDate } from '../stamps.ts';
 import { TokenPainter } from '../tokenPainter.ts';
 import { type Bracket, bracketsOf, textWithoutNested } from './brackets.ts';
 import type { LegacyClock } from './clock.ts';
@@ -24,7 +24,7 @@ export function tokensOf(lines: readonly string[], index: number, clock: LegacyC
   const joined = joinLines(lines.map(limitLine), openAtEnds(lines, clock));
   const lineStart = joined.lineStarts[index] ?? 0;
   const spans: ExplainedSpan[] = eventsIn(joined.text).flatMap(({ gcEvent, prefix, start, end }) => {
-    const stamp = clock.stampOf(prefix.date, prefix.uptime, clock.startedAt);
+    const stamp = clock.stampOf(prefix, clock.startedAt);
     return gcEvent.isDetail ? [] : [{ start, end, explanation: explainGcEvent(gcEvent, stamp) }];
   });
   const eventStarts = new Set(spans.map(({ start }) => start));
@@ -55,8 +55,9 @@ export function tokensOf(lines: readonly string[], index: number, clock: LegacyC
   for (const { 0: text, index: at } of line.matchAll(GC_ID)) {
     painter.paint(at, at + text.length, { kind: 'fact', explanation: explainId(Number(text.slice(1))) });
   }
+  const parseDate = clock.timeBase === 'local' ? parseLocalDate : parseGcDate;
   for (const { 0: text, index: at } of line.matchAll(DATE)) {
-    painter.paint(at, at + text.length, { kind: 'timestamp', stamp: stampOf(parseGcDate(text)) });
+    painter.paint(at, at + text.length, { kind: 'timestamp', stamp: stampOf(parseDate(text)) });
   }
   return painter.tokens();
 }
