@@ -4,6 +4,7 @@ import { rules } from '../../server/src/diagnosis/rules/index.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
+import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import {
   diagnose,
   ensemble,
@@ -275,4 +276,26 @@ describe('a server whose log ends in a sync', () => {
 
   it('had not joined if its process ends at once', async () =>
     assert.match(await wordsIfEndedAt('10:00:04'), /^Server 1 did not join/));
+});
+
+describe('a log that begins while its server leads', () => {
+  const hasServed = async (reason: string): Promise<boolean> => {
+    const snapshot = await snapshotOf({
+      'zk-3/zoo.cfg': CONFIG,
+      'zk-3/zookeeper.log': serverLog(
+        3,
+        runs('10:00:00'),
+        `10:00:15 INFO Leader: Shutdown called. For the reason ${reason}, only synced with sids: [ [3] ]`,
+        '10:00:15.010 INFO QuorumPeer: LOOKING',
+        runs('10:01:00'),
+      ),
+    });
+    return (await findIncidents(snapshot)).history.phases.some(({ writes }) => writes === 'yes');
+  };
+
+  it('shows writes if the leader then loses its quorum', async () =>
+    assert.equal(await hasServed('Not sufficient followers synced'), true));
+
+  it('shows none if the leader never had one', async () =>
+    assert.equal(await hasServed('Waiting for a quorum of followers'), false));
 });

@@ -69,8 +69,8 @@ export type RoleChange =
   | { readonly kind: 'syncs' }
   /** The role that was just lost had been serving, because its request processors are shut down. */
   | { readonly kind: 'has-served' }
-  /** The role is lost. `role` is set if the record says which. */
-  | { readonly kind: 'lost'; readonly role?: Role }
+  /** The role is lost. `role` is set if the record says which, and `hasNotServed` if it says that too. */
+  | { readonly kind: 'lost'; readonly role?: Role; readonly hasNotServed?: true }
   /** A critical thread died: the server stops serving, even if it never logs the loss of its role. */
   | { readonly kind: 'fails' }
   /** A record that only a server in this role writes. It reveals a role that began before the log. */

@@ -43,6 +43,8 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
     const role: Role = message.includes('observing') ? 'observing' : 'following';
     return { kind: 'lost', role };
   }
+  if (kind === 'leader-gave-up' && String(fields['reason']).startsWith('Waiting for a quorum'))
+    return { kind: 'lost', role: 'leading', hasNotServed: true };
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(String(fields['exception'])))
     return { kind: 'end', isFromStartup: true, isPortTaken: true };
   if (kind === 'start-failed' && message.includes('AdminServer'))

@@ -248,6 +248,8 @@ class RoleTracker {
           current.beganBefore = true;
           current.note = t('inferred from the line that ends this role; its start is not in this log');
         }
+        // A role that began before the log would count as serving.
+        if (change.hasNotServed) delete current?.beganBefore;
         if (this.#failure && current?.role !== 'unknown') this.#fail(at, location);
         else if (current?.role !== 'looking') this.#begin('looking', at, location);
         if (this.#isAtLevelWarn) this.#begin('unknown', at);
