@@ -299,3 +299,40 @@ describe('a log that begins while its server leads', () => {
   it('shows none if the leader never had one', async () =>
     assert.equal(await hasServed('Waiting for a quorum of followers'), false));
 });
+
+describe('a leader that loses both followers at once after a silence, with only its own log,', () => {
+  const loses = (time: string, exception: string): string =>
+    `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler:\n${exception}`;
+  const wordsWith = (first: string, second: string): Promise<string> =>
+    wordsOf(
+      filesOf(
+        3,
+        runs('10:00:30'),
+        loses('10:01:00', first),
+        '10:01:00.001 INFO LearnerHandler: Synchronously closing socket to learner 1.',
+        loses('10:01:00.002', second),
+        '10:01:01 INFO Leader: Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]',
+        '10:01:01.010 INFO QuorumPeer: LOOKING',
+        follows('10:01:05'),
+        runs('10:05:00'),
+      ),
+    );
+  const CLOSED = 'java.io.EOFException';
+
+  it('froze if one times out while the other has closed its connection', async () =>
+    assert.match(await wordsWith(TIMED_OUT, CLOSED), /^Server 3 \(leader\) probably paused or froze/));
+
+  it('may have been cut off if both time out', async () =>
+    assert.doesNotMatch(await wordsWith(TIMED_OUT, TIMED_OUT), /Server 3 \(leader\) probably paused/));
+
+  it('did not freeze if both close their connections', async () =>
+    assert.doesNotMatch(await wordsWith(CLOSED, CLOSED), /froze/));
+});
+
+it('a server whose log ends while it starts is not called down', async () => {
+  const words = await wordsOf({
+    ...filesOf(3, losesLearner('10:01:00'), runs('10:01:31')),
+    ...filesOf(1, runs('10:00:59'), '10:01:30 INFO QuorumPeerConfig: Reading configuration from: zoo.cfg'),
+  });
+  assert.match(words, /still outside the quorum/);
+});

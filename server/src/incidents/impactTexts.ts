@@ -203,6 +203,7 @@ function lastStateOf({ periods, peerReports, logs }: Server): OutageState {
   // Its peers saw it end. They would not see a new process that cannot reach them.
   if (last.role === 'down' && logs.length === 0) return 'unresponsive';
   if (last.isSplitBrain) return 'standalone';
+  if (last.role === 'starting') return 'running';
   return last.role === 'read-only' ? 'read-only' : processIn(last, peerReports?.get(last));
 }
 

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { NETWORK_FAILURES } from '../../cluster/exceptions/networkFailures.ts';
 import { bisect } from '../../log/bisect.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
 import {
@@ -12,6 +13,7 @@ import {
   troublesBetween,
   timeoutAt,
 } from '../cluster.ts';
+import { thrownBy } from '../messages/stackTrace.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
@@ -87,7 +89,8 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Log
 /** Infers a freeze from another server that timed out waiting for this one while its log was silent. */
 function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster): Inference | undefined {
   const witness = witnessAfter(silence.from, server, cluster);
-  if (!witness || witness.trouble.at > silence.to + SLACK_MS) return inferFromVotes(server, silence, cluster);
+  if (!witness || witness.trouble.at > silence.to + SLACK_MS)
+    return inferFromResume(server, silence, cluster);
   const { peer, trouble } = witness;
   if (
     loggedWhileAwaited(silence, witness) ||
@@ -171,11 +174,8 @@ function inferFromLateLoss(server: Server, silence: LogSilence, cluster: Cluster
   return isLate ? { from: loss.at, how, isLowerBound: true } : undefined;
 }
 
-/**
- * Infers a leader's freeze without the logs of its peers: when it logs again, most of them are looking for a
- * new leader.
- */
-function inferFromVotes(
+/** Infers a leader's freeze without the logs of its peers: when it logs again, they have given up on it. */
+function inferFromResume(
   server: Server,
   { from, to, isUnusual }: LogSilence,
   cluster: Cluster,
@@ -187,10 +187,31 @@ function inferFromVotes(
         peerReports?.has(period) && period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS,
     ),
   );
-  if (isQuorumWithout(lookingPeers, to, cluster)) return undefined;
-  const how = t('its log is silent, and the other servers started a leader election');
+  const hasElection = !isQuorumWithout(lookingPeers, to, cluster);
+  if (!hasElection && !foundLearnersGone(server, to)) return undefined;
+  const how = hasElection
+    ? t('its log is silent, and the other servers started a leader election')
+    : t('its log is silent, and afterwards it found that its followers had closed their connections');
   // A quiet log may have been silent before the freeze, so only the peers' timeout counts as frozen.
   return isUnusual ? { from, how } : { from: shift(to, -server.timeoutMs), how, isLowerBound: true };
+}
+
+/**
+ * Whether a leader timed out on one learner and saw another close its connection, both at one moment, and then
+ * stepped down. A running leader sees each when it happens, and a broken network delivers no close.
+ */
+function foundLearnersGone(server: Server, at: Instant): boolean {
+  const losses = troublesBetween(server, { from: at, to: shift(at, IMMEDIATE_MS) });
+  const { closed, reset } = NETWORK_FAILURES;
+  return (
+    losses.some(({ category, lacksAck }) => category === 'learner-silence' && !lacksAck) &&
+    losses.some(
+      (loss) =>
+        loss.category === 'learner-hung-up' &&
+        [closed, reset].some((failure) => failure === thrownBy(loss)?.failure),
+    ) &&
+    periodAt(server, shift(at, server.timeoutMs))?.role !== 'leading'
+  );
 }
 
 /**
