@@ -336,3 +336,17 @@ it('a server whose log ends while it starts is not called down', async () => {
   });
   assert.match(words, /still outside the quorum/);
 });
+
+it('the line that begins a slow sync is not called the rejoin', async () => {
+  const { incidents: found } = await diagnose({
+    ...filesOf(3, dropsServer1('10:01:00'), runs('10:05:00')),
+    ...filesOf(
+      1,
+      losesLeader('10:01:00'),
+      '10:01:01 INFO QuorumPeer: FOLLOWING',
+      '10:01:04 INFO Learner: Learner received UPTODATE message',
+      runs('10:05:00'),
+    ),
+  });
+  assert.equal(found[0]?.lines.at(-1)?.title, 'server 1 found the leader, and joined 3 s later');
+});

@@ -23,6 +23,7 @@ import { wroteText } from '../facts/storage/writes.ts';
 import { shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
+import { formatSpan } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -275,8 +276,14 @@ async function roleLines(incident: DiagnosedIncident, cluster: Cluster): Promise
   );
 }
 
-function roleText(server: Server, { role }: RolePeriod, { kind }: DiagnosedIncident): string {
+/** A learner that needs longer than this to connect and sync has not joined when it logs its role, in ms. */
+const QUICK_SYNC_MS = 1_000;
+
+function roleText(server: Server, period: RolePeriod, { kind }: DiagnosedIncident): string {
+  const { role, from, servingFrom = from, knownUntil } = period;
   const name = serverName(server);
   if (role === 'leading') return t('{0} became the leader', name);
+  if (servingFrom - from > QUICK_SYNC_MS && knownUntil === undefined)
+    return t('{0} found the leader, and joined {1} later', name, formatSpan(servingFrom - from));
   return kind === 'not-joined' ? t('{0} joined', name) : t('{0} rejoined', name);
 }
