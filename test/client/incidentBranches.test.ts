@@ -184,6 +184,8 @@ describe('the rows of the Incidents view', () => {
 describe('the heading and status text', () => {
   it('count incidents, and give the span and its time zone once', () => {
     assert.equal(headingText(answer), '1 incident · 5 servers · 2023-10-25 14:00 to 15:00 +08:00');
+    const span = { from: Date.UTC(2023, 9, 25, 6, 0, 10), to: Date.UTC(2023, 9, 25, 6, 0, 50) };
+    assert.equal(headingText({ ...answer, span }), '1 incident · 5 servers · 2023-10-25 14:00 +08:00');
     assert.equal(statusText(answer), '5 servers, 1 incident');
   });
 

@@ -115,6 +115,11 @@ describe('the compact view of a line', () => {
 });
 
 describe('the compact view of a server log', () => {
+  it('shortens a record without a message', async () => {
+    const lines = await drawn(['LOOKING', ''].map((text) => zookeeperLine('10:00:01,250', text).trimEnd()));
+    assert.match(lines[1] ?? '', /^10:00:01,250 … \w+ +… $/);
+  });
+
   it('keeps stack traces, and the date of a new day', async () => {
     const trace = [
       'java.net.SocketTimeoutException: Read timed out',

@@ -174,6 +174,11 @@ function paintLine(brush: Brush, columns: readonly PixelColumn[], colour: string
   context.lineWidth = colour === GREY ? 1 : 2;
   tracePath(brush, columns, plot);
   context.stroke();
+  // A path through a single point is invisible.
+  const [only] = columns;
+  context.fillStyle = colour;
+  if (only && columns.length === 1)
+    context.fillRect(only.x - 2, plot.bottom - plot.heightOf(only.max) - 2, 4, 4);
 }
 
 /**

@@ -60,7 +60,9 @@ function timeRangeText(answer: IncidentsAnswer): string | undefined {
   const [firstDay, lastDay] = [dayText(from, offsetMinutes), dayText(to, offsetMinutes)];
   const until = `${firstDay === lastDay ? '' : `${lastDay} `}${timeWithMinutesText(to, offsetMinutes)}`;
   const since = `${firstDay} ${timeWithMinutesText(from, offsetMinutes)}`;
-  const range = t('{0} to {1}', since, `${until} ${offsetText(offsetMinutes)}`);
+  const zone = offsetText(offsetMinutes);
+  const isOneMinute = since === `${lastDay} ${until}`;
+  const range = isOneMinute ? `${since} ${zone}` : t('{0} to {1}', since, `${until} ${zone}`);
   return answer.zoneAssumed ? t('{0} (assumed)', range) : range;
 }
 

@@ -89,7 +89,7 @@ const THREAD_AND_LOGGER = /^(?:\[.{0,200}?\] (?:- |[\w$]+\.[\w$.]+(?::| -) )|[\w
 
 /** Finds the column of a record's message. Undefined if the line does not contain it. */
 function messageStart(line: string, message: string, { clients }: Dialect): number | undefined {
-  let start = message === '' ? -1 : line.lastIndexOf(message);
+  let start = line.lastIndexOf(message);
   if (start < 0) start = line.indexOf(UNESCAPED_START.exec(message)?.[0] ?? '\n');
   if (start < 0) return undefined;
   // The layout of an application's log is not known, so its messages still begin with thread and logger.
