@@ -6,7 +6,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { lineEnd } from '../../reading/records/block.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
-import type { TroubleMessage } from '../messages/troubleMessage.ts';
+import { FATAL_CATEGORIES, type TroubleMessage } from '../messages/troubleMessage.ts';
 import { troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { pauseUntil } from '../pauses/serverPauses.ts';
@@ -51,7 +51,7 @@ export const processEndOf = cached(
     }
     if (!isInOwnLog(outage) || (nextRole.role !== 'down' && nextRole.role !== 'starting')) return undefined;
     // A second process that failed to bind its port did not end the running server.
-    const failure = troublesAtStart(outage, 'out-of-memory', 'failed', 'disk-failed', 'disk-full').find(
+    const failure = troublesAtStart(outage, ...FATAL_CATEGORIES).find(
       ({ text }) => !text.includes('BindException'),
     );
     if (failure) return { how: 'crashed', failure };

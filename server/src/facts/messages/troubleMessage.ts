@@ -45,7 +45,8 @@ function failureCategory(message: LogMessage): TroubleCategory {
 
 const timedOut = ({ fields }: LogMessage): boolean => String(fields['exception']).includes('Read timed out');
 
-const FAILURES: ReadonlySet<TroubleCategory> = new Set([
+/** The categories of errors that can end a process. */
+export const FATAL_CATEGORIES: ReadonlySet<TroubleCategory> = new Set([
   'failed',
   'disk-failed',
   'disk-full',
@@ -57,7 +58,7 @@ const EXITING_MS = 5_000;
 /** Whether a failure was logged just before this exit, so that the exit need not be reported as another. */
 function hasJustFailed({ at }: LogMessage, earlierTroubles: readonly TroubleMessage[]): boolean {
   const last = earlierTroubles.findLast(
-    (trouble) => FAILURES.has(trouble.category) || at - trouble.at > EXITING_MS,
+    (trouble) => FATAL_CATEGORIES.has(trouble.category) || at - trouble.at > EXITING_MS,
   );
   return last !== undefined && Math.abs(at - last.at) <= EXITING_MS;
 }

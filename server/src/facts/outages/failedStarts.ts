@@ -3,21 +3,14 @@ import { instant } from '../../log/instant.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isServing, type Server, troublesBetween } from '../cluster.ts';
-import type { TroubleMessage } from '../messages/troubleMessage.ts';
+import { FATAL_CATEGORIES, type TroubleMessage } from '../messages/troubleMessage.ts';
 import { periodsBegunIn } from '../roles/periods.ts';
 import type { ServerOutage } from './outages.ts';
-
-const FAILURES: ReadonlySet<TroubleMessage['category']> = new Set([
-  'failed',
-  'disk-failed',
-  'disk-full',
-  'out-of-memory',
-]);
 
 /** The first failure of each failed start during an outage. */
 export const failedStarts = ({ server, from, to }: ServerOutage): TroubleMessage[] =>
   periodsBegunIn(server, 'starting', { from, to }).flatMap(
-    (start) => troublesBetween(server, start).find(({ category }) => FAILURES.has(category)) ?? [],
+    (start) => troublesBetween(server, start).find(({ category }) => FATAL_CATEGORIES.has(category)) ?? [],
   );
 
 /** Whether a server is still unavailable, and its last start failed. */
@@ -58,7 +51,7 @@ export function exitFailureDuring({ server, nextRole, from, to }: ServerOutage):
   const down = periodsBegunIn(server, 'down', { from, to }).find((period) => period.from > from);
   if (!down || down.startsAtLastRecord) return undefined;
   const ending = { from: instant(Math.max(from + 1, down.from - ENDING_MS)), to: down.from };
-  return troublesBetween(server, ending).find(({ category }) => FAILURES.has(category));
+  return troublesBetween(server, ending).find(({ category }) => FATAL_CATEGORIES.has(category));
 }
 
 /** The last failure that kept a server from recovering. */
