@@ -95,6 +95,14 @@ describe('advice for a distribution', () => {
       /raise -Dzookeeper\.maxCnxns in KAFKA_OPTS/,
     ));
 
+  it('names the JVM options too where a mounted zoo.cfg disables the heap variable', async () => {
+    const adviceOn = (setup: Setup): Promise<string> =>
+      adviceFor('memory/out-of-memory', logOf(setup, fatal('java.lang.OutOfMemoryError: Java heap space')));
+    assert.match(await adviceOn(SETUPS.bitnami), /\(or -Xmx in JVMFLAGS, if zoo\.cfg is mounted/);
+    assert.match(await adviceOn(SETUPS.chart), /\(or -Xmx in jvmFlags, if zoo\.cfg is mounted/);
+    assert.doesNotMatch(await adviceOn(SETUPS.official), /is mounted/);
+  });
+
   it('does not name one pod in the command that restarts all', async () =>
     assert.match(
       await adviceFor('connection-limit/per-server', logOf(SETUPS.chart, REFUSED)),

@@ -261,7 +261,9 @@ export function recoverLostData(deployment: Deployment, zxid: bigint, formerDire
   const check = sentences(
     survivor && stillFailsText(deployment, [survivor.server]),
     survivor
-      ? t('It may have the only copy of the data, and would discard that on joining, so do not start it yet.')
+      ? t(
+          'It may have the only copy of the data, and would discard that on joining, so stop it now if it runs, and do not start it yet.',
+        )
       : t('Check in srvr that the Node count is still too low.'),
     formerDirectory === undefined &&
       (leaveTemporary

@@ -16,7 +16,7 @@ export interface Distribution {
   readonly otherKeys?: string | false;
   /** Matches the settings that the distribution does not let the operator change. */
   readonly fixedKeys?: RegExp;
-  /** Set if a mounted zoo.cfg replaces the generated one. */
+  /** Set if a mounted zoo.cfg replaces the generated one. `heapSize` is then ignored too. */
   readonly mayMountConfig?: true;
   /** The field of `source` that lists the servers. */
   readonly serverList?: string;
@@ -120,6 +120,7 @@ export const DISTRIBUTIONS: readonly Distribution[] = [
       'autopurge.purgeInterval': 'ZOO_AUTOPURGE_INTERVAL',
       'admin.serverPort': 'ZOO_ADMIN_SERVER_PORT_NUMBER',
     },
+    // Only images built after April 2022 read ZOO_CFG_<key>. A system property works in all of them.
     otherKeys: false,
     mayMountConfig: true,
     serverList: 'ZOO_SERVERS',

@@ -30,10 +30,14 @@ export const jvmOptionsName = (deployment: Deployment, targets: Targets): string
 
 /** Names what sets the maximum heap size. */
 export function heapName(deployment: Deployment, targets: Targets): string {
-  const { heapSize, jvmOptions, heapOptions = jvmOptions } = distributionIn(deployment, targets);
+  const distribution = distributionIn(deployment, targets);
+  const { heapSize, mayMountConfig, jvmOptions, heapOptions = jvmOptions } = distribution;
   const option =
     heapOptions === undefined ? '-Xmx' : t('{field} in {place}', { field: '-Xmx', place: heapOptions });
-  return fieldName(deployment, targets, heapSize ?? option);
+  const name = fieldName(deployment, targets, heapSize ?? option);
+  return heapSize !== undefined && mayMountConfig
+    ? t('{0} (or {1}, if zoo.cfg is mounted or -Xms and -Xmx are set there)', name, option)
+    : name;
 }
 
 /** The keys of zoo.cfg that also work as a system property with the prefix `zookeeper.`. */
