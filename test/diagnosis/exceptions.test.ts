@@ -273,11 +273,11 @@ describe('an exception under an unknown message', () => {
   it('rules out an all-clear in whole logs, unless a client caused it', async () => {
     const logs = (exception: string): Files =>
       ensemble({ 2: ['10:01:00 WARN QuorumPeer: Oh dear', `java.${exception}`] });
-    const { patterns, notes } = await diagnose(logs('io.IOException: Input/output error'));
-    assert.match(patterns[0]?.template ?? '', /Input\/output error/);
-    assert.match(notes.join(' '), /but some errors are not explained/);
+    const { problems, notes } = await diagnose(logs('io.IOException: Input/output error'));
+    assert.match(problems[0]?.words ?? '', /Input\/output error.*disk or its file system/);
+    assert.match(notes.join(' '), /but there are problems/);
     const reset = await diagnose(logs('net.SocketException: Connection reset'));
-    assert.doesNotMatch(reset.notes.join(' '), /not explained/);
+    assert.doesNotMatch(reset.notes.join(' '), /not explained|there are problems/);
   });
 
   it('of another library is no cause, but rules out an all-clear', async () => {

@@ -1,7 +1,10 @@
 import { sentences } from '../advice/step.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { excerptsOf } from '../facts/excerpts/excerptRecords.ts';
 import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME } from '../facts/messages/messages.ts';
+import type { WarningGroup } from '../facts/messages/repeatedWarnings.ts';
+import type { Span } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { askRule } from './askRule.ts';
 import { fittingBugsText } from './bugs/fittingBugs.ts';
@@ -9,16 +12,24 @@ import { withKnownBug } from './bugs/withKnownBug.ts';
 import { isExcerptRule } from './excerptRule.ts';
 import { hedged } from './hedge.ts';
 import type { Diagnosed, ProblemFinding } from './rule.ts';
-import { exceptionProblems, type ReportedFinding } from './rules/exceptions/excerptProblems.ts';
+import {
+  exceptionProblems,
+  faultProblems,
+  type ReportedFinding,
+} from './rules/exceptions/excerptProblems.ts';
 import { rules } from './rules/index.ts';
+import { stallProblems } from './rules/unknown/singleStall.ts';
+import { isOnlyProcessEnd } from './traits.ts';
 
 /**
  * Diagnoses short log excerpts by their individual lines, unless an existing finding already has a known
- * cause.
+ * cause. In longer logs, only lines that are serious by themselves count, and only in the requested `span`.
  */
 export async function diagnoseExcerpts(
   cluster: Cluster,
   existingFindings: readonly ReportedFinding[],
+  span: Span,
+  readWarnings: () => Promise<readonly WarningGroup[]>,
 ): Promise<Diagnosed<ProblemFinding>[]> {
   const problems: Diagnosed<ProblemFinding>[] = [];
   const hasCause = existingFindings.some((finding) => !isUnknownCause(finding));
@@ -31,6 +42,15 @@ export async function diagnoseExcerpts(
         );
     }
   problems.push(...(await exceptionProblems(cluster, [...existingFindings, ...problems])));
+  // A restart explains an outage, but no exception.
+  const isUnexplained = existingFindings.every(
+    (finding) => isUnknownCause(finding) || isOnlyProcessEnd(finding),
+  );
+  if (isUnexplained && (await excerptsOf(cluster)).every(({ server }) => !server))
+    problems.push(
+      ...(await faultProblems(await readWarnings())),
+      ...cluster.servers.flatMap((server) => stallProblems(server, span)),
+    );
   // Problems without a cause are listed only if there is nothing else.
   const causes = problems.filter((problem) => !isUnknownCause(problem));
   return causes.length + existingFindings.length > 0 ? causes : problems;

@@ -3,7 +3,9 @@ import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
 import { sectionOf } from '../../reading/records/block.ts';
+import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
@@ -29,35 +31,69 @@ export interface Excerpt {
 /** A collector may put a timestamp before each line of a stack trace, which then looks like a record. */
 const CONTINUATION = /(?<![^\s|])(?:at [\w$@/.<>-]{3,300}\(|Caused by: |\.\.\. \d)/;
 
-async function readRecords({ log, clock }: DatedLog): Promise<ExcerptRecord[]> {
-  const { count } = await log.timeIndex();
-  const blocks = await Promise.all(Array.from({ length: count }, (_, index) => blockAt(log, index)));
-  return blocks.flatMap((cachedBlock) => {
-    const { bytes, offset, firstLine } = cachedBlock.block;
-    const { lines } = sectionOf(bytes, offset, firstLine);
-    const records = cachedBlock
-      .records()
-      .filter(
-        ({ stamp, level, message }) =>
-          Number.isFinite(stamp) && (level !== undefined || !CONTINUATION.test(message)),
-      );
-    return records.map((record, index) => {
-      const end = records[index + 1]?.line ?? firstLine + lines.length;
-      const [header = '', ...rest] = lines.slice(record.line - firstLine, end - firstLine);
-      const below = rest.filter((line) => log.isOwn?.(line) !== false);
-      // A JSON layout has the stack trace on the same line.
-      const trace =
-        below.length > 0 ? below : [String(record.fields['exception'] ?? ''), ...(record.causes ?? [])];
-      return {
-        ...record,
-        endLine: end - 1,
-        uri: log.uri,
-        at: clock.toInstant(record.stamp),
-        exception: readException([record.message, ...trace], loggingClassOf(record)),
-        namesZooKeeper: [header, ...below].some((line) => /zookeeper|curator|ClientCnxn/i.test(line)),
-      };
-    });
+/** Reads the records in one block of a log, from a line on. */
+async function recordsOfBlock(
+  { log, clock }: DatedLog,
+  block: number,
+  fromLine = 0,
+): Promise<ExcerptRecord[]> {
+  const cachedBlock = await blockAt(log, block);
+  const { bytes, offset, firstLine } = cachedBlock.block;
+  const { lines } = sectionOf(bytes, offset, firstLine);
+  const records = cachedBlock
+    .records()
+    .filter(
+      ({ line, stamp, level, message }) =>
+        line >= fromLine && Number.isFinite(stamp) && (level !== undefined || !CONTINUATION.test(message)),
+    );
+  return records.map((record, index) => {
+    const end = records[index + 1]?.line ?? firstLine + lines.length;
+    const [header = '', ...rest] = lines.slice(record.line - firstLine, end - firstLine);
+    const below = rest.filter((line) => log.isOwn?.(line) !== false);
+    // A JSON layout has the stack trace on the same line.
+    const trace =
+      below.length > 0 ? below : [String(record.fields['exception'] ?? ''), ...(record.causes ?? [])];
+    return {
+      ...record,
+      endLine: end - 1,
+      uri: log.uri,
+      at: clock.toInstant(record.stamp),
+      exception: readException([record.message, ...trace], loggingClassOf(record)),
+      namesZooKeeper: [header, ...below].some((line) => /zookeeper|curator|ClientCnxn/i.test(line)),
+    };
   });
+}
+
+async function readRecords(datedLog: DatedLog): Promise<ExcerptRecord[]> {
+  const { count } = await datedLog.log.timeIndex();
+  return (
+    await Promise.all(Array.from({ length: count }, (_, block) => recordsOfBlock(datedLog, block)))
+  ).flat();
+}
+
+/** The most blocks that {@link excerptFrom} reads: about 256 KiB. */
+const MAX_CUT_BLOCKS = 8;
+
+/**
+ * Cuts an excerpt from a server's log of any size, from a line to the first record that `isLast` accepts. By
+ * default, that is the record on the line itself. Empty if the log cannot be read, which is reported elsewhere.
+ */
+export async function excerptFrom(
+  { logs }: Server,
+  location: LineLocation | undefined,
+  isLast: (record: ExcerptRecord) => boolean = () => true,
+): Promise<ExcerptRecord[]> {
+  const datedLog = logs.find(({ log }) => log.uri === location?.uri);
+  const timeIndex = await datedLog?.log.timeIndex().catch(() => undefined);
+  if (!location || !datedLog || !timeIndex) return [];
+  const first = blockOfLine(timeIndex, location.line);
+  const records: ExcerptRecord[] = [];
+  for (let block = first; block < Math.min(timeIndex.count, first + MAX_CUT_BLOCKS); block++)
+    for (const record of await recordsOfBlock(datedLog, block, location.line).catch(() => [])) {
+      records.push(record);
+      if (isLast(record)) return records;
+    }
+  return records;
 }
 
 /** An unreadable log is reported elsewhere. */

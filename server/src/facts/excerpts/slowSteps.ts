@@ -1,7 +1,9 @@
 import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster, Server } from '../cluster.ts';
+import { lineOfRole } from '../evidence.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
-import { type ExcerptRecord, recordsOfServer } from './excerptRecords.ts';
+import type { ServerOutage } from '../outages/outages.ts';
+import { excerptFrom, type ExcerptRecord, recordsOfServer } from './excerptRecords.ts';
 
 /** Two consecutive steps of one thread that are much further apart than usual. */
 export interface SlowStep {
@@ -61,8 +63,24 @@ const isInOrder = ({ before, after }: SlowStep): boolean =>
   );
 
 /** Finds the slow steps in a short excerpt, in time order. */
-export async function slowStepsOf(server: Server, cluster: Cluster): Promise<SlowStep[]> {
-  const threads = listsBy(await recordsOfServer(server, cluster), ({ fields }) => fields['thread']);
+export const slowStepsOf = async (server: Server, cluster: Cluster): Promise<SlowStep[]> =>
+  slowStepsIn(await recordsOfServer(server, cluster));
+
+/** Finds the slow steps with which a role ended, in a log of any size. */
+export async function slowStepsAt(outage: ServerOutage, cluster: Cluster): Promise<SlowStep[]> {
+  const { server, nextRole, from, to } = outage;
+  const records = await recordsOfServer(server, cluster);
+  if (records.length > 0 || nextRole.role !== 'looking' || to - from < 2 * MIN_GAP_MS)
+    return slowStepsIn(records);
+  return slowStepsIn(
+    await excerptFrom(server, await lineOfRole(nextRole, cluster), ({ message }) =>
+      /^(?:New election|Reading configuration from)/.test(message),
+    ),
+  );
+}
+
+function slowStepsIn(all: readonly ExcerptRecord[]): SlowStep[] {
+  const threads = listsBy(all, ({ fields }) => fields['thread']);
   const slow = [...threads.values()]
     .flatMap((records) => gapsIn(records.filter(isStep)))
     .filter(isInOrder)

@@ -20,6 +20,7 @@ const peerLeftText = (): string =>
   t(
     'It is the cleanup after an election connection closed, which is usual when another server starts or stops.',
   );
+const onlyJmxText = (): string => t('It affects only the metrics that are read over JMX.');
 
 const HARMLESS: readonly HarmlessMessage[] = [
   [
@@ -86,7 +87,8 @@ const HARMLESS: readonly HarmlessMessage[] = [
     ANY,
     () => t('It only says that the total number of client connections is not limited.'),
   ],
-  ['jmx-registration-failed', ANY, () => t('It affects only the metrics that are read over JMX.')],
+  ['jmx-registration-failed', ANY, onlyJmxText],
+  [undefined, /^(?:Unable to register|Problems while registering) log4j/, onlyJmxText],
 ];
 
 /** Says why a record needs no action; undefined unless that is known. */

@@ -10,6 +10,7 @@ import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts'
 import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
 import { isPastedText } from '../../facts/excerpts/shortExcerpts.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
+import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import { serverName } from '../../facts/names.ts';
 import { allServers } from '../../facts/roles/leaders.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
@@ -22,6 +23,7 @@ import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
+import type { Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type {
@@ -125,7 +127,7 @@ async function incidentsOfEnsemble(
     cluster,
     { from, to },
   );
-  const problems = await remainingProblems(described, cluster, isRequested, control);
+  const problems = await remainingProblems(described, cluster, { from, to }, control);
   const expiries = await expiryProblems(
     snapshot,
     clusterIncidents,
@@ -300,7 +302,7 @@ const toProtocolCause = async (
 async function remainingProblems(
   incidents: readonly Incident[],
   cluster: Cluster,
-  isRequested: (problem: ProblemFinding) => boolean,
+  requested: Span,
   control: TaskControl,
 ): Promise<Problem[]> {
   const isPartOfIncident = (problem: Diagnosed<ProblemFinding>): boolean =>
@@ -311,12 +313,14 @@ async function remainingProblems(
         [cause, ...alsoSeen].some((other) => faultKey(other) === faultKey(problem)),
     );
   const diagnosed = await diagnoseProblems(cluster);
-  const fromExcerpts = await diagnoseExcerpts(cluster, [
-    ...incidents.map(({ cause }) => cause),
-    ...diagnosed,
-  ]);
+  const fromExcerpts = await diagnoseExcerpts(
+    cluster,
+    [...incidents.map(({ cause }) => cause), ...diagnosed],
+    requested,
+    async () => (await groupWarnings(cluster.servers, requested, control)).groups,
+  );
   const problems = [...diagnosed, ...fromExcerpts].filter(
-    (problem) => isRequested(problem) && !isPartOfIncident(problem),
+    (problem) => problem.from <= requested.to && problem.to >= requested.from && !isPartOfIncident(problem),
   );
   return mapConcurrently(problems, 1, async (problem) => {
     const { from, to, count, label, subject, servers, evidence } = problem;

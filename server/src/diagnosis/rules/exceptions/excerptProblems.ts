@@ -1,16 +1,26 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
-import { type ExceptionReading, exceptionTexts } from '../../../cluster/exceptions/readException.ts';
+import type { FailureCategory } from '../../../cluster/exceptions/failure.ts';
+import { NETWORK_FAILURES } from '../../../cluster/exceptions/networkFailures.ts';
+import {
+  type ExceptionReading,
+  exceptionTexts,
+  thrownIn,
+} from '../../../cluster/exceptions/readException.ts';
+import { isStoreFailure } from '../../../cluster/exceptions/securityFailures.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence, textOfRecord } from '../../../facts/evidence.ts';
 import {
   clientLinesIn,
   concernsZooKeeper,
   type Excerpt,
+  excerptFrom,
   type ExcerptRecord,
   excerptsOf,
 } from '../../../facts/excerpts/excerptRecords.ts';
 import { whyHarmless } from '../../../facts/messages/harmless.ts';
+import type { WarningGroup } from '../../../facts/messages/repeatedWarnings.ts';
+import { loggingClassOf } from '../../../facts/messages/stackTrace.ts';
 import { serverName } from '../../../facts/names.ts';
 import { lastAddressIn } from '../../../facts/peers/addresses.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
@@ -26,7 +36,7 @@ import { EXCEPTION_RULES } from './index.ts';
 import { failedPhrase, searchForException } from './texts.ts';
 
 /** A finding that is already in the answer. */
-export type ReportedFinding = Pick<IncidentCause, 'id'>;
+export type ReportedFinding = Pick<IncidentCause, 'id' | 'kind'>;
 
 type FailedRecord = ExcerptRecord & { readonly exception: ExceptionReading };
 
@@ -64,6 +74,48 @@ export async function exceptionProblems(
       (records) => describe(records, excerpt),
     );
   });
+}
+
+/**
+ * Reports the exceptions in longer logs that healthy servers never log, once for each kind of failure. `groups`
+ * are the warnings that no finding explains.
+ */
+export async function faultProblems(groups: readonly WarningGroup[]): Promise<Diagnosed<ProblemFinding>[]> {
+  const problems: Diagnosed<ProblemFinding>[] = [];
+  const candidates = groups.filter(({ template }) => {
+    const failure = thrownIn([template])?.failure;
+    return failure && !failure.severity;
+  });
+  for (const { servers, at, to, count } of candidates.toSorted((a, b) => a.from - b.from))
+    for (const server of servers) {
+      const [record] = await excerptFrom(server, at);
+      const excerpt = { server, records: [] };
+      if (!record || !hasFailed(record, excerpt) || !isNeverRoutine(record)) continue;
+      const problem = describe([record], excerpt);
+      if (!problems.some(({ id }) => id === problem.id))
+        problems.push({ ...problem, servers: [...servers], to, count });
+    }
+  return problems;
+}
+
+const OWN_FAULTS: ReadonlySet<FailureCategory | undefined> = new Set<FailureCategory>([
+  'data-damaged',
+  'disk',
+  'file-limit',
+  'internal-error',
+  'memory',
+]);
+
+/** Whether neither a client nor the restart of a peer can cause an exception. */
+function isNeverRoutine(record: FailedRecord): boolean {
+  const { failure, actor } = record.exception;
+  return (
+    OWN_FAULTS.has(failure?.category) ||
+    isStoreFailure(failure) ||
+    (failure?.category === 'auth' && loggingClassOf(record) === 'Login') ||
+    // The leader has just been elected, so its host was up.
+    (failure === NETWORK_FAILURES.connectTimeout && actor === 'learner')
+  );
 }
 
 /** Whether a record has an exception that may matter. */

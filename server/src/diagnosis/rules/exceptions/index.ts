@@ -114,7 +114,7 @@ export const EXCEPTION_RULES: Readonly<Record<FailureCategory | 'unknown', Rule>
     doc: {
       title: 'An exception shows what failed, but not why',
       evidence:
-        'A timeout, a bug or an unknown exception in a single short excerpt that has no other finding.',
+        'A timeout, a bug or an unknown exception in a single short excerpt that has no other finding. In a longer log, only a timeout while connecting to the leader.',
       fix: 'The answer says what to check, and on which side.',
     },
   },

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { type SlowStep, slowStepsOf } from '../../../facts/excerpts/slowSteps.ts';
+import { type SlowStep, slowStepsAt, slowStepsOf } from '../../../facts/excerpts/slowSteps.ts';
 import { serverName } from '../../../facts/names.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -18,13 +18,14 @@ export const slowSteps: ExcerptRule = {
   doc: {
     title: 'A thread stalls between two steps',
     evidence:
-      'In a short excerpt, one thread takes 10 s or more between steps of a start, a shutdown or a role change that normally follow at once.',
+      'In a short excerpt, one thread takes 10 s or more between steps of a start, a shutdown or a role change that normally follow at once. In a longer log, only the steps that end a role count.',
     lookalike:
       'Lines of two different events, with those in between left out. Steps count only in their usual order, and one gap makes a stall only possible.',
     fix: 'Check the GC log, and the host for swapping, CPU throttling and a slow disk. A thread dump shows what the thread waits for.',
   },
-  async whyDown({ server, from }, cluster) {
-    const steps = await slowStepsOf(server, cluster);
+  async whyDown(outage, cluster) {
+    const { server, from } = outage;
+    const steps = await slowStepsAt(outage, cluster);
     const [first, second] = steps;
     // One slow step after the role ended does not show that the server was slow before.
     if (!first || !second || second.before.at - first.after.at > server.timeoutMs) return undefined;

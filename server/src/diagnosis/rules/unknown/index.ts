@@ -4,6 +4,7 @@ import { missingLog } from './missingLog.ts';
 import { noAck } from './noAck.ts';
 import { notJoined } from './notJoined.ts';
 import { unknownDisruption } from './session.ts';
+import { singleStall } from './singleStall.ts';
 
 /** Fallback rules for when no cause is found. They say which files or settings would reveal it. */
 export const unknownRules: readonly Rule[] = [
@@ -11,5 +12,6 @@ export const unknownRules: readonly Rule[] = [
   missingLog,
   lostConnection,
   notJoined,
+  singleStall,
   unknownDisruption,
 ];

@@ -5,7 +5,7 @@ import { exceptionTexts } from '../../../cluster/exceptions/readException.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence, isSameLine } from '../../../facts/evidence.ts';
-import { excerptsOf, recordsOfServer } from '../../../facts/excerpts/excerptRecords.ts';
+import { excerptFrom, excerptsOf, recordsOfServer } from '../../../facts/excerpts/excerptRecords.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { serverName, capitalised } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
@@ -78,13 +78,15 @@ export const lostConnection: Rule = {
 /** A role that begins later than this may belong to another event, in ms. */
 const MAX_ELECTION_MS = 300_000;
 
-/** Says what the exception of a single short excerpt means, and what came just before and after. */
+/** Says what the exception in a single log means. Of a short excerpt, it adds what came just before and after. */
 async function excerptTexts(
   { server, from, dropout }: ServerOutage,
   loss: LineLocation | undefined,
   cluster: Cluster,
 ): Promise<{ readonly detail?: string; readonly check?: string | undefined }> {
   const records = (await excerptsOf(cluster)).flatMap((excerpt) => excerpt.records);
+  if (records.length === 0 && cluster.servers.length === 1)
+    records.push(...(await excerptFrom(server, loss)));
   if (records.length === 0 || records.some(({ uri }) => uri !== loss?.uri)) return {};
   const exception = records.find((record) => isSameLine(record, loss))?.exception;
   // With the lines of both ends, or of several learners, the incident says more than one exception can.
