@@ -48,7 +48,7 @@ describe('a disk that stalls', () => {
       [
         'fsync on server 1 took 7 s',
         'server 3 (leader) timed out waiting for an ACK from server 1',
-        'server 1 rejoined',
+        'server 1 found the leader, and joined 2.5 s later',
       ],
     );
   });

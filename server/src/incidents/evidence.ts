@@ -23,7 +23,7 @@ import { wroteText } from '../facts/storage/writes.ts';
 import { shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
-import { formatSpan } from '../protocol/spans.ts';
+import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -284,6 +284,6 @@ function roleText(server: Server, period: RolePeriod, { kind }: DiagnosedInciden
   const name = serverName(server);
   if (role === 'leading') return t('{0} became the leader', name);
   if (servingFrom - from > QUICK_SYNC_MS && knownUntil === undefined)
-    return t('{0} found the leader, and joined {1} later', name, formatSpan(servingFrom - from));
+    return t('{0} found the leader, and joined {1} later', name, formatDuration(servingFrom - from));
   return kind === 'not-joined' ? t('{0} joined', name) : t('{0} rejoined', name);
 }

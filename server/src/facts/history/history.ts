@@ -117,7 +117,7 @@ export class History {
       at >= quorumProvenUntil(leader.server, leader.period) &&
       states.some(({ serving, absence }) => serving === 'no' && absence) &&
       !isQuorum(
-        states.flatMap(({ server, serving }) => (serving === 'yes' ? server : [])),
+        states.filter((state) => isSeenServing(state, leader)).map(({ server }) => server),
         at,
         this.cluster,
       );
@@ -200,6 +200,10 @@ export class History {
       .map((phase) => ({ ...phase, from: Math.max(from, phase.from), to: Math.min(to, phase.to) }));
   }
 }
+
+/** Whether a server served, and was not about to leave this leader at an unknown time. */
+const isSeenServing = ({ serving, nextAbsence }: State, { period }: State): boolean =>
+  serving === 'yes' && !(nextAbsence?.start === 'latest' && nextAbsence.from <= (period?.to ?? Infinity));
 
 /** Whether a server was last seen before a follower joined a leader that no line identifies. */
 const mayLead = ({ isLogged, period }: State, witness: State | undefined): boolean =>

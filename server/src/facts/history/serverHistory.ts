@@ -19,6 +19,8 @@ export interface State {
   /** Its last known role. */
   readonly period: RolePeriod | undefined;
   readonly absence: Absence | undefined;
+  /** Its current absence, or else the next one. */
+  readonly nextAbsence: Absence | undefined;
   /** True if its own complete log has records before and after this moment. */
   readonly isLogged: boolean;
   /** For `unknown`: true if it was out soon afterwards, and no log could show since when. */
@@ -104,7 +106,7 @@ export class ServerHistory {
             : absence
               ? 'unresponsive'
               : 'down';
-    return { server, serving, process, period, absence, isLogged, isPresumedOut };
+    return { server, serving, process, period, absence, nextAbsence: next, isLogged, isPresumedOut };
   }
 
   /** Whether the server served at a time outside its outages. */

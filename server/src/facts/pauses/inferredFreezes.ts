@@ -14,7 +14,7 @@ import {
   timeoutAt,
 } from '../cluster.ts';
 import { thrownBy } from '../messages/stackTrace.ts';
-import type { TroubleMessage } from '../messages/troubleMessage.ts';
+import type { TroubleCategory, TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
 import { allServers } from '../roles/leaders.ts';
@@ -232,15 +232,17 @@ export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage):
   );
 
 /**
- * Whether a learner saw its connection close just as the leader timed out on it. That makes a freeze
+ * Whether a server saw its connection close just as the other end timed out on it. That makes a freeze
  * unlikely, because it would have had to end at that very moment.
  */
-const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
-  category === 'learner-silence' &&
-  lacksAck !== true &&
-  troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, RESUME_MS) }).some(
-    (trouble) => trouble.category === 'leader-hung-up',
-  );
+function noticedTimeout(server: Server, { category, at, lacksAck }: TroubleMessage): boolean {
+  const sawClose = (close: TroubleCategory, withinMs: number): boolean =>
+    troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, withinMs) }).some(
+      (trouble) => trouble.category === close,
+    );
+  if (category === 'leader-silence') return sawClose('learner-hung-up', IMMEDIATE_MS);
+  return category === 'learner-silence' && lacksAck !== true && sawClose('leader-hung-up', RESUME_MS);
+}
 
 /** Whether a server itself timed out waiting for others when it logged again, or just after. */
 const timedOutAt = (server: Server, at: Instant): boolean =>

@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
-import { isVoter, type Server } from '../../../facts/cluster.ts';
+import { isVoter, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { silencesOf } from '../../../facts/pauses/serverPauses.ts';
 import { isQuorum } from '../../../facts/quorum.ts';
-import { type Interval, shift } from '../../../log/instant.ts';
+import { type Instant, type Interval, shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
 
@@ -57,8 +57,16 @@ export const leaderCutOff: Rule = {
     const timedOut = outages.filter(
       (outage) => isVoter(outage.server) && peerReportOf(outage)?.how === 'silence',
     );
-    const lost = [...cutOff, ...timedOut].map(({ server }) => server);
-    if (!leader || !cutOff[0] || !isQuorum(lost, cutOff[0].from, cluster)) return undefined;
+    if (!leader || !cutOff[0]) return undefined;
+    const lost = new Set([
+      ...[...cutOff, ...timedOut].map(({ server }) => server),
+      ...timedOutAround(
+        cutOff[0].from,
+        leader.server,
+        outages.map(({ server }) => server),
+      ),
+    ]);
+    if (!isQuorum([...lost], cutOff[0].from, cluster)) return undefined;
     const since = shift(cutOff[0].from, -cutOff[0].server.timeoutMs);
     const provenCause = outages.find(
       ({ cause }) => cause.kind === 'network' && cause.certainty === 'proven',
@@ -89,6 +97,16 @@ export const leaderCutOff: Rule = {
     };
   },
 };
+
+/** The servers on which a leader timed out at about one time, even if they have ended since. */
+function timedOutAround(at: Instant, leader: Server, servers: readonly Server[]): Server[] {
+  const troubles = troublesBetween(leader, { from: shift(at, -leader.pingMs), to: shift(at, leader.pingMs) });
+  return servers.filter(({ myid }) =>
+    troubles.some(
+      ({ category, learnerId }) => category === 'learner-silence' && myid !== undefined && learnerId === myid,
+    ),
+  );
+}
 
 const SLACK_MS = 200;
 

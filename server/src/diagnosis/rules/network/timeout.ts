@@ -10,6 +10,9 @@ import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, keptRunning, findTimedOutLink } from './brokenLink.ts';
 
+/** A leader answers a vote at once. A later answer may only show that the network was back, in ms. */
+const REPLY_MS = 2_000;
+
 export const networkTimeout: Rule = {
   id: 'network/timeout',
   kind: 'network',
@@ -27,7 +30,9 @@ export const networkTimeout: Rule = {
     const [name, leader] = [serverName(outage.server), serverName(link.leader)];
     const { reply } = await votesAfterLoss(outage, link.leader);
     const isQuorumPortOnly =
-      reply !== undefined && (await messagesOf(outage.server, ['leader-unreachable'], outage)).length > 0;
+      reply !== undefined &&
+      reply.at - link.lost.at < REPLY_MS &&
+      (await messagesOf(outage.server, ['leader-unreachable'], outage)).length > 0;
     if (link.lost.category !== 'leader-silence' && !isQuorumPortOnly)
       return {
         certainty: 'possible',
