@@ -48,10 +48,12 @@ describe('a quiet leader whose last follower times out', () => {
       losesLearner('10:00:50.001', 1, CLOSED),
       losesLearner(time, 2, CLOSED),
       vote(time, 2, { leader: 2, epoch: 1, zxid: '0x100000001' }),
-      stepsDown('10:01:06'),
+      stepsDown(time.startsWith('10:01:00') ? '10:01:01' : '10:01:06'),
+      leads('10:01:07', 2),
+      '10:01:07.210 INFO LearnerHandler: Follower sid: 2 : info : 10.0.0.2:2888:3888:participant',
       runs('10:01:30'),
     );
-  const follower = filesOf(2, losesLeader('10:01:00'), runs('10:01:30'));
+  const follower = filesOf(2, losesLeader('10:01:00'), follows('10:01:07'), runs('10:01:30'));
 
   it('was running if it sees the connection close at once', async () => {
     const incident = await lastIncident({ ...leaderSeesClose('10:01:00.002'), ...follower });
@@ -109,4 +111,22 @@ describe('a leader and one follower time out, and the other follower was stopped
 
   it('votes still passed only if the answer came at once', async () =>
     assert.match(await wordsIfLeaderLogs(closesServer1, '10:01:00.020'), /votes still passed/));
+});
+
+describe('a silent follower whose leader restarts', () => {
+  const wordsIfNoticedAt = async (time: string): Promise<string> => {
+    const closed = (at: string): string => losesLeader(at).replace(TIMED_OUT, CLOSED);
+    const { incidents } = await diagnose({
+      ...filesOf(1, runs('10:00:50'), closed(time), follows('10:01:09'), runs('10:02:00')),
+      ...filesOf(2, closed('10:01:00'), follows('10:01:04'), runs('10:02:00')),
+      ...filesOf(3, runs('10:01:00'), starts('10:01:02'), leads('10:01:04', 2), runs('10:02:00')),
+    });
+    return incidents.map(({ words }) => words).join(' ');
+  };
+
+  it('may have been out for longer if it notices late', async () =>
+    assert.match(await wordsIfNoticedAt('10:01:08'), /may have been out since its previous log line/));
+
+  it('is dated exactly if it notices at once', async () =>
+    assert.doesNotMatch(await wordsIfNoticedAt('10:01:00'), /may have been out/));
 });

@@ -6,6 +6,7 @@ import { linesOf } from '../facts/links/dropouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
 import { silencesOf } from '../facts/pauses/serverPauses.ts';
+import { leadershipFollowedIn } from '../facts/roles/leaders.ts';
 import { shift } from '../log/instant.ts';
 import type { GroupedIncident } from './classify.ts';
 import type { OutageGroup } from './groupOutages.ts';
@@ -48,15 +49,14 @@ export function withoutStaleReports(
   });
 }
 
-/** Marks a server that may have been dropped long before it noticed. Only the other end would show when. */
+/** Marks a server that may have lost its leader long before it noticed. */
 export async function withLateNotice(outage: DiagnosedOutage, cluster: Cluster): Promise<DiagnosedOutage> {
-  const { server, from, cause } = outage;
+  const { server, from, cause, lostRole } = outage;
   const { leader, lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
+  const mayBeDropped = leaderKeptLeading !== false && from > (leader?.quietUntil ?? -Infinity) + TOLERANCE_MS;
+  const isLeaderLongGone = from > (leadershipFollowedIn(lostRole, cluster)?.period.to ?? from) + RESUME_MS;
   const isUnexplained =
-    cause.isSymptom &&
-    lost?.category === 'leader-hung-up' &&
-    leaderKeptLeading !== false &&
-    from > (leader?.quietUntil ?? -Infinity) + TOLERANCE_MS;
+    cause.isSymptom && lost?.category === 'leader-hung-up' && (mayBeDropped || isLeaderLongGone);
   if (!isUnexplained && !cause.pause?.isLowerBound) return outage;
   const before = shift(from, -server.pingMs);
   const [silence] = await silencesOf(server, { from: before, to: before }, {});
