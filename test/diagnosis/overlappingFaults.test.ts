@@ -143,8 +143,9 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
 
   const impactIf = async (dropsServer2: string): Promise<string> =>
     JSON.stringify(
-      await diagnose(
-        ensemble({
+      await diagnose({
+        ...Object.fromEntries([1, 2, 3].map((id) => [`zk-${id}/zoo.cfg`, 'tickTime=2000\nsyncLimit=5\n'])),
+        ...ensemble({
           1: [runs('10:01:05'), losesLeader('10:01:10', TIMED_OUT), follows('10:01:40')],
           2: [
             '10:01:06 INFO QuorumPeer: QuorumPeer main thread exited',
@@ -158,7 +159,7 @@ ${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
             leads('10:01:40', 2),
           ],
         }),
-      ),
+      }),
     );
 
   it('is reported as unable to write from when both followers stopped responding', async () =>

@@ -71,7 +71,7 @@ describe('each line of an incident says what it proves', () => {
     assert.deepEqual((await evidenceIn('test/fixtures/incidents/clocks-off'))[1], [
       'zk-3/zookeeper.log:82  server 3 (leader) lost its connection to server 2',
       'zk-2/zookeeper.log:43  server 2 restarted without a clean JVM shutdown',
-      'zk-2/zookeeper.log:52  server 2 rejoined',
+      'zk-2/zookeeper.log:52  server 2 found the leader, and joined 1.2 s later',
     ]);
   });
 

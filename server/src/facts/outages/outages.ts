@@ -1,5 +1,6 @@
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
@@ -10,7 +11,7 @@ import {
   type ServerPause,
   troublesBetween,
 } from '../cluster.ts';
-import { MAX_VOTE_GAP_MS, unwatchedMs } from '../history/coverage.ts';
+import { MAX_VOTE_GAP_MS, TOLERANCE_MS, unwatchedMs } from '../history/coverage.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { isQuorum } from '../quorum.ts';
@@ -144,7 +145,8 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
 export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, cluster: Cluster): Outage {
   const { server, nextRole, isOpen } = outage;
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
-  if (mayHaveRejoined(server, cluster)) return { ...outage, isEndUnknown: true };
+  if (mayHaveRejoined(server, cluster) || endsInFirstSync(outage, cluster))
+    return { ...outage, isEndUnknown: true };
   if (!mayBeTruncated(cluster)) return outage;
   const loggedAt = peerReportOf(outage)?.loggedAt ?? nextRole.from;
   const end = cluster.span?.to ?? Infinity;
@@ -165,6 +167,14 @@ function mayHaveRejoined(server: Server, cluster: Cluster): boolean {
   // A new leader's log shows a server as absent only once that had time to join.
   const ledFrom = leadershipsOf(cluster).at(-1)?.from ?? -Infinity;
   return (ledFrom > last.from && end - ledFrom < server.timeoutMs) || end - last.knownUntil > MAX_VOTE_GAP_MS;
+}
+
+/** Whether a server's log ends while it syncs after a dropout, and no leader's log covers the time after. */
+function endsInFirstSync({ server, from }: ServerOutage, { servers, span }: Cluster): boolean {
+  const last = server.periods.at(-1);
+  if (!last || !span || !isMemberRole(last) || last.to - from >= server.timeoutMs) return false;
+  const after = { from: last.to, to: span.to };
+  return unwatchedMs(after, servers, ({ role }) => role === 'leading') > TOLERANCE_MS;
 }
 
 /** Whether the leader's log ends soon after a server connected, and the leader had timed out on its earlier attempts. */

@@ -130,3 +130,20 @@ describe('a silent follower whose leader restarts', () => {
   it('is dated exactly if it notices at once', async () =>
     assert.doesNotMatch(await wordsIfNoticedAt('10:01:00'), /may have been out/));
 });
+
+describe("a follower whose log ends after a dropout, and its leader's log before that,", () => {
+  const wordsAfter = async (...lines: readonly string[]): Promise<string> =>
+    (
+      await lastIncident({
+        ...filesOf(1, losesLeader('10:01:00'), ...lines),
+        ...filesOf(2, runs('10:01:04')),
+        ...filesOf(3),
+      })
+    )?.words ?? '';
+
+  it('may have rejoined if it had begun to sync', async () =>
+    assert.match(await wordsAfter('10:01:00.100 INFO QuorumPeer: FOLLOWING'), /logs end too soon/));
+
+  it('is still outside if it looks for a leader until the logs end', async () =>
+    assert.match(await wordsAfter(runs('10:01:04')), /still outside the quorum/));
+});
