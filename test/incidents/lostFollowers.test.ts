@@ -67,7 +67,7 @@ describe('a quiet leader whose last follower times out', () => {
 
   it("may have had no quorum before that, if the follower's log is missing", async () => {
     const noWrites = (await lastIncident(leaderSeesClose('10:01:00.002')))?.noWrites;
-    assert.ok(noWrites && (noWrites.atMostMs ?? Infinity) > noWrites.atLeastMs + 5_000);
+    assert.ok(noWrites && noWrites.atMostMs > noWrites.atLeastMs + 5_000);
   });
 });
 
