@@ -278,6 +278,8 @@ describe('an exception under an unknown message', () => {
     assert.match(notes.join(' '), /but there are problems/);
     const reset = await diagnose(logs('net.SocketException: Connection reset'));
     assert.doesNotMatch(reset.notes.join(' '), /not explained|there are problems/);
+    for (const unexplained of ['lang.NullPointerException', 'util.OddException: no idea'])
+      assert.match((await diagnose(logs(unexplained))).notes.join(' '), /some errors are not explained/);
   });
 
   it('of another library is no cause, but rules out an all-clear', async () => {

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { ERROR_CODES } from './errorCodes.ts';
-import type { Actor, Failure } from './failure.ts';
+import type { Actor, Failure, FailureCategory } from './failure.ts';
 import { GENERAL_FAILURES } from './generalFailures.ts';
 import { HOST_FAILURES } from './hostFailures.ts';
 import { NETWORK_FAILURES } from './networkFailures.ts';
 import { type Operation, OPERATIONS } from './operations.ts';
-import { SECURITY_FAILURES } from './securityFailures.ts';
+import { isStoreFailure, SECURITY_FAILURES } from './securityFailures.ts';
 import { SERVER_FAILURES } from './serverFailures.ts';
 
 /** How something failed. */
@@ -24,6 +24,18 @@ export interface ExceptionReading extends Thrown {
   readonly actor: Actor | undefined;
   readonly operation: Operation | undefined;
 }
+
+const OWN_FAULTS = new Set<FailureCategory | undefined>([
+  'data-damaged',
+  'disk',
+  'file-limit',
+  'internal-error',
+  'memory',
+]);
+
+/** Whether a failure lies in the process or its host, so that no peer or client can cause it. */
+export const isOwnFault = (failure: Failure | undefined): boolean =>
+  OWN_FAULTS.has(failure?.category) || isStoreFailure(failure);
 
 const codeFailures = (): Failure[] =>
   ERROR_CODES.map(({ name, text = name, meaning, check }) => ({

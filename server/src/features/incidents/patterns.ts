@@ -1,5 +1,6 @@
-import { thrownIn } from '../../cluster/exceptions/readException.ts';
-import { isStoreFailure } from '../../cluster/exceptions/securityFailures.ts';
+import type { Failure } from '../../cluster/exceptions/failure.ts';
+import { GENERAL_FAILURES } from '../../cluster/exceptions/generalFailures.ts';
+import { isOwnFault, thrownIn } from '../../cluster/exceptions/readException.ts';
 import { explainsErrors, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
@@ -27,10 +28,15 @@ export const hasRestart = (incidents: readonly Pick<Incident, 'cause'>[]): boole
 const ROUTINE_ERROR =
   /\b(?:Socket|SocketTimeout|EOF|Connect|Interrupted|ClosedChannel|CancelledKey|EndOfStream)Exception|Broken pipe|Connection reset|^(?:Failed connect to|Exiting JVM|ZKShutdownHandler is not|Last transaction was partial|Invalid configuration, only one server)/;
 
-/** Whether a text has an exception that no peer or client can cause. It is an error at any level. */
-function statesOwnFault(text: string): boolean {
-  const failure = thrownIn([text])?.failure;
-  return isStoreFailure(failure) || ['disk', 'memory', 'file-limit'].includes(failure?.category ?? '');
+const { nullPointer, concurrent, cast, stack } = GENERAL_FAILURES;
+const BUGS = new Set<Failure>([nullPointer, concurrent, cast, stack]);
+
+/** Whether a message reports an error. A warning does if its exception is unknown, a bug or the server's own fault. */
+function isError({ level, template }: Pattern): boolean {
+  const thrown = thrownIn([template]);
+  if (isOwnFault(thrown?.failure)) return true;
+  if (ROUTINE_ERROR.test(template)) return false;
+  return level !== 'WARN' || (thrown !== undefined && (!thrown.failure || BUGS.has(thrown.failure)));
 }
 
 interface IncidentsAndProblems {
@@ -42,15 +48,12 @@ interface IncidentsAndProblems {
  * Whether a pattern is an error that no incident or problem explains. An error is explained if it first and
  * last appears during one of them.
  */
-export function isUnexplainedError(
-  { level, template, from, to }: Pattern,
-  { incidents, problems }: IncidentsAndProblems,
-): boolean {
-  if ((level === 'WARN' || ROUTINE_ERROR.test(template)) && !statesOwnFault(template)) return false;
+export function isUnexplainedError(pattern: Pattern, { incidents, problems }: IncidentsAndProblems): boolean {
+  if (!isError(pattern)) return false;
   const causes = [...incidents.filter(({ cause }) => explainsErrors(cause)), ...problems];
   const isCovered = (at: number): boolean =>
     causes.some((cause) => cause.from - LEAD_MS <= at && ('open' in cause || at <= cause.to + LEAD_MS));
-  return !isCovered(from) || !isCovered(to);
+  return !isCovered(pattern.from) || !isCovered(pattern.to);
 }
 
 /**

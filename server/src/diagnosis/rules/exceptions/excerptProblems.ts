@@ -1,13 +1,12 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
-import type { FailureCategory } from '../../../cluster/exceptions/failure.ts';
 import { NETWORK_FAILURES } from '../../../cluster/exceptions/networkFailures.ts';
 import {
   type ExceptionReading,
   exceptionTexts,
+  isOwnFault,
   thrownIn,
 } from '../../../cluster/exceptions/readException.ts';
-import { isStoreFailure } from '../../../cluster/exceptions/securityFailures.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence, textOfRecord } from '../../../facts/evidence.ts';
 import {
@@ -98,20 +97,11 @@ export async function faultProblems(groups: readonly WarningGroup[]): Promise<Di
   return problems;
 }
 
-const OWN_FAULTS: ReadonlySet<FailureCategory | undefined> = new Set<FailureCategory>([
-  'data-damaged',
-  'disk',
-  'file-limit',
-  'internal-error',
-  'memory',
-]);
-
 /** Whether neither a client nor the restart of a peer can cause an exception. */
 function isNeverRoutine(record: FailedRecord): boolean {
   const { failure, actor } = record.exception;
   return (
-    OWN_FAULTS.has(failure?.category) ||
-    isStoreFailure(failure) ||
+    isOwnFault(failure) ||
     (failure?.category === 'auth' && loggingClassOf(record) === 'Login') ||
     // The leader has just been elected, so its host was up.
     (failure === NETWORK_FAILURES.connectTimeout && actor === 'learner')
