@@ -173,7 +173,7 @@ describe('the plan for lost data', () => {
     );
     assert.match(await adviceFor('epoch/ahead-of-leader', files), /^Do not empty .* server 1\.[^\n]*$/);
     assert.match(await adviceFor(LOST, files), /with that of server 1[^]*Node count.* zxid 0x100000040/);
-    assert.match(await adviceFor(LOST, files), /^[^\n]*only copy.*stop it now if it runs/);
+    assert.match(await adviceFor(LOST, files), /^[^\n]*only copy.*Stop it now if it runs/);
   });
 
   it('keeps another finding from starting the server with the only copy', async () => {

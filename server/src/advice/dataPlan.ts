@@ -262,7 +262,7 @@ export function recoverLostData(deployment: Deployment, zxid: bigint, formerDire
     survivor && stillFailsText(deployment, [survivor.server]),
     survivor
       ? t(
-          'It may have the only copy of the data, and would discard that on joining, so stop it now if it runs, and do not start it yet.',
+          'It may have the only copy of the data, and would discard that on joining. Stop it now if it runs, and do not start it yet.',
         )
       : t('Check in srvr that the Node count is still too low.'),
     formerDirectory === undefined &&

@@ -36,7 +36,7 @@ export function heapName(deployment: Deployment, targets: Targets): string {
     heapOptions === undefined ? '-Xmx' : t('{field} in {place}', { field: '-Xmx', place: heapOptions });
   const name = fieldName(deployment, targets, heapSize ?? option);
   return heapSize !== undefined && mayMountConfig
-    ? t('{0} (or {1}, if zoo.cfg is mounted or -Xms and -Xmx are set there)', name, option)
+    ? t('{0} (or {1}, if zoo.cfg is mounted or those options already have -Xms and -Xmx)', name, option)
     : name;
 }
 

@@ -1,3 +1,4 @@
+import type { Failure } from '../../cluster/exceptions/failure.ts';
 import {
   type ExceptionReading,
   readException,
@@ -33,6 +34,9 @@ const exceptionLines = ({ text, exceptions }: LogMessage): string[] => [
 export const thrownBy = cached((message: LogMessage): Thrown | undefined =>
   thrownIn(exceptionLines(message)),
 );
+
+export const failedWith = (message: LogMessage, ...failures: readonly Failure[]): boolean =>
+  failures.some((failure) => failure === thrownBy(message)?.failure);
 
 /** Reads the exception of a message with its stack trace. */
 export const readExceptionOf = async (message: Message): Promise<ExceptionReading | undefined> =>

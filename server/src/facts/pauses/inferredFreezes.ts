@@ -13,7 +13,7 @@ import {
   troublesBetween,
   timeoutAt,
 } from '../cluster.ts';
-import { thrownBy } from '../messages/stackTrace.ts';
+import { failedWith } from '../messages/stackTrace.ts';
 import type { TroubleCategory, TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
@@ -205,11 +205,7 @@ function foundLearnersGone(server: Server, at: Instant): boolean {
   const { closed, reset } = NETWORK_FAILURES;
   return (
     losses.some(({ category, lacksAck }) => category === 'learner-silence' && !lacksAck) &&
-    losses.some(
-      (loss) =>
-        loss.category === 'learner-hung-up' &&
-        [closed, reset].some((failure) => failure === thrownBy(loss)?.failure),
-    ) &&
+    losses.some((loss) => loss.category === 'learner-hung-up' && failedWith(loss, closed, reset)) &&
     periodAt(server, shift(at, server.timeoutMs))?.role !== 'leading'
   );
 }

@@ -1,15 +1,13 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
-import type { Failure } from '../../../cluster/exceptions/failure.ts';
 import { NETWORK_FAILURES } from '../../../cluster/exceptions/networkFailures.ts';
 import { type Cluster, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { LinkLine } from '../../../facts/links/linkLines.ts';
 import { isWarnLog } from '../../../facts/links/warnLogs.ts';
-import type { LogMessage } from '../../../facts/messages/logMessage.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
-import { thrownBy } from '../../../facts/messages/stackTrace.ts';
+import { failedWith } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { NEAR_MS } from '../../../facts/outages/failures.ts';
@@ -25,9 +23,6 @@ const wasAborted = ({ text }: TroubleMessage): boolean =>
   /connection abort|connection was aborted/.test(text);
 
 const { reset: resetByPeer, brokenPipe, closed, closedLocally } = NETWORK_FAILURES;
-
-const failedWith = (message: LogMessage, ...failures: readonly Failure[]): boolean =>
-  failures.some((failure) => failure === thrownBy(message)?.failure);
 
 const wasReset = (trouble: TroubleMessage): boolean => failedWith(trouble, resetByPeer, brokenPipe);
 

@@ -25,7 +25,7 @@ export const frozen: ExcerptRule = {
   doc: {
     title: 'The process or its host froze',
     evidence:
-      'The pause monitor reports it, or a capture shows a host that acknowledges packets while its process sends nothing. A silent log while the others time out makes it likely. So do logs of several servers that are silent for longer than their timeouts and resume together, if a running peer or queued monitoring commands show the freeze. At level WARN, it is likely if the server finds its connections closed only seconds after the others timed out.',
+      'The pause monitor reports it, or a capture shows a host that acknowledges packets while its process sends nothing. A silent log while the others time out makes it likely. So do logs of several servers that are silent for longer than their timeouts and resume together, if a running peer or queued monitoring commands show the freeze. Without the log of a follower, it is likely if a silent leader times out on one follower and finds another gone at the same moment. At level WARN, it is likely if the server finds its connections closed only seconds after the others timed out.',
     lookalike: 'A cut link. A server that is only cut off goes on logging, and times out by itself.',
     fix: 'Check the host for swapping, CPU throttling, a VM snapshot or live migration. If several servers froze together, check what they share, and move them apart. Without a GC log, a GC pause is also possible: add that log, or [turn it on](#collect-evidence).',
   },
