@@ -25,7 +25,7 @@ export default async (open) => {
       line: timeout.line,
     });
     await workbench.waitForLanguageMode('ZooKeeper Log');
-    const hover = await workbench.hoverText(timeout.line, '14:17:48', /UTC/);
+    const hover = await workbench.hoverText(timeout.line, '14:17:48', /06:17:48\.213 UTC/);
     assert.match(hover, /06:17:48\.213 UTC/);
     await workbench.press('Escape');
     await workbench.press('Control+Alt+k');
