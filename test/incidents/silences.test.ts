@@ -70,7 +70,7 @@ describe('silences (periods in which a log has no record)', () => {
       const omissions = new Omissions();
       const span = { from: at('10:00:00'), to: at('10:10:00') };
       const logs = [{ log, clock, node: undefined }];
-      await silencesOf({ ...WITHOUT_LOGS, node: 'zk-1', myid: 1, logs, omissions }, span, {});
+      await silencesOf({ ...WITHOUT_LOGS, node: 'zk-1', myid: 1, completeLogs: logs, omissions }, span, {});
       return omissions.within(span).map(({ note }) => note);
     };
     assert.deepEqual(await notesFor(40), [

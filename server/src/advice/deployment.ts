@@ -4,7 +4,6 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { finalStateOf } from '../facts/history/history.ts';
 import { formatServerList } from '../facts/names.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
-import { allServers } from '../facts/roles/leaders.ts';
 import { type Installation, installationOf } from '../facts/setup/installation.ts';
 import { type DataState, dataStateOf } from '../facts/storage/dataStates.ts';
 import { cached } from '../log/cached.ts';
@@ -36,7 +35,7 @@ export type Targets = readonly Server[] | 'all';
 const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => {
   const metrics = await serverMetrics(cluster);
   const members: DeployedServer[] = [];
-  for (const server of allServers(cluster)) {
+  for (const server of cluster.members) {
     if (members.some((member) => isSameServer(member.server, server))) continue;
     members.push({
       ...(await installationOf(server, cluster)),

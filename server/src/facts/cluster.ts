@@ -5,7 +5,7 @@ import type { LineLocation } from '../protocol/incidents.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import type { ExcerptLogs } from './excerpts/excerptLogs.ts';
+import type { Coverage, LogCoverage } from './history/logCoverage.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import type { Omissions } from './omissions.ts';
 
@@ -14,8 +14,10 @@ export const USUAL_TIMING = { timeoutMs: 10_000, pingMs: 1_000 };
 
 /** The fields of a {@link Server} that has no log: empty lists and the usual timing. */
 export const WITHOUT_LOGS = {
+  coverage: 'none',
   periods: [],
   logs: [],
+  completeLogs: [],
   gcLogs: [],
   troubles: [],
   pauses: [],
@@ -24,8 +26,8 @@ export const WITHOUT_LOGS = {
 
 /** A server of the cluster, with everything that shows whether it was available. */
 export interface Server {
-  /** True if all its logs are excerpts or at level WARN, so that a missing line proves nothing. */
-  readonly hasOnlyExcerpts?: boolean;
+  /** What a line that is missing from its logs proves. */
+  readonly coverage: Coverage;
   readonly isObserver?: boolean;
   /**
    * True if it is the only server, and its folder is not named like a host. Without a myid, it is then called
@@ -38,8 +40,8 @@ export interface Server {
   readonly periods: readonly RolePeriod[];
   /** The logs that the server wrote. Empty if it is known only from a configuration. */
   readonly logs: readonly DatedLog[];
-  /** The URIs of those of its logs that are excerpts. */
-  readonly excerpts?: ReadonlySet<string>;
+  /** Those of `logs` in which a gap is a silence of the server. */
+  readonly completeLogs: readonly DatedLog[];
   readonly gcLogs: readonly DatedLog[];
   /**
    * Its messages about lost connections, pauses and failures, in time order. They may concern other servers.
@@ -109,10 +111,10 @@ export interface FollowedLeader {
 export interface Cluster {
   /** Distinguishes it from other ensembles in the same logs. */
   readonly name: string;
-  /** Servers with logs of their own. */
+  /** Every known server, including those that only the logs of their peers show. */
+  readonly members: readonly Server[];
+  /** Those of `members` that have logs of their own. */
   readonly servers: readonly Server[];
-  /** Servers without logs, inferred from the logs of their peers. */
-  readonly serversWithoutLogs: readonly Server[];
   /** The leaders that servers followed, inferred from votes. Not needed if all servers have complete logs. */
   readonly followedLeaders: ReadonlyMap<RolePeriod, FollowedLeader>;
   /**
@@ -127,7 +129,7 @@ export interface Cluster {
   /** Records what the analysis skipped because of size limits. */
   readonly omissions: Omissions;
   readonly ensemble: Ensemble;
-  readonly excerptLogs: ExcerptLogs;
+  readonly coverage: LogCoverage;
   /** The URIs of the notes that were collected with the logs. */
   readonly notesUris: readonly string[];
   /** All logs, including tcpmon data and captures. */
@@ -161,6 +163,10 @@ export const isServing = ({ role, servingFrom, beganBefore, isSplitBrain }: Role
 /** Whether no log shows a server starting, so that the logs may be windows cut from longer ones. */
 export const mayBeTruncated = ({ servers }: Cluster): boolean =>
   !servers.some(({ periods }) => periods.some(({ role }) => role === 'starting'));
+
+/** Whether a server has logs, but none that shows all changes of its role. */
+export const isPartlyLogged = ({ coverage }: Pick<Server, 'coverage'>): boolean =>
+  coverage === 'warnings' || coverage === 'some-lines';
 
 /** Whether a server counts for the quorum. */
 export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;

@@ -10,9 +10,9 @@ import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.t
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { type Cluster, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
-import { findExcerptLogs } from './excerpts/excerptLogs.ts';
+import { type Cluster, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { withQuietEnds } from './history/coverage.ts';
+import { combinedCoverage, type Coverage, findCoverage, NO_COVERAGE } from './history/logCoverage.ts';
 import { withRefusals } from './history/refusals.ts';
 import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
@@ -44,13 +44,12 @@ export async function readCluster(
 ): Promise<Cluster> {
   const omissions = new Omissions();
   const byUri = new Map(datedLogs.map((datedLog) => [datedLog.log.uri, datedLog]));
-  const excerptLogs = findExcerptLogs(ensemble, datedLogs);
-  const excerpts = new Set(excerptLogs.excerpts.map(({ log }) => log.uri));
-  const hasOnlyExcerpts = ({ node: { logs } }: Member): boolean =>
-    logs.some(({ uri }) => excerpts.has(uri)) &&
-    logs.every(({ uri, dialect }) => !dialect.catalogue || excerpts.has(uri));
+  const coverage = findCoverage(ensemble, datedLogs);
+  const coverageOf = ({ node }: Member): Coverage =>
+    combinedCoverage(node.logs.map(({ uri }) => coverage.of(uri)));
+  const hasGaps = (member: Member): boolean => isPartlyLogged({ coverage: coverageOf(member) });
   const realMembers = ensemble.members.filter((member) => !isOnlyInWrongList(member, ensemble));
-  const members = realMembers.filter((member) => member.periods.length > 0 || hasOnlyExcerpts(member));
+  const members = realMembers.filter((member) => member.periods.length > 0 || hasGaps(member));
   const withLogs = await mapConcurrently(members, CONCURRENCY, async (member): Promise<Server> => {
     const { node } = member;
     const periods = member.periods.map((period) =>
@@ -63,7 +62,7 @@ export async function readCluster(
       try {
         const troubles = await readTroubles(datedLog, ensemble, omissions, control);
         const isMixed =
-          excerpts.has(datedLog.log.uri) &&
+          coverage.of(datedLog.log.uri) !== 'complete' &&
           writersOf(ensemble.roster.factsByLog.get(datedLog.log.uri)?.facts ?? []).length > 1;
         // An excerpt may also contain the leader's lines about this server, so skip those.
         for (const trouble of isMixed ? [] : troubles)
@@ -86,10 +85,10 @@ export async function readCluster(
       myid: node.myid === 0 && mayBeStandalone ? undefined : node.myid,
       periods,
       logs: serverLogs,
-      ...(serverLogs.some(({ log }) => excerpts.has(log.uri)) && { excerpts }),
+      completeLogs: serverLogs.filter(({ log }) => coverage.of(log.uri) === 'complete'),
       isObserver: isObserver(member),
       isUnnamed: realMembers.length === 1 && serverLogs.length > 0 && !HOST_LIKE.test(node.name),
-      hasOnlyExcerpts: hasOnlyExcerpts(member),
+      coverage: hasGaps(member) ? coverageOf(member) : 'complete',
       gcLogs: splitGcLogsByProcess(logs).own,
       troubles,
       pauses: troubles.filter(({ category }) => category === 'paused'),
@@ -101,38 +100,42 @@ export async function readCluster(
     return withRunTimeouts(server, { tickTime, syncLimit });
   });
   const servers = await withRefusals(withQuietEnds(withLogs));
-  const excerptServers = withLogs.filter((server) => server.hasOnlyExcerpts);
+  const partlyLogged = withLogs.filter(isPartlyLogged);
   const fromPeers = await inferFromPeers(
-    realMembers.map((member) => (hasOnlyExcerpts(member) ? { ...member, periods: [] } : member)),
+    realMembers.map((member) => (hasGaps(member) ? { ...member, periods: [] } : member)),
     servers,
     control,
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
   );
-  const inferred = fromPeers.serversWithoutLogs;
+  const { inferred } = fromPeers;
   const size = Math.max(
     realMembers.filter((member) => withLogs.length === 0 || isServer(member)).length,
     servers.length + inferred.length,
   );
   // The complete logs of others show more of a server's roles than its own excerpt does.
-  const withInferredRoles = excerptServers.map((server): Server => {
+  const withInferredRoles = partlyLogged.map((server): Server => {
     const { periods = [], peerReports } = inferred.find(({ myid }) => myid === server.myid) ?? {};
     return periods.length > 0 && peerReports
       ? { ...server, periods: withOwnLastLine(periods, server), peerReports }
       : server;
   });
+  const logged = [...fromPeers.servers, ...withInferredRoles].sort(
+    (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
+  );
   return {
     name: ensemble.name,
-    servers: [...fromPeers.servers, ...withInferredRoles].sort(
-      (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
-    ),
-    serversWithoutLogs: inferred.filter(({ myid }) => !excerptServers.some((server) => server.myid === myid)),
+    members: [
+      ...logged,
+      ...inferred.filter(({ myid }) => !partlyLogged.some((server) => server.myid === myid)),
+    ],
+    servers: logged,
     followedLeaders: fromPeers.followedLeaders,
     size,
     voters: size - [...servers, ...inferred].filter((server) => !isVoter(server)).length,
-    span: spanOf([...servers, ...excerptServers], excerptLogs.excerpts, ensemble),
+    span: spanOf([...servers, ...partlyLogged], coverage.partial, ensemble),
     omissions,
     ensemble,
-    excerptLogs,
+    coverage,
     notesUris,
     logs: datedLogs,
   };
@@ -161,19 +164,27 @@ export function clusterOfRoles(ensemble: Ensemble): Cluster {
     .filter((member) => isServer(member) && !isOnlyInWrongList(member, ensemble))
     .map((member): Server => {
       const { node, periods } = member;
-      return { ...WITHOUT_LOGS, node: node.name, myid: node.myid, periods, isObserver: isObserver(member) };
+      return {
+        ...WITHOUT_LOGS,
+        coverage: 'complete',
+        node: node.name,
+        myid: node.myid,
+        periods,
+        isObserver: isObserver(member),
+      };
     });
+  const servers = withQuietEnds(all);
   return {
     name: ensemble.name,
-    servers: withQuietEnds(all),
-    serversWithoutLogs: [],
+    members: servers,
+    servers,
     followedLeaders: new Map(),
     size: all.length,
     voters: all.filter(isVoter).length,
     span: spanOf(all, [], ensemble),
     omissions: new Omissions(),
     ensemble,
-    excerptLogs: { excerpts: [], fragments: [] },
+    coverage: NO_COVERAGE,
     notesUris: [],
     logs: [],
   };

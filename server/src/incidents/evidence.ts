@@ -17,7 +17,6 @@ import type { TroubleMessage } from '../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../facts/messages/troubleTexts.ts';
 import { serverName } from '../facts/names.ts';
 import { exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
-import { allServers } from '../facts/roles/leaders.ts';
 import { nextServing, periodsBegunIn } from '../facts/roles/periods.ts';
 import { wroteText } from '../facts/storage/writes.ts';
 import { shift } from '../log/instant.ts';
@@ -261,7 +260,7 @@ async function roleLines(incident: DiagnosedIncident, cluster: Cluster): Promise
   const hasElection = outages.some(
     ({ server, lostRole }) => server !== primary.server || !LEARNER_ROLES.has(lostRole.role),
   );
-  const newLeaders = (hasElection ? allServers(cluster) : []).flatMap((server) =>
+  const newLeaders = (hasElection ? cluster.members : []).flatMap((server) =>
     periodsBegunIn(server, 'leading', { from, to }).map((period) => ({ server, period })),
   );
   const rejoin = nextServing(primary.server, primary.to);

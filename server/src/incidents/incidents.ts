@@ -8,7 +8,6 @@ import { withUnloggedElection } from '../facts/outages/elections.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { findStalls } from '../facts/outages/stalls.ts';
 import { readCluster, clusterOfRoles } from '../facts/readCluster.ts';
-import { allServers } from '../facts/roles/leaders.ts';
 import { periodsEndingAfter } from '../facts/roles/periods.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { cachedAsync } from '../log/cached.ts';
@@ -107,7 +106,7 @@ const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapsh
   const relevant = outages.filter(
     ({ server, lostRole, from, to }) =>
       lostRole.role === 'leading' ||
-      allServers(cluster).some(
+      cluster.members.some(
         (other) =>
           other !== server && !periodsEndingAfter(other, from - MARGIN_MS, to + MARGIN_MS).every(isServing),
       ),

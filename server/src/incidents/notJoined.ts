@@ -6,7 +6,7 @@ import { outagesIn } from '../facts/history/history.ts';
 import { failedStarts, lastFailure } from '../facts/outages/failedStarts.ts';
 import { type JoinWait, waitsToJoin } from '../facts/outages/joining.ts';
 import { failuresIn, type ServerOutage, peerReportOf } from '../facts/outages/outages.ts';
-import { allServers, leaderDuring } from '../facts/roles/leaders.ts';
+import { leaderDuring } from '../facts/roles/leaders.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { GroupedIncident } from './classify.ts';
@@ -21,7 +21,7 @@ export async function withNotJoined(
   cluster: Cluster,
 ): Promise<GroupedIncident[]> {
   const waits: JoinWait[] = [];
-  const servers = allServers(cluster);
+  const servers = cluster.members;
   if (servers.length > MAX_SERVERS)
     cluster.omissions.add(
       t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, servers.length),

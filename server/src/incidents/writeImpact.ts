@@ -1,4 +1,4 @@
-import { type Cluster, type Server, isVoter } from '../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
 import { TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
 import { quorumsOf } from '../facts/quorum.ts';
@@ -88,7 +88,7 @@ function missingWitnessIn([phase]: readonly Phase[]): Server | undefined {
   const unknown =
     phase?.states.filter(
       ({ server, serving, isLogged }) =>
-        serving === 'unknown' && !isLogged && isVoter(server) && !server.hasOnlyExcerpts,
+        serving === 'unknown' && !isLogged && isVoter(server) && !isPartlyLogged(server),
     ) ?? [];
   return (unknown.find(({ period }) => period?.role === 'leading') ?? unknown[0])?.server;
 }

@@ -11,7 +11,6 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Evidence } from '../evidence.ts';
-import { allServers } from '../roles/leaders.ts';
 
 export type { RawLine };
 
@@ -81,7 +80,7 @@ async function newestFiles(files: readonly Attachment[]): Promise<readonly Attac
 
 /** Reports that a file was not used, because its server is unknown. */
 export function reportUnassigned({ label }: Pick<AttachedFile, 'label'>, cluster: Cluster): void {
-  if (allServers(cluster).length > 0)
+  if (cluster.members.length > 0)
     cluster.omissions.add(
       t("{0} was not used, because it fits no server. Save it in its server's folder.", label),
     );
@@ -89,7 +88,7 @@ export function reportUnassigned({ label }: Pick<AttachedFile, 'label'>, cluster
 
 function ownerOf({ uri }: Attachment, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.roster.owners.get(uri)?.node;
-  return allServers(cluster).find(({ node }) => node === owner?.name);
+  return cluster.members.find(({ node }) => node === owner?.name);
 }
 
 /**
@@ -106,7 +105,7 @@ export function serverNamedIn(text: string, cluster: Cluster): Server | undefine
       (knownName = '') => knownName.length > 1 && spacedText.includes(spaceWords(knownName)),
     );
   };
-  return only(allServers(cluster).filter(isNamed));
+  return only(cluster.members.filter(isNamed));
 }
 
 /** Lowercases a text and surrounds each word with spaces, so that `includes` matches whole words. */

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Cluster, Server } from '../cluster.ts';
+import { type Cluster, isPartlyLogged, type Server } from '../cluster.ts';
 import { formatServerList } from '../names.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { settingsOf } from '../setup/settings.ts';
@@ -44,7 +44,7 @@ function hasLogOf(
   const periods = ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? [];
   const [begins = Infinity, ends = -Infinity] = [periods[0]?.from, periods.at(-1)?.to];
   return (
-    !server.hasOnlyExcerpts &&
+    !isPartlyLogged(server) &&
     server.logs.length > 0 &&
     begins <= from + (server === outageServer ? server.timeoutMs : QUIET_MS) &&
     ends >= from - QUIET_MS

@@ -13,7 +13,7 @@ export const MAX_VOTE_GAP_MS = 70_000;
 /** Returns the servers that have complete logs, each with its {@link Server.quietUntil}. */
 export const withQuietEnds = (servers: readonly Server[]): Server[] =>
   servers
-    .filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts)
+    .filter(({ coverage }) => coverage === 'complete')
     .map((server) => ({ ...server, quietUntil: quietUntil(server, servers) }));
 
 /** Finds the first event in other logs that a server would have logged too, if its log went on. */

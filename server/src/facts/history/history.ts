@@ -7,7 +7,7 @@ import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
 import { type Cluster, type Server, isServing } from '../cluster.ts';
 import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
 import { isQuorum, isQuorumWithout, quorumsOf } from '../quorum.ts';
-import { allServers, leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
+import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import { type Absence, type ExplainedOutage, absenceOf } from './absence.ts';
 import { TOLERANCE_MS } from './coverage.ts';
@@ -52,7 +52,7 @@ export class History {
     this.cluster = cluster;
     this.#absences = outages.map((outage) => absenceOf(outage, cluster));
     const byServer = listsBy(this.#absences, ({ outage }) => outage.server.node);
-    this.#servers = allServers(cluster).map(
+    this.#servers = cluster.members.map(
       (server) => new ServerHistory(server, byServer.get(server.node) ?? [], cluster),
     );
     this.#spansWithQuorum = spansWithWrites;
@@ -248,7 +248,7 @@ export function runsWhere(
  * was stopped at the end of the logs, which is no outage.
  */
 export const outagesIn = cached((cluster: Cluster): { outages: ServerOutage[]; shutdownAt: number } => {
-  const all = allServers(cluster).flatMap(outagesOf);
+  const all = cluster.members.flatMap(outagesOf);
   const kept = new Set(withoutFinalShutdown(all, cluster));
   return {
     outages: [...kept].map((outage) => withUnknownEnd(outage, cluster)).sort((a, b) => a.to - b.to),

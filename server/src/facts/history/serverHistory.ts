@@ -2,7 +2,14 @@ import { bisect } from '../../log/bisect.ts';
 import { type Span, shift } from '../../log/instant.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
-import { type Cluster, type Server, isServing, timeoutAt, troublesBetween } from '../cluster.ts';
+import {
+  type Cluster,
+  isPartlyLogged,
+  isServing,
+  type Server,
+  timeoutAt,
+  troublesBetween,
+} from '../cluster.ts';
 import { peerReportOf } from '../outages/outages.ts';
 import { differ, processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy, periodsInRole } from '../roles/periods.ts';
@@ -42,7 +49,7 @@ export class ServerHistory {
     this.#absences = absences.toSorted((a, b) => a.from - b.from);
     let end = -Infinity;
     this.#ends = this.#absences.map(({ to }) => (end = Math.max(end, to)));
-    const own = server.hasOnlyExcerpts
+    const own = isPartlyLogged(server)
       ? []
       : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);
     this.#logged = { from: own[0]?.from ?? Infinity, to: own.at(-1)?.to ?? -Infinity };

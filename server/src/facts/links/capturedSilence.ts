@@ -5,7 +5,6 @@ import type { PacketLine, PacketVerdict } from '../../protocol/correlation.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import type { ServerOutage } from '../outages/outages.ts';
-import { allServers } from '../roles/leaders.ts';
 import { capturesOf } from './capturedActivity.ts';
 import { leaderLinkOf } from './leaderLink.ts';
 import { packetVerdicts } from './packetVerdicts.ts';
@@ -94,5 +93,5 @@ export const withServerNames = (
 /** Finds the server that a socket address belongs to. */
 export function serverAtSocket(address: string, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.addresses.serverAt(address);
-  return owner && allServers(cluster).find(({ myid }) => myid === owner.myid);
+  return owner && cluster.members.find(({ myid }) => myid === owner.myid);
 }

@@ -15,7 +15,6 @@ import type { ServerOutage } from '../outages/outages.ts';
 import { type Dropout, findDropouts, linesOf, addressLineOf } from './dropouts.ts';
 import { isLoopback, readLinkLines } from './linkLines.ts';
 import { findPortProbes, isRegular } from './portProbes.ts';
-import { isWarnLog } from './warnLogs.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
 const MAX_DROPOUT_GAP_MS = 3_000;
@@ -34,10 +33,10 @@ export async function findExcerptOutages(
   cluster: Cluster,
   knownOutages: readonly ServerOutage[],
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
-  const { excerpts, fragments } = cluster.excerptLogs;
-  const lines = await readLinkLines([...excerpts, ...fragments], cluster.ensemble);
+  const { partial, fragments } = cluster.coverage;
+  const lines = await readLinkLines([...partial, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
-  const all = findDropouts(lines, timeoutMs, (uri) => isWarnLog(uri, cluster));
+  const all = findDropouts(lines, timeoutMs, (uri) => cluster.coverage.of(uri) === 'warnings');
   const probes = findPortProbes(all, cluster);
   const probeDropouts = new Set([...probes.values()].flat());
   const dropouts = all
@@ -89,7 +88,7 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
       const next = troublesBetween(server, span).find(({ category }) =>
         /^(?:leader|learner)-/.test(category),
       );
-      return next?.category === 'learner-hung-up' && isWarnLog(next.uri, cluster);
+      return next?.category === 'learner-hung-up' && cluster.coverage.of(next.uri) === 'warnings';
     }),
   );
 }
@@ -105,10 +104,12 @@ function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }:
 }
 
 /** Whether the learner's own complete log covers that time: it would show an outage. */
-function isInCompleteLog({ at, myid }: Dropout, { servers, excerptLogs }: Cluster): boolean {
-  const server = servers.find((other) => myid !== undefined && other.myid === myid && !other.hasOnlyExcerpts);
+function isInCompleteLog({ at, myid }: Dropout, { servers, coverage }: Cluster): boolean {
+  const server = servers.find(
+    (other) => myid !== undefined && other.myid === myid && other.coverage === 'complete',
+  );
   const role = server && periodAt(server, at)?.role;
-  return excerptLogs.fragments.length === 0 && role !== undefined && role !== 'unknown';
+  return coverage.fragments.length === 0 && role !== undefined && role !== 'unknown';
 }
 
 /** Whether a leader closed a connection that no longer was in use: its other end was a leader itself by then. */
@@ -195,11 +196,9 @@ const excerptServersByKey = cached((_cluster: Cluster) => new Map<number | strin
 const serverOf = (
   myid: number | undefined,
   node: string | undefined,
-  { servers, serversWithoutLogs }: Cluster,
+  { members }: Cluster,
 ): Server | undefined =>
-  [...servers, ...serversWithoutLogs].find((server) =>
-    myid === undefined ? server.node === node : server.myid === myid,
-  );
+  members.find((server) => (myid === undefined ? server.node === node : server.myid === myid));
 
 const unknownServer = (myid: number | undefined, name: string): Server => ({
   node: myid === undefined ? name : t('server {0}', myid),

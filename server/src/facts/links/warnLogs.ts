@@ -1,17 +1,11 @@
-import { isFromExcerpts } from '../../files/logFile.ts';
+// Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
+// they have every error.
 import { type Instant, shift } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { stackTraceOf } from '../messages/stackTrace.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
-// Facts about a lost connection from logs at level WARN. These logs show no roles, but unlike other excerpts
-// they have every error.
-
-/** Whether a log has only warnings and errors, and is not quoted in Markdown notes. */
-export const isWarnLog = (uri: string, { ensemble, logs }: Cluster): boolean =>
-  ensemble.roster.factsByLog.get(uri)?.hasOnlyWarnings === true &&
-  !logs.some(({ log }) => log.uri === uri && isFromExcerpts(log));
 
 /** The lines of one event are this close together, in ms. */
 const SAME_EVENT_MS = 1_500;
@@ -39,7 +33,7 @@ export async function timedOutAtBothEnds(
     leader?.kind === 'timeout' &&
     learner?.kind === 'timeout' &&
     Math.abs(leader.at - learner.at) <= 2 * server.pingMs &&
-    [leader, learner].every(({ uri }) => isWarnLog(uri, cluster)) &&
+    [leader, learner].every(({ uri }) => cluster.coverage.of(uri) === 'warnings') &&
     !(await wasJoiningAt(learner.at, cluster));
   for (const lostConnection of dropout?.simultaneous ?? [])
     if (!(await isMutual(lostConnection))) return false;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, isServing, type Server, shortestTimeoutOf } from '../cluster.ts';
+import { type Cluster, isPartlyLogged, isServing, type Server, shortestTimeoutOf } from '../cluster.ts';
 import { TOLERANCE_MS } from '../history/coverage.ts';
 import type { LogMessage } from '../messages/logMessage.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
@@ -21,7 +21,7 @@ export interface JoinWait extends ServerOutage {
 /** Finds the times in which a server may have been failing to start or to join. */
 export async function waitsToJoin(server: Server, cluster: Cluster): Promise<JoinWait[]> {
   if (server.logs.length === 0) return waitsByVotes(server);
-  const hasRoles = !server.hasOnlyExcerpts && server.periods.some(({ role }) => role !== 'unknown');
+  const hasRoles = !isPartlyLogged(server) && server.periods.some(({ role }) => role !== 'unknown');
   if (!hasRoles) return waitsByMessages(server, cluster);
   const wait = waitByRoles(server);
   return wait ? [wait] : [];

@@ -4,6 +4,7 @@ import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
+  isPartlyLogged,
   isServing,
   mayBeTruncated,
   type PeerReport,
@@ -61,7 +62,7 @@ export const isInOwnLog = (outage: ServerOutage): boolean =>
 
 /** The periods in which a server was unavailable after it had been available. */
 export function outagesOf(server: Server): ServerOutage[] {
-  if (server.hasOnlyExcerpts && !server.peerReports) return [];
+  if (isPartlyLogged(server) && !server.peerReports) return [];
   const outages: ServerOutage[] = [];
   let lostRole: RolePeriod | undefined;
   let start: { readonly from: Instant; readonly period: RolePeriod } | undefined;
@@ -193,10 +194,12 @@ function mayStillBeJoining(outage: ServerOutage, { servers, span }: Cluster): bo
  * majority was still available (quiet servers log nothing more).
  */
 function othersContinue({ server, from }: ServerOutage, cluster: Cluster): boolean {
-  const { servers, serversWithoutLogs } = cluster;
+  const { members, servers } = cluster;
   const others = servers.filter((other) => other !== server);
   if (others.some(({ periods }) => (periods.at(-1)?.to ?? -Infinity) > from + COLLECTING_MS)) return true;
-  const joined = serversWithoutLogs.filter(({ periods }) => (periods.at(-1)?.from ?? -Infinity) > from);
+  const joined = members.filter(
+    ({ coverage, periods }) => coverage === 'none' && (periods.at(-1)?.from ?? -Infinity) > from,
+  );
   const serving = [...others, ...joined].filter(({ periods }) => {
     const last = periods.at(-1);
     // A server whose log shows no role would have logged losing it.

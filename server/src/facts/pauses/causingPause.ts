@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
-import type { Cluster, ServerPause } from '../cluster.ts';
+import { type Cluster, isPartlyLogged, type ServerPause } from '../cluster.ts';
 import { processEndOf } from '../ends/processEnd.ts';
 import { capturedFreeze, capturedSilences } from '../links/capturedSilence.ts';
 import { NEAR_MS } from '../outages/failures.ts';
@@ -40,7 +40,7 @@ export const findCausingPause = cached(
  */
 async function pauseWithoutOwnLog(outage: ServerOutage, cluster: Cluster): Promise<ServerPause | undefined> {
   const { server, from, dropout } = outage;
-  if (!dropout && !server.hasOnlyExcerpts)
+  if (!dropout && !isPartlyLogged(server))
     return (await pausesOfGcOnlyServers(cluster)).findLast((pause) => explainsOutage(pause, outage));
   const span = { from: shift(from, -NEAR_MS), to: shift(from, NEAR_MS) };
   const pauses = [...(await gcPausesOf(server, span)), ...reportedPauses(server, span)];

@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import type { Interval } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { type Cluster, type Server, type ServerPause, USUAL_TIMING } from '../cluster.ts';
+import { type Cluster, type Server, type ServerPause, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { splitGcLogsByProcess } from './otherProcesses.ts';
 import { gcPausesOf } from './serverPauses.ts';
@@ -25,9 +25,7 @@ function serversWithoutOtherLogs({ ensemble, logs, servers, omissions }: Cluster
     const gcLogs = hasNoServerLog ? splitGcLogsByProcess(serverLogs).own : [];
     if (gcLogs.length === 0) return [];
     const { name, myid } = node;
-    return [
-      { node: name, myid, periods, logs: [], gcLogs, troubles: [], pauses: [], timeoutMs, pingMs, omissions },
-    ];
+    return [{ ...WITHOUT_LOGS, node: name, myid, gcLogs, timeoutMs, pingMs, omissions }];
   });
 }
 

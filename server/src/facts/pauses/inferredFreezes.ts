@@ -4,20 +4,20 @@ import { bisect } from '../../log/bisect.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
 import {
   type Cluster,
+  isPartlyLogged,
   isServing,
   MAX_UNLOGGED_MS,
   periodAt,
   type Server,
   type ServerPause,
   shortestTimeoutOf,
-  troublesBetween,
   timeoutAt,
+  troublesBetween,
 } from '../cluster.ts';
 import { failedWith } from '../messages/stackTrace.ts';
 import type { TroubleCategory, TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
-import { allServers } from '../roles/leaders.ts';
 import {
   lossSeenByNextLeader,
   lastHeardByWitness,
@@ -146,7 +146,7 @@ function keptOtherLearners(
   const until = at + 2 * server.pingMs;
   if (category !== 'leader-silence' || to <= until) return false;
   return servers.some((other) => {
-    const period = other.hasOnlyExcerpts ? undefined : periodAt(other, shift(at, -server.timeoutMs));
+    const period = isPartlyLogged(other) ? undefined : periodAt(other, shift(at, -server.timeoutMs));
     if (period?.role !== 'following' || !isServing(period)) return false;
     // A follower that froze as well loses its role only when it resumes.
     return period.to > (period === other.periods.at(-1) ? at : to) + server.timeoutMs;
@@ -181,7 +181,7 @@ function inferFromResume(
   cluster: Cluster,
 ): Inference | undefined {
   if (to - from < server.timeoutMs || periodAt(server, from)?.role !== 'leading') return undefined;
-  const lookingPeers = allServers(cluster).filter(({ periods, peerReports }) =>
+  const lookingPeers = cluster.members.filter(({ periods, peerReports }) =>
     periods.some(
       (period) =>
         peerReports?.has(period) && period.role === 'looking' && Math.abs(period.from - to) < RESUME_MS,

@@ -2,12 +2,13 @@ import { t } from '@vscode/l10n';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
 import {
   type Cluster,
+  isPartlyLogged,
   type Server,
   type ServerPause,
   shortestTimeoutOf,
   troublesBetween,
 } from '../cluster.ts';
-import { isWarnLog, wasJoiningAt } from '../links/warnLogs.ts';
+import { wasJoiningAt } from '../links/warnLogs.ts';
 import { messagesOf } from '../messages/messages.ts';
 import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { silencesIn } from './logSilences.ts';
@@ -32,7 +33,7 @@ export async function freezeByLateNotice(
 ): Promise<ServerPause | undefined> {
   const { server } = outage;
   const timedOutAt = timeoutOfPeers(outage);
-  if (!server.hasOnlyExcerpts || timedOutAt === undefined) return undefined;
+  if (!isPartlyLogged(server) || timedOutAt === undefined) return undefined;
   const { timeoutMs, pingMs } = server;
   const silentFrom = shift(timedOutAt, -shortestTimeoutOf(server));
   const silence = await warningGapAt(timedOutAt, server, cluster);
@@ -87,7 +88,7 @@ function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
  */
 async function warningGapAt(at: Instant, { logs }: Server, cluster: Cluster): Promise<Interval | undefined> {
   for (const datedLog of logs) {
-    if (!isWarnLog(datedLog.log.uri, cluster)) continue;
+    if (cluster.coverage.of(datedLog.log.uri) !== 'warnings') continue;
     // An unreadable log is reported elsewhere.
     const [silence] = await silencesIn(datedLog, { from: at, to: at }).catch(() => []);
     if (silence) return silence;

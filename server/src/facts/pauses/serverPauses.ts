@@ -165,8 +165,7 @@ export async function silencesOf(
       ),
       unread,
     );
-  for (const log of logsThatMayOverlap(server.logs, span)) {
-    if (server.excerpts?.has(log.log.uri)) continue;
+  for (const log of logsThatMayOverlap(server.completeLogs, span)) {
     try {
       all.push(...(await silencesIn(log, span, control, onUnread)));
     } catch {
@@ -186,7 +185,7 @@ export async function silencesOf(
  * known, or it was waiting for a silent leader.
  */
 function isExplained(
-  { servers, serversWithoutLogs }: Cluster,
+  { members, servers }: Cluster,
   server: Server,
   silence: LogSilence,
   silencesByServer: ReadonlyMap<Server, readonly LogSilence[]>,
@@ -203,10 +202,12 @@ function isExplained(
     ...(leader ? (silencesByServer.get(leader) ?? []) : []),
     ...knownPauses.filter((pause) => pause.server === leader),
   ];
-  const hasSilentPeer = serversWithoutLogs.some(({ peerReports }) =>
-    [...(peerReports?.entries() ?? [])].some(
-      ([{ from }, { how }]) => how === 'silence' && Math.abs(from - silence.from) < server.timeoutMs,
-    ),
+  const hasSilentPeer = members.some(
+    ({ coverage, peerReports }) =>
+      coverage === 'none' &&
+      [...(peerReports?.entries() ?? [])].some(
+        ([{ from }, { how }]) => how === 'silence' && Math.abs(from - silence.from) < server.timeoutMs,
+      ),
   );
   return (
     hasSilentPeer ||

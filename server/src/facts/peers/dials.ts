@@ -194,7 +194,7 @@ export async function unansweredCalls(outage: ServerOutage, cluster: Cluster): P
  */
 function hasGoneSilent(call: Message, cluster: Cluster): boolean {
   const peer = cluster.servers.find(
-    ({ myid, hasOnlyExcerpts }) => myid === peerIdOf(call) && !hasOnlyExcerpts,
+    ({ myid, coverage }) => myid === peerIdOf(call) && coverage === 'complete',
   );
   return peer !== undefined && lastRecordOf(peer, cluster) < call.at - CALLBACK_MS;
 }

@@ -3,7 +3,6 @@ import { type Instant, shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, periodAt, type Server, WITHOUT_LOGS } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { allServers } from '../roles/leaders.ts';
 import { lastPeriod } from '../roles/periods.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
@@ -11,7 +10,7 @@ const placeholders = cached(() => new Map<number, Server>());
 
 /** The server with an id. If the logs only mention the id, returns a placeholder without roles. */
 export function serverWithId(myid: number, cluster: Cluster): Server {
-  const server = allServers(cluster).find((other) => other.myid === myid) ??
+  const server = cluster.members.find((other) => other.myid === myid) ??
     placeholders(cluster).get(myid) ?? { ...WITHOUT_LOGS, node: `server ${myid}`, myid };
   placeholders(cluster).set(myid, server);
   return server;

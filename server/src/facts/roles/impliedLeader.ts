@@ -4,7 +4,6 @@ import { parseZxid, readZxid } from '../../cluster/ids.ts';
 import { bisect } from '../../log/bisect.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type Cluster, isVoter, type Server } from '../cluster.ts';
-import { isWarnLog } from '../links/warnLogs.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
 
 /** A period in which a server must have been the leader. */
@@ -35,8 +34,8 @@ export async function impliedLeaderships(server: Server, cluster: Cluster): Prom
     (peer) => isVoter(peer) && peer.myid !== undefined && peer.myid !== server.myid,
   );
   const hasAllPeers = new Set(peers.map(({ myid }) => myid)).size === cluster.voters - 1;
-  const hasAllWarnings = server.logs.every(({ log }) => isWarnLog(log.uri, cluster));
-  if (!hasAllPeers || !hasAllWarnings || !isVoter(server) || server.myid === undefined) return [];
+  if (!hasAllPeers || server.coverage !== 'warnings' || !isVoter(server) || server.myid === undefined)
+    return [];
   const ownEnds = await messagesOf(server, STEPPED_DOWN, ALL_TIME);
   const losses = new Map<Server, Message[]>();
   for (const peer of peers) losses.set(peer, await messagesOf(peer, WITHOUT_LEADER, ALL_TIME));

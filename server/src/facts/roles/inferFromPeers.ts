@@ -36,7 +36,7 @@ export async function inferFromPeers(
   serversWithLogs: readonly Server[],
   control: TaskControl,
   reconfiguredAt: readonly number[] = [],
-): Promise<Pick<Cluster, 'servers' | 'serversWithoutLogs' | 'followedLeaders'>> {
+): Promise<Pick<Cluster, 'servers' | 'followedLeaders'> & { readonly inferred: readonly Server[] }> {
   const servers = await mapConcurrently(serversWithLogs, 1, (server) =>
     endRoleAtDrop(server, serversWithLogs, control),
   );
@@ -56,8 +56,7 @@ export async function inferFromPeers(
     (server) =>
       beginsAfter(losses.first, server) || lostUnknownRole(server) || endsEarly(server, losses.last, end),
   );
-  if (haveAllLogs && partlyLogged.length === 0)
-    return { servers, serversWithoutLogs: [], followedLeaders: new Map() };
+  if (haveAllLogs && partlyLogged.length === 0) return { servers, inferred: [], followedLeaders: new Map() };
   const peers: Peer[] = [];
   const all = [...servers, ...unloggedServers.map(({ myid }) => ({ myid, periods: [] }))];
   for (const server of servers) {
@@ -74,7 +73,7 @@ export async function inferFromPeers(
   const extendedServers = await mapConcurrently(servers, 1, (server) =>
     partlyLogged.includes(server) ? withPeriodsOutsideLog(server, peers, end) : server,
   );
-  if (haveAllLogs) return { servers: extendedServers, serversWithoutLogs: [], followedLeaders: new Map() };
+  if (haveAllLogs) return { servers: extendedServers, inferred: [], followedLeaders: new Map() };
   const knownIds = new Set([...members.map(({ node }) => node.myid), undefined]);
   // Other programs that connect to the election port appear to send a server id too, but they never vote.
   const voterIds = new Set(
@@ -87,7 +86,7 @@ export async function inferFromPeers(
   const observers = new Set(members.filter(isObserver).map(({ node }) => node.myid));
   return {
     servers: extendedServers,
-    serversWithoutLogs: await mapConcurrently(unloggedServers, 1, ({ node, myid }) => ({
+    inferred: await mapConcurrently(unloggedServers, 1, ({ node, myid }) => ({
       ...inferServer(node, myid, peers),
       isObserver: observers.has(myid),
     })),

@@ -6,12 +6,6 @@ import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { TOLERANCE_MS } from '../history/coverage.ts';
 import { differ } from './inferredRoles.ts';
 
-/** All servers, including those without logs. */
-export const allServers = ({ servers, serversWithoutLogs }: Cluster): readonly Server[] => [
-  ...servers,
-  ...serversWithoutLogs,
-];
-
 /** A period in which a server was the active leader. */
 interface Leadership extends Interval {
   readonly server: Server;
@@ -20,7 +14,7 @@ interface Leadership extends Interval {
 
 /** All leaderships in order of their start. Cached, since each outage needs them. */
 export const leadershipsOf = cached((cluster: Cluster): readonly Leadership[] =>
-  allServers(cluster)
+  cluster.members
     .flatMap((server) =>
       server.periods
         .filter((period) => period.role === 'leading' && isServing(period))

@@ -8,8 +8,8 @@ export type { ClientEvent, ClientSession } from '../../workspace/clients/clientS
 export type { ClientLog, ClientNotice };
 
 /** Whether a log of any server is present. Without one, a client's own lines are the only evidence. */
-export const hasServerLogs = ({ servers, excerptLogs }: Cluster): boolean =>
-  servers.length + excerptLogs.excerpts.length > 0;
+export const hasServerLogs = ({ servers, coverage }: Cluster): boolean =>
+  servers.length + coverage.partial.length > 0;
 
 /** Returns the client logs if there is no server log, and otherwise an empty list. */
 export const clientsWithoutServerLogs = (cluster: Cluster): readonly ClientLog[] =>

@@ -4,7 +4,6 @@ import type { SessionOutcome } from '../../protocol/session.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import { allServers } from '../roles/leaders.ts';
 import { type ClientEvent, type ClientLog, type ClientSession, hasServerLogs } from './clientLogs.ts';
 import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_MS } from './disruption.ts';
 import { type Episode, episodesOf, silenceBefore } from './episodes.ts';
@@ -130,7 +129,7 @@ const isUnintended = ({ events }: Episode): boolean =>
 /** The server that a client's line names. */
 export function serverOfEvent({ server }: ClientEvent, cluster: Cluster): Server | undefined {
   const myid = server === undefined ? undefined : cluster.ensemble.addresses.serverAt(server)?.myid;
-  return myid === undefined ? undefined : allServers(cluster).find((other) => other.myid === myid);
+  return myid === undefined ? undefined : cluster.members.find((other) => other.myid === myid);
 }
 
 /** The server that last had the session before the client's read timeout, according to the servers' logs. */

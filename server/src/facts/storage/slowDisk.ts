@@ -1,7 +1,7 @@
 import { countBelow } from '../../log/bisect.ts';
 import { shift } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import { isWarnLog } from '../links/warnLogs.ts';
+import { isFromExcerpts } from '../../files/logFile.ts';
 import { ALL_TIME, messagesOf } from '../messages/messages.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { hasRecordIn } from '../pauses/logSilences.ts';
@@ -49,7 +49,9 @@ export async function mayBeHiddenFreezes(
   server: Server,
   cluster: Cluster,
 ): Promise<boolean> {
-  if (!server.logs.every(({ log }) => isWarnLog(log.uri, cluster))) return false;
+  const { factsByLog } = cluster.ensemble.roster;
+  if (!server.logs.every(({ log }) => factsByLog.get(log.uri)?.hasOnlyWarnings && !isFromExcerpts(log)))
+    return false;
   // A log whose only warnings are slow fsyncs was filtered, so it does not show the log level.
   if ((await messagesOf(server, 'warnings', ALL_TIME)).every(({ kind }) => kind === 'fsync-slow'))
     return false;

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Cluster, type Server } from '../../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, type Server } from '../../facts/cluster.ts';
 import { historyOf, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { reconfigurationChanges } from '../../facts/roles/reconfigurations.ts';
@@ -143,7 +143,7 @@ function observationOf(
   );
   const isExcerpt =
     occurrences.some(({ quorumUnknown, endUnknown }) => quorumUnknown && endUnknown) ||
-    (affectedServer ? [affectedServer] : cluster.servers).every(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
+    (affectedServer ? [affectedServer] : cluster.servers).every(isPartlyLogged);
   // A server cannot drop out while it does not serve, so that time proves nothing.
   const wouldShow = ({ states }: Phase): boolean =>
     states.some(

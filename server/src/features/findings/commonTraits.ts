@@ -101,9 +101,9 @@ const usualLeadMs = ({ leadTimes }: Precursor<SampledMessage>): number =>
 function comparableLogs(
   logs: readonly DatedLog[],
   server: Server | undefined,
-  { excerptLogs, ensemble }: Cluster,
+  { coverage, ensemble }: Cluster,
 ): DatedLog[] {
-  const excerpts = new Set(excerptLogs.excerpts.map(({ log }) => log.uri));
+  const excerpts = new Set(coverage.partial.map(({ log }) => log.uri));
   const isOwn = ({ log, node }: DatedLog): number =>
     Number((ensemble.memberOf(log.uri)?.node.name ?? node) === server?.node);
   return logs

@@ -6,7 +6,6 @@ import { sentences } from '../../advice/step.ts';
 import { isUnexplainedFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { outagesOf } from '../../facts/outages/outages.ts';
-import { allServers } from '../../facts/roles/leaders.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -144,7 +143,7 @@ async function followFindings(
  */
 async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
   if (!isUnexplainedFreeze(cause)) return cause;
-  const all = allServers(cluster);
+  const all = cluster.members;
   const { fix, steps = [] } = await advise(
     (deployment, servers) => !isStandalone(deployment) && recordNextTime(deployment, servers),
     cause.servers.flatMap(({ node }) => all.find((server) => server.node === node) ?? []),
@@ -173,9 +172,7 @@ async function compareOccurrences(
   const key = [occurrences[0]?.first.node, occurrences[0]?.from, occurrences.length, all.length].join(' ');
   const cachedResult = comparisons(cluster).get(key);
   if (cachedResult) return cachedResult;
-  const server = allServers(cluster).find(({ node }) =>
-    occurrences.every(({ first }) => first.node === node),
-  );
+  const server = cluster.members.find(({ node }) => occurrences.every(({ first }) => first.node === node));
   const otherLogs = await snapshot.dateOtherLogs();
   const { traits, skipped } = await findCommonTraits(
     occurrences,

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { isFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
-import { type Cluster, type Server, troublesBetween } from '../../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, type Server, troublesBetween } from '../../facts/cluster.ts';
 import { serverName } from '../../facts/names.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
@@ -140,7 +140,7 @@ function fsyncRuledOutText(
 ): string | undefined {
   const hasCompleteLog =
     server.logs.length > 0 &&
-    !servers.some(({ hasOnlyExcerpts }) => hasOnlyExcerpts) &&
+    !servers.some(isPartlyLogged) &&
     occurrences.every(({ open, endUnknown, cause }) => !open && !endUnknown && !isFreeze(cause));
   const isSlow = occurrences.some(({ to }, index) =>
     troublesBetween(server, { from: spans[index]?.from ?? instant(to), to: instant(to) }).some(

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Cluster, isServing, type Server } from '../../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, isServing, type Server } from '../../facts/cluster.ts';
 import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { isPastedText, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
@@ -43,7 +43,7 @@ export async function coverageNotes(
       ? []
       : [t('No incident found in these lines. They do not show the state of the ensemble.')];
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
-  const withCompleteLogs = servers.filter(({ hasOnlyExcerpts }) => !hasOnlyExcerpts);
+  const withCompleteLogs = servers.filter(({ coverage }) => coverage === 'complete');
   if (count > 0 || withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;
   const unproven = servers.filter(
     ({ periods }) =>
@@ -182,14 +182,14 @@ function noSpanNote({ ensemble }: Cluster, count: number): string {
  * Names the servers whose roles are not known from their own logs: those without a log, and those whose log
  * shows no role.
  */
-function missingLogNotes({ servers, serversWithoutLogs, size, ensemble }: Cluster): string[] {
+function missingLogNotes({ members, servers, size, ensemble }: Cluster): string[] {
   // Excerpts show neither the size of the ensemble nor whose lines are missing.
-  if (size <= servers.length || servers.every(({ hasOnlyExcerpts }) => hasOnlyExcerpts)) return [];
+  if (size <= servers.length || servers.every(isPartlyLogged)) return [];
   const withoutRole = ensemble.members
     .filter((member) => hasServerLog(member) && !servers.some(({ node }) => node === member.node.name))
     .map(({ node }) => ({ node: node.name, myid: node.myid }));
-  const missing = serversWithoutLogs.filter(
-    (server) => !withoutRole.some(({ node }) => node === server.node),
+  const missing = members.filter(
+    (server) => server.coverage === 'none' && !withoutRole.some(({ node }) => node === server.node),
   );
   const missingCount = size - servers.length - withoutRole.length;
   const notes: string[] = [];
@@ -220,20 +220,20 @@ function missingLogNotes({ servers, serversWithoutLogs, size, ensemble }: Cluste
 
 const hasServerLog = ({ node }: Member): boolean => node.logs.some(({ dialect }) => dialect.catalogue);
 
-function excerptNotes({ servers, excerptLogs }: Cluster): string[] {
-  const excerptServers = servers.filter(({ hasOnlyExcerpts }) => hasOnlyExcerpts);
-  if (excerptLogs.excerpts.length > 0 && excerptServers.length === servers.length)
+function excerptNotes({ servers, coverage }: Cluster): string[] {
+  const partlyLogged = servers.filter(isPartlyLogged);
+  if (coverage.partial.length > 0 && partlyLogged.length === servers.length)
     return [
       t(
         'These logs are excerpts, or have only warnings and errors. They may not show every incident, or every server of the ensemble.',
       ),
     ];
-  return excerptServers.length === 0
+  return partlyLogged.length === 0
     ? []
     : [
         t(
           'The logs of {0} are excerpts, or have only warnings and errors. They may not show every incident.',
-          formatServerList(excerptServers),
+          formatServerList(partlyLogged),
         ),
       ];
 }

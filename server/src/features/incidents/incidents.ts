@@ -12,7 +12,6 @@ import { isPastedText } from '../../facts/excerpts/shortExcerpts.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import { serverName } from '../../facts/names.ts';
-import { allServers } from '../../facts/roles/leaders.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
@@ -160,7 +159,7 @@ async function incidentsOfEnsemble(
     ...(totalOutages !== undefined && { totalOutages }),
     problems,
     patterns: patternResult.patterns,
-    ensembles: [{ name: cluster.ensemble.name, servers: allServers(cluster).map(toProtocolName) }],
+    ensembles: [{ name: cluster.ensemble.name, servers: cluster.members.map(toProtocolName) }],
     ...(changes.length > 0 ? { changes } : {}),
     ...(omissions.length > 0 && { omissions }),
     notes: [
@@ -173,7 +172,7 @@ async function incidentsOfEnsemble(
     unread: listUnreadFiles(snapshot),
     pending,
     // An excerpt counts as one server, even if it does not name any.
-    servers: Math.max(cluster.servers.length, Math.min(1, cluster.excerptLogs.excerpts.length)),
+    servers: Math.max(cluster.servers.length, Math.min(1, cluster.coverage.partial.length)),
     ...toProtocolSpan(cluster),
   };
 }

@@ -14,10 +14,10 @@ const MAX_BYTES = 1 << 30;
  * with the signal's reason.
  */
 export async function silenceChart(cluster: Cluster, control: TaskControl = {}): Promise<Chart> {
-  const { logs, servers, serversWithoutLogs, span, ensemble } = cluster;
+  const { logs, members, span, ensemble } = cluster;
   const chart: Chart = { name: 'silent', unit: 's', isSum: false, lines: [], leftOut: [] };
   if (!span) return chart;
-  const names = new Map([...servers, ...serversWithoutLogs].map(({ myid, node }) => [myid, node]));
+  const names = new Map(members.map(({ myid, node }) => [myid, node]));
   const byNode = new Map<string, Interval[]>();
   let remainingBytes = MAX_BYTES;
   for (const { log, clock, node: host = log.uri } of logs) {

@@ -3,7 +3,6 @@ import { queryLog } from '../../correlation/queryLog.ts';
 import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
-import { allServers } from '../../facts/roles/leaders.ts';
 import { readOnce } from '../../files/passResults.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval, stamp } from '../../log/instant.ts';
@@ -47,7 +46,7 @@ export async function timeline(
   const answer = await incidentsIn(snapshot, {}, control);
   const { incidents, problems, changes = [], pending } = answer;
   const lanes: LaneResult[] = [];
-  const servers = allServers(cluster).filter(({ periods, logs }) => periods.length + logs.length > 0);
+  const servers = cluster.members.filter(({ periods, logs }) => periods.length + logs.length > 0);
   for (const server of servers)
     lanes.push(await laneOf(server, clusterIncidents, span, serverPauses, control));
   const omissions = [

@@ -6,7 +6,7 @@ import { changeSetting } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { SERVER_FAILURES } from '../../../cluster/exceptions/serverFailures.ts';
 import { hasChange } from '../../../cluster/version.ts';
-import { type Cluster, isServing } from '../../../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, isServing } from '../../../facts/cluster.ts';
 import { errorsDuring, type FatalError } from '../../../facts/outages/fatalErrors.ts';
 import { runAt } from '../../../facts/setup/banners.ts';
 import { versionOf } from '../../../facts/setup/versions.ts';
@@ -32,12 +32,13 @@ export const noSnapshot = errorRule({
       label: t('No snapshot'),
       verbPhrase: t('found transaction logs but no valid snapshot, and could not start'),
       // An excerpt cannot rule out damaged snapshots, because those are logged only at level INFO.
-      ...(outage?.server.hasOnlyExcerpts && {
-        certainty: 'likely',
-        verbPhrase: t(
-          'found no valid snapshot and could not start, probably because the snapshots are missing or damaged',
-        ),
-      }),
+      ...(outage &&
+        isPartlyLogged(outage.server) && {
+          certainty: 'likely',
+          verbPhrase: t(
+            'found no valid snapshot and could not start, probably because the snapshots are missing or damaged',
+          ),
+        }),
       fix: noSnapshotFix(!fault.error || (await mayBeUpgrade(fault.error, fault.cluster))),
     };
   },

@@ -37,7 +37,7 @@ export const proxy: Rule = {
         !peerMessages.every(wasClosedByPeer)
       )
         continue;
-      const peer = cluster.servers.find((other) => other.myid === myid && !other.hasOnlyExcerpts);
+      const peer = cluster.servers.find((other) => other.myid === myid && other.coverage === 'complete');
       const peerView = peer && (await peerViewOf(peer, { from: first.at, to: last.at }));
       if (peerView === 'own-fault') continue;
       const peerName = t('server {0}', myid);

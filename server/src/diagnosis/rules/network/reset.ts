@@ -5,7 +5,6 @@ import { type Cluster, type Server, troublesBetween } from '../../../facts/clust
 import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { LinkLine } from '../../../facts/links/linkLines.ts';
-import { isWarnLog } from '../../../facts/links/warnLogs.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { failedWith } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
@@ -74,7 +73,7 @@ function linkErrorsInWarnLogs({ server, lostRole, dropout }: ServerOutage, clust
   if (!learnerLine || !leaderLine || dropout?.isOneOfSeveral || lostRole.role === 'leading') return {};
   if (
     Math.abs(learnerLine.at - leaderLine.at) > NEAR_MS ||
-    ![learnerLine, leaderLine].every(({ uri }) => isWarnLog(uri, cluster))
+    ![learnerLine, leaderLine].every(({ uri }) => cluster.coverage.of(uri) === 'warnings')
   )
     return {};
   const errorOn = (writer: Server | undefined, line: LinkLine): TroubleMessage | undefined =>

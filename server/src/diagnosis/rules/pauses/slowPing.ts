@@ -1,3 +1,4 @@
+import { isPartlyLogged } from '../../../facts/cluster.ts';
 import { t } from '@vscode/l10n';
 import { takeThreadDump } from '../../../advice/collect.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
@@ -33,7 +34,7 @@ export const slowPing: Rule = {
     if (lostRole.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;
     const { lost, leaderTimeout, leader } = leaderLinkOf(outage, cluster);
     // A leader with a complete log would have logged that it timed out on this server.
-    if (leader && !leader.hasOnlyExcerpts && !leaderTimeout) return undefined;
+    if (leader && !isPartlyLogged(leader) && !leaderTimeout) return undefined;
     const { timeoutMs, pingMs } = server;
     // The span extends past the start of the outage, because a ping is logged when it ends, and the leader
     // may notice first.

@@ -1,3 +1,4 @@
+import { isPartlyLogged } from '../../../facts/cluster.ts';
 import { t } from '@vscode/l10n';
 import { takeThreadDump } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
@@ -25,7 +26,7 @@ export const stillSilent: Rule = {
       !isOpen ||
       peerReport?.how !== 'silence' ||
       nextRole !== server.periods.at(-1) ||
-      server.hasOnlyExcerpts
+      isPartlyLogged(server)
     )
       return undefined;
     const last = lastRecordOf(server, cluster);

@@ -9,7 +9,6 @@ import { excerptFrom, excerptsOf, recordsOfServer } from '../../../facts/excerpt
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { serverName, capitalised } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { allServers } from '../../../facts/roles/leaders.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Finding, Rule } from '../../rule.ts';
@@ -29,7 +28,7 @@ export const lostConnection: Rule = {
     const { leader: leaderId, keptLeading } = cluster.followedLeaders.get(lostRole) ?? {};
     const isLeader = lostRole.role === 'leading';
     const reason = isLeader ? undefined : /java\.lang\.\w{0,60}Exception: (.+)/.exec(lost?.text ?? '')?.[1];
-    const peers = allServers(cluster).filter((other) => other !== server);
+    const peers = cluster.members.filter((other) => other !== server);
     const isOtherEnd = (peer: Server): boolean =>
       isLeader || peer === leader || (leaderId !== undefined && peer.myid === leaderId);
     const involved = [server, ...(peers.some(isOtherEnd) ? peers.filter(isOtherEnd) : peers)];

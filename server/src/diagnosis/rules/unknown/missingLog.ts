@@ -52,8 +52,8 @@ export const missingLog: Rule = {
   },
 };
 
-const withLogState = (verbPhrase: string, { logs, hasOnlyExcerpts }: Server): string =>
-  logs.length > 0 || hasOnlyExcerpts
+const withLogState = (verbPhrase: string, { coverage }: Server): string =>
+  coverage !== 'none'
     ? t('{0}; its own log does not show why', verbPhrase)
     : t('{0}; its own log is missing', verbPhrase);
 

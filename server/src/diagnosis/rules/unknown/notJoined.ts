@@ -10,7 +10,7 @@ import { failedJoins } from '../../../facts/outages/failedStarts.ts';
 import { failuresIn, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { fullText } from '../../../facts/peers/joinLog.ts';
 import { impliedLeaderships } from '../../../facts/roles/impliedLeader.ts';
-import { allServers, leaderDuring } from '../../../facts/roles/leaders.ts';
+import { leaderDuring } from '../../../facts/roles/leaders.ts';
 import { fittingBugsText } from '../../bugs/fittingBugs.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../repeats.ts';
@@ -28,7 +28,7 @@ export const notJoined: ExcerptRule = {
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
     const name = serverName(server);
-    const servers = allServers(cluster);
+    const servers = cluster.members;
     const bugs = await fittingBugsText(server, cluster);
     const finding = {
       certainty: 'possible',

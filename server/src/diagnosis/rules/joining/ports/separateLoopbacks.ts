@@ -5,7 +5,6 @@ import { isLoopback } from '../../../../facts/peers/addresses.ts';
 import { type Dial, blockingDials } from '../../../../facts/peers/dials.ts';
 import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { isListening, isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
-import { allServers } from '../../../../facts/roles/leaders.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, listenerEvidence } from '../findingParts.ts';
 
@@ -36,7 +35,7 @@ export const separateLoopbacks: Rule = {
       fix: (deployment) => [
         editServerLines(
           deployment,
-          allServers(cluster),
+          cluster.members,
           t(
             'Replace the loopback address in each server.N line with a name that the other servers can reach.',
           ),

@@ -1,19 +1,34 @@
+import { isFromExcerpts } from '../../files/logFile.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isFiltered, type LogFacts } from '../../workspace/nodes/logFacts.ts';
 
-/** The server logs that are too incomplete for their role changes to show every outage. */
-export interface ExcerptLogs {
+/**
+ * What a missing line proves. In a `complete` log, that the event did not happen. A log with all `warnings`
+ * proves that only for errors. In `some-lines`, such as grep output or a quotation, a gap proves nothing.
+ */
+export type Coverage = 'complete' | 'warnings' | 'some-lines' | 'none';
+
+/** What the server logs of an ensemble cover. */
+export interface LogCoverage {
+  /** The coverage of a server log, and `none` for any other file. */
+  of(uri: string): Coverage;
+  /** The server logs that are not complete. */
+  readonly partial: readonly DatedLog[];
   /**
-   * Logs with missing lines: grep output, level WARN, or lines quoted in Markdown notes. A gap in them proves
-   * nothing.
-   */
-  readonly excerpts: readonly DatedLog[];
-  /**
-   * The unfiltered logs, but only if none of them shows a server taking a role. Their lines may reveal
+   * The complete logs, but only if none of them shows a server taking a role. Their lines may reveal
    * further outages.
    */
   readonly fragments: readonly DatedLog[];
+}
+
+/** The coverage of no logs at all. */
+export const NO_COVERAGE: LogCoverage = { of: () => 'none', partial: [], fragments: [] };
+
+/** The coverage of a server's logs together. */
+export function combinedCoverage(logs: readonly Coverage[]): Coverage {
+  if (logs.includes('complete')) return 'complete';
+  return logs.includes('some-lines') ? 'some-lines' : logs.includes('warnings') ? 'warnings' : 'none';
 }
 
 /** A log that ends within this many ms after the loss of the leader counts as an excerpt. */
@@ -21,8 +36,8 @@ const CUT_OFF_MS = 5_000;
 /** A single grep match with its context lines is smaller than this. */
 const MAX_MATCH_BYTES = 16 << 10;
 
-/** Finds the server logs that are excerpts or fragments. */
-export function findExcerptLogs(ensemble: Ensemble, logs: readonly DatedLog[]): ExcerptLogs {
+/** Decides how complete each server log is. */
+export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): LogCoverage {
   const { roster } = ensemble;
   const serverLogs = logs.flatMap((datedLog) => {
     const facts = datedLog.log.dialect.catalogue && roster.factsByLog.get(datedLog.log.uri);
@@ -39,11 +54,20 @@ export function findExcerptLogs(ensemble: Ensemble, logs: readonly DatedLog[]): 
     // grep prints no separator for a file with a single match.
     (hasGrepOutput && datedLog.log.size < MAX_MATCH_BYTES && hasLostLink(facts) && !hasStart(facts));
   const others = serverLogs.filter((log) => !isExcerpt(log));
-  const excerpts = serverLogs.filter(isExcerpt).map(({ datedLog }) => datedLog);
-  const fragments: DatedLog[] = [];
-  if (!others.some(({ facts }) => takesRole(facts)))
-    for (const { datedLog, facts } of others) (endsAtLoss(facts) ? excerpts : fragments).push(datedLog);
-  return { excerpts, fragments };
+  const showsRoles = others.some(({ facts }) => takesRole(facts));
+  const cutOff = showsRoles ? [] : others.filter(({ facts }) => endsAtLoss(facts));
+  const partial = [...serverLogs.filter(isExcerpt), ...cutOff];
+  const byUri = new Map(serverLogs.map(({ datedLog }): [string, Coverage] => [datedLog.log.uri, 'complete']));
+  for (const { datedLog, facts } of partial)
+    byUri.set(
+      datedLog.log.uri,
+      facts.hasOnlyWarnings && !isFromExcerpts(datedLog.log) ? 'warnings' : 'some-lines',
+    );
+  return {
+    of: (uri) => byUri.get(uri) ?? 'none',
+    partial: partial.map(({ datedLog }) => datedLog),
+    fragments: showsRoles ? [] : others.flatMap((other) => (cutOff.includes(other) ? [] : other.datedLog)),
+  };
 }
 
 const takesRole = ({ roleChanges, unread }: LogFacts): boolean =>
