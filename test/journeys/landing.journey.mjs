@@ -139,16 +139,14 @@ async function checkJumpBeside(open, folder) {
   });
   assert.equal(await workbench.page.locator('.notification-toast:visible').count(), 0);
   await workbench.screenshot('landing-assumed-zone');
-  await workbench.fillInput('Set the Clock');
-  await workbench.press('Enter');
+  await workbench.acceptMatch('Set the Clock');
   const title = () => workbench.page.locator('.quick-input-title').innerText();
   await eventually(title, (text) => text === 'Clock of zk-1/zookeeper.log', 'the choice of a clock');
   await workbench.press('Escape');
 
   await workbench.press('Control+Alt+k');
   await eventually(title, (text) => text.startsWith('Around'), 'the pick');
-  await workbench.fillInput('Shutting down');
-  await workbench.press('Enter');
+  await workbench.acceptMatch('Shutting down');
   await workbench.page.locator('[role="tree"][aria-label="Correlated Logs"]').waitFor();
   await eventually(() => workbench.isReadable('Shutting down', 0), Boolean, 'the message of the landing');
   assert.equal((await workbench.visibleEditors()).length, 2, 'no third column');

@@ -158,10 +158,9 @@ async function checkAssigning(workbench) {
 
   await workbench.openFile('zookeeper.log', event('first.readTimedOut').line);
   await workbench.press('Control+Alt+k');
-  await workbench.pickItems();
+  await eventually(workbench.visibleEditors, (editors) => editors.length === 2, 'the preview');
   await workbench.screenshot('assign-in-correlate');
-  await workbench.fillInput('Assign to a Server');
-  await workbench.press('Enter');
+  await workbench.acceptMatch('Assign to a Server');
   await waitForPick();
   await workbench.press('Escape');
 

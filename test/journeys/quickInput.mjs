@@ -97,6 +97,25 @@ export function quickInput(page) {
     fillInput: (text) => input.fill(text),
 
     /**
+     * Filters the open quick pick, and presses Enter once a matching row is selected.
+     * @param {string} text
+     */
+    async acceptMatch(text) {
+      // Rows that are updated meanwhile may lose the selection.
+      await eventually(
+        async () => {
+          await input.fill('');
+          await input.fill(text);
+          await page.waitForTimeout(500);
+          return page.locator(`${rows}.focused`, { hasText: text }).count();
+        },
+        Boolean,
+        `a selected row with ${text}`,
+      );
+      await page.keyboard.press('Enter');
+    },
+
+    /**
      * Opens a file through the Open File dialog.
      * @param {string} file its absolute path
      */

@@ -75,6 +75,8 @@ async function pickServer(
   pick.title = title;
   pick.placeholder = t('Choose a server, or type its myid or name');
   pick.matchOnDescription = true;
+  // The user may want to look at the log before choosing.
+  pick.ignoreFocusOut = true;
   pick.items = choices;
   pick.onDidChangeValue((value) => {
     const text = value.trim();
