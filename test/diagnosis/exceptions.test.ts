@@ -279,7 +279,23 @@ describe('an exception under an unknown message', () => {
     const reset = await diagnose(logs('net.SocketException: Connection reset'));
     assert.doesNotMatch(reset.notes.join(' '), /not explained|there are problems/);
     for (const unexplained of ['lang.NullPointerException', 'util.OddException: no idea'])
-      assert.match((await diagnose(logs(unexplained))).notes.join(' '), /some errors are not explained/);
+      assert.match(
+        (await diagnose(logs(unexplained))).notes.join(' '),
+        /some warnings or errors are not explained/,
+      );
+  });
+
+  it('is not needed to rule out an all-clear: an unknown warning does, unlike a harmless one', async () => {
+    const answerTo = (message: string): ReturnType<typeof diagnose> =>
+      diagnose(ensemble({ 2: [`10:01:00 WARN QuorumPeer: ${message}`] }));
+    const { notes, patterns } = await answerTo('Oh dear');
+    assert.match(notes.join(' '), /some warnings or errors are not explained/);
+    assert.deepEqual(
+      patterns.map(({ template, unknown }) => [template, unknown]),
+      [['Oh dear', true]],
+    );
+    for (const harmless of ['Empty contextPath', 'Clobbering already-set QuorumCnxManager'])
+      assert.doesNotMatch((await answerTo(harmless)).notes.join(' '), /not explained/);
   });
 
   it('of another library is no cause, but rules out an all-clear', async () => {

@@ -9,7 +9,7 @@ const LEVELS = ['WARN', 'ERROR', 'FATAL'];
 
 /**
  * Reads the records at `minLevel` or above in the blocks `first` to `last` of a log. They have only their
- * level, message and exception. Rejects with the signal's reason or an I/O error.
+ * level, message, kind and exception. Rejects with the signal's reason or an I/O error.
  */
 export async function warningsWithin(
   log: LogFile,
@@ -19,7 +19,10 @@ export async function warningsWithin(
   control: TaskControl,
 ): Promise<LogRecord[]> {
   const { offsets, lines } = await log.timeIndex(control);
-  const dialect: Dialect = { ...log.dialect, read: (section) => log.dialect.read(section, undefined, 'row') };
+  const dialect: Dialect = {
+    ...log.dialect,
+    read: (section) => log.dialect.read(section, undefined, 'kind'),
+  };
   const from = { byte: offsets[first] ?? 0, line: lines[first] ?? 0 };
   const wanted = {
     texts: LEVELS.slice(LEVELS.indexOf(minLevel)),

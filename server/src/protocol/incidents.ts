@@ -231,6 +231,8 @@ export interface Pattern {
   /** Log text, with those parts masked. */
   template: string;
   level: string;
+  /** Present if the meaning of the message is not known. */
+  unknown?: true;
   count: number;
   from: number;
   to: number;

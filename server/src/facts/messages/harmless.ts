@@ -89,6 +89,21 @@ const HARMLESS: readonly HarmlessMessage[] = [
   ],
   ['jmx-registration-failed', ANY, onlyJmxText],
   [undefined, /^(?:Unable to register|Problems while registering) log4j/, onlyJmxText],
+  [
+    undefined,
+    /^Got EOF ?exception while reading the (?:digest|last processed zxid)/i,
+    () => t('The snapshot was written without this optional field, and is loaded without it.'),
+  ],
+  [
+    undefined,
+    /^Clobbering already-set QuorumCnxManager/,
+    () => t('The server restarts its election connections, as it does after a reconfiguration.'),
+  ],
+  [
+    undefined,
+    /^Using \S+ for quorum authorization|^The configured commitLogCount .* is less than/,
+    () => t('It only reports the setting that the server uses.'),
+  ],
 ];
 
 /** Says why a record needs no action; undefined unless that is known. */
@@ -104,5 +119,7 @@ export function whyHarmless({ kind, message, fields }: LogRecord): string | unde
   if (message.startsWith('Unable to load jetty'))
     return t('The server runs without its AdminServer, which clients do not need.');
   const text = `${message} ${fields['exception'] ?? ''}`;
-  return HARMLESS.find(([entryKind, pattern]) => entryKind === kind && pattern.test(text))?.[2]();
+  return HARMLESS.find(
+    ([entryKind, pattern]) => entryKind === (kind || undefined) && pattern.test(text),
+  )?.[2]();
 }

@@ -99,7 +99,11 @@ function allClearText({ servers, size }: Cluster, from: string, to: string, coun
   if (counts.omissions > 0)
     return t('No incident found between {0} and {1}, but the analysis is incomplete.', from, to);
   if (counts.problems === 0 && counts.unexplainedErrors > 0 && size <= servers.length)
-    return t('No incident found between {0} and {1}, but some errors are not explained.', from, to);
+    return t(
+      'No incident found between {0} and {1}, but some warnings or errors are not explained.',
+      from,
+      to,
+    );
   if (size > servers.length)
     return t('No outage of {0} found between {1} and {2}.', formatServerList(servers), from, to);
   return counts.problems > 0

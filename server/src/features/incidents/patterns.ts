@@ -31,12 +31,15 @@ const ROUTINE_ERROR =
 const { nullPointer, concurrent, cast, stack } = GENERAL_FAILURES;
 const BUGS = new Set<Failure>([nullPointer, concurrent, cast, stack]);
 
-/** Whether a message reports an error. A warning does if its exception is unknown, a bug or the server's own fault. */
-function isError({ level, template }: Pattern): boolean {
+/**
+ * Whether a message may report an error. A warning does if it or its exception is unknown, or if that is a
+ * bug or the server's own fault.
+ */
+function isError({ level, template, unknown }: Pattern): boolean {
   const thrown = thrownIn([template]);
   if (isOwnFault(thrown?.failure)) return true;
   if (ROUTINE_ERROR.test(template)) return false;
-  return level !== 'WARN' || (thrown !== undefined && (!thrown.failure || BUGS.has(thrown.failure)));
+  return level !== 'WARN' || (thrown ? !thrown.failure || BUGS.has(thrown.failure) : unknown === true);
 }
 
 interface IncidentsAndProblems {
