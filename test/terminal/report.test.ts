@@ -30,6 +30,13 @@ async function writeReport(
 }
 
 describe('log-lens report', () => {
+  it('does not call an observer a follower in the legend', async () => {
+    const output = join(folder.path, 'observers.html');
+    await runCli(['report', 'test/fixtures/observers', '--output', output]);
+    assert.match(readFileSync(output, 'utf8'), />follower\/observer</);
+    assert.match((await writeReport('voters.html')).text, />follower</);
+  });
+
   it('writes an incident as Markdown, with its evidence and what to do', async () => {
     const { code, out, text } = await writeReport('report.md', '--incident', '1');
     assert.equal(code, 0);

@@ -34,8 +34,10 @@ export function shortExcerpts({ servers }: Cluster): readonly Server[] {
 export const isPasted = ({ uri }: { readonly uri: string }): boolean => nameOfText(uri) !== undefined;
 
 /** Whether the only input is a short piped or selected text, whose lines the user chose on purpose. */
-export const isPastedText = ({ logs }: Cluster): boolean =>
-  logs.length > 0 && logs.every(({ log }) => isPasted(log) && log.size <= MAX_EXCERPT_BYTES);
+export function isPastedText({ logs, ensemble: { clients = [] } }: Cluster): boolean {
+  const all = [...logs, ...clients];
+  return all.length > 0 && all.every(({ log }) => isPasted(log) && log.size <= MAX_EXCERPT_BYTES);
+}
 
 /** Reads every record of a short log. Empty if it cannot be read, which is reported elsewhere. */
 export async function allRecords(log: LogFile): Promise<LogRecord[]> {

@@ -63,7 +63,10 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
 ${bands.join('\n')}
 ${drawAxis(report, scale, height - 22)}
 ${lanes}
-${legend(lanes)}
+${legend(
+  lanes,
+  servers.some(({ roles }) => roles.some(({ role }) => role === 'observing')),
+)}
 </svg>`;
 }
 
@@ -171,10 +174,10 @@ const LEGEND_ENTRIES = [
 const LEGEND_ENTRY_WIDTH = 130;
 
 /** Explains the styles that the lanes use. */
-const legend = (lanes: string): string =>
+const legend = (lanes: string, hasObserver: boolean): string =>
   LEGEND_ENTRIES.filter(([, style]) => lanes.includes(style))
     .map(
       ([label, style], index) =>
-        `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${t(label)}</text>`,
+        `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${hasObserver && label === 'follower' ? t('follower/observer') : t(label)}</text>`,
     )
     .join('');
