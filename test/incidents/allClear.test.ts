@@ -18,6 +18,11 @@ it('"No incident found" covers only the time until the shortest log ends', async
   ]);
 });
 
+it("a follower's log gives no all-clear for the ensemble, even if it names no other server", async () => {
+  const log = serverLog(1, starts('10:00:00'), follows('10:00:02'), runs('10:03:00'));
+  assert.match((await diagnose({ 'zookeeper.log': log })).notes.join(' '), /^No outage of server 1 found/);
+});
+
 it('a server that keeps looking for a leader is unavailable, even if its log is the only one', async () => {
   const log = serverLog(
     1,

@@ -98,13 +98,16 @@ function allClearNotes(
 function allClearText({ servers, size }: Cluster, from: string, to: string, counts: AnswerCounts): string {
   if (counts.omissions > 0)
     return t('No incident found between {0} and {1}, but the analysis is incomplete.', from, to);
-  if (counts.problems === 0 && counts.unexplainedErrors > 0 && size <= servers.length)
+  if (counts.problems === 0 && counts.unexplainedErrors > 0)
     return t(
       'No incident found between {0} and {1}, but some warnings or errors are not explained.',
       from,
       to,
     );
-  if (size > servers.length)
+  const roles = new Set(servers.flatMap(({ periods }) => periods.map(({ role }) => role)));
+  // A follower has a leader, even if no line names it.
+  const lacksLeader = (roles.has('following') || roles.has('observing')) && !roles.has('leading');
+  if (size > servers.length || lacksLeader)
     return t('No outage of {0} found between {1} and {2}.', formatServerList(servers), from, to);
   return counts.problems > 0
     ? t('No server dropped out between {0} and {1}, but there are problems.', from, to)
