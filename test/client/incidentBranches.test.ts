@@ -12,7 +12,7 @@ import {
 } from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
-import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import type { Incident, IncidentsAnswer, Problem } from '../../server/src/protocol/incidents.ts';
 import { pageTargetOf } from '../../server/src/protocol/page.ts';
 import { inChinese } from '../support/inChinese.ts';
 
@@ -226,6 +226,19 @@ describe('the incident page', () => {
       ['Summary', '‹', 'Timeline', 'All Logs', 'Correlate', 'Copy'],
     );
     assert.match(bar, /2 of 2/);
+  });
+
+  it('of a problem links to the logs around it, unless its lines have no time', () => {
+    const { ensemble, from, to, cause, words, lines } = pause;
+    const dated = { ensemble, from, to, cause, words, lines, count: 1, title: 'Quota exceeded' };
+    const linksOf = (problem: Problem): unknown[] =>
+      [
+        ...pageBar(pageTargetOf(problem), { ...answer, incidents: [], problems: [problem] }).matchAll(
+          />([^<]+)<\/a>/g,
+        ),
+      ].map(([, text]) => text);
+    assert.deepEqual(linksOf(dated), ['Summary', 'Timeline', 'All Logs', 'Correlate']);
+    assert.deepEqual(linksOf({ ...dated, undated: true }), ['Summary', 'Timeline']);
   });
 });
 

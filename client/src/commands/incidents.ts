@@ -7,13 +7,13 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { correlateAndPick, correlateAroundThisLine } from './correlate.ts';
 
-/** Correlates around an incident's cause or its first line of evidence. */
+/** Correlates around the cause of an incident or problem, or its first line of evidence. */
 export async function correlateIncident(
   services: Services,
   branch: IncidentBranch | undefined,
 ): Promise<void> {
-  if (branch?.kind !== 'incident') return;
-  const { cause, lines, from } = branch.incident;
+  if (branch?.kind !== 'incident' && branch?.kind !== 'problem') return;
+  const { cause, lines, from } = branch.kind === 'incident' ? branch.incident : branch.problem;
   const location = cause.at ?? lines[0];
   if (location) return correlateLine(services, location);
   await correlateAndPick(services, { time: new Date(from).toISOString() }, undefined);

@@ -31,15 +31,17 @@ export async function openEvidence(
   );
 }
 
-/** Converts a link on the incident page to its row in the Incidents view, so that commands accept both. */
+/** Converts a link on the page of an incident or problem to its row in the Incidents view, so that commands accept both. */
 export function toIncidentRow(
   { incidents: { answer } }: Services,
   argument: IncidentBranch | PageTarget | undefined,
 ): IncidentBranch | undefined {
   if (!argument || 'kind' in argument) return argument;
   const index = answer ? indexOfTarget(argument, answer) : -1;
-  const incident = answer && findingsOf(answer)[index];
-  return incident && 'kind' in incident
-    ? { kind: 'incident', incident, number: index + 1, timeFormat: timeFormatOf(answer) }
-    : undefined;
+  const finding = answer && findingsOf(answer)[index];
+  if (!finding) return undefined;
+  const timeFormat = timeFormatOf(answer);
+  return 'kind' in finding
+    ? { kind: 'incident', incident: finding, number: index + 1, timeFormat }
+    : { kind: 'problem', problem: finding, timeFormat, harmsData: false };
 }

@@ -51,13 +51,13 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
       findings.length > 1 &&
       `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: findings.length })} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
     link(t('Timeline'), SHOW_TIMELINE, finding && 'kind' in finding ? target : SUMMARY),
-    ...(finding && 'kind' in finding
+    ...(finding && !('undated' in finding)
       ? [
           link(t('All Logs'), SHOW_ALL_LOGS, { around: finding.from }),
           link(t('Correlate'), CORRELATE_INCIDENT, target),
-          link(t('Copy'), COPY_INCIDENT, target),
         ]
       : []),
+    finding && 'kind' in finding && link(t('Copy'), COPY_INCIDENT, target),
   ];
   return `<nav aria-label="${t('Incidents')}">${parts.filter(Boolean).join('')}</nav>`;
 }
