@@ -15,7 +15,7 @@ import {
 } from '../../server/src/protocol/index.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
-import { type AnyFiles, ensemble, serverLog } from '../support/diagnosis.ts';
+import { type AnyFiles, ensemble, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { syslog, timeAt } from '../support/recurringDropouts.ts';
@@ -205,6 +205,15 @@ describe('a correlation', () => {
     const { out, err } = await cli({ ...files, ...others }, 'correlate', '--at', at);
     assert.match(out + err, /Only 40 of \d+ logs were searched for rare messages\./);
     assert.match(out, /a rare message.*\n.*fwreload/);
+  });
+
+  it('ignores what a server logs as it starts again', async () => {
+    const restart = [runs('10:01:00'), starts('10:01:00.300'), '10:01:00.900 INFO Plugin: Warming up'];
+    const logs = ensemble({ 1: [...restart, '10:01:01 INFO QuorumPeer: LOOKING', follows('10:01:02')] });
+    const line = lineWith(logs['zk-1/zookeeper.log'], 'Warming up') + 2;
+    const { out } = await cli(logs, 'correlate', '--at', `zk-1/zookeeper.log:${line}`);
+    assert.match(out, /restarted/);
+    assert.doesNotMatch(out, /rare/);
   });
 
   it('ignores a rare message long before the trouble, or after it', async () => {

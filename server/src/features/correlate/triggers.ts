@@ -104,11 +104,16 @@ async function triggersIn(
   if (!spans) return [];
   const isRoutine = await routineTest(dated, () => Promise.resolve(incidentStarts));
   const latest = new Map<string, LogRecord>();
+  let isStarting = false;
   for await (const records of recordsInSpans(log, timeIndex, spans))
     for (const record of records) {
       // What a server logs as it starts or joins is rare, and belongs to that event.
-      if (record.kind === 'serving-began' || record.kind === 'epoch-began') latest.clear();
-      if ((record.kind === undefined || WORK_KINDS.has(record.kind)) && !isRoutine(record))
+      if (log.dialect.servers?.roleChange(record)?.kind === 'start') isStarting = true;
+      if (record.kind === 'serving-began' || record.kind === 'epoch-began') {
+        latest.clear();
+        isStarting = false;
+      }
+      if (!isStarting && (record.kind === undefined || WORK_KINDS.has(record.kind)) && !isRoutine(record))
         latest.set(messageTemplate(record), record);
     }
   const rates = latest.size > 0 ? await messageRates(log) : undefined;
