@@ -214,6 +214,6 @@ export const compareData = (
         'Compare Zxid and Node count on {0} with their values before the fault. An empty server has up to 5 znodes.',
         formatTargets(deployment, targets),
       ),
-      zxid !== undefined && zxid > 0n && t('The logs show zxid {0}.', readZxid(zxid).zxid),
+      zxid !== undefined && zxid > 0n && t('The zxid had reached at least {0}.', readZxid(zxid).zxid),
     ),
   );
