@@ -124,7 +124,7 @@ describe('the cluster timeline', () => {
 10:09:00 1 FileTxnLog: Creating new log file: log.800000001`;
     assert.deepEqual(await timelineOf(followerLines, 5), [
       '10:00:01–10:05:00 Leader: unknown server: epoch 7 · servers: 1 available, 4 without logs',
-      '10:05:00–10:05:31 Unknown: too few servers have logs for this period',
+      '10:05:00–10:05:31 Unknown: the logs show no leader, and do not rule one out',
       '10:05:31–10:09:00 Leader: unknown server: epoch 8 · servers: 1 available, 4 without logs · until the logs end',
     ]);
   });

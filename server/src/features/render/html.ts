@@ -117,9 +117,10 @@ function renderEntry(entry: Entry, links: Links | undefined): string {
 }
 
 function renderFields(fields: readonly LabelledField[], className: string, links: Links | undefined): string {
+  const noLabel = fields.some(({ label }) => label !== '') ? '<td></td>' : '';
   const rows = fields.map(
     (field) =>
-      `<tr>${field.label && `<th scope="row">${escapeHtml(field.label)}</th>`}<td>${renderFieldValue(field, links)}</td></tr>`,
+      `<tr>${field.label ? `<th scope="row">${escapeHtml(field.label)}</th>` : noLabel}<td>${renderFieldValue(field, links)}</td></tr>`,
   );
   return `<table class="${className}"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }

@@ -82,7 +82,7 @@ function detailsOf(
   { state, epoch, served, ended, absentVoters, voters, isReconfigured }: Stretch,
   isLast: boolean,
 ): string {
-  if (state === 'unknown') return t('too few servers have logs for this period');
+  if (state === 'unknown') return t('the logs show no leader, and do not rule one out');
   if (state !== 'led')
     return absentVoters.length === 0 ? t('leader election') : outOfQuorumText(absentVoters);
   const next = isReconfigured ? t('until a reconfiguration') : ended && describeEnd(ended);
