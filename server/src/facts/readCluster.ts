@@ -1,26 +1,24 @@
 import { t } from '@vscode/l10n';
 import { readingProblem } from '../files/logFile.ts';
-import { instant, type Interval, shift } from '../log/instant.ts';
+import { instant, type Interval } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
-import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { withQuietEnds } from './history/coverage.ts';
 import { combinedCoverage, type Coverage, findCoverage, NO_COVERAGE } from './history/logCoverage.ts';
-import { withRefusals } from './history/refusals.ts';
 import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
-import { failuresIn } from './outages/outages.ts';
 import { splitGcLogsByProcess } from './pauses/otherProcesses.ts';
 import { inferFromPeers } from './roles/inferFromPeers.ts';
+import { unloggedEnds } from './roles/unloggedEnds.ts';
 import { withRunTimeouts } from './setup/runTimeouts.ts';
 import { timingsOf } from './setup/timings.ts';
 
@@ -99,63 +97,41 @@ export async function readCluster(
     };
     return withRunTimeouts(server, { tickTime, syncLimit });
   });
-  const servers = await withRefusals(withQuietEnds(withLogs));
-  const partlyLogged = withLogs.filter(isPartlyLogged);
-  const fromPeers = await inferFromPeers(
-    realMembers.map((member) => (hasGaps(member) ? { ...member, periods: [] } : member)),
-    servers,
-    control,
+  const complete = withLogs.filter((server) => !isPartlyLogged(server));
+  const withoutLogs = realMembers.flatMap((member): Server[] => {
+    const { name, myid } = member.node;
+    const isLogged =
+      members.includes(member) || withLogs.some((server) => isPartlyLogged(server) && server.myid === myid);
+    return myid === undefined || isLogged
+      ? []
+      : [{ ...WITHOUT_LOGS, node: name, myid, isObserver: isObserver(member) }];
+  });
+  withLogs.sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0);
+  const { members: all, followedLeaders } = await inferFromPeers(
+    withQuietEnds([...withLogs, ...withoutLogs], await unloggedEnds(complete, control)),
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
+    control,
   );
-  const { inferred } = fromPeers;
+  // An excerpt without an id may come from any of the other servers.
+  const distinct = all.filter((server) => !isPartlyLogged(server) || server.myid !== undefined);
   const size = Math.max(
     realMembers.filter((member) => withLogs.length === 0 || isServer(member)).length,
-    servers.length + inferred.length,
-  );
-  // The complete logs of others show more of a server's roles than its own excerpt does.
-  const withInferredRoles = partlyLogged.map((server): Server => {
-    const { periods = [], peerReports } = inferred.find(({ myid }) => myid === server.myid) ?? {};
-    return periods.length > 0 && peerReports
-      ? { ...server, periods: withOwnLastLine(periods, server), peerReports }
-      : server;
-  });
-  const logged = [...fromPeers.servers, ...withInferredRoles].sort(
-    (a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0,
+    distinct.length,
   );
   return {
     name: ensemble.name,
-    members: [
-      ...logged,
-      ...inferred.filter(({ myid }) => !partlyLogged.some((server) => server.myid === myid)),
-    ],
-    servers: logged,
-    followedLeaders: fromPeers.followedLeaders,
+    members: all,
+    servers: all.filter((server) => server.coverage !== 'none'),
+    followedLeaders,
     size,
-    voters: size - [...servers, ...inferred].filter((server) => !isVoter(server)).length,
-    span: spanOf([...servers, ...partlyLogged], coverage.partial, ensemble),
+    voters: size - distinct.filter((server) => !isVoter(server)).length,
+    span: spanOf(withLogs, coverage.partial, ensemble),
     omissions,
     ensemble,
     coverage,
     notesUris,
     logs: datedLogs,
   };
-}
-
-/** Ends an inferred `down` at the server's own last line, if a new process wrote that and did not fail. */
-function withOwnLastLine(periods: readonly RolePeriod[], server: Server): readonly RolePeriod[] {
-  const [down, at] = [periods.at(-1), server.periods.at(-1)?.to];
-  if (down?.role !== 'down' || at === undefined || at - down.from < server.timeoutMs) return periods;
-  if (failuresIn(server, { from: shift(at, -server.timeoutMs), to: at }).length > 0) return periods;
-  const from = instant(Math.min(at, down.to));
-  const running = {
-    role: 'looking',
-    from,
-    to: instant(Math.max(at, down.to)),
-    knownUntil: down.knownUntil ?? at,
-  } as const;
-  // The same object has to stay, because it is the key of its peer's report.
-  Object.assign(down, { to: from });
-  return [...periods, running];
 }
 
 /** Builds a cluster from the roles alone, without reading a log. It serves while large logs are being read. */

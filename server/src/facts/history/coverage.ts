@@ -10,11 +10,16 @@ export const TOLERANCE_MS = 2_000;
 /** A server that is looking for a leader logs and votes at least this often, in ms. */
 export const MAX_VOTE_GAP_MS = 70_000;
 
-/** Returns the servers that have complete logs, each with its {@link Server.quietUntil}. */
-export const withQuietEnds = (servers: readonly Server[]): Server[] =>
-  servers
-    .filter(({ coverage }) => coverage === 'complete')
-    .map((server) => ({ ...server, quietUntil: quietUntil(server, servers) }));
+/** Gives each server with a complete log its {@link Server.quietUntil}, which `knownEnds` may have already. */
+export const withQuietEnds = (
+  servers: readonly Server[],
+  knownEnds?: ReadonlyMap<Server, number>,
+): Server[] =>
+  servers.map((server) =>
+    server.coverage === 'complete'
+      ? { ...server, quietUntil: knownEnds?.get(server) ?? quietUntil(server, servers) }
+      : server,
+  );
 
 /** Finds the first event in other logs that a server would have logged too, if its log went on. */
 function quietUntil(server: Server, servers: readonly Server[]): number {

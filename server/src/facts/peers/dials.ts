@@ -1,11 +1,12 @@
 import { GENERAL_FAILURES } from '../../cluster/exceptions/generalFailures.ts';
 import { NETWORK_FAILURES } from '../../cluster/exceptions/networkFailures.ts';
 import { cached } from '../../log/cached.ts';
-import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
 import { thrownBy } from '../messages/stackTrace.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { lastRecordOf } from '../pauses/logSilences.ts';
+import { periodBegunBy } from '../roles/periods.ts';
 import { type PeerAddress, isLoopback, lastAddressIn } from './addresses.ts';
 import {
   isFromLeader,
@@ -16,7 +17,7 @@ import {
   peerIdOf,
   persists,
 } from './joinLog.ts';
-import { isRunning, ownRoleAt, serverOnHost, serverWithId } from './peers.ts';
+import { isRunning, serverOnHost, serverWithId } from './peers.ts';
 
 /** One server's failed attempt to connect to another. */
 export interface Dial extends Message {
@@ -92,7 +93,7 @@ export const dialsOf = cached(async (outage: ServerOutage, cluster: Cluster): Pr
   const isCallback = (dial: Message): boolean => {
     if (peerIdOf(dial) !== outage.server.myid || isRunning(outage.server, dial.at) === false) return false;
     if (neverJoined(outage) && leaderVotes.some(({ at }) => at > dial.at)) return false;
-    const role = ownRoleAt(dial.server, dial.at);
+    const role = periodAt(dial.server, dial.at);
     if (role && role.role !== 'unknown') return isServing(role);
     return calls.some(
       ({ server, at }) => server === dial.server && at <= dial.at && dial.at - at < CALLBACK_MS,
@@ -145,7 +146,9 @@ export async function blockingDials(
   // If the outage is only inferred from warnings, assume at least three voters, so that one unreachable peer
   // does not count as a lost quorum.
   const voters = Math.max(cluster.voters, latest.size + 1, isOnlySuspected(outage) ? 3 : 0);
-  const missesLeader = dials.some(({ peer, at }) => peer && ownRoleAt(peer, at)?.role === 'leading');
+  const missesLeader = dials.some(
+    ({ peer, at }) => peer && isRunning(peer, at) && periodBegunBy(peer, at)?.role === 'leading',
+  );
   return (latest.size >= voters / 2 || missesLeader) && persists(dials, outage) ? dials : [];
 }
 

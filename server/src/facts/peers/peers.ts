@@ -1,9 +1,8 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
-import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Cluster, periodAt, type Server, WITHOUT_LOGS } from '../cluster.ts';
+import { type Cluster, type Server, WITHOUT_LOGS } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { lastPeriod } from '../roles/periods.ts';
+import { lastPeriod, periodBegunBy, provenUntil } from '../roles/periods.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
 const placeholders = cached(() => new Map<number, Server>());
@@ -22,20 +21,14 @@ export function serverOnHost({ name, ip }: PeerAddress, cluster: Cluster): Serve
   return owner && serverWithId(owner.myid, cluster);
 }
 
-/** Returns the role of a server that has a log. The last role lasts while that log may only be quiet. */
-export function ownRoleAt(server: Server, at: Instant): RolePeriod | undefined {
-  const last = server.periods.at(-1);
-  if (!last || server.logs.length === 0) return undefined;
-  if (at <= last.to) return periodAt(server, at);
-  return last.role === 'down' || at < (server.quietUntil ?? last.to) ? last : undefined;
-}
-
-/** Whether a server's own log shows it running; undefined if the log shows neither. */
+/** Whether a server that has a log was running; undefined if its roles do not prove either. */
 export function isRunning(server: Server | undefined, at: Instant): boolean | undefined {
-  const first = server?.periods[0];
-  if (!server || !first) return undefined;
-  const role = at < first.from && first.role === 'starting' ? 'down' : ownRoleAt(server, at)?.role;
-  return role === undefined || role === 'unknown' ? undefined : role !== 'down' && role !== 'starting';
+  if (!server || server.logs.length === 0) return undefined;
+  const period = periodBegunBy(server, at);
+  if (!period) return server.periods[0]?.role === 'starting' ? false : undefined;
+  if (period.role === 'down') return false;
+  const isProven = at <= provenUntil(server, period) || at < (server.quietUntil ?? at);
+  return isProven && period.role !== 'unknown' ? period.role !== 'starting' : undefined;
 }
 
 /** The election port opens within this time after the first election begins, in ms. */

@@ -3,6 +3,7 @@ import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type FollowedLeader,
@@ -12,11 +13,35 @@ import {
   isServing,
   USUAL_TIMING,
 } from '../cluster.ts';
+import type { ScannedKind } from '../messages/logMessage.ts';
+import { scannedRows } from '../messages/scannedRows.ts';
 import { periodsInRole, periodBegunBy } from './periods.ts';
 
 /** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
   readonly at: Instant;
+}
+
+const PEER_KINDS: readonly ScannedKind[] = [
+  'learner-connected',
+  'learner-outside-configuration',
+  'peer-connection-broken',
+  'vote-received',
+];
+
+/** Reads the lines of a server that show the states of its peers, in time order. */
+export async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
+  const all: DatedPeerSign[] = [];
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
+    for (const row of await scannedRows(datedLog, PEER_KINDS, omissions)) {
+      const { line, stamp } = row;
+      const sign = log.dialect.servers?.peerSign(row);
+      if (sign) all.push({ uri: log.uri, line, at: clock.toInstant(stamp), ...sign });
+    }
+    control.signal?.throwIfAborted();
+  }
+  return all.sort((a, b) => a.at - b.at);
 }
 
 /** How long after a role change the votes that caused it may still be logged, in ms. */

@@ -25,7 +25,8 @@ export function periodsFrom(
     inference.periods.push({ role: 'following', from, to: first.at, knownUntil: from, beganBefore: true });
   }
   for (const observation of observations)
-    if (observation.how) inference.addAbsence(observation);
+    if (observation.isOwnLine) inference.addOwnLine(observation);
+    else if (observation.how) inference.addAbsence(observation);
     else inference.addService(observation);
   inference.finish(initial);
   return inference;
@@ -112,6 +113,15 @@ class RoleInference {
       if (role === 'down' ? current.role === 'down' : !isBack) return;
     }
     this.#begin(observation);
+  }
+
+  /** A line that is written long after a process ended comes from a new one. */
+  addOwnLine({ at, reporter }: PeerObservation): void {
+    const down = this.periods.at(-1);
+    if (down?.role !== 'down' || at - down.from < reporter.timeoutMs) return;
+    this.#confirmOutage(down, at);
+    down.to = at;
+    this.periods.push({ role: 'looking', from: at, to: at, knownUntil: down.knownUntil });
   }
 
   /** Extends the last period to the end of the logs. */

@@ -5,6 +5,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { TOLERANCE_MS } from '../history/coverage.ts';
 import { differ } from './inferredRoles.ts';
+import { provenUntil } from './periods.ts';
 
 /** A period in which a server was the active leader. */
 interface Leadership extends Interval {
@@ -57,14 +58,12 @@ export const leadershipOverlaps = (
 ): { leader: Server; ms: number }[] =>
   leadershipsOf(cluster).map((leadership) => ({
     leader: leadership.server,
-    ms: Math.max(0, Math.min(to, provenEndOf(leadership)) - Math.max(from, leadership.from)),
+    ms: Math.max(
+      0,
+      Math.min(to, provenUntil(leadership.server, leadership.period)) - Math.max(from, leadership.from),
+    ),
   }));
 
 /** The first server that led for longer than `minMs` in a span. */
 export const leaderDuring = (span: Interval, minMs: number, cluster: Cluster): Server | undefined =>
   leadershipOverlaps(span, cluster).find(({ ms }) => ms > minMs)?.leader;
-
-const provenEndOf = ({ server, period, to }: Leadership): number =>
-  period === server.periods.at(-1)
-    ? (period.knownUntil ?? server.quietUntil ?? to)
-    : Math.min(to, period.knownUntil ?? to);

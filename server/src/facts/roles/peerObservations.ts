@@ -7,6 +7,7 @@ import {
   type FollowedLeader,
   isSameEpoch,
   isServing,
+  MAX_UNLOGGED_MS,
   type PeerReport,
   periodAt,
   type Server,
@@ -14,9 +15,9 @@ import {
   timeoutAt,
 } from '../cluster.ts';
 import type { DatedPeerSign } from './followedLeaders.ts';
-import { periodsEndingAfter, lastPeriod } from './periods.ts';
+import { periodsEndingAfter, lastPeriod, loggedUntil } from './periods.ts';
 
-/** The role of a server without a log, as one line of a peer shows it. */
+/** The role of a server, as one line outside its own complete log shows it. */
 export interface PeerObservation {
   readonly at: Instant;
   readonly role: 'leading' | 'following' | 'looking' | 'down';
@@ -31,6 +32,8 @@ export interface PeerObservation {
   readonly onlyConfirms?: boolean;
   /** True if a vote was sent at an unknown earlier time, so that it does not prolong an outage. */
   readonly isDelayed?: boolean;
+  /** True if it is the server's own line, which shows only that a process ran. */
+  readonly isOwnLine?: boolean;
   readonly vote?: PeerSign | undefined;
   readonly epoch?: number | undefined;
 }
@@ -45,12 +48,21 @@ export interface Peer {
 /** The lines of one event are logged within this time, in ms. */
 export const SAME_EVENT_MS = 1_000;
 
-/** All observations about a server, in time order. */
-export const observationsOf = (myid: number, peers: readonly Peer[]): PeerObservation[] =>
-  [
+/** All that its peers observed of a server, in time order. */
+export function observationsOf(server: Server, allPeers: readonly Peer[]): PeerObservation[] {
+  const { myid = NaN, coverage, periods } = server;
+  // Skip the votes from the time that the server's own log covers, which are most of them.
+  const from = coverage === 'complete' ? ((periods[1] ?? periods[0])?.to ?? 0) + MAX_UNLOGGED_MS : Infinity;
+  const to = loggedUntil(server) - MAX_UNLOGGED_MS;
+  const peers = allPeers.map((peer) => ({
+    ...peer,
+    signs: peer.signs.filter(({ at }) => at <= from || at >= to),
+  }));
+  return [
     ...inferFromVotes(myid, peers),
     ...peers.flatMap((peer) => [...inferFromLeader(myid, peer, peers), ...inferFromFollower(myid, peer)]),
   ].sort((a, b) => a.at - b.at);
+}
 
 /** Derives observations from the votes that a server sent, and from its closed election connections. */
 function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[] {
@@ -267,7 +279,9 @@ function inferFromFollower(myid: number, { server, followed }: Peer): PeerObserv
     const since =
       period.beganBefore && loss ? instant(Math.min(from, to - server.timeoutMs - 2 * SAME_EVENT_MS)) : from;
     const isSilent = loss?.category === 'leader-silence';
-    const lostAt = isSilent ? shift(loss.at, -timeoutAt(server, loss.at)) : (loss?.at ?? to);
+    const lostAt = isSilent
+      ? shift(loss.at, -timeoutAt(server, loss.at))
+      : (loss?.at ?? Math.min(to, loggedUntil(server)));
     const at = servingFrom ?? since;
     const until = instant(Math.max(at, lostAt));
     const startBound = vote?.kind === 'leading' ? 'latest' : undefined;

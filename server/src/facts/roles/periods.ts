@@ -8,6 +8,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 interface HasPeriods {
   /** In time order. */
   readonly periods: readonly RolePeriod[];
+  readonly quietUntil?: number;
 }
 
 type PeriodRole = RolePeriod['role'];
@@ -56,6 +57,16 @@ export const periodsEndingAfter = ({ periods }: HasPeriods, at: number, until = 
     bisect(periods.length, (index) => (periods[index]?.to ?? Infinity) > at),
     countBegunBy(periods, until),
   );
+
+/** Until when a period is proven. The last one of a complete log lasts while that log may only be quiet. */
+export const provenUntil = ({ periods, quietUntil }: HasPeriods, period: RolePeriod): number =>
+  period === periods.at(-1)
+    ? (period.knownUntil ?? quietUntil ?? period.to)
+    : Math.min(period.to, period.knownUntil ?? period.to);
+
+/** The last record of a complete log, or the earlier time at which its last role is known to have ended. */
+export const loggedUntil = ({ periods, quietUntil = Infinity }: HasPeriods): number =>
+  Math.min(periods.at(-1)?.to ?? -Infinity, quietUntil);
 
 const withServiceStart = cached((periods: readonly RolePeriod[]) =>
   periods.filter(({ servingFrom }) => servingFrom !== undefined),
