@@ -77,5 +77,5 @@ it('does not say that the quorum was kept if a follower slept through a change o
   const files = reductionsOf(filesOfRun('hangsAndCuts/3.4'), 100 + RECORDED_RUNS.indexOf('hangsAndCuts/3.4'));
   const answer = await incidents(await snapshotOf(files['only zk-3.log'] ?? {}));
   const change = answer.incidents.findLast(({ words }) => words.startsWith('Server 5 (leader) dropped out'));
-  assert.match(change?.words ?? '', /The logs do not show whether the quorum was kept/);
+  assert.match(change?.words ?? '', /Whether the quorum was kept is unknown without the log of server 5/);
 });

@@ -92,7 +92,7 @@ export async function readCluster(
       pauses: troubles.filter(({ category }) => category === 'paused'),
       timeoutMs: tick * (syncLimit?.value ?? DEFAULTS.syncLimit),
       pingMs: tick / 2,
-      isTimeoutAssumed: !syncLimit,
+      isTimeoutAssumed: !tickTime || !syncLimit,
       omissions,
     };
     return withRunTimeouts(server, { tickTime, syncLimit });

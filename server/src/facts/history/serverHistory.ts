@@ -11,6 +11,7 @@ import {
   troublesBetween,
 } from '../cluster.ts';
 import { peerReportOf } from '../outages/outages.ts';
+import type { FollowedTerm } from '../roles/followedLeaders.ts';
 import { differ, processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy, periodsInRole } from '../roles/periods.ts';
 import { type Absence, noticedAt } from './absence.ts';
@@ -41,11 +42,13 @@ export class ServerHistory {
   /** For each absence, the latest end of it and all earlier ones. */
   readonly #ends: readonly number[];
   readonly #logged: Span;
+  readonly #terms: ReadonlyMap<RolePeriod, FollowedTerm>;
   /** If it leads as its log begins: since when. An early loss of a learner shows that it led before. */
   readonly #ledSince: number;
 
-  constructor(server: Server, absences: readonly Absence[], { ensemble }: Cluster) {
+  constructor(server: Server, absences: readonly Absence[], { ensemble, followedLeaders }: Cluster) {
     this.server = server;
+    this.#terms = followedLeaders;
     this.#absences = absences.toSorted((a, b) => a.from - b.from);
     let end = -Infinity;
     this.#ends = this.#absences.map(({ to }) => (end = Math.max(end, to)));
@@ -81,6 +84,7 @@ export class ServerHistory {
         certain.from,
         certain.to,
         outage.silentSince ?? from,
+        this.#terms.get(outage.lostRole)?.silentSince ?? from,
         outage.cause?.pause?.to ?? to,
         earliestElection(absence),
       );
@@ -100,6 +104,7 @@ export class ServerHistory {
     const isCertain = absence && absence.certain.from <= at && at < absence.certain.to;
     const mayBeOut =
       absence !== undefined ||
+      (period !== undefined && (this.#terms.get(period)?.silentSince ?? Infinity) <= at) ||
       (next !== undefined && (next.outage.silentSince ?? Infinity) <= at && wasDropped(next));
     const serving = isCertain ? 'no' : mayBeOut ? 'unknown' : this.#servingIn(period, at, isLogged);
     const isPresumedOut = absence ? at < absence.certain.from : !period && first?.role === 'starting';

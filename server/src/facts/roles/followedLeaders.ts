@@ -44,6 +44,12 @@ export async function signsOf({ logs, omissions }: Server, control: TaskControl)
   return all.sort((a, b) => a.at - b.at);
 }
 
+/** A followed leader, with the time from which the follower's role proves nothing. */
+export interface FollowedTerm extends FollowedLeader {
+  /** Set if the follower noticed the loss of this leader late. This is the time of its previous record. */
+  readonly silentSince?: Instant;
+}
+
 /** How long after a role change the votes that caused it may still be logged, in ms. */
 const LATE_MS = 50;
 
@@ -75,8 +81,16 @@ export function followedLeaders(
       (sign) => sign.kind !== 'looking' && (sign.round ?? NaN) < (round ?? NaN),
     );
     const isAlone = laterVotes.every(({ serverId }) => serverId === myid);
-    const keptLeading =
-      round === undefined || isAlone ? undefined : next?.role !== 'leading' && oldRoundVotes.some(isLeader);
+    // After a pause, a leader believes for a while that it still leads.
+    const isReplaced =
+      next?.role === 'leading' ||
+      laterVotes.some((sign) => isLeader(sign) && (sign.round ?? NaN) >= (round ?? NaN));
+    // An observer has no round. Voters that answer it while they are looking have lost the leader too.
+    const isKnown =
+      !isAlone &&
+      (round !== undefined ||
+        (period.role === 'observing' && laterVotes.every(({ kind }) => kind === 'looking')));
+    const keptLeading = isKnown ? !isReplaced && oldRoundVotes.some(isLeader) : undefined;
     return [{ period, vote, leader: vote?.leader ?? oldRoundVotes[0]?.leader, keptLeading }];
   });
 }

@@ -2,11 +2,20 @@ import { t } from '@vscode/l10n';
 import { shift } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { type Cluster, isPartlyLogged, type Server, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
+import {
+  type Cluster,
+  isPartlyLogged,
+  type Server,
+  troublesBetween,
+  USUAL_TIMING,
+  WITHOUT_LOGS,
+} from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { failuresIn } from '../outages/outages.ts';
+import { silencesOf } from '../pauses/serverPauses.ts';
 import { combineRoles, hasUnloggedRoles } from './combineRoles.ts';
-import { followedLeaders, signsOf, withLostLeaders } from './followedLeaders.ts';
+import { followedLeaders, type FollowedTerm, signsOf, withLostLeaders } from './followedLeaders.ts';
+import { differ } from './inferredRoles.ts';
 import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
 
 /** The smallest usual ensemble. */
@@ -41,7 +50,11 @@ export async function inferFromPeers(
         kind !== 'ended' || reconfiguredAt.every((change) => Math.abs(at - change) > RECONNECTING_MS),
     );
     const followed = withLostLeaders(followedLeaders(server.periods, signs, server.myid), signs, all);
-    return { server, signs, followed };
+    return {
+      server,
+      signs,
+      followed: haveAllLogs ? followed : await withLateLosses(followed, server, control),
+    };
   });
   const { timeoutMs, pingMs } = witnesses[0] ?? USUAL_TIMING;
   const servers = [...known, ...(haveAllLogs ? [] : unlistedVoters(known, peers))].map((server) =>
@@ -58,6 +71,30 @@ export async function inferFromPeers(
     ),
   };
 }
+
+/** A server waits this long for better votes before it takes a role, in ms. */
+const FINALIZE_WAIT_MS = 200;
+
+/**
+ * Marks the leaders whose successor was already elected when a follower saw their connection close. The follower
+ * then noticed the loss late, at any time in the preceding silence of its log.
+ */
+const withLateLosses = (
+  followed: readonly FollowedTerm[],
+  server: Server,
+  control: TaskControl,
+): Promise<FollowedTerm[]> =>
+  mapConcurrently([...followed.entries()], 1, async ([index, term]) => {
+    const { to, epoch } = term.period;
+    const next = followed[index + 1];
+    if (next?.vote?.kind !== 'leading' || next.period.from - to >= FINALIZE_WAIT_MS) return term;
+    if (!differ(term.leader, next.leader) && !differ(epoch, next.period.epoch)) return term;
+    const before = shift(to, -server.pingMs);
+    if (!troublesBetween(server, { from: before, to }).some(({ category }) => category === 'leader-hung-up'))
+      return term;
+    const [silence] = await silencesOf(server, { from: before, to: before }, control);
+    return silence ? { ...term, silentSince: silence.from } : term;
+  });
 
 /**
  * The last line of a partial log shows a running process, unless that process had just failed. It proves only

@@ -4,7 +4,6 @@ import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
-  type FollowedLeader,
   isSameEpoch,
   isServing,
   MAX_UNLOGGED_MS,
@@ -14,7 +13,8 @@ import {
   troublesBetween,
   timeoutAt,
 } from '../cluster.ts';
-import type { DatedPeerSign } from './followedLeaders.ts';
+import { TOLERANCE_MS } from '../history/coverage.ts';
+import type { DatedPeerSign, FollowedTerm } from './followedLeaders.ts';
 import { periodsEndingAfter, lastPeriod, loggedUntil } from './periods.ts';
 
 /** The role of a server, as one line outside its own complete log shows it. */
@@ -42,7 +42,7 @@ export interface PeerObservation {
 export interface Peer {
   readonly server: Server;
   readonly signs: readonly DatedPeerSign[];
-  readonly followed: readonly FollowedLeader[];
+  readonly followed: readonly FollowedTerm[];
 }
 
 /** The lines of one event are logged within this time, in ms. */
@@ -107,7 +107,11 @@ function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[]
         return joins('latest').map((join) => ({ ...join, onlyConfirms: hasLoggedLeader(join.at, peers) }));
       case 'leading':
         // After a pause, a leader believes for a while that it still leads.
-        return [{ ...base, role: 'leading', vote: sign, onlyConfirms: true }];
+        return periodsEndingAfter(reporter, at - 1, at + SAME_EVENT_MS).some(
+          ({ epoch = 0 }) => epoch > (sign.epoch ?? epoch),
+        )
+          ? []
+          : [{ ...base, role: 'leading', vote: sign, onlyConfirms: true }];
       case 'ended':
         return (timesOfVotes[countBelow(timesOfVotes, at)] ?? Infinity) - at < SAME_EVENT_MS
           ? []
@@ -155,7 +159,10 @@ function leaderFoundAt(reporter: Server, at: Instant): Instant | undefined {
       isServing(role) &&
       (role.to > at + SAME_EVENT_MS + reporter.pingMs || role.from > at || role === reporter.periods.at(-1)),
   );
-  return period && instant(Math.max(at, period.servingFrom ?? period.from));
+  if (!period) return undefined;
+  const { role, from, servingFrom = from } = period;
+  // Others may have joined long before a learner finished a slow sync.
+  return instant(Math.max(at, role !== 'leading' && servingFrom - from > TOLERANCE_MS ? from : servingFrom));
 }
 
 const hasLoggedLeader = (at: Instant, peers: readonly Peer[]): boolean =>
@@ -268,7 +275,7 @@ function inferFromLeader(myid: number, { server, signs }: Peer, peers: readonly 
 
 /** Derives observations from a follower's lines about its leader. */
 function inferFromFollower(myid: number, { server, followed }: Peer): PeerObservation[] {
-  return followed.flatMap(({ period, leader, vote, keptLeading }): PeerObservation[] => {
+  return followed.flatMap(({ period, leader, vote, keptLeading, silentSince }): PeerObservation[] => {
     if (leader !== myid || !isServing(period)) return [];
     const { from, servingFrom, to, location: began } = period;
     const around = { from: shift(to, -SAME_EVENT_MS), to: shift(to, SAME_EVENT_MS) };
@@ -283,12 +290,12 @@ function inferFromFollower(myid: number, { server, followed }: Peer): PeerObserv
       ? shift(loss.at, -timeoutAt(server, loss.at))
       : (loss?.at ?? Math.min(to, loggedUntil(server)));
     const at = servingFrom ?? since;
-    const until = instant(Math.max(at, lostAt));
+    const until = instant(Math.max(at, silentSince ?? lostAt));
     const startBound = vote?.kind === 'leading' ? 'latest' : undefined;
     const all: PeerObservation[] = [
       { at, until, role: 'leading', reporter: server, location, vote, epoch: period.epoch, startBound },
     ];
-    if (loss && keptLeading === false)
+    if (loss && keptLeading === false && silentSince === undefined)
       all.push({
         at: until,
         until: loss.at,
