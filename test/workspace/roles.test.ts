@@ -4,7 +4,7 @@ import { detect, headOf } from '../../server/src/formats/detect.ts';
 import { instant } from '../../server/src/log/instant.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { eachRecord } from '../../server/src/reading/records/eachRecord.ts';
-import { stoppedTogether } from '../../server/src/workspace/nodes/deaths.ts';
+import { withDeathTimes } from '../../server/src/workspace/nodes/deaths.ts';
 import { roleAt } from '../../server/src/workspace/nodes/ensemble.ts';
 import { type LogRoleHistory, rolePeriods } from '../../server/src/workspace/nodes/roles.ts';
 
@@ -298,7 +298,9 @@ describe('servers that stopped together', () => {
           ),
         ),
       ]);
-    const histories = stoppedTogether([await restarted(5), await restarted(17)]);
+    const histories = withDeathTimes(
+      [await restarted(5), await restarted(17)].map((periods) => ({ periods, lostByOthers: [] })),
+    );
     assert.deepEqual(
       histories.map((periods) => periods.find(({ role }) => role === 'down')?.from),
       [MINUTE + 17_000, MINUTE + 17_000],

@@ -1,11 +1,12 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Interval } from '../../log/instant.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { isServing, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import { keepNewest } from '../omissions.ts';
 import { withMonitorCause } from './gcEvidence.ts';
-import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
+import { loggedPausesOf } from './serverPauses.ts';
 
 /** The maximum number of blocks parsed per GC log (2 MiB or more). Only blocks with a long pause count. */
 const MAX_GC_BLOCKS = 64;
@@ -19,23 +20,22 @@ const MAX_REPORTS = 500;
 export const pausesWithoutOutage = cached(async (server: Server): Promise<ServerPause[]> => {
   const [first, last] = [server.periods[0], server.periods.at(-1)];
   if (!first || !last) return [];
-  const gcPauses = await gcPausesOf(server, undefined, { maxBlocks: MAX_GC_BLOCKS });
-  const pauses: ServerPause[] = [];
-  // In a ZGC allocation stall, several threads stop at once. Count that as one pause.
-  for (const pause of gcPauses.sort((a, b) => a.from - b.from))
-    if (!pauses.slice(-1).some((previous) => coversHalf(previous, pause))) pauses.push(pause);
-  const monitorPauses = reportedPauses(server, { from: first.from, to: last.to });
-  const newest = keepNewest(monitorPauses, MAX_REPORTS, server, () =>
-    t('Only the last {0} pauses that {1} reported were analysed.', MAX_REPORTS, serverName(server)),
+  const pauses = await loggedPausesOf(
+    server,
+    { from: first.from, to: last.to },
+    { maxBlocks: MAX_GC_BLOCKS },
   );
-  for (const pause of newest)
-    if (keptRole(pause) && !gcPauses.some((gc) => coversHalf(gc, pause)))
-      pauses.push(await withMonitorCause(pause));
-  return pauses.filter(keptRole).sort((a, b) => a.from - b.from);
+  const reports = keepNewest(
+    pauses.filter(({ cause }) => cause !== 'gc'),
+    MAX_REPORTS,
+    server,
+    () => t('Only the last {0} pauses that {1} reported were analysed.', MAX_REPORTS, serverName(server)),
+  );
+  const analysed = pauses.filter(
+    (pause) => (pause.cause === 'gc' || reports.includes(pause)) && keptRole(pause),
+  );
+  return mapConcurrently(analysed, 1, withMonitorCause);
 });
-
-const coversHalf = (cover: Interval, pause: Interval): boolean =>
-  overlap(cover, pause) >= (pause.to - pause.from) / 2;
 
 /** Whether the server stayed available through a pause. Otherwise the pause is an incident of its own. */
 function keptRole({ server, from, to }: ServerPause): boolean {

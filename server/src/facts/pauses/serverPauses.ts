@@ -36,7 +36,7 @@ export async function serverPausesIn(
   const yielder = new Yielder(control);
   for (const server of cluster.servers) {
     await yielder.yieldIfDue();
-    candidates.push(...(await gcPausesOf(server, span)), ...reportedPauses(server, span));
+    candidates.push(...(await loggedPausesOf(server, span)));
     const silences = await silencesOf(server, span, control);
     silencesByServer.set(server, silences);
     candidates.push(...inferFreezes(server, silences, span, cluster));
@@ -59,7 +59,7 @@ export async function serverPausesIn(
   const pauses: ServerPause[] = [];
   for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinctPauses))
     if (pause.location || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
-  return pauses.sort((a, b) => b.to - b.from - (a.to - a.from));
+  return pauses.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 
 /** Finds the pause or freeze of a server that lasted until `at`, or ended shortly before it. */
@@ -88,6 +88,14 @@ async function withAdjacentGcs(pause: ServerPause): Promise<ServerPause> {
   const { from, to } = enclosingSpan(all);
   return { ...pause, from: instant(from), to: instant(to) };
 }
+
+/** Finds the pauses that a server's GC log or pause monitor reports in a span, each once and in time order. */
+export const loggedPausesOf = async (
+  server: Server,
+  span: Interval,
+  limits?: Parameters<typeof gcPausesOf>[2],
+): Promise<ServerPause[]> =>
+  distinctPauses([...(await gcPausesOf(server, span, limits)), ...reportedPauses(server, span)]);
 
 /**
  * Finds the GC pauses of a server that last at least `minMs`, and the allocation stalls of its key threads.
@@ -220,14 +228,24 @@ function isExplained(
 /** For how long two periods overlap, in ms; negative if they are apart. */
 export const overlap = (a: Interval, b: Interval): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
 
+const lengthOf = ({ from, to }: Interval): number => to - from;
+const rankOf = ({ cause, location }: ServerPause): number => (cause === 'gc' ? 0 : location ? 1 : 2);
+
 /**
- * Removes duplicates among a server's overlapping pauses. It prefers a pause from the GC log, then one that
- * the server reported, then an inferred one. Within each kind, it prefers the longest.
+ * Ranks the sources of a server's pauses: its GC log, then its own report, then an inference. Of overlapping
+ * pauses it keeps the best, or else the longest. The result is in time order.
  */
-export function distinctPauses(candidates: readonly ServerPause[]): ServerPause[] {
-  const kept: ServerPause[] = [];
-  const rank = ({ cause, location }: ServerPause): number => (cause === 'gc' ? 0 : location ? 1 : 2);
-  for (const pause of candidates.toSorted((a, b) => rank(a) - rank(b) || b.to - b.from - (a.to - a.from)))
-    if (!kept.some((other) => overlap(other, pause) > 0.4 * (pause.to - pause.from))) kept.push(pause);
-  return kept;
+function distinctPauses(candidates: readonly ServerPause[]): ServerPause[] {
+  const kept = new Set<ServerPause>();
+  let open: ServerPause[] = [];
+  for (const pause of candidates.toSorted((a, b) => a.from - b.from)) {
+    kept.add(pause);
+    open = open.filter((other) => other.to > pause.from && kept.has(other));
+    for (const other of open) {
+      const worse = (rankOf(other) - rankOf(pause) || lengthOf(pause) - lengthOf(other)) > 0 ? other : pause;
+      if (kept.has(pause) && overlap(other, pause) > 0.4 * lengthOf(worse)) kept.delete(worse);
+    }
+    open.push(pause);
+  }
+  return [...kept];
 }

@@ -4,7 +4,7 @@ import { type Interval, shift } from '../../log/instant.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
-import { gcPausesOf, overlap, reportedPauses } from './serverPauses.ts';
+import { loggedPausesOf, overlap } from './serverPauses.ts';
 
 /** A reply to the leader's ping that took long. */
 export interface SlowPing extends Interval {
@@ -30,10 +30,7 @@ export async function slowPingsIn(server: Server, span: Interval): Promise<SlowP
     // A slow write is the fault of the network or of the leader.
     if (!(ms >= MIN_SLOW_MS) || line.text.includes('writePacket')) continue;
     const ping = { line, from: shift(line.at, -ms), to: line.at };
-    const pauses = [
-      ...(await gcPausesOf(server, ping, { minMs: MIN_PAUSE_MS })),
-      ...reportedPauses(server, ping),
-    ];
+    const pauses = await loggedPausesOf(server, ping, { minMs: MIN_PAUSE_MS });
     const wasWriting = lines.some(
       ({ at, text, fields }) =>
         text.includes('writePacket') &&

@@ -9,7 +9,7 @@ import type { ServerOfLog } from '../clocks/zones.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { AddressBook } from './addressBook.ts';
 import { roleHistoriesOf } from './roleHistories.ts';
-import { stoppedTogether, withDeaths } from './deaths.ts';
+import { withDeathTimes } from './deaths.ts';
 import { type RolePeriod, rolePeriods, servingSince } from './roles.ts';
 import { type Roster, type RosterNode, rosterOf, type RosterSources } from './roster.ts';
 import { withoutSecondStarts } from './secondStarts.ts';
@@ -125,10 +125,10 @@ export async function ensembleOf(
     await yielder.yieldIfDue();
   }
   const lossesByPeer = connectionsLost(roster, clocks);
-  const histories = stoppedTogether(
+  const histories = withDeathTimes(
     servers.map(({ node, periods }) => {
       const lostByOthers = lossesByPeer.get(node.myid ?? NaN) ?? [];
-      return withDeaths(withoutSecondStarts(periods, lostByOthers), lostByOthers);
+      return { periods: withoutSecondStarts(periods, lostByOthers), lostByOthers };
     }),
   );
   const withEpoch = histories.flat().filter(({ epoch }) => epoch !== undefined);
