@@ -98,36 +98,23 @@ export async function readCluster(
     return withRunTimeouts(server, { tickTime, syncLimit });
   });
   const complete = withLogs.filter((server) => !isPartlyLogged(server));
-  const withoutLogs = realMembers.flatMap((member): Server[] => {
-    const { name, myid } = member.node;
-    const isLogged =
-      members.includes(member) || withLogs.some((server) => isPartlyLogged(server) && server.myid === myid);
-    return myid === undefined || isLogged
-      ? []
-      : [{ ...WITHOUT_LOGS, node: name, myid, isObserver: isObserver(member) }];
-  });
+  const excerptIds = withLogs.filter(isPartlyLogged).map(({ myid }) => myid);
+  const unlogged = realMembers
+    .filter((member) => !members.includes(member))
+    .map(withoutLogs)
+    .filter(({ myid }) => myid !== undefined && !excerptIds.includes(myid));
   withLogs.sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0);
   const { members: all, followedLeaders } = await inferFromPeers(
-    withQuietEnds([...withLogs, ...withoutLogs], await unloggedEnds(complete, control)),
+    withQuietEnds([...withLogs, ...unlogged], await unloggedEnds(complete, control)),
     membershipOf(ensemble).reconfigurations.map(({ at }) => at),
     control,
   );
-  // An excerpt without an id may come from any of the other servers.
-  const distinct = all.filter((server) => !isPartlyLogged(server) || server.myid !== undefined);
-  const size = Math.max(
-    realMembers.filter((member) => withLogs.length === 0 || isServer(member)).length,
-    distinct.length,
-  );
+  const listed = realMembers.filter((member) => withLogs.length === 0 || isServer(member));
   return {
-    name: ensemble.name,
-    members: all,
-    servers: all.filter((server) => server.coverage !== 'none'),
+    ...clusterOf(all, listed.length, ensemble),
     followedLeaders,
-    size,
-    voters: size - distinct.filter((server) => !isVoter(server)).length,
     span: spanOf(withLogs, coverage.partial, ensemble),
     omissions,
-    ensemble,
     coverage,
     notesUris,
     logs: datedLogs,
@@ -138,26 +125,29 @@ export async function readCluster(
 export function clusterOfRoles(ensemble: Ensemble): Cluster {
   const all = ensemble.members
     .filter((member) => isServer(member) && !isOnlyInWrongList(member, ensemble))
-    .map((member): Server => {
-      const { node, periods } = member;
-      return {
-        ...WITHOUT_LOGS,
-        coverage: 'complete',
-        node: node.name,
-        myid: node.myid,
-        periods,
-        isObserver: isObserver(member),
-      };
-    });
-  const servers = withQuietEnds(all);
+    .map((member): Server => ({ ...withoutLogs(member), coverage: 'complete', periods: member.periods }));
+  return clusterOf(withQuietEnds(all), all.length, ensemble);
+}
+
+const withoutLogs = (member: Member): Server => ({
+  ...WITHOUT_LOGS,
+  node: member.node.name,
+  myid: member.node.myid,
+  isObserver: isObserver(member),
+});
+
+function clusterOf(members: readonly Server[], minSize: number, ensemble: Ensemble): Cluster {
+  // An excerpt without an id may come from any of the other servers.
+  const distinct = members.filter((server) => !isPartlyLogged(server) || server.myid !== undefined);
+  const size = Math.max(minSize, distinct.length);
   return {
     name: ensemble.name,
-    members: servers,
-    servers,
+    members,
+    servers: members.filter(({ coverage }) => coverage !== 'none'),
     followedLeaders: new Map(),
-    size: all.length,
-    voters: all.filter(isVoter).length,
-    span: spanOf(all, [], ensemble),
+    size,
+    voters: size - distinct.filter((server) => !isVoter(server)).length,
+    span: spanOf(members, [], ensemble),
     omissions: new Omissions(),
     ensemble,
     coverage: NO_COVERAGE,

@@ -1,19 +1,13 @@
-import type { Instant } from '../../log/instant.ts';
 import type { FileLocation } from '../../log/server.ts';
 import type { Server } from '../cluster.ts';
 import type { ClusterState, ClusterPeriod, LeadershipEnd } from './clusterPeriod.ts';
 
 /** The state of the cluster between two consecutive changes in any server. */
-export interface Piece {
-  readonly from: Instant;
-  readonly to: Instant;
-  readonly state: ClusterState;
+export interface Piece extends Pick<ClusterPeriod, 'from' | 'to' | 'state' | 'voters' | 'absentVoters'> {
   /** Adjacent pieces with the same key are merged. */
   readonly key: string;
   readonly leader?: Server | undefined;
   readonly epoch?: number | undefined;
-  /** How many servers vote. */
-  readonly voters: number;
   /** How many voters were serving. */
   readonly servingCount?: number;
   /** How many voters are in an unknown state. */
@@ -22,9 +16,13 @@ export interface Piece {
   ended?: LeadershipEnd | undefined;
   /** Set if a reconfiguration ends it. */
   isReconfigured?: true;
-  /** The voters that cannot take part in an election. */
-  readonly absentVoters: readonly Server[];
   readonly location: FileLocation | undefined;
+}
+
+/** The pieces of one period. */
+interface PieceGroup {
+  state: ClusterState;
+  pieces: [Piece, ...Piece[]];
 }
 
 /** Shorter pieces are noise, because servers notice a loss one after another. */
@@ -41,31 +39,34 @@ export function joinPieces(pieces: readonly Piece[], shutdownAt: number): Cluste
   for (const piece of pieces) {
     // Logs begin and end a moment apart.
     const gap = groups.at(-1);
-    if (gap?.state === 'unknown' && gap.ms < MIN_PERIOD_MS && groups.at(-2)?.continuesWith(piece))
+    if (gap?.state === 'unknown' && lengthOf(gap) < MIN_PERIOD_MS && continues(groups.at(-2), piece))
       groups.pop();
-    const last = groups.at(-1);
-    if (last?.continuesWith(piece)) last.add(piece);
-    else groups.push(new PieceGroup(piece));
+    if (continues(groups.at(-1), piece)) groups.at(-1)?.pieces.push(piece);
+    else groups.push({ state: piece.state, pieces: [piece] });
   }
   const merged: PieceGroup[] = [];
   for (const group of groups) {
     const last = merged.at(-1);
     // Before the first leader, the servers were only starting.
     const isStart = merged.length === 1 && last !== undefined && isLeaderless(last) && isLeaderless(group);
-    if (last && (isStart || isSameLeaderlessPeriod(last, group))) last.merge(group);
-    else merged.push(group);
+    if (last && (isStart || isSameLeaderlessPeriod(last, group))) {
+      if (lengthOf(group) > lengthOf(last)) last.state = group.state;
+      for (const piece of group.pieces) last.pieces.push(piece);
+    } else merged.push(group);
   }
   while (merged[0]?.state === 'unknown') merged.shift();
   const stop =
     merged.findLastIndex(
       ({ state }) => state === 'led' || (state === 'no-quorum' && shutdownAt === Infinity),
     ) + 1;
-  if (stop > 0 && lengthOf(merged.slice(stop)) <= STOPPING_MS) merged.length = stop;
-  if (merged.at(-1)?.state === 'unknown' && lengthOf(merged.slice(-1)) <= STOPPING_MS) merged.pop();
-  return merged.map((group) => group.toPeriod());
+  const isBrief = (last: readonly PieceGroup[]): boolean =>
+    last.reduce((sum, group) => sum + lengthOf(group), 0) <= STOPPING_MS;
+  if (stop > 0 && isBrief(merged.slice(stop))) merged.length = stop;
+  if (merged.at(-1)?.state === 'unknown' && isBrief(merged.slice(-1))) merged.pop();
+  return merged.map(toPeriod);
 }
 
-const lengthOf = (groups: readonly PieceGroup[]): number => groups.reduce((sum, { ms }) => sum + ms, 0);
+const lengthOf = ({ pieces }: PieceGroup): number => (pieces.at(-1) ?? pieces[0]).to - pieces[0].from;
 
 const isLeaderless = ({ state }: PieceGroup): boolean => state === 'no-leader' || state === 'no-quorum';
 
@@ -73,89 +74,45 @@ const isLeaderless = ({ state }: PieceGroup): boolean => state === 'no-leader' |
 const isSameLeaderlessPeriod = (group: PieceGroup, next: PieceGroup): boolean =>
   isLeaderless(group) &&
   isLeaderless(next) &&
-  (group.state === next.state || Math.min(group.ms, next.ms) < MIN_PERIOD_MS);
+  (group.state === next.state || Math.min(lengthOf(group), lengthOf(next)) < MIN_PERIOD_MS);
 
-/** Accumulates pieces into one period. */
-class PieceGroup {
-  readonly #first: Piece;
-  readonly #absentVoters = new Set<Server>();
-  #last: Piece;
-  #location: FileLocation | undefined;
-  #state: ClusterState;
-  /** How many voters were or may have been serving, and how long that count has lasted. */
-  #possible = { count: 0, ms: 0 };
-  #fewestPossible = Infinity;
-  #maxServing = 0;
-  #fewestUnknown = Infinity;
+/** A reconfiguration that changes the number of voters begins a new period, even under the same leader. */
+function continues(group: PieceGroup | undefined, { key, voters }: Piece): boolean {
+  const last = group?.pieces.at(-1);
+  return key === last?.key && !(last.isReconfigured && voters !== last.voters);
+}
 
-  constructor(piece: Piece) {
-    this.#first = this.#last = piece;
-    this.#state = piece.state;
-    this.add(piece);
-  }
+function toPeriod({ state, pieces }: PieceGroup): ClusterPeriod {
+  const [{ from, leader, epoch }] = pieces;
+  const { to, ended, voters, isReconfigured } = pieces.at(-1) ?? pieces[0];
+  const { location } = pieces.find((piece) => piece.location) ?? {};
+  const absent = new Set(pieces.flatMap(({ absentVoters }) => absentVoters));
+  return {
+    from,
+    to,
+    state,
+    voters,
+    ...(isReconfigured && { isReconfigured }),
+    ...(leader && { leader }),
+    ...(epoch !== undefined && { epoch }),
+    ...(state === 'led' && { served: servedIn(pieces) }),
+    ...(ended && { ended }),
+    absentVoters: [...absent].sort((a, b) => (a.myid ?? 0) - (b.myid ?? 0)),
+    ...(location && { location }),
+  };
+}
 
-  /**
-   * Whether a piece extends this period. A reconfiguration that changes the number of voters begins a new
-   * period, even under the same leader.
-   */
-  continuesWith({ key, voters }: Piece): boolean {
-    const last = this.#last;
-    return key === last.key && !(last.isReconfigured && voters !== last.voters);
-  }
-
-  get state(): ClusterState {
-    return this.#state;
-  }
-
-  get ms(): number {
-    return this.#last.to - this.#first.from;
-  }
-
-  add(piece: Piece): void {
-    const { servingCount = 0, unknownCount = 0, from, to, location, absentVoters } = piece;
-    this.#last = piece;
-    this.#location ??= location;
-    for (const member of absentVoters) this.#absentVoters.add(member);
+/** Servers without any log do not count as serving, but one whose log begins later or ends earlier does. */
+function servedIn(pieces: readonly Piece[]): NonNullable<ClusterPeriod['served']> {
+  let [fewest, most, untold] = [Infinity, 0, Infinity];
+  // How many voters were or may have been serving, and how long that count has lasted.
+  let possible = { count: 0, ms: 0 };
+  for (const { servingCount = 0, unknownCount = 0, from, to } of pieces) {
     const count = servingCount + unknownCount;
-    this.#possible = { count, ms: to - from + (count === this.#possible.count ? this.#possible.ms : 0) };
-    if (this.#possible.ms >= MIN_PERIOD_MS) this.#fewestPossible = Math.min(this.#fewestPossible, count);
-    this.#maxServing = Math.max(this.#maxServing, servingCount);
-    this.#fewestUnknown = Math.min(this.#fewestUnknown, unknownCount);
+    possible = { count, ms: to - from + (count === possible.count ? possible.ms : 0) };
+    if (possible.ms >= MIN_PERIOD_MS) fewest = Math.min(fewest, count);
+    most = Math.max(most, servingCount);
+    untold = Math.min(untold, unknownCount);
   }
-
-  /** Merges the next group into this one, keeping the state of the longer. */
-  merge(next: PieceGroup): void {
-    if (next.ms > this.ms) this.#state = next.state;
-    this.#last = next.#last;
-    this.#location ??= next.#location;
-    for (const member of next.#absentVoters) this.#absentVoters.add(member);
-  }
-
-  /**
-   * The fewest and the most voters that served at once, and the number in an unknown state (`untold`).
-   * Servers without any log do not count as serving, but one whose log begins later or ends earlier does.
-   */
-  get #served(): NonNullable<ClusterPeriod['served']> {
-    const fewest = Math.min(this.#fewestPossible - this.#fewestUnknown, this.#maxServing);
-    return { fewest, most: this.#maxServing, untold: this.#fewestUnknown };
-  }
-
-  toPeriod(): ClusterPeriod {
-    const { from, leader, epoch } = this.#first;
-    const { to, ended, voters, isReconfigured } = this.#last;
-    const isLed = this.#state === 'led';
-    return {
-      from,
-      to,
-      state: this.#state,
-      voters,
-      ...(isReconfigured && { isReconfigured }),
-      ...(leader && { leader }),
-      ...(epoch !== undefined && { epoch }),
-      ...(isLed && { served: this.#served }),
-      ...(ended && { ended }),
-      absentVoters: isLed ? [] : [...this.#absentVoters].sort((a, b) => (a.myid ?? 0) - (b.myid ?? 0)),
-      ...(this.#location && { location: this.#location }),
-    };
-  }
+  return { fewest: Math.min(fewest - untold, most), most, untold };
 }

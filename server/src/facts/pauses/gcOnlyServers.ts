@@ -1,10 +1,9 @@
 import { cached } from '../../log/cached.ts';
-import type { Interval } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type Cluster, type Server, type ServerPause, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { splitGcLogsByProcess } from './otherProcesses.ts';
-import { gcPausesOf } from './serverPauses.ts';
+import { gcPausesOf, overlap } from './serverPauses.ts';
 
 /** Finds the long GC pauses of the servers that have only a GC log. */
 export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<ServerPause[]> =>
@@ -13,7 +12,7 @@ export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<Se
 
 /** Whether a pause from {@link pausesOfGcOnlyServers} explains why a server's peers did not hear from it. */
 export const explainsOutage = (pause: ServerPause, outage: ServerOutage): boolean =>
-  mayBeSameServer(outage.server, pause.server) && coversMostOf(outage, pause);
+  mayBeSameServer(outage.server, pause.server) && overlap(outage, pause) > (outage.to - outage.from) / 2;
 
 function serversWithoutOtherLogs({ ensemble, logs, servers, omissions }: Cluster): Server[] {
   const { timeoutMs = USUAL_TIMING.timeoutMs, pingMs = 0 } = servers[0] ?? {};
@@ -32,7 +31,3 @@ function serversWithoutOtherLogs({ ensemble, logs, servers, omissions }: Cluster
 /** Whether a GC log may belong to a server. One without an id may belong to any server that has no log. */
 const mayBeSameServer = (server: Server, { node, myid }: Server): boolean =>
   server.node === node || (server.logs.length === 0 && (myid === undefined || server.myid === myid));
-
-/** Whether a pause lasted for most of an outage. */
-const coversMostOf = (outage: Interval, pause: Interval): boolean =>
-  Math.min(outage.to, pause.to) - Math.max(outage.from, pause.from) > (outage.to - outage.from) / 2;

@@ -95,7 +95,6 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
   if (
     loggedWhileAwaited(silence, witness) ||
     timedOutToo(server, silence, witness) ||
-    noticedAtOnce(server, trouble) ||
     noticedTimeout(server, trouble) ||
     wasSyncing(server, silence, trouble) ||
     keptOtherLearners(server, silence, trouble, cluster)
@@ -220,25 +219,24 @@ const waitsForDisk = (server: Server, { to }: LogSilence): boolean =>
 /** A server was running if it logs within this time that its leader closed the connection. */
 const IMMEDIATE_MS = 100;
 
+/** Whether a server saw a connection close at a moment, or within `ms` after it. */
+const sawClose = (server: Server, close: TroubleCategory, at: Instant, ms = IMMEDIATE_MS): boolean =>
+  troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, ms) }).some(
+    ({ category }) => category === close,
+  );
+
 /** Whether a server noticed at once that it was dropped for a write that it did not acknowledge. */
 export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage): boolean =>
-  lacksAck === true &&
-  troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, IMMEDIATE_MS) }).some(
-    ({ category }) => category === 'leader-hung-up',
-  );
+  lacksAck === true && sawClose(server, 'leader-hung-up', at);
 
 /**
  * Whether a server saw its connection close just as the other end timed out on it. That makes a freeze
  * unlikely, because it would have had to end at that very moment.
  */
-function noticedTimeout(server: Server, { category, at, lacksAck }: TroubleMessage): boolean {
-  const sawClose = (close: TroubleCategory, withinMs: number): boolean =>
-    troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, withinMs) }).some(
-      (trouble) => trouble.category === close,
-    );
-  if (category === 'leader-silence') return sawClose('learner-hung-up', IMMEDIATE_MS);
-  return category === 'learner-silence' && lacksAck !== true && sawClose('leader-hung-up', RESUME_MS);
-}
+const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
+  category === 'leader-silence'
+    ? sawClose(server, 'learner-hung-up', at)
+    : sawClose(server, 'leader-hung-up', at, lacksAck ? IMMEDIATE_MS : RESUME_MS);
 
 /** Whether a server itself timed out waiting for others when it logged again, or just after. */
 const timedOutAt = (server: Server, at: Instant): boolean =>
