@@ -3,6 +3,7 @@ import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { PeerSign } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type FollowedLeader,
@@ -12,11 +13,41 @@ import {
   isServing,
   USUAL_TIMING,
 } from '../cluster.ts';
+import type { ScannedKind } from '../messages/logMessage.ts';
+import { scannedRows } from '../messages/scannedRows.ts';
 import { periodsInRole, periodBegunBy } from './periods.ts';
 
 /** A line that shows the state of a peer, such as a vote or a closed connection, with its true time. */
 export interface DatedPeerSign extends PeerSign, LineLocation {
   readonly at: Instant;
+}
+
+const PEER_KINDS: readonly ScannedKind[] = [
+  'learner-connected',
+  'learner-outside-configuration',
+  'peer-connection-broken',
+  'vote-received',
+];
+
+/** Reads the lines of a server that show the states of its peers, in time order. */
+export async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
+  const all: DatedPeerSign[] = [];
+  for (const datedLog of logs) {
+    const { log, clock } = datedLog;
+    for (const row of await scannedRows(datedLog, PEER_KINDS, omissions)) {
+      const { line, stamp } = row;
+      const sign = log.dialect.servers?.peerSign(row);
+      if (sign) all.push({ uri: log.uri, line, at: clock.toInstant(stamp), ...sign });
+    }
+    control.signal?.throwIfAborted();
+  }
+  return all.sort((a, b) => a.at - b.at);
+}
+
+/** A followed leader, with the time from which the follower's role proves nothing. */
+export interface FollowedTerm extends FollowedLeader {
+  /** Set if the follower noticed the loss of this leader late. This is the time of its previous record. */
+  readonly silentSince?: Instant;
 }
 
 /** How long after a role change the votes that caused it may still be logged, in ms. */
@@ -50,8 +81,16 @@ export function followedLeaders(
       (sign) => sign.kind !== 'looking' && (sign.round ?? NaN) < (round ?? NaN),
     );
     const isAlone = laterVotes.every(({ serverId }) => serverId === myid);
-    const keptLeading =
-      round === undefined || isAlone ? undefined : next?.role !== 'leading' && oldRoundVotes.some(isLeader);
+    // After a pause, a leader believes for a while that it still leads.
+    const isReplaced =
+      next?.role === 'leading' ||
+      laterVotes.some((sign) => isLeader(sign) && (sign.round ?? NaN) >= (round ?? NaN));
+    // An observer has no round. Voters that answer it while they are looking have lost the leader too.
+    const isKnown =
+      !isAlone &&
+      (round !== undefined ||
+        (period.role === 'observing' && laterVotes.every(({ kind }) => kind === 'looking')));
+    const keptLeading = isKnown ? !isReplaced && oldRoundVotes.some(isLeader) : undefined;
     return [{ period, vote, leader: vote?.leader ?? oldRoundVotes[0]?.leader, keptLeading }];
   });
 }
