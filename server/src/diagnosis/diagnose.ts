@@ -2,6 +2,7 @@ import type { Cluster } from '../facts/cluster.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import { NEAR_MS, onsetOf } from '../facts/outages/failures.ts';
+import type { JoinWait } from '../facts/outages/joining.ts';
 import { failuresIn, isInOwnLog, type ServerOutage } from '../facts/outages/outages.ts';
 import { earlierRuns, hasFailedToStart, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
 import { isStuck } from '../facts/outages/stuck.ts';
@@ -152,13 +153,11 @@ const failedToJoin = (outage: ServerOutage): boolean =>
     outage.to - outage.from >= outage.server.timeoutMs ||
     failedStarts(outage).length > 0);
 
-/** Finds out why a server joined late or never. */
-export async function diagnoseWait(
-  wait: ServerOutage,
-  cluster: Cluster,
-): Promise<DiagnosedOutage | undefined> {
+/** Finds out why a server joined late or never. Undefined if nothing shows that the wait was a fault. */
+export async function diagnoseWait(wait: JoinWait, cluster: Cluster): Promise<DiagnosedOutage | undefined> {
   const [cause, ...others] = await findJoinFailures(wait, cluster);
-  return cause && { ...wait, cause, alsoSeen: others.filter(isProvenCause), isOwnFault: true };
+  if (!cause || (wait.needsCause && cause.isSymptom)) return undefined;
+  return { ...wait, cause, alsoSeen: others.filter(isProvenCause), isOwnFault: true };
 }
 
 /**

@@ -160,10 +160,6 @@ export const isServing = ({ role, servingFrom, beganBefore, isSplitBrain }: Role
   ((role === 'following' || role === 'leading' || role === 'observing') &&
     (servingFrom !== undefined || beganBefore === true));
 
-/** Whether no log shows a server starting, so that the logs may be windows cut from longer ones. */
-export const mayBeTruncated = ({ servers }: Cluster): boolean =>
-  !servers.some(({ periods }) => periods.some(({ role }) => role === 'starting'));
-
 /** Whether a server has logs, but none that shows all changes of its role. */
 export const isPartlyLogged = ({ coverage }: Pick<Server, 'coverage'>): boolean =>
   coverage === 'warnings' || coverage === 'some-lines';

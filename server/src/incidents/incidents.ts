@@ -1,12 +1,14 @@
 import { t } from '@vscode/l10n';
-import { diagnoseOutage, diagnoseTogether } from '../diagnosis/diagnose.ts';
+import { diagnoseOutage, diagnoseTogether, diagnoseWait } from '../diagnosis/diagnose.ts';
+import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { type Cluster, isServing } from '../facts/cluster.ts';
-import { History, outagesIn, historyOf } from '../facts/history/history.ts';
-import { findExcerptOutages, leaderOutageOf } from '../facts/links/excerptOutages.ts';
+import { History, historyOf } from '../facts/history/history.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
+import { findAllOutages } from '../facts/outages/allOutages.ts';
 import { withUnloggedElection } from '../facts/outages/elections.ts';
+import { isWait } from '../facts/outages/joining.ts';
+import { leaderOutageOf } from '../facts/outages/lostConnections.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
-import { findStalls } from '../facts/outages/stalls.ts';
 import { readCluster, clusterOfRoles } from '../facts/readCluster.ts';
 import { periodsEndingAfter } from '../facts/roles/periods.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
@@ -22,8 +24,9 @@ import type { Snapshot } from '../workspace/snapshot.ts';
 import { type DiagnosedIncident, incidentsFrom, type GroupedIncident } from './classify.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
-import { withLateNotice, withoutStaleReports } from './lateLines.ts';
-import { withNotJoined } from './notJoined.ts';
+import { withLateNotice } from './lateLines.ts';
+import { notJoinedIncidents } from './notJoined.ts';
+import { withoutRepeats } from './repeatedOutages.ts';
 import { mergeRollingRestarts } from './rollingRestarts.ts';
 import { backdateToServiceStop } from './serviceStop.ts';
 import { spansWithWrites, withImpact } from './writeImpact.ts';
@@ -102,16 +105,16 @@ export async function findHistory(snapshot: Snapshot, control: TaskControl): Pro
 /** Diagnoses only the outages that may have cost the leader or the quorum, which a lone follower's does not. */
 const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot): Promise<History> => {
   const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot);
-  const { outages } = outagesIn(cluster);
+  const { outages } = await findAllOutages(cluster);
   const relevant = outages.filter(
     ({ server, lostRole, from, to }) =>
-      lostRole.role === 'leading' ||
+      (lostRole.role !== 'following' && lostRole.role !== 'observing') ||
       cluster.members.some(
         (other) =>
           other !== server && !periodsEndingAfter(other, from - MARGIN_MS, to + MARGIN_MS).every(isServing),
       ),
   );
-  return (await incidentsWithin({ from: -Infinity, to: Infinity }, relevant, cluster)).history;
+  return (await analyse(relevant.slice(-MAX_OUTAGES), outages, cluster)).history;
 });
 
 /** Returns the incidents of a snapshot if they have been found already. */
@@ -120,74 +123,40 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
 
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
   const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot);
-  const { outages } = outagesIn(cluster);
   for (const note of [...partlyReadNotes(snapshot), ...(await skippedFileNotes(snapshot))])
     cluster.omissions.add(note);
+  const { outages, notes } = await findAllOutages(cluster);
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
-  const analyse = async (requestedSpan: Span): Promise<ClusterIncidents> => {
-    const analysis = await incidentsWithin(requestedSpan, outages, cluster);
-    return { ...analysis, notes: [...ensemble.notes, ...analysis.notes], within };
+  const analyseSpan = async (requestedSpan: Span): Promise<ClusterIncidents> => {
+    const { selected, omitted, count } = selectOutages(requestedSpan, outages);
+    const note = t(
+      'The logs show {0} outages. Only the last {1} are listed. Choose an earlier time range to see the others.',
+      count,
+      count - omitted.length,
+    );
+    return {
+      ...(await analyse(selected, outages, cluster)),
+      cluster,
+      notes: [...ensemble.notes, ...notes],
+      omissions: omitted.length > 0 ? [{ note, span: enclosingSpan(omitted) }] : [],
+      ...(omitted.length > 0 && { totalOutages: count }),
+      within,
+    };
   };
   async function within({ from = -Infinity, to = Infinity }: Partial<Span>): Promise<ClusterIncidents> {
     if (unrestricted.totalOutages === undefined || (from === -Infinity && to === Infinity))
       return unrestricted;
     const key = `${from} ${to}`;
-    if (lastSpanResult?.key !== key) lastSpanResult = { key, result: analyse({ from, to }) };
+    if (lastSpanResult?.key !== key) lastSpanResult = { key, result: analyseSpan({ from, to }) };
     return lastSpanResult.result;
   }
-  const unrestricted = await analyse({ from: -Infinity, to: Infinity });
+  const unrestricted = await analyseSpan({ from: -Infinity, to: Infinity });
   return unrestricted;
 }
 
 /** Outages this close to a span may belong to an incident inside it. */
 const MARGIN_MS = 300_000;
-
-/** Finds the incidents of the latest outages in a span. `allOutages` must be sorted by end time. */
-async function incidentsWithin(
-  requestedSpan: Span,
-  allOutages: readonly ServerOutage[],
-  cluster: Cluster,
-): Promise<Omit<ClusterIncidents, 'within'>> {
-  const fromRoles = selectOutages(requestedSpan, allOutages);
-  const roleIncidents = await incidentsOf(
-    [...fromRoles.analysed, ...(await findStalls(cluster, allOutages))],
-    cluster,
-  );
-  const excerpts = await findExcerptOutages(
-    cluster,
-    roleIncidents.flatMap(({ outages }) => outages),
-  );
-  const fromExcerpts = selectOutages(requestedSpan, excerpts.outages);
-  const excerptIncidents = await incidentsOf(fromExcerpts.analysed, cluster, roleIncidents);
-  const grouped = await withNotJoined([...mergeRollingRestarts(roleIncidents), ...excerptIncidents], cluster);
-  grouped.sort((a, b) => a.from - b.from);
-  const analysed = new Set(fromRoles.analysed);
-  const history = new History(
-    cluster,
-    [
-      ...outagesIn(cluster).outages.filter((outage) => !analysed.has(outage)),
-      ...new Set(grouped.flatMap(({ primary, outages }) => [primary, ...outages])),
-    ],
-    await spansWithWrites(grouped, cluster),
-  );
-  const omitted = [...fromRoles.omitted, ...fromExcerpts.omitted];
-  const totalOutages = fromRoles.count + fromExcerpts.count;
-  const note = t(
-    'The logs show {0} outages. Only the last {1} are listed. Choose an earlier time range to see the others.',
-    totalOutages,
-    totalOutages - omitted.length,
-  );
-  return {
-    cluster,
-    history,
-    serverIncidents: withImpact(grouped, history),
-    expiryIncidents: await findExpiredSessions(cluster, [...roleIncidents, ...excerptIncidents]),
-    notes: excerpts.notes,
-    omissions: omitted.length > 0 ? [{ note, span: enclosingSpan(omitted) }] : [],
-    ...(omitted.length > 0 && { totalOutages }),
-  };
-}
 
 /**
  * Chooses the outages to analyse for a span. `count` is the number in the span, and `omitted` are the oldest
@@ -196,34 +165,60 @@ async function incidentsWithin(
 function selectOutages(
   requestedSpan: Span,
   allOutages: readonly ServerOutage[],
-): { analysed: ServerOutage[]; omitted: ServerOutage[]; count: number } {
+): { selected: ServerOutage[]; omitted: ServerOutage[]; count: number } {
   const near = (marginMs: number): ServerOutage[] =>
     allOutages.filter(
       ({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs,
     );
   const inside = near(0);
   const omitted = inside.slice(0, -MAX_OUTAGES);
-  const analysed = omitted.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);
-  return { analysed: analysed.sort((a, b) => a.from - b.from), omitted, count: inside.length };
+  const selected = omitted.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);
+  return { selected, omitted, count: inside.length };
 }
 
-/** Diagnoses outages and groups them. `earlier` are the incidents that better evidence has shown. */
-async function incidentsOf(
-  outages: readonly ServerOutage[],
+/** Diagnoses and groups the `selected` outages. The others count only for the history. */
+async function analyse(
+  selected: readonly ServerOutage[],
+  all: readonly ServerOutage[],
   cluster: Cluster,
-  earlier: readonly GroupedIncident[] = [],
-): Promise<GroupedIncident[]> {
+): Promise<Pick<ClusterIncidents, 'history' | 'serverIncidents' | 'expiryIncidents'>> {
   const yielder = new Yielder();
+  const diagnosed: DiagnosedOutage[] = [];
   // The newest come first, because some evidence is read only for a limited number of outages.
-  const diagnosed = await mapConcurrently(outages.toReversed(), 1, async (outage) =>
-    withLateNotice(await diagnoseOutage(await withUnloggedElection(outage), cluster), cluster),
-  );
-  const groups = await mapConcurrently(groupOutages(diagnosed.reverse(), cluster), 1, async (group) =>
+  for (const outage of selected.toSorted((a, b) => a.from - b.from).reverse()) {
+    const result = isWait(outage)
+      ? await diagnoseWait(outage, cluster)
+      : await withLateNotice(await diagnoseOutage(await withUnloggedElection(outage), cluster), cluster);
+    if (result) diagnosed.push(result);
+  }
+  diagnosed.reverse();
+  const lostRoles = diagnosed.filter((outage) => !isWait(outage));
+  const allGroups = await mapConcurrently(groupOutages(lostRoles, cluster), 1, async (group) =>
     withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
   );
-  groups.sort((a, b) => a.from - b.from);
+  const { groups, waits } = withoutRepeats(
+    allGroups.sort((a, b) => a.from - b.from),
+    diagnosed.filter(isWait),
+  );
   await yielder.yieldIfDue();
-  return withWriters(incidentsFrom(withoutStaleReports(groups, earlier), cluster), cluster);
+  const losses = await withWriters(incidentsFrom(groups, cluster), cluster);
+  const incidents = [...mergeRollingRestarts(losses), ...notJoinedIncidents(waits, cluster)].sort(
+    (a, b) => a.from - b.from,
+  );
+  const isSelected = new Set(selected);
+  const history = new History(
+    cluster,
+    [
+      ...all.filter((outage) => !isSelected.has(outage) && !isWait(outage)),
+      ...new Set(incidents.flatMap(({ primary, outages }) => [primary, ...outages])),
+    ],
+    await spansWithWrites(incidents, cluster),
+  );
+  return {
+    history,
+    serverIncidents: withImpact(incidents, history),
+    expiryIncidents: await findExpiredSessions(cluster, losses),
+  };
 }
 
 async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {

@@ -20,10 +20,12 @@ export interface LogCoverage {
    * further outages.
    */
   readonly fragments: readonly DatedLog[];
+  /** False if no log shows a server starting, so that the logs may be windows cut from longer ones. */
+  readonly showsStart: boolean;
 }
 
 /** The coverage of no logs at all. */
-export const NO_COVERAGE: LogCoverage = { of: () => 'none', partial: [], fragments: [] };
+export const NO_COVERAGE: LogCoverage = { of: () => 'none', partial: [], fragments: [], showsStart: false };
 
 /** The coverage of a server's logs together. */
 export function combinedCoverage(logs: readonly Coverage[]): Coverage {
@@ -67,6 +69,7 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
     of: (uri) => byUri.get(uri) ?? 'none',
     partial: partial.map(({ datedLog }) => datedLog),
     fragments: showsRoles ? [] : others.flatMap((other) => (cutOff.includes(other) ? [] : other.datedLog)),
+    showsStart: ensemble.members.some(({ periods }) => periods.some(({ role }) => role === 'starting')),
   };
 }
 

@@ -9,13 +9,31 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { keepNewest } from '../omissions.ts';
 import { impliedLeaderships } from '../roles/impliedLeader.ts';
-import { failedJoins } from './failedStarts.ts';
+import { failedJoins, failedStarts, lastFailure } from './failedStarts.ts';
 import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 
 /** A period in which a server has not yet joined, as opposed to an outage after it lost a role. */
 export interface JoinWait extends ServerOutage {
   /** The evidence that it was unavailable: its roles, messages that only such a server logs, or nothing. */
   readonly shownBy: 'roles' | 'messages' | 'nothing';
+  /** True if it is reported only if a rule finds a cause. */
+  readonly needsCause?: true;
+}
+
+export const isWait = (outage: ServerOutage): outage is JoinWait => 'shownBy' in outage;
+
+/** Servers that are started one after another normally wait for each other up to this long. */
+const MAX_NORMAL_STARTUP_MS = 60_000;
+
+/** Whether a wait is too long to be normal, or ends in a failure. */
+export function isNotableWait(wait: JoinWait): boolean {
+  const { server, from, to, isOpen, isStartUnknown, shownBy, nextRole } = wait;
+  if (shownBy === 'nothing') return false;
+  if (isOpen ? lastFailure(wait) : failedStarts(wait)[0]) return true;
+  if ((isOpen ?? shownBy === 'messages') && failuresIn(server, wait).length > 0) return true;
+  if (shownBy === 'messages' && isOpen) return true;
+  if (shownBy === 'roles' && isStartUnknown) return nextRole.beganBefore ?? to - from >= server.timeoutMs;
+  return to - from >= (isOpen ? 2 * server.timeoutMs : MAX_NORMAL_STARTUP_MS);
 }
 
 /** Finds the times in which a server may have been failing to start or to join. */

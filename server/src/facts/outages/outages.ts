@@ -6,7 +6,6 @@ import {
   type Cluster,
   isPartlyLogged,
   isServing,
-  mayBeTruncated,
   type PeerReport,
   type Server,
   type ServerPause,
@@ -136,7 +135,7 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
   cluster.servers.length === 1 &&
   cluster.servers[0] === server &&
   lostRole.role !== 'leading' &&
-  mayBeTruncated(cluster) &&
+  !cluster.coverage.showsStart &&
   server.periods.at(-1)?.role !== 'down';
 
 /**
@@ -148,7 +147,7 @@ export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, clus
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
   if (mayHaveRejoined(server, cluster) || endsInFirstSync(outage, cluster))
     return { ...outage, isEndUnknown: true };
-  if (!mayBeTruncated(cluster)) return outage;
+  if (cluster.coverage.showsStart) return outage;
   const loggedAt = peerReportOf(outage)?.loggedAt ?? nextRole.from;
   const end = cluster.span?.to ?? Infinity;
   return end - loggedAt < server.timeoutMs ? { ...outage, isEndUnknown: true } : outage;

@@ -3,54 +3,36 @@ import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import {
-  type Cluster,
-  periodAt,
-  type Server,
-  troublesBetween,
-  USUAL_TIMING,
-  WITHOUT_LOGS,
-} from '../cluster.ts';
-import type { ServerOutage } from '../outages/outages.ts';
-import { type Dropout, findDropouts, linesOf, addressLineOf } from './dropouts.ts';
-import { isLoopback, readLinkLines } from './linkLines.ts';
-import { findPortProbes, isRegular } from './portProbes.ts';
+import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
+import type { ServerOutage } from './outages.ts';
+import { type Dropout, findDropouts, linesOf, addressLineOf } from '../links/dropouts.ts';
+import { isLoopback, readLinkLines } from '../links/linkLines.ts';
+import { findPortProbes, isRegular } from '../links/portProbes.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
-const MAX_DROPOUT_GAP_MS = 3_000;
+export const MAX_DROPOUT_GAP_MS = 3_000;
 /**
  * The longest outage that explains dropouts of other or unidentified servers over its whole duration, in ms.
  * A longer one explains only those near its start.
  */
-const LONG_OUTAGE_MS = 300_000;
+export const LONG_OUTAGE_MS = 300_000;
 
 /**
- * Finds the outages that log excerpts show only as dropouts: lost connections between leader and learner.
- * Returns them in time order, without those that `knownOutages` explain. `notes` report the health checks and
- * port scans that were ignored.
+ * Finds the lost connections between leader and learner in the logs that show no roles, in time order. `notes`
+ * report the health checks and port scans that were ignored.
  */
-export async function findExcerptOutages(
+export async function findLostConnections(
   cluster: Cluster,
-  knownOutages: readonly ServerOutage[],
-): Promise<{ outages: ServerOutage[]; notes: string[] }> {
+): Promise<{ dropouts: Dropout[]; notes: string[] }> {
   const { partial, fragments } = cluster.coverage;
   const lines = await readLinkLines([...partial, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs, (uri) => cluster.coverage.of(uri) === 'warnings');
   const probes = findPortProbes(all, cluster);
   const probeDropouts = new Set([...probes.values()].flat());
-  const dropouts = all
-    .filter((dropout) => !probeDropouts.has(dropout) && !isAbandonedConnection(dropout, cluster))
-    .filter(
-      (dropout) =>
-        !knownOutages.some((outage) => accountsFor(outage, dropout)) && !isInCompleteLog(dropout, cluster),
-    );
-  const outages = groupByTime(dropouts).flatMap((simultaneous) => {
-    const learners = firstOfEachLearner(simultaneous);
-    return learners.map((dropout) =>
-      outageOf(dropout, simultaneous, learnerOf(dropout, cluster), 'following', learners.length > 1),
-    );
-  });
+  const dropouts = all.filter(
+    (dropout) => !probeDropouts.has(dropout) && !isAbandonedConnection(dropout, cluster),
+  );
   const notes = [...probes].map(([host, hostProbes]) =>
     isRegular(hostProbes)
       ? t(
@@ -64,8 +46,17 @@ export async function findExcerptOutages(
           hostProbes.length,
         ),
   );
-  return { outages, notes };
+  return { dropouts, notes };
 }
+
+/** Builds one outage for each learner that lost its connection, however often it did so at that time. */
+export const outagesShownBy = (dropouts: readonly Dropout[], cluster: Cluster): ServerOutage[] =>
+  groupByTime(dropouts).flatMap((simultaneous) => {
+    const learners = firstOfEachLearner(simultaneous);
+    return learners.map((dropout) =>
+      outageOf(dropout, simultaneous, learnerOf(dropout, cluster), 'following', learners.length > 1),
+    );
+  });
 
 /** Builds the leader's outage, for when the leader caused several learners to drop out together. */
 export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluster): ServerOutage {
@@ -91,25 +82,6 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
       return next?.category === 'learner-hung-up' && cluster.coverage.of(next.uri) === 'warnings';
     }),
   );
-}
-
-/** Whether a known outage explains a dropout. */
-function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
-  const slackMs = server.timeoutMs + MAX_DROPOUT_GAP_MS;
-  const isSame = myid !== undefined && myid === server.myid;
-  if (!isSame && lostRole.role !== 'leading' && myid !== undefined && server.myid !== undefined) return false;
-  const end = isSame || to - from < LONG_OUTAGE_MS ? to : from;
-  // The leader may time out after the server has already rejoined over a new connection.
-  return at >= from - slackMs && at <= Math.max(end + MAX_DROPOUT_GAP_MS, from + slackMs);
-}
-
-/** Whether the learner's own complete log covers that time: it would show an outage. */
-function isInCompleteLog({ at, myid }: Dropout, { servers, coverage }: Cluster): boolean {
-  const server = servers.find(
-    (other) => myid !== undefined && other.myid === myid && other.coverage === 'complete',
-  );
-  const role = server && periodAt(server, at)?.role;
-  return coverage.fragments.length === 0 && role !== undefined && role !== 'unknown';
 }
 
 /** Whether a leader closed a connection that no longer was in use: its other end was a leader itself by then. */

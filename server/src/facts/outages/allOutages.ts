@@ -1,0 +1,109 @@
+import { t } from '@vscode/l10n';
+import { type Interval, shift } from '../../log/instant.ts';
+import { type Cluster, periodAt, type Server } from '../cluster.ts';
+import { outagesIn } from '../history/history.ts';
+import type { Dropout } from '../links/dropouts.ts';
+import { findCausingPause } from '../pauses/causingPause.ts';
+import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
+import {
+  findLostConnections,
+  LONG_OUTAGE_MS,
+  MAX_DROPOUT_GAP_MS,
+  outagesShownBy,
+} from './lostConnections.ts';
+import { peerReportOf, type ServerOutage } from './outages.ts';
+import { findStalls } from './stalls.ts';
+
+const MAX_SERVERS = 100;
+
+/**
+ * Finds the outages of all servers, sorted by their ends. The sources are ranked: roles (logged, or reported by
+ * peers), stalls, lost connections, and waits to join. Each adds only what the better ones do not show.
+ */
+export async function findAllOutages(
+  cluster: Cluster,
+): Promise<{ outages: ServerOutage[]; notes: string[] }> {
+  const outages = [...outagesIn(cluster).outages];
+  outages.push(...(await findStalls(cluster, outages)));
+  const { dropouts, notes } = await findLostConnections(cluster);
+  const unexplained: Dropout[] = [];
+  for (const dropout of dropouts)
+    if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
+  const lost = [...outages, ...outagesShownBy(unexplained, cluster)];
+  return { outages: [...lost, ...(await findWaits(lost, cluster))].sort((a, b) => a.to - b.to), notes };
+}
+
+/** Whether a lost connection belongs to a known outage, or the learner's complete log shows that it had none. */
+async function isExplained(
+  dropout: Dropout,
+  known: readonly ServerOutage[],
+  cluster: Cluster,
+): Promise<boolean> {
+  const { at, myid } = dropout;
+  const learner = cluster.servers.find((server) => myid !== undefined && server.myid === myid);
+  const role = learner?.coverage === 'complete' ? periodAt(learner, at)?.role : undefined;
+  if (role !== undefined && role !== 'unknown' && cluster.coverage.fragments.length === 0) return true;
+  if (known.some((outage) => accountsFor(outage, dropout))) return true;
+  // A paused server logs the loss of its role only when it resumes.
+  for (const server of cluster.servers) {
+    const next = known.find((outage) => outage.server === server && outage.from > at);
+    const pause = next && (await findCausingPause(next, cluster));
+    if (pause && accountsFor({ ...next, from: pause.from }, dropout)) return true;
+  }
+  return false;
+}
+
+function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
+  const slackMs = server.timeoutMs + MAX_DROPOUT_GAP_MS;
+  const isSame = myid !== undefined && myid === server.myid;
+  if (!isSame && lostRole.role !== 'leading' && myid !== undefined && server.myid !== undefined) return false;
+  const end = isSame || to - from < LONG_OUTAGE_MS ? to : from;
+  // The leader may time out after the server has already rejoined over a new connection.
+  return at >= from - slackMs && at <= Math.max(end + MAX_DROPOUT_GAP_MS, from + slackMs);
+}
+
+/** Finds the waits to join that may be more than a normal start, or than the end of a known outage. */
+async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Promise<JoinWait[]> {
+  const { members } = cluster;
+  if (members.length > MAX_SERVERS)
+    cluster.omissions.add(
+      t('Only {0} of {1} servers were checked for failures to start or join.', MAX_SERVERS, members.length),
+    );
+  const waits: JoinWait[] = [];
+  for (const server of members.slice(0, MAX_SERVERS))
+    for (const wait of await waitsToJoin(server, cluster)) waits.push(...remainderOf(wait, known));
+  // Healthy servers also warn about a peer that is unavailable.
+  const proven = [
+    ...known.filter(({ dropout }) => !dropout),
+    ...waits.filter(({ shownBy }) => shownBy !== 'nothing'),
+  ];
+  return waits.filter(
+    (wait) =>
+      wait.shownBy !== 'nothing' ||
+      !proven.some((outage) => !isSameServer(outage.server, wait.server) && overlap(outage, wait)),
+  );
+}
+
+/** Returns what a wait adds to the known outages of its server. */
+function remainderOf(wait: JoinWait, known: readonly ServerOutage[]): JoinWait[] {
+  const { server, from, to, isOpen, isEndUnknown, shownBy } = wait;
+  // A lost connection shows only the moment before the election.
+  const extended = { ...wait, from: shift(from, isOpen ? 0 : -2 * server.timeoutMs) };
+  const own = shownBy === 'roles' ? [] : known.filter((outage) => isPartOf(outage, extended));
+  const reported = own.findLast((outage) => peerReportOf(outage) && overlap(outage, wait));
+  if (reported && (reported.isOpen || to - reported.to < server.timeoutMs)) return [];
+  const rest = { ...wait, from: reported?.to ?? from };
+  if (isNotableWait(rest) && own.every((outage) => isOpen && outage.isEndUnknown)) return [rest];
+  // Errors are ignored if the server joined soon afterwards.
+  return !isOpen && !isEndUnknown && to - rest.from < 2 * server.timeoutMs
+    ? []
+    : [{ ...rest, needsCause: true }];
+}
+
+export const overlap = (a: Interval, b: Interval): boolean => a.from <= b.to && b.from <= a.to;
+
+export const isSameServer = (a: Server, b: Server): boolean => (a.myid ?? a.node) === (b.myid ?? b.node);
+
+/** Whether two outages of one server overlap. */
+export const isPartOf = (outage: ServerOutage, other: ServerOutage): boolean =>
+  isSameServer(outage.server, other.server) && overlap(outage, other);

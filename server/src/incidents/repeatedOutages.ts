@@ -1,0 +1,65 @@
+import type { DiagnosedOutage } from '../diagnosis/rule.ts';
+import { linesOf } from '../facts/links/dropouts.ts';
+import { isPartOf, isSameServer } from '../facts/outages/allOutages.ts';
+import { peerReportOf } from '../facts/outages/outages.ts';
+import { isUnknownCause } from '../protocol/causeTraits.ts';
+import type { OutageGroup } from './groupOutages.ts';
+import { RESUME_MS } from './lateLines.ts';
+
+/** Drops the outages that repeat another one, where only their causes show that. */
+export function withoutRepeats(
+  allGroups: readonly OutageGroup[],
+  allWaits: readonly DiagnosedOutage[],
+): { groups: OutageGroup[]; waits: DiagnosedOutage[] } {
+  const paused = allGroups
+    .flatMap(({ outages, suspectedLeader }) => (suspectedLeader ? [suspectedLeader] : outages))
+    .filter(({ cause }) => cause.pause);
+  const groups = allGroups.map((group) => ({
+    ...group,
+    outages: group.outages.filter((outage) => !paused.some((other) => isStale(outage, other))),
+  }));
+  // The error that ends a connection also looks like a failure to join.
+  const waits = allWaits.filter((wait) => !groups.some((group) => isOnlyItsError(wait, group)));
+  const isAttempt = (outage: DiagnosedOutage): boolean => waits.some((wait) => isJoinAttempt(outage, wait));
+  return { groups: groups.filter(({ outages }) => !outages.every(isAttempt)), waits };
+}
+
+/** Whether the only evidence of an outage is the closed sockets and old votes that a server read as it resumed. */
+function isStale(outage: DiagnosedOutage, paused: DiagnosedOutage): boolean {
+  const { cause, dropout, nextRole, isOpen, to } = outage;
+  const report = peerReportOf(outage);
+  const lines = report
+    ? [{ at: report.loggedAt, node: report.reporter.node }]
+    : dropout?.simultaneous.flatMap(linesOf);
+  if (!lines || (!cause.isSymptom && !cause.pause)) return false;
+  const isWithinIt = isOpen ? paused.isOpen === true : to <= paused.to + RESUME_MS;
+  return (
+    (report ? isWithinIt : paused.nextRole.from < nextRole.from) &&
+    lines.every(
+      ({ at, node }) =>
+        node === paused.server.node && Math.abs(at - (paused.cause.pause?.to ?? NaN)) <= RESUME_MS,
+    )
+  );
+}
+
+/** Whether a wait has the same cause as an outage of its server, and shows nothing before or after that. */
+const isOnlyItsError = (wait: DiagnosedOutage, { from, to, outages }: OutageGroup): boolean =>
+  wait.isEndUnknown === true &&
+  wait.from >= from &&
+  wait.to <= to + wait.server.pingMs &&
+  outages.some(
+    ({ server, cause }) =>
+      isSameServer(server, wait.server) && !cause.isSymptom && cause.id === wait.cause.id,
+  );
+
+/** Whether an outage is a failed attempt to join during a wait, or the restart before it. */
+function isJoinAttempt(outage: DiagnosedOutage, wait: DiagnosedOutage): boolean {
+  const { server, from, cause, dropout } = outage;
+  if (isPartOf(outage, wait))
+    return cause.isSymptom === true || (dropout !== undefined && cause.id === wait.cause.id);
+  // The leader may name the server only by its address.
+  const mayBeSame =
+    isSameServer(server, wait.server) || (server.myid === undefined && server.logs.length === 0);
+  const isJustBefore = from <= wait.from && wait.from - from <= 2 * wait.server.timeoutMs;
+  return dropout !== undefined && mayBeSame && isJustBefore && isUnknownCause(cause) && !wait.cause.isSymptom;
+}
