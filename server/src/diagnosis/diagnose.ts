@@ -129,11 +129,9 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     // Without the server's own log, a mere symptom is not reported.
     ({ id, isSymptom }) => id !== cause.id && (isInOwnLog(outage) || !isSymptom),
   );
-  const from = cause.since ?? outage.from;
   return {
     ...outage,
-    from,
-    ...(outage.dropout && outage.isEndUnknown && { to: from }),
+    from: cause.since ?? outage.from,
     cause,
     ...(joinFailure && { joinFailure }),
     ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
@@ -148,7 +146,6 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
  */
 const failedToJoin = (outage: ServerOutage): boolean =>
   !outage.stall &&
-  !outage.dropout &&
   (outage.isOpen === true ||
     outage.to - outage.from >= outage.server.timeoutMs ||
     failedStarts(outage).length > 0);

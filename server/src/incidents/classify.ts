@@ -1,6 +1,7 @@
 import { type DiagnosedOutage, firstAtFault } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
+import { peerReportOf } from '../facts/outages/outages.ts';
 import { isQuorumWithout } from '../facts/quorum.ts';
 import { countBelow } from '../log/bisect.ts';
 import { instant, type Interval } from '../log/instant.ts';
@@ -65,7 +66,7 @@ export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster):
  * leader's incident.
  */
 const isReportable = ({ outages }: OutageGroup): boolean =>
-  outages.some(({ isOwnFault, server, dropout }) => isOwnFault || server.logs.length > 0 || dropout);
+  outages.some((outage) => outage.isOwnFault || outage.server.logs.length > 0 || !peerReportOf(outage));
 
 /** Returns the outages of other servers that certainly last when a group begins. */
 const stillOutAt = (
@@ -76,10 +77,7 @@ const stillOutAt = (
   all.filter((outage) => {
     const { from, to } = absenceOf(outage, cluster).certain;
     return (
-      from < group.from &&
-      group.from < to &&
-      !outage.dropout &&
-      !group.outages.some(({ server }) => server === outage.server)
+      from < group.from && group.from < to && !group.outages.some(({ server }) => server === outage.server)
     );
   });
 
@@ -94,7 +92,7 @@ function incidentFrom(
   const firstEnd = Math.min(...faults.map((fault) => fault.to).filter((end) => end >= lastFaultAt));
   // `withImpact` takes this back if the history shows that writes went on.
   const lacksQuorum =
-    !primary.dropout &&
+    primary.knownUntil === undefined &&
     faults.length > 0 &&
     !isQuorumWithout(
       faults.map(({ server }) => server),
@@ -132,7 +130,7 @@ function mergeFlapping(all: readonly GroupedIncident[]): GroupedIncident[] {
 const continuesFlapping = (incident: GroupedIncident, next: GroupedIncident): boolean =>
   incident.primary.server === next.primary.server &&
   // In an excerpt, the server at fault is only a guess if several learners dropped out together.
-  ![...incident.outages, ...next.outages].some(({ dropout }) => dropout?.isOneOfSeveral) &&
+  ![incident, next].some(({ primary, outages }) => primary.lostConnections && outages.length > 1) &&
   next.primary.cause.kind === incident.primary.cause.kind &&
   next.from - incident.to <= MAX_FLAP_GAP_MS &&
   incident.kind === next.kind;
@@ -149,9 +147,6 @@ function flappingIncident(parts: readonly GroupedIncident[]): GroupedIncident {
     stillOut: start.stillOut,
     from: start.from,
     to,
-    dropoutCount: serverOutages.reduce(
-      (sum, { dropout }) => sum + (dropout && !dropout.isOneOfSeveral ? dropout.simultaneous.length : 1),
-      0,
-    ),
+    dropoutCount: serverOutages.reduce((sum, { lostConnections }) => sum + (lostConnections?.length ?? 1), 0),
   };
 }

@@ -48,7 +48,7 @@ export async function incidentEvidence(
   cluster: Cluster,
   control: TaskControl = {},
 ): Promise<IncidentLine[]> {
-  if (incident.primary.dropout)
+  if (incident.primary.lostConnections)
     return sortByEventStart(await dropoutLines(incident, cluster, control), incident);
   const lines = incident.restarts
     ? (
@@ -95,7 +95,7 @@ async function dropoutLines(
     .filter(({ isOwnFault }) => isOwnFault)
     .slice(0, MAX_FAULTS);
   const connectionLines = dropoutEvidence(
-    [...new Set(outages.map(({ dropout }) => dropout?.simultaneous ?? []))].flat(),
+    [...new Set(outages.map(({ lostConnections }) => lostConnections ?? []))].flat(),
   );
   const lines = await readEvidence(
     [...faults.flatMap(({ cause }) => cause.evidence), ...connectionLines],

@@ -53,8 +53,8 @@ export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Clust
 }
 
 /** The end of an outage, or the last line about it in an excerpt. */
-const knownEndOf = ({ to, dropout }: DiagnosedOutage): Instant =>
-  dropout ? instant(Math.max(to, lastLineTimeOf(dropout.simultaneous))) : to;
+const knownEndOf = ({ to, lostConnections }: DiagnosedOutage): Instant =>
+  lostConnections ? instant(Math.max(to, lastLineTimeOf(lostConnections))) : to;
 
 const lastLineTimeOf = cached((dropouts: readonly Dropout[]) =>
   dropouts.flatMap(linesOf).reduce((last, { at }) => Math.max(last, at), -Infinity),
@@ -69,12 +69,12 @@ function belongsTo(
   },
   cluster: Cluster,
 ): boolean {
-  const { from, isOwnFault, server, lostRole, cause, dropout } = outage;
+  const { from, isOwnFault, server, lostRole, cause, lostConnections } = outage;
+  const [first = outage] = group.outages;
   // Outages in an excerpt have no known end, so only those that began together are known to overlap.
-  if (dropout) return group.outages[0]?.dropout?.simultaneous === dropout.simultaneous;
+  if (lostConnections ?? first.lostConnections) return lostConnections === first.lostConnections;
   // A server that missed an election did not cause it.
-  if ([outage, group.outages[0] ?? outage].some((member) => peerReportOf(member)?.how === 'missed'))
-    return false;
+  if ([outage, first].some((member) => peerReportOf(member)?.how === 'missed')) return false;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;
   // A leader may notice that its followers left only after they have a new leader.
   const isAbandonedLeader =

@@ -35,14 +35,18 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const repair = repairOf(cause, incident);
   const otherFaults = otherFaultSentences(incident);
   const singleSubject =
-    others.length === 0 && !repair && !primary.dropout && outage === primary && cause.detail === undefined
+    others.length === 0 &&
+    !repair &&
+    !primary.lostConnections &&
+    outage === primary &&
+    cause.detail === undefined
       ? t('It')
       : capitalised(serverName(primary.server));
   const recovery = recoveryImpact(incident, outageServers.length === 1 ? singleSubject : undefined, cluster);
   const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
-  const affected = primary.dropout ? 0 : outageServers.length + stillOut.length;
-  const isEndUnknown = primary.dropout !== undefined && outages.some((outage) => outage.isEndUnknown);
+  const affected = primary.lostConnections ? 0 : outageServers.length + stillOut.length;
+  const isEndUnknown = primary.lostConnections !== undefined && outages.some((outage) => outage.isEndUnknown);
   // Nobody expects a few pasted lines to show the whole outage.
   const isPaste = isPastedText(cluster);
   const impact = isEndUnknown
@@ -118,10 +122,10 @@ function openingSentences(
       ),
       cause.detail,
     ];
-  if (primary.dropout)
+  if (primary.lostConnections)
     return [
       ...(isUnknownCause(cause) ? [] : [t('{0} {1}.', subjectText, verbPhrase), cause.detail]),
-      ...dropoutSentences(incident, primary.dropout.simultaneous),
+      ...dropoutSentences(incident, primary.lostConnections),
       isUnknownCause(cause) ? cause.detail : undefined,
     ];
   const isShared = similar.every(
@@ -306,7 +310,7 @@ function otherServerSentences(
   );
   const effects = [
     deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
-    affected.length === 0 || primary.dropout
+    affected.length === 0 || primary.lostConnections
       ? undefined
       : primary.lostRole.role === 'leading' || kind === 'quorum-lost'
         ? t('{0} lost the leader.', capitalised(formatServerList(affected)))

@@ -107,8 +107,10 @@ const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapsh
   const cluster = await readCluster(ensemble, await snapshot.datedLogs(), snapshot);
   const { outages } = await findAllOutages(cluster);
   const relevant = outages.filter(
-    ({ server, lostRole, from, to }) =>
-      (lostRole.role !== 'following' && lostRole.role !== 'observing') ||
+    ({ server, lostRole, stall, from, to }) =>
+      lostRole.role === 'leading' ||
+      lostRole.role === 'unknown' ||
+      stall !== undefined ||
       cluster.members.some(
         (other) =>
           other !== server && !periodsEndingAfter(other, from - MARGIN_MS, to + MARGIN_MS).every(isServing),
@@ -231,10 +233,10 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
  * their own do not count.
  */
 async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
-  const simultaneous = group.outages[0]?.dropout?.simultaneous;
+  const connections = group.outages[0]?.lostConnections;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
-  if (!simultaneous || unexplained < 2 || unexplained * 2 < cluster.voters) return group;
-  const suspectedLeader = await diagnoseOutage(leaderOutageOf(simultaneous, cluster), cluster);
+  if (!connections || unexplained < 2 || unexplained * 2 < cluster.voters) return group;
+  const suspectedLeader = await diagnoseOutage(leaderOutageOf(connections, cluster), cluster);
   return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };
 }
 

@@ -16,7 +16,7 @@ export function withoutRepeats(
     .filter(({ cause }) => cause.pause);
   const groups = allGroups.map((group) => ({
     ...group,
-    outages: group.outages.filter((outage) => !paused.some((other) => isStale(outage, other))),
+    outages: group.outages.filter((outage) => !isStale(outage, paused)),
   }));
   // The error that ends a connection also looks like a failure to join.
   const waits = allWaits.filter((wait) => !groups.some((group) => isOnlyItsError(wait, group)));
@@ -25,20 +25,24 @@ export function withoutRepeats(
 }
 
 /** Whether the only evidence of an outage is the closed sockets and old votes that a server read as it resumed. */
-function isStale(outage: DiagnosedOutage, paused: DiagnosedOutage): boolean {
-  const { cause, dropout, nextRole, isOpen, to } = outage;
+function isStale(outage: DiagnosedOutage, allPaused: readonly DiagnosedOutage[]): boolean {
+  const { cause, lostConnections, nextRole, isOpen, to } = outage;
   const report = peerReportOf(outage);
   const lines = report
     ? [{ at: report.loggedAt, node: report.reporter.node }]
-    : dropout?.simultaneous.flatMap(linesOf);
+    : lostConnections?.flatMap(linesOf);
   if (!lines || (!cause.isSymptom && !cause.pause)) return false;
-  const isWithinIt = isOpen ? paused.isOpen === true : to <= paused.to + RESUME_MS;
-  return (
-    (report ? isWithinIt : paused.nextRole.from < nextRole.from) &&
-    lines.every(
-      ({ at, node }) =>
-        node === paused.server.node && Math.abs(at - (paused.cause.pause?.to ?? NaN)) <= RESUME_MS,
-    )
+  return allPaused.some(
+    (paused) =>
+      (report
+        ? isOpen
+          ? paused.isOpen
+          : to <= paused.to + RESUME_MS
+        : paused.nextRole.from < nextRole.from) &&
+      lines.every(
+        ({ at, node }) =>
+          node === paused.server.node && Math.abs(at - (paused.cause.pause?.to ?? NaN)) <= RESUME_MS,
+      ),
   );
 }
 
@@ -54,12 +58,18 @@ const isOnlyItsError = (wait: DiagnosedOutage, { from, to, outages }: OutageGrou
 
 /** Whether an outage is a failed attempt to join during a wait, or the restart before it. */
 function isJoinAttempt(outage: DiagnosedOutage, wait: DiagnosedOutage): boolean {
-  const { server, from, cause, dropout } = outage;
+  const { server, from, cause, lostConnections } = outage;
   if (isPartOf(outage, wait))
-    return cause.isSymptom === true || (dropout !== undefined && cause.id === wait.cause.id);
+    return cause.isSymptom === true || (lostConnections !== undefined && cause.id === wait.cause.id);
   // The leader may name the server only by its address.
   const mayBeSame =
     isSameServer(server, wait.server) || (server.myid === undefined && server.logs.length === 0);
   const isJustBefore = from <= wait.from && wait.from - from <= 2 * wait.server.timeoutMs;
-  return dropout !== undefined && mayBeSame && isJustBefore && isUnknownCause(cause) && !wait.cause.isSymptom;
+  return (
+    lostConnections !== undefined &&
+    mayBeSame &&
+    isJustBefore &&
+    isUnknownCause(cause) &&
+    !wait.cause.isSymptom
+  );
 }

@@ -16,7 +16,7 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
   const { cause, outage } = mainCauseOf(incident);
   if (cause !== primary.cause) return labelWithServers(cause.label, [outage.server]);
   // If learners in an excerpt dropped out together for an unknown cause, the title counts them all.
-  const outages = primary.dropout && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
+  const outages = primary.lostConnections && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const amount =
     kind === 'flapping'
       ? `${dropoutCount}×`

@@ -51,7 +51,8 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? TOLERANCE_MS : 0) ||
       outages.some(
-        ({ isEndUnknown, isOpen, dropout }) => isEndUnknown && (dropout ?? (isOpen && own.length === 0)),
+        ({ isEndUnknown, isOpen, lostConnections }) =>
+          isEndUnknown && (lostConnections ?? (isOpen && own.length === 0)),
       );
     const last = own.at(-1);
     // Such an incident ends with the log of its server, but the outage does not.

@@ -27,19 +27,14 @@ export interface Absence extends Span {
 
 /** Finds the bounds of an outage. */
 export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Absence => {
-  const { server, from, nextRole, dropout, isOpen, isEndUnknown, cause } = outage;
+  const { server, from, knownUntil, isOpen, isEndUnknown, cause } = outage;
   const to = isOpen && !isEndUnknown ? Infinity : Math.max(outage.to, cause?.pause?.to ?? from);
   const start = startOf(outage);
   const next = isOpen ? undefined : periodBegunBy(server, outage.to);
-  const end = isOpen || isEndUnknown ? 'earliest' : dropout ? 'latest' : (next?.startBound ?? 'exact');
+  const end =
+    isOpen || isEndUnknown ? 'earliest' : knownUntil !== undefined ? 'latest' : (next?.startBound ?? 'exact');
   const last = periodBegunBy(server, to - 1);
-  // Warnings show single moments. The server may have served in between.
-  const seenUntil =
-    dropout || (isEndUnknown && outage.lostRole.role === 'unknown')
-      ? nextRole.from
-      : isOpen || end === 'latest'
-        ? last?.knownUntil
-        : undefined;
+  const seenUntil = knownUntil ?? (isOpen || end === 'latest' ? last?.knownUntil : undefined);
   const certain = {
     from:
       start === 'earliest' ? provenDownFrom(outage, cluster) : start === 'assumed' ? noticedAt(outage) : from,

@@ -18,10 +18,10 @@ const budgetOf = cached((_cluster: Cluster) => ({ outages: MAX_OUTAGES }));
 export const capturedSilences = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<PacketVerdict[]> => {
     const captures = capturesOf(cluster);
-    if (captures.length === 0 || outage.dropout || outage.stall) return [];
-    const { leader, leaderTimeout, leaderKeptLeading } = leaderLinkOf(outage, cluster);
+    if (captures.length === 0 || outage.stall) return [];
+    const { leader, leaderTimeout, leaderKeptLeading, isOneOfSeveral } = leaderLinkOf(outage, cluster);
     // If the leader neither timed out on this server nor kept leading, its own outage explains this one.
-    if (leader && !leaderTimeout && !leaderKeptLeading) return [];
+    if (isOneOfSeveral || (leader && !leaderTimeout && !leaderKeptLeading)) return [];
     if (budgetOf(cluster).outages-- <= 0) {
       cluster.omissions.add(t('Packet captures were read for only {0} outages.', MAX_OUTAGES), outage);
       return [];

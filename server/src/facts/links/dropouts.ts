@@ -1,6 +1,7 @@
 import { bisect } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import type { Server } from '../cluster.ts';
 import { isLoopback, type LinkLine } from './linkLines.ts';
 
 /** One lost connection between a leader and a learner, with the lines that both ends wrote about it. */
@@ -13,6 +14,11 @@ export interface Dropout {
   readonly learnerLines: LinkLine[];
   /** The next line that shows the learner serving again, if it is within {@link REJOIN_MS}. */
   rejoin?: LinkLine;
+}
+
+/** A dropout with its learner, which is set only for the first connection that this one lost at that time. */
+export interface LostConnection extends Dropout {
+  readonly learner: Server | undefined;
 }
 
 /** The lines of both ends. */

@@ -1,10 +1,13 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, shift } from '../../log/instant.ts';
 import { type Cluster, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
+import { isSameLine } from '../evidence.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { troublesAtStart } from '../outages/failures.ts';
+import { NEAR_MS, troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
+import type { LostConnection } from './dropouts.ts';
 import { type TroubleRange, troubleBefore } from './earlierTrouble.ts';
+import type { LinkLine } from './linkLines.ts';
 
 /** The lines about the connection between a server and its leader at the start of an outage. */
 export interface LeaderLink {
@@ -14,11 +17,16 @@ export interface LeaderLink {
   readonly lost?: TroubleMessage | undefined;
   /** The message in which the leader timed out waiting for it. */
   readonly leaderTimeout?: TroubleMessage | undefined;
+  /** The leader's first error about it, at about the time of `lost`. */
+  readonly leaderError?: TroubleMessage | undefined;
+  /** True if other learners lost the leader at the same time, and no role shows whose fault that was. */
+  readonly isOneOfSeveral?: boolean;
   /** True if the votes in the server's log show that its leader kept leading. */
   readonly leaderKeptLeading?: boolean | undefined;
 }
 
 export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): LeaderLink => {
+  if (outage.lostConnections) return linkWithoutRoles(outage, outage.lostConnections, cluster);
   const leaderKeptLeading = cluster.followedLeaders.get(outage.lostRole)?.keptLeading;
   if (!isInOwnLog(outage)) return { leaderKeptLeading };
   // Diagnosis may have moved the outage's start back to the fault. Search from the logged role change
@@ -34,8 +42,52 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
   );
   const disconnect = losses.find(({ category }) => category !== 'learner-hung-up');
   const leaderTimeout = disconnect && leader && findLeaderTimeout(leader, outage, disconnect.at);
-  return { leader, lost: leaderTimeout ? disconnect : losses[0], leaderTimeout, leaderKeptLeading };
+  const lost = leaderTimeout ? disconnect : losses[0];
+  const leaderError =
+    leader &&
+    lost &&
+    troublesBetween(leader, { from: shift(lost.at, -NEAR_MS), to: shift(lost.at, NEAR_MS) }).find(
+      ({ learnerId }) => learnerId !== undefined && learnerId === outage.server.myid,
+    );
+  return { leader, lost, leaderTimeout, leaderError, leaderKeptLeading };
 });
+
+/**
+ * Reads a link from the lines of both ends, if they lost it at about the same time. Both logs must have all
+ * warnings, because rules also conclude from the errors that are missing.
+ */
+function linkWithoutRoles(
+  { server, lostRole }: ServerOutage,
+  connections: readonly LostConnection[],
+  { servers, coverage }: Cluster,
+): LeaderLink {
+  if (lostRole.role === 'leading') return {};
+  if (connections.some(({ learner = server }) => learner !== server)) return { isOneOfSeveral: true };
+  const writerOf = (line: LinkLine | undefined): Server | undefined =>
+    line && coverage.of(line.uri) === 'warnings' ? servers.find(({ node }) => node === line.node) : undefined;
+  const errorOn = (line: LinkLine | undefined): TroubleMessage | undefined => {
+    const writer = writerOf(line);
+    return (
+      line &&
+      writer &&
+      troublesBetween(writer, { from: line.at, to: line.at }).find((trouble) => isSameLine(trouble, line))
+    );
+  };
+  const [{ leaderLines, learnerLines }] = connections as [LostConnection];
+  const [leader, lost, leaderError] = [
+    writerOf(leaderLines[0]),
+    errorOn(learnerLines[0]),
+    errorOn(leaderLines[0]),
+  ];
+  if (!lost || !leaderError || Math.abs(lost.at - leaderError.at) > Math.max(NEAR_MS, 2 * server.pingMs))
+    return {};
+  return {
+    leader,
+    lost,
+    leaderError,
+    ...(leaderError.category === 'learner-silence' && { leaderTimeout: leaderError }),
+  };
+}
 
 /**
  * Returns when a learner and its leader stopped hearing each other. Undefined unless a timeout on either side

@@ -26,7 +26,7 @@ export async function wasJoiningAt(at: Instant, { servers }: Cluster): Promise<b
  * Whether leader and learner both timed out at about the same time, on every connection lost in an outage.
  */
 export async function timedOutAtBothEnds(
-  { server, dropout }: ServerOutage,
+  { server, lostConnections }: ServerOutage,
   cluster: Cluster,
 ): Promise<boolean> {
   const isMutual = async ({ leaderLines: [leader], learnerLines: [learner] }: Dropout): Promise<boolean> =>
@@ -35,7 +35,6 @@ export async function timedOutAtBothEnds(
     Math.abs(leader.at - learner.at) <= 2 * server.pingMs &&
     [leader, learner].every(({ uri }) => cluster.coverage.of(uri) === 'warnings') &&
     !(await wasJoiningAt(learner.at, cluster));
-  for (const lostConnection of dropout?.simultaneous ?? [])
-    if (!(await isMutual(lostConnection))) return false;
-  return dropout !== undefined;
+  for (const connection of lostConnections ?? []) if (!(await isMutual(connection))) return false;
+  return lostConnections !== undefined;
 }

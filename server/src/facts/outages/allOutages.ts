@@ -1,5 +1,7 @@
 import { t } from '@vscode/l10n';
+import { bisect } from '../../log/bisect.ts';
 import { type Interval, shift } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { type Cluster, periodAt, type Server } from '../cluster.ts';
 import { outagesIn } from '../history/history.ts';
 import type { Dropout } from '../links/dropouts.ts';
@@ -15,6 +17,8 @@ import { peerReportOf, type ServerOutage } from './outages.ts';
 import { findStalls } from './stalls.ts';
 
 const MAX_SERVERS = 100;
+/** How many outages of a server on each side of a lost connection are compared with it. */
+const MAX_NEAR = 8;
 
 /**
  * Finds the outages of all servers, sorted by their ends. The sources are ranked: roles (logged, or reported by
@@ -26,9 +30,15 @@ export async function findAllOutages(
   const outages = [...outagesIn(cluster).outages];
   outages.push(...(await findStalls(cluster, outages)));
   const { dropouts, notes } = await findLostConnections(cluster);
+  const byServer = [
+    ...listsBy(
+      outages.toSorted((a, b) => a.from - b.from),
+      ({ server }) => server,
+    ).values(),
+  ];
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
-    if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
+    if (!(await isExplained(dropout, byServer, cluster))) unexplained.push(dropout);
   const lost = [...outages, ...outagesShownBy(unexplained, cluster)];
   return { outages: [...lost, ...(await findWaits(lost, cluster))].sort((a, b) => a.to - b.to), notes };
 }
@@ -36,17 +46,19 @@ export async function findAllOutages(
 /** Whether a lost connection belongs to a known outage, or the learner's complete log shows that it had none. */
 async function isExplained(
   dropout: Dropout,
-  known: readonly ServerOutage[],
+  byServer: readonly ServerOutage[][],
   cluster: Cluster,
 ): Promise<boolean> {
   const { at, myid } = dropout;
   const learner = cluster.servers.find((server) => myid !== undefined && server.myid === myid);
   const role = learner?.coverage === 'complete' ? periodAt(learner, at)?.role : undefined;
   if (role !== undefined && role !== 'unknown' && cluster.coverage.fragments.length === 0) return true;
-  if (known.some((outage) => accountsFor(outage, dropout))) return true;
-  // A paused server logs the loss of its role only when it resumes.
-  for (const server of cluster.servers) {
-    const next = known.find((outage) => outage.server === server && outage.from > at);
+  for (const outages of byServer) {
+    const index = bisect(outages.length, (other) => (outages[other]?.from ?? Infinity) > at);
+    const near = outages.slice(Math.max(0, index - MAX_NEAR), index + MAX_NEAR);
+    if (near.some((outage) => accountsFor(outage, dropout))) return true;
+    // A paused server logs the loss of its role only when it resumes.
+    const next = outages[index];
     const pause = next && (await findCausingPause(next, cluster));
     if (pause && accountsFor({ ...next, from: pause.from }, dropout)) return true;
   }
@@ -74,7 +86,7 @@ async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Prom
     for (const wait of await waitsToJoin(server, cluster)) waits.push(...remainderOf(wait, known));
   // Healthy servers also warn about a peer that is unavailable.
   const proven = [
-    ...known.filter(({ dropout }) => !dropout),
+    ...known.filter(({ knownUntil }) => knownUntil === undefined),
     ...waits.filter(({ shownBy }) => shownBy !== 'nothing'),
   ];
   return waits.filter(

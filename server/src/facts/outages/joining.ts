@@ -99,7 +99,7 @@ function waitByRoles(server: Server): JoinWait | undefined {
   if (!mayHaveBeenAvailable && hasFailed) return serving ? wait : { ...wait, isOpen: true };
   return serving || (!mayHaveBeenAvailable && attempts.length < 2)
     ? undefined
-    : { ...wait, shownBy: 'nothing', isEndUnknown: true };
+    : { ...wait, shownBy: 'nothing', isEndUnknown: true, knownUntil: nextRole.from };
 }
 
 /** The messages that only an available server logs. */
@@ -262,7 +262,7 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
         from,
         to,
         shownBy: isProven ? 'messages' : 'nothing',
-        ...(isOpen ? { isOpen } : { isEndUnknown: true }),
+        ...(isOpen ? { isOpen } : { isEndUnknown: true, knownUntil: from }),
         ...(isFromStart && failures.length === 0 && { isStartUnknown: true }),
       },
     ];

@@ -1,11 +1,16 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
-import { shift } from '../../log/instant.ts';
+import { type Instant, shift } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
-import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
 import type { ServerOutage } from './outages.ts';
-import { type Dropout, findDropouts, linesOf, addressLineOf } from '../links/dropouts.ts';
+import {
+  type Dropout,
+  findDropouts,
+  linesOf,
+  type LostConnection,
+  addressLineOf,
+} from '../links/dropouts.ts';
 import { isLoopback, readLinkLines } from '../links/linkLines.ts';
 import { findPortProbes, isRegular } from '../links/portProbes.ts';
 
@@ -52,28 +57,42 @@ export async function findLostConnections(
 /** Builds one outage for each learner that lost its connection, however often it did so at that time. */
 export const outagesShownBy = (dropouts: readonly Dropout[], cluster: Cluster): ServerOutage[] =>
   groupByTime(dropouts).flatMap((simultaneous) => {
-    const learners = firstOfEachLearner(simultaneous);
-    return learners.map((dropout) =>
-      outageOf(dropout, simultaneous, learnerOf(dropout, cluster), 'following', learners.length > 1),
+    const firsts = new Set(firstOfEachLearner(simultaneous));
+    const lostConnections = simultaneous.map((dropout) => ({
+      ...dropout,
+      learner: firsts.has(dropout) ? learnerOf(dropout, cluster) : undefined,
+    }));
+    return lostConnections.flatMap(({ learner, at, rejoin }) =>
+      learner ? { server: learner, ...lossOf('following', at, rejoin?.at), lostConnections } : [],
     );
   });
 
+/** The times of an outage that shows only as the moment `at`, and perhaps as a later line in a role. */
+const lossOf = (role: 'following' | 'leading', at: Instant, end?: Instant): Omit<ServerOutage, 'server'> => ({
+  from: at,
+  to: end ?? at,
+  knownUntil: at,
+  lostRole: { role, from: at, to: at },
+  nextRole: { role: 'looking', from: at, to: end ?? at },
+  ...(end === undefined && { isEndUnknown: true }),
+});
+
 /** Builds the leader's outage, for when the leader caused several learners to drop out together. */
-export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluster): ServerOutage {
-  const line = simultaneous.flatMap(linesOf).find(({ side }) => side === 'leader');
-  const leader =
-    (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(simultaneous, cluster)) ??
+export function leaderOutageOf(lostConnections: readonly LostConnection[], cluster: Cluster): ServerOutage {
+  const [{ at }] = lostConnections as [LostConnection];
+  const line = lostConnections.flatMap(linesOf).find(({ side }) => side === 'leader');
+  const server =
+    (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(at, cluster)) ??
     unknownServer(line?.writer, line?.node ?? t('the leader'));
-  return outageOf(simultaneous[0] as Dropout, simultaneous, leader, 'leading', false);
+  return { server, ...lossOf('leading', at), lostConnections };
 }
 
 /**
  * Identifies a leader that froze, which logs its lost connections only when it resumes. It is the only server
  * whose log is at level WARN and next reports a connection that a learner closed.
  */
-function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | undefined {
-  if (!first) return undefined;
-  const span = { from: shift(first.at, -MAX_DROPOUT_GAP_MS), to: shift(first.at, LONG_OUTAGE_MS) };
+function resumedLeader(at: Instant, cluster: Cluster): Server | undefined {
+  const span = { from: shift(at, -MAX_DROPOUT_GAP_MS), to: shift(at, LONG_OUTAGE_MS) };
   return only(
     cluster.servers.filter((server) => {
       const next = troublesBetween(server, span).find(({ category }) =>
@@ -138,7 +157,7 @@ function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
   return [
     ...identified,
     ...simultaneous.filter((dropout) => keyOf(dropout) === undefined).slice(0, extraCount),
-  ].sort((a, b) => a.at - b.at);
+  ];
 }
 
 function learnerOf(dropout: Dropout, cluster: Cluster): Server {
@@ -177,27 +196,3 @@ const unknownServer = (myid: number | undefined, name: string): Server => ({
   myid,
   ...WITHOUT_LOGS,
 });
-
-function outageOf(
-  { at, leaderLines, learnerLines, rejoin }: Dropout,
-  simultaneous: readonly Dropout[],
-  server: Server,
-  role: RolePeriod['role'],
-  isOneOfSeveral: boolean,
-): ServerOutage {
-  const end = role === 'leading' ? undefined : rejoin?.at;
-  return {
-    server,
-    from: at,
-    to: end ?? at,
-    lostRole: { role, from: at, to: at },
-    nextRole: { role: 'looking', from: at, to: end ?? at },
-    dropout: {
-      line: leaderLines[0] ?? learnerLines[0],
-      isConnectFailed: learnerLines[0]?.kind === 'connect-failed',
-      isOneOfSeveral,
-      simultaneous,
-    },
-    ...(end === undefined && { isEndUnknown: true }),
-  };
-}

@@ -1,5 +1,4 @@
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
-import type { LineLocation } from '../../protocol/incidents.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
@@ -12,7 +11,7 @@ import {
   troublesBetween,
 } from '../cluster.ts';
 import { MAX_VOTE_GAP_MS, TOLERANCE_MS, unwatchedMs } from '../history/coverage.ts';
-import type { Dropout } from '../links/dropouts.ts';
+import type { LostConnection } from '../links/dropouts.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { isQuorum } from '../quorum.ts';
 import { processIn } from '../roles/inferredRoles.ts';
@@ -34,21 +33,19 @@ export interface ServerOutage extends Interval {
   readonly isEarlierRun?: true;
   /** True if an excerpt does not show when it rejoined: `to` is then not an end. */
   readonly isEndUnknown?: true;
+  /** Set if its lines show single moments. The server may have served at any time after this one. */
+  readonly knownUntil?: Instant;
   /** True if the server was already unavailable when its logs begin: `from` is then not a start. */
   readonly isStartUnknown?: true;
   /** Set if it may have been out for long before it noticed. This is the time of its previous record. */
   readonly silentSince?: Instant;
   /** Set if the server lost no role, and the outage is this pause or fsync itself. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
-  /** Set if the outage is known only from a lost connection in an excerpt. */
-  readonly dropout?: {
-    readonly line: LineLocation | undefined;
-    readonly isConnectFailed: boolean;
-    /** True if other learners dropped out at the same time. */
-    readonly isOneOfSeveral: boolean;
-    /** The connections that were lost at that time, by any learner. Outages that began together share this array. */
-    readonly simultaneous: readonly Dropout[];
-  };
+  /**
+   * The connections that any learner lost at that time, if no role shows the outage. Outages that began together
+   * share this array. Rules read it through `leaderLinkOf`.
+   */
+  readonly lostConnections?: readonly LostConnection[];
 }
 
 /** How other servers noticed an outage that the server's own log does not show. */
@@ -57,7 +54,7 @@ export const peerReportOf = ({ server, nextRole }: ServerOutage): PeerReport | u
 
 /** Whether the server's own complete log shows that it lost its role. */
 export const isInOwnLog = (outage: ServerOutage): boolean =>
-  !peerReportOf(outage) && !outage.dropout && !outage.stall;
+  !peerReportOf(outage) && !outage.lostConnections && !outage.stall;
 
 /** The periods in which a server was unavailable after it had been available. */
 export function outagesOf(server: Server): ServerOutage[] {

@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
-import { type Cluster, isPartlyLogged, type ServerPause } from '../cluster.ts';
+import { type Cluster, type ServerPause } from '../cluster.ts';
 import { processEndOf } from '../ends/processEnd.ts';
 import { capturedFreeze, capturedSilences } from '../links/capturedSilence.ts';
 import { NEAR_MS } from '../outages/failures.ts';
@@ -39,8 +39,8 @@ export const findCausingPause = cached(
  * needs a line that reports the pause, or a late reaction to a timeout.
  */
 async function pauseWithoutOwnLog(outage: ServerOutage, cluster: Cluster): Promise<ServerPause | undefined> {
-  const { server, from, dropout } = outage;
-  if (!dropout && !isPartlyLogged(server))
+  const { server, from } = outage;
+  if (server.coverage === 'none')
     return (await pausesOfGcOnlyServers(cluster)).findLast((pause) => explainsOutage(pause, outage));
   const span = { from: shift(from, -NEAR_MS), to: shift(from, NEAR_MS) };
   const pauses = [...(await gcPausesOf(server, span)), ...reportedPauses(server, span)];

@@ -8,6 +8,7 @@ import {
   shortestTimeoutOf,
   troublesBetween,
 } from '../cluster.ts';
+import { leaderLinkOf } from '../links/leaderLink.ts';
 import { wasJoiningAt } from '../links/warnLogs.ts';
 import { messagesOf } from '../messages/messages.ts';
 import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
@@ -43,7 +44,7 @@ export async function freezeByLateNotice(
   // A running leader may also give up on its learners at its next ping, without an error.
   if (lateMs <= SLACK_MS + (isLeader ? pingMs : 0) || lateMs > MAX_FREEZE_MS) return undefined;
   // A leader that loses packets drops several learners, and its closing packet may arrive late too.
-  if (outage.dropout?.isOneOfSeveral && lateMs < timeoutMs) return undefined;
+  if (leaderLinkOf(outage, cluster).isOneOfSeveral && lateMs < timeoutMs) return undefined;
   const resumeSpan = { from: silence.to, to: shift(silence.to, 2 * pingMs + SLACK_MS) };
   if (
     troublesBetween(server, resumeSpan).some(
@@ -70,10 +71,10 @@ export async function freezeByLateNotice(
 
 /** When the other end first timed out waiting for the server of an outage. */
 function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
-  const { server, lostRole, dropout } = outage;
+  const { server, lostRole, lostConnections } = outage;
   const report = peerReportOf(outage);
   if (report) return report.how === 'silence' ? report.loggedAt : undefined;
-  const lines = dropout?.simultaneous.flatMap(({ myid, leaderLines, learnerLines }) => {
+  const lines = lostConnections?.flatMap(({ myid, leaderLines, learnerLines }) => {
     if (lostRole.role === 'leading') return learnerLines;
     // If the learner logged the loss first, the leader was the late one.
     const noticedAt = learnerLines[0]?.at ?? Infinity;

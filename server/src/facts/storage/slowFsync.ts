@@ -3,7 +3,7 @@ import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
 import { leaderLinkOf } from '../links/leaderLink.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { NEAR_MS } from '../outages/failures.ts';
-import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
+import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { witnessBefore } from '../roles/witnesses.ts';
 
 /** How far ahead to search for a running fsync, in ms. It is logged only when it ends. */
@@ -30,14 +30,14 @@ export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | u
  * never logged.
  */
 export function findCausingSlowFsync(outage: ServerOutage, cluster: Cluster): TroubleMessage | undefined {
-  const { server, from, lostRole, stall, dropout } = outage;
+  const { server, from, lostRole, stall } = outage;
   if (stall) return stall.fsync;
+  const { leader, leaderTimeout, isOneOfSeveral } = leaderLinkOf(outage, cluster);
   // Whatever stops several servers at once also prolongs a running fsync.
-  if (dropout) return dropout.isOneOfSeveral ? undefined : slowFsyncBefore(from, server);
-  if (!isInOwnLog(outage)) return undefined;
-  const { leader, leaderTimeout } = leaderLinkOf(outage, cluster);
+  if (isOneOfSeveral || peerReportOf(outage)) return undefined;
   const peerTimeoutAt = witnessBefore(shift(from, NEAR_MS), server, cluster)?.trouble.at ?? -Infinity;
   const mayHaveTimedOut =
+    !isInOwnLog(outage) ||
     leaderTimeout !== undefined ||
     peerTimeoutAt >= from - server.timeoutMs ||
     (lostRole.role === 'following' && !leader);

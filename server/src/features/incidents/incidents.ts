@@ -239,9 +239,9 @@ async function describeIncident(
     ensemble: cluster.ensemble.name,
     cause: await convertCause(cause),
     alsoSeen: await Promise.all(alsoSeen.map(convertCause)),
-    outages: (primary.dropout ? outages : [primary, ...outages.filter((outage) => outage !== primary)]).map(
-      (outage) => toProtocolOutage(outage, cluster),
-    ),
+    outages: outages
+      .toSorted((a, b) => Number(b === primary) - Number(a === primary))
+      .map((outage) => toProtocolOutage(outage, cluster)),
     noWritesMs,
     ...(!outages.some(({ isEndUnknown }) => isEndUnknown) &&
       absenceOf(primary, cluster).start !== 'latest' &&

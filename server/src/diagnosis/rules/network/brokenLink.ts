@@ -3,7 +3,8 @@ import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { capturedSilences, namedLines, serverAtSocket } from '../../../facts/links/capturedSilence.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
-import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
+import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
+import { isInOwnLog, peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
@@ -26,6 +27,8 @@ export async function findTimedOutLink(
 ): Promise<{ readonly [Key in 'leader' | 'lost']: NonNullable<LeaderLink[Key]> } | undefined> {
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
   if (!leader || !lost || !leaderTimeout || noticedAtOnce(outage.server, leaderTimeout)) return undefined;
+  // Warnings alone do not show that the server ran, unless it timed out too.
+  if (!isInOwnLog(outage) && !(await timedOutAtBothEnds(outage, cluster))) return undefined;
   return (await keptRunning(outage, cluster)) ? { leader, lost } : undefined;
 }
 

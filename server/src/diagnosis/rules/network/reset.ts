@@ -1,16 +1,13 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
 import { NETWORK_FAILURES } from '../../../cluster/exceptions/networkFailures.ts';
-import { type Cluster, type Server, troublesBetween } from '../../../facts/cluster.ts';
-import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
+import type { Server } from '../../../facts/cluster.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
-import type { LinkLine } from '../../../facts/links/linkLines.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { failedWith } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
-import { NEAR_MS } from '../../../facts/outages/failures.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
@@ -40,49 +37,6 @@ async function findResetLine(lost: TroubleMessage, server: Server): Promise<Line
   return writes.find((write) => failedWith(write, resetByPeer));
 }
 
-/** A learner's leader, and the error with which each of them lost the connection. */
-interface LinkErrors {
-  readonly leader?: Server | undefined;
-  readonly learnerError?: TroubleMessage | undefined;
-  readonly leaderError?: TroubleMessage | undefined;
-}
-
-function linkErrorsOf(outage: ServerOutage, cluster: Cluster): LinkErrors {
-  const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
-  if (!leader || !lost || leaderTimeout) return {};
-  const span = { from: shift(lost.at, -NEAR_MS), to: shift(lost.at, NEAR_MS) };
-  return {
-    leader,
-    learnerError: lost,
-    leaderError: troublesBetween(leader, span).find(
-      ({ learnerId }) => learnerId !== undefined && learnerId === outage.server.myid,
-    ),
-  };
-}
-
-/**
- * Finds the errors for a `dropout`: an outage that is known only from a lost connection, without role changes.
- * Requires that only one learner was lost, and that both ends log at level WARN. Unlike other excerpts, such
- * logs omit no error.
- */
-function linkErrorsInWarnLogs({ server, lostRole, dropout }: ServerOutage, cluster: Cluster): LinkErrors {
-  const [learnerLine, leaderLine] = [
-    dropout?.simultaneous[0]?.learnerLines[0],
-    dropout?.simultaneous[0]?.leaderLines[0],
-  ];
-  if (!learnerLine || !leaderLine || dropout?.isOneOfSeveral || lostRole.role === 'leading') return {};
-  if (
-    Math.abs(learnerLine.at - leaderLine.at) > NEAR_MS ||
-    ![learnerLine, leaderLine].every(({ uri }) => cluster.coverage.of(uri) === 'warnings')
-  )
-    return {};
-  const errorOn = (writer: Server | undefined, line: LinkLine): TroubleMessage | undefined =>
-    writer &&
-    troublesBetween(writer, { from: line.at, to: line.at }).find((trouble) => isSameLine(trouble, line));
-  const leader = cluster.servers.find(({ node }) => node === leaderLine.node);
-  return { leader, learnerError: errorOn(server, learnerLine), leaderError: errorOn(leader, leaderLine) };
-}
-
 export const connectionReset: Rule = {
   id: 'network/reset',
   kind: 'network',
@@ -96,14 +50,12 @@ export const connectionReset: Rule = {
   },
   async whyDown(outage, cluster) {
     const { server } = outage;
-    const { leader, learnerError, leaderError } = outage.dropout
-      ? linkErrorsInWarnLogs(outage, cluster)
-      : linkErrorsOf(outage, cluster);
-    if (!leader || !learnerError || !leaderError) return undefined;
-    const reset = wasReset(leaderError) && (await findResetLine(learnerError, server));
+    const { leader, lost, leaderError, leaderTimeout } = leaderLinkOf(outage, cluster);
+    if (!leader || !lost || !leaderError || leaderTimeout) return undefined;
+    const reset = wasReset(leaderError) && (await findResetLine(lost, server));
     if (!reset || !(await keptRunning(outage, cluster))) return undefined;
     const [name, leaderName] = [serverName(server), serverName(leader)];
-    const abortingHost = wasAborted(learnerError) ? name : wasAborted(leaderError) ? leaderName : undefined;
+    const abortingHost = wasAborted(lost) ? name : wasAborted(leaderError) ? leaderName : undefined;
     return {
       certainty: 'likely',
       servers: [server],

@@ -1,14 +1,11 @@
 import { t } from '@vscode/l10n';
 import { capturePackets, enablePauseMonitor } from '../../../advice/collect.ts';
-import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
-import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { cutOffFromLeader, keptRunning, findTimedOutLink } from './brokenLink.ts';
+import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
 
 /** A leader answers a vote at once. A later answer may only show that the network was back, in ms. */
 const REPLY_MS = 2_000;
@@ -26,7 +23,7 @@ export const networkTimeout: Rule = {
   },
   async whyDown(outage, cluster) {
     const link = await findTimedOutLink(outage, cluster);
-    if (!link) return findTimeoutInWarnLogs(outage, cluster);
+    if (!link) return undefined;
     const [name, leader] = [serverName(outage.server), serverName(link.leader)];
     const { reply } = await votesAfterLoss(outage, link.leader);
     const isQuorumPortOnly =
@@ -49,41 +46,19 @@ export const networkTimeout: Rule = {
         evidence: [troubleEvidence(link.lost, cluster)],
       };
     return {
-      ...bothTimedOut(outage.server, link.leader),
-      ...(isQuorumPortOnly && {
-        verbPhrase: t('was cut off from the quorum port of {0} (votes still passed)', leader),
-      }),
+      certainty: 'likely',
+      servers: [outage.server],
+      label: t('Network timeout'),
+      verbPhrase: isQuorumPortOnly
+        ? t('was cut off from the quorum port of {0} (votes still passed)', leader)
+        : t('was cut off from {0} (both sides timed out)', leader),
+      verbPhraseForAll: cutOffFromLeader,
+      text: t('{0} and {1} timed out waiting for each other', name, leader),
+      fix: (deployment) => [
+        t('Check firewalls and the network between {0} and {1}.', name, leader),
+        capturePackets(deployment, [outage.server, link.leader]),
+      ],
       evidence: [troubleEvidence(link.lost, cluster)],
     };
   },
 };
-
-/**
- * Finds a timeout on both leader and learner in logs that have only warnings and errors. Finds nothing if
- * several learners timed out, because the leader may then be at fault.
- */
-async function findTimeoutInWarnLogs(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
-  const { server, lostRole, dropout } = outage;
-  const leaderNode = dropout?.simultaneous[0]?.leaderLines[0]?.node;
-  const leader = cluster.servers.find(({ node }) => node === leaderNode);
-  if (!leader || dropout?.isOneOfSeveral || lostRole.role === 'leading') return undefined;
-  const wasCutOff = (await timedOutAtBothEnds(outage, cluster)) && (await keptRunning(outage, cluster));
-  return wasCutOff ? bothTimedOut(server, leader) : undefined;
-}
-
-function bothTimedOut(server: Server, leader: Server): Finding {
-  const [name, leaderName] = [serverName(server), serverName(leader)];
-  return {
-    certainty: 'likely',
-    servers: [server],
-    label: t('Network timeout'),
-    verbPhrase: t('was cut off from {0} (both sides timed out)', leaderName),
-    verbPhraseForAll: cutOffFromLeader,
-    text: t('{0} and {1} timed out waiting for each other', name, leaderName),
-    fix: (deployment) => [
-      t('Check firewalls and the network between {0} and {1}.', name, leaderName),
-      capturePackets(deployment, [server, leader]),
-    ],
-    evidence: [],
-  };
-}

@@ -5,6 +5,7 @@ import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { serverName } from '../../../facts/names.ts';
+import { isInOwnLog } from '../../../facts/outages/outages.ts';
 import { hasGcLogAt } from '../../../facts/pauses/gcEvidence.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { totalMs } from '../../../facts/pauses/pauseSeries.ts';
@@ -29,10 +30,10 @@ export const slowPing: Rule = {
     fix: 'Take thread dumps of the follower to see what its QuorumPeer thread does in `ping()`. Check the disk that it logs to, and the number of its sessions: ids with the same Java hash code slow down the session table.',
   },
   async whyDown(outage, cluster) {
-    const { server, lostRole, from, dropout } = outage;
+    const { server, lostRole, from } = outage;
+    const { lost, leaderTimeout, leader, isOneOfSeveral } = leaderLinkOf(outage, cluster);
     // One follower's slow pings cannot explain why several servers lost the leader at the same time.
-    if (lostRole.role === 'leading' || outage.stall || dropout?.isOneOfSeveral) return undefined;
-    const { lost, leaderTimeout, leader } = leaderLinkOf(outage, cluster);
+    if (lostRole.role === 'leading' || outage.stall || isOneOfSeveral) return undefined;
     // A leader with a complete log would have logged that it timed out on this server.
     if (leader && !isPartlyLogged(leader) && !leaderTimeout) return undefined;
     const { timeoutMs, pingMs } = server;
@@ -40,7 +41,7 @@ export const slowPing: Rule = {
     // may notice first.
     const span = {
       from: shift(from, -TIMEOUTS_BEFORE * timeoutMs),
-      to: shift(from, dropout ? timeoutMs : pingMs),
+      to: shift(from, isInOwnLog(outage) ? pingMs : timeoutMs),
     };
     const { pings, collidingSessions } = await slowPingsIn(server, span);
     const [slowest] = pings;

@@ -23,7 +23,9 @@ export const lostConnection: Rule = {
     fix: 'Add the complete server logs and the GC logs of both ends. [Collect evidence](#collect-evidence) for the next time: the pause monitor logs freezes, and a script records packets and kernel messages.',
   },
   async whyDown(outage, cluster) {
-    const { server, lostRole, dropout } = outage;
+    const { server, lostRole, lostConnections = [] } = outage;
+    const connection = lostConnections.find(({ learner }) => learner === server) ?? lostConnections[0];
+    const line = connection?.leaderLines[0] ?? connection?.learnerLines[0];
     const { lost, leader } = leaderLinkOf(outage, cluster);
     const { leader: leaderId, keptLeading } = cluster.followedLeaders.get(lostRole) ?? {};
     const isLeader = lostRole.role === 'leading';
@@ -34,12 +36,12 @@ export const lostConnection: Rule = {
     const involved = [server, ...(peers.some(isOtherEnd) ? peers.filter(isOtherEnd) : peers)];
     const verbPhrase = isLeader
       ? t('lost its followers')
-      : dropout?.isConnectFailed
+      : connection?.learnerLines[0]?.kind === 'connect-failed'
         ? t('could not connect to the leader')
         : reason === undefined
           ? t('lost the connection to the leader')
           : t('disconnected from the leader ({0})', reason);
-    const { detail, check } = keptLeading ? {} : await excerptTexts(outage, dropout?.line ?? lost, cluster);
+    const { detail, check } = keptLeading ? {} : await excerptTexts(outage, line ?? lost, cluster);
     const finding: Finding = {
       certainty: 'possible',
       isSymptom: true,
@@ -61,7 +63,7 @@ export const lostConnection: Rule = {
       ],
       evidence: [
         troubleEvidence(lost, cluster) ??
-          asEvidence(dropout?.line, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
+          asEvidence(line, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
       ],
     };
     if (leaderId === undefined || !keptLeading)
@@ -79,7 +81,7 @@ const MAX_ELECTION_MS = 300_000;
 
 /** Says what the exception in a single log means. Of a short excerpt, it adds what came just before and after. */
 async function excerptTexts(
-  { server, from, dropout }: ServerOutage,
+  { server, from, lostConnections }: ServerOutage,
   loss: LineLocation | undefined,
   cluster: Cluster,
 ): Promise<{ readonly detail?: string; readonly check?: string | undefined }> {
@@ -89,7 +91,7 @@ async function excerptTexts(
   if (records.length === 0 || records.some(({ uri }) => uri !== loss?.uri)) return {};
   const exception = records.find((record) => isSameLine(record, loss))?.exception;
   // With the lines of both ends, or of several learners, the incident says more than one exception can.
-  const sides = dropout?.simultaneous.flatMap(({ leaderLines, learnerLines }) =>
+  const sides = lostConnections?.flatMap(({ leaderLines, learnerLines }) =>
     [leaderLines[0] ?? [], learnerLines[0] ?? []].flat(),
   );
   const { meaning, check } =
@@ -98,7 +100,7 @@ async function excerptTexts(
     ({ kind, at }) => kind === 'serving-began' && at > from && at - from <= MAX_ELECTION_MS,
   );
   const takeover =
-    dropout &&
+    lostConnections &&
     next &&
     /leading|Have quorum/.test(next.message) &&
     t('{0} then became the leader.', capitalised(serverName(server)));
@@ -112,5 +114,5 @@ async function excerptTexts(
       String(expiry.fields['sessionId']),
       formatDuration(from - expiry.at),
     );
-  return { detail: sentences(meaning, dropout && expired, takeover), check };
+  return { detail: sentences(meaning, lostConnections && expired, takeover), check };
 }
