@@ -48,16 +48,22 @@ export async function incidentEvidence(
   cluster: Cluster,
   control: TaskControl = {},
 ): Promise<IncidentLine[]> {
-  if (incident.primary.lostConnections)
-    return sortByEventStart(await dropoutLines(incident, cluster, control), incident);
-  const lines = incident.restarts
-    ? (
-        await mapConcurrently(incident.restarts, 1, (restart) =>
-          restartLines({ ...incident, ...restart }, cluster),
-        )
-      ).flat()
-    : await incidentLines(incident, cluster);
-  return sortByEventStart(await readEvidence(lines, cluster, control), incident);
+  const { primary, outages, restarts } = incident;
+  const connectionLines = dropoutEvidence(
+    [...new Set(outages.map((outage) => outage.lostConnections ?? []))].flat(),
+  );
+  const faults = [...new Set([primary, ...outages])].filter(({ isOwnFault }) => isOwnFault);
+  const evidence = restarts
+    ? (await mapConcurrently(restarts, 1, (step) => restartLines({ ...incident, ...step }, cluster))).flat()
+    : connectionLines.length > 0
+      ? [...faults.slice(0, MAX_FAULTS).flatMap(({ cause }) => cause.evidence), ...connectionLines]
+      : await incidentLines(incident, cluster);
+  const lines = (await readEvidence(evidence, cluster, control)).map((line) => {
+    const { node: _node, myid: _myid, ...rest } = line;
+    const sameLine = connectionLines.find((other) => isSameLine(line, other));
+    return sameLine ? { ...rest, ...sameLine.writer } : line;
+  });
+  return sortByEventStart(lines, incident);
 }
 
 /**
@@ -80,33 +86,6 @@ function sortByEventStart(
       return start ? { ...line, instant: start.began } : line;
     })
     .sort((a, b) => Number(a.undated ?? false) - Number(b.undated ?? false) || a.instant - b.instant);
-}
-
-/**
- * Returns the evidence for an incident in an excerpt: its causes and lost connections. An excerpt has no role
- * changes.
- */
-async function dropoutLines(
-  { primary, outages }: DiagnosedIncident,
-  cluster: Cluster,
-  control: TaskControl,
-): Promise<IncidentLine[]> {
-  const faults = [...new Set([primary, ...outages])]
-    .filter(({ isOwnFault }) => isOwnFault)
-    .slice(0, MAX_FAULTS);
-  const connectionLines = dropoutEvidence(
-    [...new Set(outages.map(({ lostConnections }) => lostConnections ?? []))].flat(),
-  );
-  const lines = await readEvidence(
-    [...faults.flatMap(({ cause }) => cause.evidence), ...connectionLines],
-    cluster,
-    control,
-  );
-  return lines.map((line) => {
-    const { node: _node, myid: _myid, ...rest } = line;
-    const sameLine = connectionLines.find((other) => isSameLine(line, other));
-    return sameLine ? { ...rest, ...sameLine.writer } : line;
-  });
 }
 
 async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {

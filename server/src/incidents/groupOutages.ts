@@ -1,12 +1,11 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, isSameEpoch, isVoter } from '../facts/cluster.ts';
-import { type Dropout, linesOf } from '../facts/links/dropouts.ts';
+import { linesOf } from '../facts/links/dropouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
 import { isQuorumWithout } from '../facts/quorum.ts';
 import { hasLeaderAt } from '../facts/roles/leaders.ts';
-import { cached } from '../log/cached.ts';
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 import { withoutPlanned } from './plannedChanges.ts';
 
@@ -53,12 +52,8 @@ export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Clust
 }
 
 /** The end of an outage, or the last line about it in an excerpt. */
-const knownEndOf = ({ to, lostConnections }: DiagnosedOutage): Instant =>
-  lostConnections ? instant(Math.max(to, lastLineTimeOf(lostConnections))) : to;
-
-const lastLineTimeOf = cached((dropouts: readonly Dropout[]) =>
-  dropouts.flatMap(linesOf).reduce((last, { at }) => Math.max(last, at), -Infinity),
-);
+const knownEndOf = ({ to, lostConnections = [] }: DiagnosedOutage): Instant =>
+  lostConnections.flatMap(linesOf).reduce((last, { at }) => (at > last ? at : last), to);
 
 function belongsTo(
   outage: DiagnosedOutage,

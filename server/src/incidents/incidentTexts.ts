@@ -122,12 +122,12 @@ function openingSentences(
       ),
       cause.detail,
     ];
-  if (primary.lostConnections)
-    return [
-      ...(isUnknownCause(cause) ? [] : [t('{0} {1}.', subjectText, verbPhrase), cause.detail]),
-      ...dropoutSentences(incident, primary.lostConnections),
-      isUnknownCause(cause) ? cause.detail : undefined,
-    ];
+  if (primary.lostConnections) {
+    const losses = dropoutSentences(incident, primary.lostConnections);
+    return isUnknownCause(cause) && !primary.isOwnFault
+      ? [...losses, cause.detail]
+      : [t('{0} {1}.', subjectText, verbPhrase), cause.detail, ...losses];
+  }
   const isShared = similar.every(
     (other) =>
       other.cause.id === cause.id && (cause.verbPhraseForAll ?? other.cause.verbPhrase === cause.verbPhrase),

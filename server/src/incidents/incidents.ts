@@ -198,15 +198,12 @@ async function analyse(
   const allGroups = await mapConcurrently(groupOutages(lostRoles, cluster), 1, async (group) =>
     withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
   );
-  const { groups, waits } = withoutRepeats(
-    allGroups.sort((a, b) => a.from - b.from),
-    diagnosed.filter(isWait),
-  );
+  allGroups.sort((a, b) => a.from - b.from);
+  const { groups, waits } = withoutRepeats(allGroups, diagnosed.filter(isWait));
   await yielder.yieldIfDue();
   const losses = await withWriters(incidentsFrom(groups, cluster), cluster);
-  const incidents = [...mergeRollingRestarts(losses), ...notJoinedIncidents(waits, cluster)].sort(
-    (a, b) => a.from - b.from,
-  );
+  const incidents = [...mergeRollingRestarts(losses), ...notJoinedIncidents(waits, cluster)];
+  incidents.sort((a, b) => a.from - b.from);
   const isSelected = new Set(selected);
   const history = new History(
     cluster,

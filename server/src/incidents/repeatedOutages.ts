@@ -1,8 +1,7 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { linesOf } from '../facts/links/dropouts.ts';
-import { isPartOf, isSameServer } from '../facts/outages/allOutages.ts';
+import { overlap } from '../facts/outages/allOutages.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
-import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { OutageGroup } from './groupOutages.ts';
 import { RESUME_MS } from './lateLines.ts';
 
@@ -32,17 +31,12 @@ function isStale(outage: DiagnosedOutage, allPaused: readonly DiagnosedOutage[])
     ? [{ at: report.loggedAt, node: report.reporter.node }]
     : lostConnections?.flatMap(linesOf);
   if (!lines || (!cause.isSymptom && !cause.pause)) return false;
+  const isWithin = (paused: DiagnosedOutage): boolean | undefined =>
+    isOpen ? paused.isOpen : to <= paused.to + RESUME_MS;
+  const wasReadBy = ({ server, cause: { pause } }: DiagnosedOutage): boolean =>
+    lines.every(({ at, node }) => node === server.node && Math.abs(at - (pause?.to ?? NaN)) <= RESUME_MS);
   return allPaused.some(
-    (paused) =>
-      (report
-        ? isOpen
-          ? paused.isOpen
-          : to <= paused.to + RESUME_MS
-        : paused.nextRole.from < nextRole.from) &&
-      lines.every(
-        ({ at, node }) =>
-          node === paused.server.node && Math.abs(at - (paused.cause.pause?.to ?? NaN)) <= RESUME_MS,
-      ),
+    (paused) => (report ? isWithin(paused) : paused.nextRole.from < nextRole.from) && wasReadBy(paused),
   );
 }
 
@@ -52,24 +46,16 @@ const isOnlyItsError = (wait: DiagnosedOutage, { from, to, outages }: OutageGrou
   wait.from >= from &&
   wait.to <= to + wait.server.pingMs &&
   outages.some(
-    ({ server, cause }) =>
-      isSameServer(server, wait.server) && !cause.isSymptom && cause.id === wait.cause.id,
+    ({ server, cause }) => server === wait.server && !cause.isSymptom && cause.id === wait.cause.id,
   );
 
 /** Whether an outage is a failed attempt to join during a wait, or the restart before it. */
 function isJoinAttempt(outage: DiagnosedOutage, wait: DiagnosedOutage): boolean {
   const { server, from, cause, lostConnections } = outage;
-  if (isPartOf(outage, wait))
-    return cause.isSymptom === true || (lostConnections !== undefined && cause.id === wait.cause.id);
+  const isRepeat = cause.isSymptom === true || (lostConnections !== undefined && cause.id === wait.cause.id);
+  if (server === wait.server && overlap(outage, wait)) return isRepeat;
+  if (!lostConnections || !cause.isSymptom || wait.cause.isSymptom) return false;
   // The leader may name the server only by its address.
-  const mayBeSame =
-    isSameServer(server, wait.server) || (server.myid === undefined && server.logs.length === 0);
-  const isJustBefore = from <= wait.from && wait.from - from <= 2 * wait.server.timeoutMs;
-  return (
-    lostConnections !== undefined &&
-    mayBeSame &&
-    isJustBefore &&
-    isUnknownCause(cause) &&
-    !wait.cause.isSymptom
-  );
+  const mayBeSame = server === wait.server || (server.myid === undefined && server.logs.length === 0);
+  return mayBeSame && from <= wait.from && wait.from - from <= 2 * wait.server.timeoutMs;
 }

@@ -14,11 +14,8 @@ export interface Dropout {
   readonly learnerLines: LinkLine[];
   /** The next line that shows the learner serving again, if it is within {@link REJOIN_MS}. */
   rejoin?: LinkLine;
-}
-
-/** A dropout with its learner, which is set only for the first connection that this one lost at that time. */
-export interface LostConnection extends Dropout {
-  readonly learner: Server | undefined;
+  /** The learner, on the first of the connections that it lost at that time. */
+  learner?: Server;
 }
 
 /** The lines of both ends. */

@@ -5,7 +5,7 @@ import { isSameLine } from '../evidence.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { NEAR_MS, troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
-import type { LostConnection } from './dropouts.ts';
+import type { Dropout } from './dropouts.ts';
 import { type TroubleRange, troubleBefore } from './earlierTrouble.ts';
 import type { LinkLine } from './linkLines.ts';
 
@@ -58,7 +58,7 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
  */
 function linkWithoutRoles(
   { server, lostRole }: ServerOutage,
-  connections: readonly LostConnection[],
+  connections: readonly Dropout[],
   { servers, coverage }: Cluster,
 ): LeaderLink {
   if (lostRole.role === 'leading') return {};
@@ -73,7 +73,7 @@ function linkWithoutRoles(
       troublesBetween(writer, { from: line.at, to: line.at }).find((trouble) => isSameLine(trouble, line))
     );
   };
-  const [{ leaderLines, learnerLines }] = connections as [LostConnection];
+  const [{ leaderLines, learnerLines }] = connections as [Dropout];
   const [leader, lost, leaderError] = [
     writerOf(leaderLines[0]),
     errorOn(learnerLines[0]),

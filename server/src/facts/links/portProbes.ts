@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Cluster } from '../cluster.ts';
@@ -15,12 +16,12 @@ const JITTER = 0.2;
 /**
  * Finds health checks and port scans of the quorum port, for which a leader logs the same GOODBYE as for a follower. They come at a fixed
  * interval from a host that is not known as a server, and never time out. If every server has a log and a known address, it is enough
- * that they repeat from another host. Returns them by host.
+ * that they repeat from another host. Returns the other dropouts, and a note for each such host.
  */
-export function findPortProbes(
+export function splitOffPortProbes(
   dropouts: readonly Dropout[],
   { ensemble, servers, size }: Cluster,
-): Map<string, readonly Dropout[]> {
+): { dropouts: Dropout[]; notes: string[] } {
   const unidentified = dropouts.filter(
     ({ myid, leaderLines, learnerLines }) =>
       myid === undefined &&
@@ -33,18 +34,29 @@ export function findPortProbes(
     knowsAllHosts(ensemble) && servers.filter(({ logs }) => logs.length > 0).length >= size;
   const isScan = (host: string, { length }: readonly Dropout[]): boolean =>
     knowsAllServers && length >= MIN_REPEATS && !isLoopback(host) && !ensemble.addresses.serverAt(host);
-  return new Map(
-    [...byHost].filter(
-      ([host, hostDropouts]) => host !== '' && (isRegular(hostDropouts) || isScan(host, hostDropouts)),
-    ),
+  const probes = [...byHost].filter(([host, all]) => host !== '' && (isRegular(all) || isScan(host, all)));
+  const ignored = new Set(probes.flatMap(([, all]) => all));
+  const notes = probes.map(([host, all]) =>
+    isRegular(all)
+      ? t(
+          '{0} connected to the leader and disconnected {1} times at regular intervals. This is probably a health check, so these disconnects are not counted as dropouts.',
+          host,
+          all.length,
+        )
+      : t(
+          '{0} connected to the leader and disconnected {1} times. No server has that address, so this is probably a port scan, and is not counted as dropouts.',
+          host,
+          all.length,
+        ),
   );
+  return { dropouts: dropouts.filter((dropout) => !ignored.has(dropout)), notes };
 }
 
 const knowsAllHosts = ({ members }: Ensemble): boolean =>
   members.length > 1 && members.every(({ node }) => node.addresses.some((host) => /^[\d.]+$|:/.test(host)));
 
 /** Whether enough connections came at a fixed interval. */
-export function isRegular(dropouts: readonly Dropout[]): boolean {
+function isRegular(dropouts: readonly Dropout[]): boolean {
   if (dropouts.length < MIN_PROBES) return false;
   const gaps = dropouts.slice(1).map(({ at }, index) => at - (dropouts[index]?.at ?? at));
   const median = gaps.toSorted((a, b) => a - b)[gaps.length >> 1] ?? 0;

@@ -1,8 +1,6 @@
 import { t } from '@vscode/l10n';
-import { bisect } from '../../log/bisect.ts';
 import { type Interval, shift } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
-import { type Cluster, periodAt, type Server } from '../cluster.ts';
+import { type Cluster, periodAt } from '../cluster.ts';
 import { outagesIn } from '../history/history.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import { findCausingPause } from '../pauses/causingPause.ts';
@@ -17,8 +15,6 @@ import { peerReportOf, type ServerOutage } from './outages.ts';
 import { findStalls } from './stalls.ts';
 
 const MAX_SERVERS = 100;
-/** How many outages of a server on each side of a lost connection are compared with it. */
-const MAX_NEAR = 8;
 
 /**
  * Finds the outages of all servers, sorted by their ends. The sources are ranked: roles (logged, or reported by
@@ -30,15 +26,9 @@ export async function findAllOutages(
   const outages = [...outagesIn(cluster).outages];
   outages.push(...(await findStalls(cluster, outages)));
   const { dropouts, notes } = await findLostConnections(cluster);
-  const byServer = [
-    ...listsBy(
-      outages.toSorted((a, b) => a.from - b.from),
-      ({ server }) => server,
-    ).values(),
-  ];
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
-    if (!(await isExplained(dropout, byServer, cluster))) unexplained.push(dropout);
+    if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
   const lost = [...outages, ...outagesShownBy(unexplained, cluster)];
   return { outages: [...lost, ...(await findWaits(lost, cluster))].sort((a, b) => a.to - b.to), notes };
 }
@@ -46,19 +36,17 @@ export async function findAllOutages(
 /** Whether a lost connection belongs to a known outage, or the learner's complete log shows that it had none. */
 async function isExplained(
   dropout: Dropout,
-  byServer: readonly ServerOutage[][],
+  known: readonly ServerOutage[],
   cluster: Cluster,
 ): Promise<boolean> {
   const { at, myid } = dropout;
   const learner = cluster.servers.find((server) => myid !== undefined && server.myid === myid);
   const role = learner?.coverage === 'complete' ? periodAt(learner, at)?.role : undefined;
   if (role !== undefined && role !== 'unknown' && cluster.coverage.fragments.length === 0) return true;
-  for (const outages of byServer) {
-    const index = bisect(outages.length, (other) => (outages[other]?.from ?? Infinity) > at);
-    const near = outages.slice(Math.max(0, index - MAX_NEAR), index + MAX_NEAR);
-    if (near.some((outage) => accountsFor(outage, dropout))) return true;
-    // A paused server logs the loss of its role only when it resumes.
-    const next = outages[index];
+  if (known.some((outage) => accountsFor(outage, dropout))) return true;
+  // A paused server logs the loss of its role only when it resumes.
+  for (const server of cluster.servers) {
+    const next = known.find((outage) => outage.server === server && outage.from > at);
     const pause = next && (await findCausingPause(next, cluster));
     if (pause && accountsFor({ ...next, from: pause.from }, dropout)) return true;
   }
@@ -85,14 +73,14 @@ async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Prom
   for (const server of members.slice(0, MAX_SERVERS))
     for (const wait of await waitsToJoin(server, cluster)) waits.push(...remainderOf(wait, known));
   // Healthy servers also warn about a peer that is unavailable.
+  const isUnproven = (wait: JoinWait): boolean => wait.shownBy === 'nothing';
   const proven = [
-    ...known.filter(({ knownUntil }) => knownUntil === undefined),
-    ...waits.filter(({ shownBy }) => shownBy !== 'nothing'),
+    ...known.filter((outage) => !outage.lostConnections),
+    ...waits.filter((wait) => !isUnproven(wait)),
   ];
   return waits.filter(
     (wait) =>
-      wait.shownBy !== 'nothing' ||
-      !proven.some((outage) => !isSameServer(outage.server, wait.server) && overlap(outage, wait)),
+      !isUnproven(wait) || !proven.some((other) => other.server !== wait.server && overlap(other, wait)),
   );
 }
 
@@ -100,8 +88,10 @@ async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Prom
 function remainderOf(wait: JoinWait, known: readonly ServerOutage[]): JoinWait[] {
   const { server, from, to, isOpen, isEndUnknown, shownBy } = wait;
   // A lost connection shows only the moment before the election.
-  const extended = { ...wait, from: shift(from, isOpen ? 0 : -2 * server.timeoutMs) };
-  const own = shownBy === 'roles' ? [] : known.filter((outage) => isPartOf(outage, extended));
+  const extended = { from: shift(from, isOpen ? 0 : -2 * server.timeoutMs), to };
+  const own = known.filter(
+    (outage) => shownBy !== 'roles' && outage.server === server && overlap(outage, extended),
+  );
   const reported = own.findLast((outage) => peerReportOf(outage) && overlap(outage, wait));
   if (reported && (reported.isOpen || to - reported.to < server.timeoutMs)) return [];
   const rest = { ...wait, from: reported?.to ?? from };
@@ -113,9 +103,3 @@ function remainderOf(wait: JoinWait, known: readonly ServerOutage[]): JoinWait[]
 }
 
 export const overlap = (a: Interval, b: Interval): boolean => a.from <= b.to && b.from <= a.to;
-
-export const isSameServer = (a: Server, b: Server): boolean => (a.myid ?? a.node) === (b.myid ?? b.node);
-
-/** Whether two outages of one server overlap. */
-export const isPartOf = (outage: ServerOutage, other: ServerOutage): boolean =>
-  isSameServer(outage.server, other.server) && overlap(outage, other);

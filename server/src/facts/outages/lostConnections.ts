@@ -3,16 +3,10 @@ import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
-import type { ServerOutage } from './outages.ts';
-import {
-  type Dropout,
-  findDropouts,
-  linesOf,
-  type LostConnection,
-  addressLineOf,
-} from '../links/dropouts.ts';
+import { addressLineOf, type Dropout, findDropouts, linesOf } from '../links/dropouts.ts';
 import { isLoopback, readLinkLines } from '../links/linkLines.ts';
-import { findPortProbes, isRegular } from '../links/portProbes.ts';
+import { splitOffPortProbes } from '../links/portProbes.ts';
+import type { ServerOutage } from './outages.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
 export const MAX_DROPOUT_GAP_MS = 3_000;
@@ -33,39 +27,18 @@ export async function findLostConnections(
   const lines = await readLinkLines([...partial, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs, (uri) => cluster.coverage.of(uri) === 'warnings');
-  const probes = findPortProbes(all, cluster);
-  const probeDropouts = new Set([...probes.values()].flat());
-  const dropouts = all.filter(
-    (dropout) => !probeDropouts.has(dropout) && !isAbandonedConnection(dropout, cluster),
-  );
-  const notes = [...probes].map(([host, hostProbes]) =>
-    isRegular(hostProbes)
-      ? t(
-          '{0} connected to the leader and disconnected {1} times at regular intervals. This is probably a health check, so these disconnects are not counted as dropouts.',
-          host,
-          hostProbes.length,
-        )
-      : t(
-          '{0} connected to the leader and disconnected {1} times. No server has that address, so this is probably a port scan, and is not counted as dropouts.',
-          host,
-          hostProbes.length,
-        ),
-  );
-  return { dropouts, notes };
+  const { dropouts, notes } = splitOffPortProbes(all, cluster);
+  return { dropouts: dropouts.filter((dropout) => !isAbandonedConnection(dropout, cluster)), notes };
 }
 
 /** Builds one outage for each learner that lost its connection, however often it did so at that time. */
 export const outagesShownBy = (dropouts: readonly Dropout[], cluster: Cluster): ServerOutage[] =>
-  groupByTime(dropouts).flatMap((simultaneous) => {
-    const firsts = new Set(firstOfEachLearner(simultaneous));
-    const lostConnections = simultaneous.map((dropout) => ({
-      ...dropout,
-      learner: firsts.has(dropout) ? learnerOf(dropout, cluster) : undefined,
-    }));
-    return lostConnections.flatMap(({ learner, at, rejoin }) =>
-      learner ? { server: learner, ...lossOf('following', at, rejoin?.at), lostConnections } : [],
-    );
-  });
+  groupByTime(dropouts).flatMap((lostConnections) =>
+    firstOfEachLearner(lostConnections).map((first) => {
+      first.learner = learnerOf(first, cluster);
+      return { server: first.learner, ...lossOf('following', first.at, first.rejoin?.at), lostConnections };
+    }),
+  );
 
 /** The times of an outage that shows only as the moment `at`, and perhaps as a later line in a role. */
 const lossOf = (role: 'following' | 'leading', at: Instant, end?: Instant): Omit<ServerOutage, 'server'> => ({
@@ -78,8 +51,8 @@ const lossOf = (role: 'following' | 'leading', at: Instant, end?: Instant): Omit
 });
 
 /** Builds the leader's outage, for when the leader caused several learners to drop out together. */
-export function leaderOutageOf(lostConnections: readonly LostConnection[], cluster: Cluster): ServerOutage {
-  const [{ at }] = lostConnections as [LostConnection];
+export function leaderOutageOf(lostConnections: readonly Dropout[], cluster: Cluster): ServerOutage {
+  const [{ at }] = lostConnections as [Dropout];
   const line = lostConnections.flatMap(linesOf).find(({ side }) => side === 'leader');
   const server =
     (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(at, cluster)) ??
@@ -157,14 +130,11 @@ function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
   return [
     ...identified,
     ...simultaneous.filter((dropout) => keyOf(dropout) === undefined).slice(0, extraCount),
-  ];
+  ].sort((a, b) => a.at - b.at);
 }
 
 function learnerOf(dropout: Dropout, cluster: Cluster): Server {
-  const {
-    myid,
-    learnerLines: [learnerLine],
-  } = dropout;
+  const [myid, learnerLine] = [dropout.myid, dropout.learnerLines[0]];
   const addressLine = addressLineOf(dropout);
   const address =
     addressLine?.host !== undefined && isLoopback(addressLine.host) ? addressLine.address : addressLine?.host;

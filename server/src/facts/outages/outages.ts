@@ -11,7 +11,7 @@ import {
   troublesBetween,
 } from '../cluster.ts';
 import { MAX_VOTE_GAP_MS, TOLERANCE_MS, unwatchedMs } from '../history/coverage.ts';
-import type { LostConnection } from '../links/dropouts.ts';
+import type { Dropout } from '../links/dropouts.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { isQuorum } from '../quorum.ts';
 import { processIn } from '../roles/inferredRoles.ts';
@@ -45,7 +45,7 @@ export interface ServerOutage extends Interval {
    * The connections that any learner lost at that time, if no role shows the outage. Outages that began together
    * share this array. Rules read it through `leaderLinkOf`.
    */
-  readonly lostConnections?: readonly LostConnection[];
+  readonly lostConnections?: readonly Dropout[];
 }
 
 /** How other servers noticed an outage that the server's own log does not show. */
