@@ -289,3 +289,58 @@ describe('connections to the quorum port from another host, at level WARN', () =
     assert.notDeepEqual((await diagnose(files)).incidents, []);
   });
 });
+
+describe('a lost connection in logs at level WARN', () => {
+  it('is diagnosed by the same rule as in complete logs', () =>
+    checkDiagnosis(
+      'unknown/no-ack',
+      warnLevelLogs({
+        1: [losesLeader('10:01:10.010', CLOSED)],
+        3: [
+          '10:01:10 WARN LearnerHandler: Closing connection to peer due to transaction timeout.',
+          '10:01:10.002 WARN LearnerHandler: ******* GOODBYE /10.0.0.1:41001 ********',
+        ],
+      }),
+      {
+        certainty: 'possible',
+        servers: [1],
+        words: /^Server 1 kept running but stopped acknowledging writes\./,
+        evidence: /transaction timeout/,
+      },
+    ));
+
+  it('is not listed beside the failure to join that it belongs to', async () => {
+    const error = 'java.lang.NullPointerException: Cannot read field "hdr" because "pif" is null';
+    const refusals = ['00', '05', '10', '15'].map(
+      (second) =>
+        `10:01:${second} WARN NIOServerCnxn: Exception causing close of session 0x0: ZooKeeperServer not running`,
+    );
+    const lines = [...refusals.slice(0, 3), losesLeader('10:01:12', error), ...refusals.slice(3)];
+    const { incidents } = await diagnose(warnLevelLogs({ 1: lines, 2: [warns('10:09:00')] }));
+    assert.deepEqual(
+      incidents.map(({ kind, cause }) => [kind, cause.id]),
+      [['not-joined', 'internal-error/following']],
+    );
+  });
+
+  it('belongs to the pause of a leader whose complete log shows the loss only when it resumes', async () => {
+    const { incidents } = await diagnose({
+      ...warnLevelLogs({
+        1: [losesLeader('10:01:10', TIMED_OUT)],
+        2: [losesLeader('10:01:10.020', TIMED_OUT)],
+      }),
+      'zk-3/zookeeper.log':
+        ensemble({
+          3: [
+            '10:02:00 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 60000 ms, total pause: info level: 0, warn level: 1\nNo GCs detected',
+            '10:02:00.100 INFO QuorumPeer: LOOKING',
+            follows('10:02:01'),
+          ],
+        })['zk-3/zookeeper.log'] ?? '',
+    });
+    assert.deepEqual(
+      incidents.map(({ kind, cause }) => [kind, cause.id]),
+      [['leader-lost', 'frozen/process']],
+    );
+  });
+});
