@@ -343,4 +343,16 @@ describe('a lost connection in logs at level WARN', () => {
       [['leader-lost', 'frozen/process']],
     );
   });
+
+  it("is listed for each follower if only the paused leader's log shows it", async () => {
+    const pause =
+      '10:01:40 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 39000 ms, total pause: info level: 0, warn level: 1\nNo GCs detected';
+    const { incidents } = await diagnose(
+      warnLevelLogs({ 3: [pause, drops('10:01:40.100', 1, CLOSED), drops('10:01:40.105', 2, CLOSED)] }),
+    );
+    assert.deepEqual(
+      incidents.map(({ kind, outages }) => [kind, outages.map(({ myid }) => myid)]),
+      [['leader-lost', [1, 2]]],
+    );
+  });
 });

@@ -31,13 +31,13 @@ function isStale(outage: DiagnosedOutage, allPaused: readonly DiagnosedOutage[])
     ? [{ at: report.loggedAt, node: report.reporter.node }]
     : lostConnections?.flatMap(linesOf);
   if (!lines || (!cause.isSymptom && !cause.pause)) return false;
-  const isWithin = (paused: DiagnosedOutage): boolean | undefined =>
-    isOpen ? paused.isOpen : to <= paused.to + RESUME_MS;
+  const mayRepeat = (paused: DiagnosedOutage): boolean | undefined => {
+    if (report) return isOpen ? paused.isOpen : to <= paused.to + RESUME_MS;
+    return paused.lostConnections !== lostConnections && paused.nextRole.from < nextRole.from;
+  };
   const wasReadBy = ({ server, cause: { pause } }: DiagnosedOutage): boolean =>
     lines.every(({ at, node }) => node === server.node && Math.abs(at - (pause?.to ?? NaN)) <= RESUME_MS);
-  return allPaused.some(
-    (paused) => (report ? isWithin(paused) : paused.nextRole.from < nextRole.from) && wasReadBy(paused),
-  );
+  return allPaused.some((paused) => mayRepeat(paused) && wasReadBy(paused));
 }
 
 /** Whether a wait has the same cause as an outage of its server, and shows nothing before or after that. */
