@@ -162,7 +162,7 @@ const MARGIN_MS = 300_000;
 
 /**
  * Chooses the outages to analyse for a span. `count` is the number in the span, and `omitted` are the oldest
- * of them, beyond the limit.
+ * of them, beyond the limit. Waits to join do not count, because diagnosis may yet dismiss them.
  */
 function selectOutages(
   requestedSpan: Span,
@@ -172,9 +172,10 @@ function selectOutages(
     allOutages.filter(
       ({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs,
     );
-  const inside = near(0);
+  const inside = near(0).filter((outage) => !isWait(outage));
   const omitted = inside.slice(0, -MAX_OUTAGES);
-  const selected = omitted.length > 0 ? inside.slice(-MAX_OUTAGES) : near(MARGIN_MS);
+  const selected =
+    omitted.length > 0 ? [...inside.slice(-MAX_OUTAGES), ...near(0).filter(isWait)] : near(MARGIN_MS);
   return { selected, omitted, count: inside.length };
 }
 
