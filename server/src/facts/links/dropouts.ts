@@ -1,6 +1,7 @@
 import { bisect } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import type { Server } from '../cluster.ts';
 import { isLoopback, type LinkLine } from './linkLines.ts';
 
 /** One lost connection between a leader and a learner, with the lines that both ends wrote about it. */
@@ -13,6 +14,8 @@ export interface Dropout {
   readonly learnerLines: LinkLine[];
   /** The next line that shows the learner serving again, if it is within {@link REJOIN_MS}. */
   rejoin?: LinkLine;
+  /** The learner, on the first of the connections that it lost at that time. */
+  learner?: Server;
 }
 
 /** The lines of both ends. */

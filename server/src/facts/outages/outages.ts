@@ -1,12 +1,10 @@
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
-import type { LineLocation } from '../../protocol/incidents.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
   isPartlyLogged,
   isServing,
-  mayBeTruncated,
   type PeerReport,
   type Server,
   type ServerPause,
@@ -35,21 +33,19 @@ export interface ServerOutage extends Interval {
   readonly isEarlierRun?: true;
   /** True if an excerpt does not show when it rejoined: `to` is then not an end. */
   readonly isEndUnknown?: true;
+  /** Set if its lines show single moments. The server may have served at any time after this one. */
+  readonly knownUntil?: Instant;
   /** True if the server was already unavailable when its logs begin: `from` is then not a start. */
   readonly isStartUnknown?: true;
   /** Set if it may have been out for long before it noticed. This is the time of its previous record. */
   readonly silentSince?: Instant;
   /** Set if the server lost no role, and the outage is this pause or fsync itself. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
-  /** Set if the outage is known only from a lost connection in an excerpt. */
-  readonly dropout?: {
-    readonly line: LineLocation | undefined;
-    readonly isConnectFailed: boolean;
-    /** True if other learners dropped out at the same time. */
-    readonly isOneOfSeveral: boolean;
-    /** The connections that were lost at that time, by any learner. Outages that began together share this array. */
-    readonly simultaneous: readonly Dropout[];
-  };
+  /**
+   * The connections that any learner lost at that time, if no role shows the outage. Outages that began together
+   * share this array. Rules read it through `leaderLinkOf`.
+   */
+  readonly lostConnections?: readonly Dropout[];
 }
 
 /** How other servers noticed an outage that the server's own log does not show. */
@@ -58,7 +54,7 @@ export const peerReportOf = ({ server, nextRole }: ServerOutage): PeerReport | u
 
 /** Whether the server's own complete log shows that it lost its role. */
 export const isInOwnLog = (outage: ServerOutage): boolean =>
-  !peerReportOf(outage) && !outage.dropout && !outage.stall;
+  !peerReportOf(outage) && !outage.lostConnections && !outage.stall;
 
 /** The periods in which a server was unavailable after it had been available. */
 export function outagesOf(server: Server): ServerOutage[] {
@@ -136,7 +132,7 @@ const isExcerptAroundLoss = ({ server, lostRole }: ServerOutage, cluster: Cluste
   cluster.servers.length === 1 &&
   cluster.servers[0] === server &&
   lostRole.role !== 'leading' &&
-  mayBeTruncated(cluster) &&
+  !cluster.coverage.showsStart &&
   server.periods.at(-1)?.role !== 'down';
 
 /**
@@ -148,7 +144,7 @@ export function withUnknownEnd<Outage extends ServerOutage>(outage: Outage, clus
   if (!isOpen) return mayStillBeJoining(outage, cluster) ? { ...outage, isEndUnknown: true } : outage;
   if (mayHaveRejoined(server, cluster) || endsInFirstSync(outage, cluster))
     return { ...outage, isEndUnknown: true };
-  if (!mayBeTruncated(cluster)) return outage;
+  if (cluster.coverage.showsStart) return outage;
   const loggedAt = peerReportOf(outage)?.loggedAt ?? nextRole.from;
   const end = cluster.span?.to ?? Infinity;
   return end - loggedAt < server.timeoutMs ? { ...outage, isEndUnknown: true } : outage;

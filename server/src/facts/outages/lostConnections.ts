@@ -1,88 +1,71 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
-import { shift } from '../../log/instant.ts';
+import { type Instant, shift } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
-import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import {
-  type Cluster,
-  periodAt,
-  type Server,
-  troublesBetween,
-  USUAL_TIMING,
-  WITHOUT_LOGS,
-} from '../cluster.ts';
-import type { ServerOutage } from '../outages/outages.ts';
-import { type Dropout, findDropouts, linesOf, addressLineOf } from './dropouts.ts';
-import { isLoopback, readLinkLines } from './linkLines.ts';
-import { findPortProbes, isRegular } from './portProbes.ts';
+import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
+import { addressLineOf, type Dropout, findDropouts, linesOf } from '../links/dropouts.ts';
+import { isLoopback, readLinkLines } from '../links/linkLines.ts';
+import { splitOffPortProbes } from '../links/portProbes.ts';
+import type { ServerOutage } from './outages.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
-const MAX_DROPOUT_GAP_MS = 3_000;
+export const MAX_DROPOUT_GAP_MS = 3_000;
 /**
  * The longest outage that explains dropouts of other or unidentified servers over its whole duration, in ms.
  * A longer one explains only those near its start.
  */
-const LONG_OUTAGE_MS = 300_000;
+export const LONG_OUTAGE_MS = 300_000;
 
 /**
- * Finds the outages that log excerpts show only as dropouts: lost connections between leader and learner.
- * Returns them in time order, without those that `knownOutages` explain. `notes` report the health checks and
- * port scans that were ignored.
+ * Finds the lost connections between leader and learner in the logs that show no roles, in time order. `notes`
+ * report the health checks and port scans that were ignored.
  */
-export async function findExcerptOutages(
+export async function findLostConnections(
   cluster: Cluster,
-  knownOutages: readonly ServerOutage[],
-): Promise<{ outages: ServerOutage[]; notes: string[] }> {
+): Promise<{ dropouts: Dropout[]; notes: string[] }> {
   const { partial, fragments } = cluster.coverage;
   const lines = await readLinkLines([...partial, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs, (uri) => cluster.coverage.of(uri) === 'warnings');
-  const probes = findPortProbes(all, cluster);
-  const probeDropouts = new Set([...probes.values()].flat());
-  const dropouts = all
-    .filter((dropout) => !probeDropouts.has(dropout) && !isAbandonedConnection(dropout, cluster))
-    .filter(
-      (dropout) =>
-        !knownOutages.some((outage) => accountsFor(outage, dropout)) && !isInCompleteLog(dropout, cluster),
-    );
-  const outages = groupByTime(dropouts).flatMap((simultaneous) => {
-    const learners = firstOfEachLearner(simultaneous);
-    return learners.map((dropout) =>
-      outageOf(dropout, simultaneous, learnerOf(dropout, cluster), 'following', learners.length > 1),
-    );
-  });
-  const notes = [...probes].map(([host, hostProbes]) =>
-    isRegular(hostProbes)
-      ? t(
-          '{0} connected to the leader and disconnected {1} times at regular intervals. This is probably a health check, so these disconnects are not counted as dropouts.',
-          host,
-          hostProbes.length,
-        )
-      : t(
-          '{0} connected to the leader and disconnected {1} times. No server has that address, so this is probably a port scan, and is not counted as dropouts.',
-          host,
-          hostProbes.length,
-        ),
-  );
-  return { outages, notes };
+  const { dropouts, notes } = splitOffPortProbes(all, cluster);
+  return { dropouts: dropouts.filter((dropout) => !isAbandonedConnection(dropout, cluster)), notes };
 }
 
+/** Builds one outage for each learner that lost its connection, however often it did so at that time. */
+export const outagesShownBy = (dropouts: readonly Dropout[], cluster: Cluster): ServerOutage[] =>
+  groupByTime(dropouts).flatMap((lostConnections) =>
+    firstOfEachLearner(lostConnections).map((first) => {
+      first.learner = learnerOf(first, cluster);
+      return { server: first.learner, ...lossOf('following', first.at, first.rejoin?.at), lostConnections };
+    }),
+  );
+
+/** The times of an outage that shows only as the moment `at`, and perhaps as a later line in a role. */
+const lossOf = (role: 'following' | 'leading', at: Instant, end?: Instant): Omit<ServerOutage, 'server'> => ({
+  from: at,
+  to: end ?? at,
+  knownUntil: at,
+  lostRole: { role, from: at, to: at },
+  nextRole: { role: 'looking', from: at, to: end ?? at },
+  ...(end === undefined && { isEndUnknown: true }),
+});
+
 /** Builds the leader's outage, for when the leader caused several learners to drop out together. */
-export function leaderOutageOf(simultaneous: readonly Dropout[], cluster: Cluster): ServerOutage {
-  const line = simultaneous.flatMap(linesOf).find(({ side }) => side === 'leader');
-  const leader =
-    (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(simultaneous, cluster)) ??
+export function leaderOutageOf(lostConnections: readonly Dropout[], cluster: Cluster): ServerOutage {
+  const [{ at }] = lostConnections as [Dropout];
+  const line = lostConnections.flatMap(linesOf).find(({ side }) => side === 'leader');
+  const server =
+    (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(at, cluster)) ??
     unknownServer(line?.writer, line?.node ?? t('the leader'));
-  return outageOf(simultaneous[0] as Dropout, simultaneous, leader, 'leading', false);
+  return { server, ...lossOf('leading', at), lostConnections };
 }
 
 /**
  * Identifies a leader that froze, which logs its lost connections only when it resumes. It is the only server
  * whose log is at level WARN and next reports a connection that a learner closed.
  */
-function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | undefined {
-  if (!first) return undefined;
-  const span = { from: shift(first.at, -MAX_DROPOUT_GAP_MS), to: shift(first.at, LONG_OUTAGE_MS) };
+function resumedLeader(at: Instant, cluster: Cluster): Server | undefined {
+  const span = { from: shift(at, -MAX_DROPOUT_GAP_MS), to: shift(at, LONG_OUTAGE_MS) };
   return only(
     cluster.servers.filter((server) => {
       const next = troublesBetween(server, span).find(({ category }) =>
@@ -91,25 +74,6 @@ function resumedLeader([first]: readonly Dropout[], cluster: Cluster): Server | 
       return next?.category === 'learner-hung-up' && cluster.coverage.of(next.uri) === 'warnings';
     }),
   );
-}
-
-/** Whether a known outage explains a dropout. */
-function accountsFor({ server, lostRole, from, to }: ServerOutage, { at, myid }: Dropout): boolean {
-  const slackMs = server.timeoutMs + MAX_DROPOUT_GAP_MS;
-  const isSame = myid !== undefined && myid === server.myid;
-  if (!isSame && lostRole.role !== 'leading' && myid !== undefined && server.myid !== undefined) return false;
-  const end = isSame || to - from < LONG_OUTAGE_MS ? to : from;
-  // The leader may time out after the server has already rejoined over a new connection.
-  return at >= from - slackMs && at <= Math.max(end + MAX_DROPOUT_GAP_MS, from + slackMs);
-}
-
-/** Whether the learner's own complete log covers that time: it would show an outage. */
-function isInCompleteLog({ at, myid }: Dropout, { servers, coverage }: Cluster): boolean {
-  const server = servers.find(
-    (other) => myid !== undefined && other.myid === myid && other.coverage === 'complete',
-  );
-  const role = server && periodAt(server, at)?.role;
-  return coverage.fragments.length === 0 && role !== undefined && role !== 'unknown';
 }
 
 /** Whether a leader closed a connection that no longer was in use: its other end was a leader itself by then. */
@@ -170,10 +134,7 @@ function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
 }
 
 function learnerOf(dropout: Dropout, cluster: Cluster): Server {
-  const {
-    myid,
-    learnerLines: [learnerLine],
-  } = dropout;
+  const [myid, learnerLine] = [dropout.myid, dropout.learnerLines[0]];
   const addressLine = addressLineOf(dropout);
   const address =
     addressLine?.host !== undefined && isLoopback(addressLine.host) ? addressLine.address : addressLine?.host;
@@ -205,27 +166,3 @@ const unknownServer = (myid: number | undefined, name: string): Server => ({
   myid,
   ...WITHOUT_LOGS,
 });
-
-function outageOf(
-  { at, leaderLines, learnerLines, rejoin }: Dropout,
-  simultaneous: readonly Dropout[],
-  server: Server,
-  role: RolePeriod['role'],
-  isOneOfSeveral: boolean,
-): ServerOutage {
-  const end = role === 'leading' ? undefined : rejoin?.at;
-  return {
-    server,
-    from: at,
-    to: end ?? at,
-    lostRole: { role, from: at, to: at },
-    nextRole: { role: 'looking', from: at, to: end ?? at },
-    dropout: {
-      line: leaderLines[0] ?? learnerLines[0],
-      isConnectFailed: learnerLines[0]?.kind === 'connect-failed',
-      isOneOfSeveral,
-      simultaneous,
-    },
-    ...(end === undefined && { isEndUnknown: true }),
-  };
-}
