@@ -73,6 +73,26 @@ describe('less evidence contradicts no proven cause, outage or state, and lists 
     });
 });
 
+describe('no state is contradicted if', () => {
+  for (const [situation, run, seed, name] of [
+    ['a log begins after its server rejoined', 'limits', 2, 'all begin late'],
+    ['a log ends in an election', 'incidents/rolling-restart', 2, 'zk-3 ends early'],
+    ['a log ends before a new leader serves', 'limits', 2, 'all end early'],
+    ['a start leaves no vote', 'observers', 2, 'only zk2'],
+    ['a leader without a log steps down for lack of a frozen follower', 'failedStarts', 3, 'without zk3'],
+    ['no line names the leader', 'hangsAndCuts/3.4', 4, 'without zk-5.log'],
+    ['votes stop, and no log is from the leader', 'hangsAndCuts/3.4', 4, 'only zk-5.log'],
+  ] as const)
+    it(situation, async () => {
+      const files = filesOfRun(run);
+      const reduced = reductionsOf(files, seed * 100 + RECORDED_RUNS.indexOf(run))[name];
+      assert.ok(reduced);
+      const whole = await findIncidents(await snapshotOf(files));
+      const part = await findIncidents(await snapshotOf(reduced));
+      assert.deepEqual(stateContradictions(whole.history, part.history), []);
+    });
+});
+
 it('does not say that the quorum was kept if a follower slept through a change of leader', async () => {
   const files = reductionsOf(filesOfRun('hangsAndCuts/3.4'), 100 + RECORDED_RUNS.indexOf('hangsAndCuts/3.4'));
   const answer = await incidents(await snapshotOf(files['only zk-3.log'] ?? {}));

@@ -233,7 +233,7 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
 async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
   const connections = group.outages[0]?.lostConnections;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
-  if (!connections || unexplained < 2 || unexplained * 2 < cluster.voters) return group;
+  if (!connections || unexplained < 2 || unexplained * 2 < cluster.size) return group;
   const suspectedLeader = await diagnoseOutage(leaderOutageOf(connections, cluster), cluster);
   return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };
 }

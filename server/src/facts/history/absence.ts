@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import type { Cluster, ServerPause } from '../cluster.ts';
 import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import { lostSightAt, periodBegunBy } from '../roles/periods.ts';
 import { lastHeardByWitness, witnessAfter } from '../roles/witnesses.ts';
 import { TOLERANCE_MS } from './coverage.ts';
 
@@ -34,7 +34,8 @@ export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Abs
   const end =
     isOpen || isEndUnknown ? 'earliest' : knownUntil !== undefined ? 'latest' : (next?.startBound ?? 'exact');
   const last = periodBegunBy(server, to - 1);
-  const seenUntil = knownUntil ?? (isOpen || end === 'latest' ? last?.knownUntil : undefined);
+  const seenUntil =
+    knownUntil ?? lostSightAt(server, outage) ?? (isOpen || end === 'latest' ? last?.knownUntil : undefined);
   const certain = {
     from:
       start === 'earliest' ? provenDownFrom(outage, cluster) : start === 'assumed' ? noticedAt(outage) : from,

@@ -77,7 +77,8 @@ export class History {
       .sort((a, b) => electedAt(b) - electedAt(a) || 0);
     const isUnproven =
       leader?.isLogged === false &&
-      this.#unseenEnds.some(({ term, from, to }) => term === leader.period && from <= at && at < to);
+      (this.#unseenEnds.some(({ term, from, to }) => term === leader.period && from <= at && at < to) ||
+        (at >= (leader.server.quietUntil ?? at) && hasOnlySilentWitnesses(own, at)));
     const states = own
       .map((state) => this.#underLeader(state, leader, own, at))
       .map((state): State =>
@@ -148,6 +149,8 @@ export class History {
     }
     const followed = serving === 'yes' ? leadershipFollowedIn(period, this.cluster) : undefined;
     const itsLeader = followed && states.find(({ server }) => server === followed.server);
+    // Nobody joins a leader that is out, so the learner has another one.
+    if ((itsLeader?.absence?.certain.from ?? Infinity) + TOLERANCE_MS < period.from) return state;
     const isGone =
       itsLeader?.serving === 'no' || (itsLeader?.serving === 'yes' && itsLeader.period !== followed?.period);
     return isGone ? { ...state, serving: isLogged ? 'no' : 'unknown' } : state;
@@ -162,9 +165,12 @@ export class History {
       ({ writes, witness }) => writes !== 'yes' && witness !== undefined,
     ).flatMap((run): Span[] => {
       const term = run.phases.at(-1)?.witness?.period;
-      const from = term?.role === 'leading' ? (term.servingFrom ?? NaN) : NaN;
-      // A leader begins to serve only with a quorum, even if its followers log that much later.
-      return from >= run.from && run.to - from > TOLERANCE_MS && this.at(run.to).witness?.period === term
+      const goesOn = this.at(run.to).states.some(
+        ({ period, serving }) => period === term && serving === 'yes',
+      );
+      const from = term?.role === 'leading' || term?.role === 'following' ? (term.servingFrom ?? NaN) : NaN;
+      // A server begins to serve only with a quorum, even if the others log that much later, or have no log.
+      return from >= run.from && run.to - from > TOLERANCE_MS && goesOn
         ? [{ from, to: run.to }]
         : quorumsOf(this.cluster).spansWithQuorum({ from: instant(run.from), to: instant(run.to) });
     });
@@ -200,6 +206,13 @@ export class History {
       .map((phase) => ({ ...phase, from: Math.max(from, phase.from), to: Math.min(to, phase.to) }));
   }
 }
+
+/** Whether every logged server that could vouch for a leader may have been frozen. */
+const hasOnlySilentWitnesses = (states: readonly State[], at: number): boolean =>
+  states.some(
+    ({ serving, nextAbsence }) =>
+      serving === 'unknown' && (nextAbsence?.outage.silentSince ?? Infinity) <= at,
+  ) && !states.some(({ serving, isLogged }) => serving === 'yes' && isLogged);
 
 /** Whether a server served, and was not about to leave this leader at an unknown time. */
 const isSeenServing = ({ serving, nextAbsence }: State, { period }: State): boolean =>

@@ -105,7 +105,9 @@ export class ServerHistory {
     const mayBeOut =
       absence !== undefined ||
       (period !== undefined && (this.#terms.get(period)?.silentSince ?? Infinity) <= at) ||
-      (next !== undefined && (next.outage.silentSince ?? Infinity) <= at && wasDropped(next));
+      (next !== undefined &&
+        (next.outage.silentSince ?? Infinity) <= at &&
+        (next.outage.isSilenceSuspect === true || wasDropped(next)));
     const serving = isCertain ? 'no' : mayBeOut ? 'unknown' : this.#servingIn(period, at, isLogged);
     const isPresumedOut = absence ? at < absence.certain.from : !period && first?.role === 'starting';
     const process =

@@ -9,6 +9,7 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { keepNewest } from '../omissions.ts';
 import { impliedLeaderships } from '../roles/impliedLeader.ts';
+import { lostSightAt } from '../roles/periods.ts';
 import { failedJoins, failedStarts, lastFailure } from './failedStarts.ts';
 import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 
@@ -88,6 +89,8 @@ function waitByRoles(server: Server): JoinWait | undefined {
       nextRole.role !== 'down' &&
       from === first.from && { isStartUnknown: true }),
   };
+  const knownUntil = lostSightAt(server, wait);
+  if (knownUntil !== undefined) return { ...wait, to: knownUntil, knownUntil, isEndUnknown: true };
   // Some versions and log levels never say that a server is available in its role.
   const attempts = beforeServing.filter(({ role }) => ACTIVE_ROLES.has(role));
   const mayHaveBeenAvailable = attempts.some((period) => period.to - period.from > 3 * timeoutMs);

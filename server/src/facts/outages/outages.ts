@@ -39,6 +39,8 @@ export interface ServerOutage extends Interval {
   readonly isStartUnknown?: true;
   /** Set if it may have been out for long before it noticed. This is the time of its previous record. */
   readonly silentSince?: Instant;
+  /** True if it may have been frozen in that silence, so that its role proves nothing meanwhile. */
+  readonly isSilenceSuspect?: boolean;
   /** Set if the server lost no role, and the outage is this pause or fsync itself. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
   /**

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { NETWORK_FAILURES } from '../../cluster/exceptions/networkFailures.ts';
 import { bisect } from '../../log/bisect.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
   type Cluster,
   isPartlyLogged,
@@ -14,6 +15,7 @@ import {
   timeoutAt,
   troublesBetween,
 } from '../cluster.ts';
+import { TOLERANCE_MS } from '../history/coverage.ts';
 import { failedWith } from '../messages/stackTrace.ts';
 import type { TroubleCategory, TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
@@ -82,6 +84,11 @@ function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): Log
     return [];
   const timeout = witnessBefore(first.from, server, cluster)?.trouble ?? lossSeenByNextLeader(first, cluster);
   if (!timeout || timeout.at > first.from || first.from - timeout.at > MAX_UNLOGGED_MS) return [];
+  // If it lost its role together with a server that took one since, it had rejoined too.
+  const isLaterRole = (period: RolePeriod): boolean =>
+    (period.servingFrom ?? -Infinity) > timeout.at && Math.abs(period.to - next.from) <= TOLERANCE_MS;
+  if (cluster.servers.some((other) => other !== server && other.periods.slice(0, -1).some(isLaterRole)))
+    return [];
   const from = shift(timeout.at, -server.timeoutMs);
   return from <= span.to ? [{ from, to: first.from, isUnusual: false, usualMs: 0 }] : [];
 }

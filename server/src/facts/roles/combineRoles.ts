@@ -31,7 +31,7 @@ export function combineRoles(
   const later = observationsAfter({ ...last, to }, server, observations, end);
   const isUnknown = last.role === 'unknown' && later.some(({ onlyConfirms }) => !onlyConfirms);
   // A quiet leader still vouches for its role. For other roles, the peers have to.
-  const knownUntil = last.role === 'leading' ? (server.quietUntil ?? to) : to;
+  const knownUntil = last.role === 'leading' && isServing(last) ? (server.quietUntil ?? to) : to;
   const after = periodsFrom(later, peers, isUnknown ? undefined : { ...last, to, knownUntil });
   const role = observedFirstRole(server, observations);
   const logged = role ? own.with(0, { ...first, role, beganBefore: true }) : own;

@@ -1,4 +1,5 @@
 import { instant, shift } from '../../log/instant.ts';
+import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type PeerReport, type Server, isServing, periodAt } from '../cluster.ts';
 import { MAX_VOTE_GAP_MS, TOLERANCE_MS, unwatchedMs } from '../history/coverage.ts';
@@ -71,6 +72,12 @@ class RoleInference {
     if (outage && !isServing(outage)) {
       if (startBound === 'latest' && at - outage.knownUntil <= TOLERANCE_MS)
         startBound = role === 'leading' ? undefined : 'earliest';
+      // A start that no vote shows may have been followed by a join of the previous leader.
+      const term = periodAt(observation.reporter, at);
+      this.#mayHaveServed ||=
+        outage.role === 'down' &&
+        term?.role === 'leading' &&
+        term.from > outage.knownUntil + 2 * TOLERANCE_MS;
       if (startBound !== 'latest') this.#confirmOutage(outage, at);
       if (this.#mayHaveServed) startBound = 'latest';
     }
@@ -145,7 +152,9 @@ class RoleInference {
         (unwatchedMs({ from: end - 1, to: end }, this.#witnesses, isServing) > 0
           ? TOLERANCE_MS
           : MAX_VOTE_GAP_MS);
-    if (isServing(last) ? end - last.knownUntil <= slackMs : isWatched()) last.knownUntil = Infinity;
+    // No peer logs the end of a sync, or the moment at which a new leader has its quorum.
+    if (isServing(last) ? end - last.knownUntil <= slackMs : !isMemberRole(last) && isWatched())
+      last.knownUntil = Infinity;
   }
 
   /** Whether a vote was sent before its sender won an election, or before the join that was just logged. */
@@ -195,9 +204,11 @@ class RoleInference {
 
   /** Notes that an outage lasted until `at`, unless the server may have served in between. */
   #confirmOutage(outage: InferredPeriod, at: number): void {
+    // A search for a leader is repeated, but a start is announced only once.
+    const maxMs = outage.role === 'down' ? 2 * TOLERANCE_MS : MAX_VOTE_GAP_MS;
     this.#mayHaveServed ||=
       this.#mayHaveJoinedUnseen(outage, at) ||
-      (at - outage.knownUntil > MAX_VOTE_GAP_MS && this.#unwatchedMs(outage, at) > MAX_VOTE_GAP_MS);
+      (at - outage.knownUntil > maxMs && this.#unwatchedMs(outage, at) > maxMs);
     if (!this.#mayHaveServed) outage.knownUntil = Math.max(outage.knownUntil, at);
   }
 
@@ -209,10 +220,16 @@ class RoleInference {
     return msWithout(({ role }) => role === 'leading') - msWithout(isServing) > TOLERANCE_MS;
   }
 
-  /** Any running server would notice a start, but only one in the quorum would notice a join. */
-  #unwatchedMs({ role, knownUntil }: InferredPeriod, to: number): number {
-    return unwatchedMs({ from: knownUntil, to }, this.#witnesses, (period) =>
-      role === 'down' ? period.role !== 'down' : isServing(period),
+  /**
+   * Any running server would notice a start, and any in the quorum the votes of one that returns. If those votes
+   * just stop, only the leader's log shows whether their sender joined.
+   */
+  #unwatchedMs(outage: InferredPeriod, to: number): number {
+    const process = processIn(outage, this.peerReports.get(outage));
+    return unwatchedMs({ from: outage.knownUntil, to }, this.#witnesses, (period) =>
+      outage.role === 'down'
+        ? period.role !== 'down'
+        : isServing(period) && (process !== 'running' || period.role === 'leading'),
     );
   }
 

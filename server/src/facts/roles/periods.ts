@@ -1,7 +1,9 @@
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
+import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { isServing, type Server } from '../cluster.ts';
 
 // These lookups use bisection: an unstable server has thousands of role periods, and each outage needs some.
 
@@ -77,3 +79,15 @@ export function nextServing(server: HasPeriods, at: number): RolePeriod | undefi
   const periods = withServiceStart(server.periods);
   return periods[bisect(periods.length, (index) => (periods[index]?.servingFrom ?? Infinity) >= at)];
 }
+
+/** Finds when a server was lost sight of during an outage, although a later line shows it as out again. */
+export const lostSightAt = (server: Server, { from, to }: Interval): Instant | undefined => {
+  const { knownUntil } =
+    periodsEndingAfter(server, from, to).find(
+      (period) =>
+        !isServing(period) &&
+        period.to < to &&
+        period.to - (period.knownUntil ?? Infinity) > server.timeoutMs,
+    ) ?? {};
+  return knownUntil === undefined ? undefined : instant(Math.max(from, knownUntil));
+};

@@ -50,7 +50,7 @@ import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { lineNotes } from './lineNotes.ts';
 import { omissionNotes } from './omissions.ts';
-import { areAllExplained, hasRestart, findPatterns, isUnexplainedError } from './patterns.ts';
+import { areAllExplained, hasRestart, findPatterns, rulesOutAllClear } from './patterns.ts';
 import { withSeparateExcerpts } from './separateExcerpts.ts';
 import { withUndated } from './undated.ts';
 
@@ -149,7 +149,7 @@ async function incidentsOfEnsemble(
     problems: problems.length,
     omissions: omissions.length,
     unexplainedErrors: patternResult.patterns.filter((pattern) =>
-      isUnexplainedError(pattern, { incidents: described, problems }),
+      rulesOutAllClear(pattern, { incidents: described, problems }),
     ).length,
   };
   return {

@@ -31,15 +31,12 @@ const ROUTINE_ERROR =
 const { nullPointer, concurrent, cast, stack } = GENERAL_FAILURES;
 const BUGS = new Set<Failure>([nullPointer, concurrent, cast, stack]);
 
-/**
- * Whether a message may report an error. A warning does if it or its exception is unknown, or if that is a
- * bug or the server's own fault.
- */
-function isError({ level, template, unknown }: Pattern): boolean {
+/** Whether a message reports an error. A warning does if its exception is unknown, a bug or the server's own fault. */
+function isError({ level, template }: Pattern): boolean {
   const thrown = thrownIn([template]);
   if (isOwnFault(thrown?.failure)) return true;
   if (ROUTINE_ERROR.test(template)) return false;
-  return level !== 'WARN' || (thrown ? !thrown.failure || BUGS.has(thrown.failure) : unknown === true);
+  return level !== 'WARN' || (thrown !== undefined && (!thrown.failure || BUGS.has(thrown.failure)));
 }
 
 interface IncidentsAndProblems {
@@ -58,6 +55,14 @@ export function isUnexplainedError(pattern: Pattern, { incidents, problems }: In
     causes.some((cause) => cause.from - LEAD_MS <= at && ('open' in cause || at <= cause.to + LEAD_MS));
   return !isCovered(pattern.from) || !isCovered(pattern.to);
 }
+
+/** Whether a pattern is an unexplained error, or a warning that is not known and comes without an exception. */
+export const rulesOutAllClear = (pattern: Pattern, findings: IncidentsAndProblems): boolean =>
+  isUnexplainedError(pattern, findings) ||
+  (pattern.unknown === true &&
+    findings.incidents.length + findings.problems.length === 0 &&
+    !ROUTINE_ERROR.test(pattern.template) &&
+    !thrownIn([pattern.template]));
 
 /**
  * Finds the patterns of warnings and errors in a time range. Unexplained errors come first, then messages
@@ -89,7 +94,10 @@ export async function findPatterns(
     (newIn === undefined ? 4 : 0) + (count > 1 ? 0 : 2) + (level === 'WARN' ? 1 : 0);
   // A message that each server logs once at startup does not count as repeating.
   const isRepeated = ({ count, servers }: Pattern): boolean => count > Math.max(2, servers.length);
-  const errors = new Set(patterns.filter((pattern) => isUnexplainedError(pattern, findings)));
+  const unexplained = patterns.filter((pattern) => isUnexplainedError(pattern, findings));
+  const errors = new Set(
+    unexplained.length > 0 ? unexplained : patterns.filter((pattern) => rulesOutAllClear(pattern, findings)),
+  );
   const ranked = patterns
     .filter((pattern) => isRepeated(pattern) || pattern.newIn !== undefined || errors.has(pattern))
     .sort((a, b) => Number(errors.has(b)) - Number(errors.has(a)) || rank(a) - rank(b) || b.count - a.count)
