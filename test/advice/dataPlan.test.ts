@@ -172,7 +172,7 @@ describe('the plan for lost data', () => {
       [before, votes('10:02:00', 3, '0x0'), leads('10:02:02'), runs('10:02:50')],
     );
     assert.match(await adviceFor('epoch/ahead-of-leader', files), /^Do not empty .* server 1\.[^\n]*$/);
-    assert.match(await adviceFor(LOST, files), /with that of server 1[^]*Node count.* zxid 0x100000040/);
+    assert.match(await adviceFor(LOST, files), /with that of server 1[^]*Node count.* at least 0x100000040/);
     assert.match(await adviceFor(LOST, files), /^[^\n]*only copy.*Stop it now if it runs/);
   });
 

@@ -10,6 +10,8 @@ import {
   leads,
   serverLog,
 } from '../support/diagnosis.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { runCli } from '../support/terminal.ts';
 
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const CLOSED = 'java.io.EOFException';
@@ -355,4 +357,15 @@ describe('a lost connection in logs at level WARN', () => {
       [['leader-lost', [1, 2]]],
     );
   });
+});
+
+it('a short log at level WARN does not show that its server kept looking for a leader', async () => {
+  const log = serverLog(
+    1,
+    '10:01:00 WARN Follower: Exception when following the leader\njava.io.EOFException',
+    '10:01:20 WARN Follower: Got zxid 0x200000001 expected 0x1',
+  );
+  const { out } = await runCli(['nodes', new LogFolder({ 'zookeeper.log': log }).path]);
+  assert.match(out, /unknown +20 s/);
+  assert.doesNotMatch(out, /looking at the end/);
 });

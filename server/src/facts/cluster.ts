@@ -55,7 +55,10 @@ export interface Server {
   readonly timeouts?: readonly { readonly from: Instant; readonly ms: number }[];
   /** True if no log or configuration states the timeout, so that `timeoutMs` is only the usual one. */
   readonly isTimeoutAssumed?: boolean;
-  /** Until when its log may only be quiet after its last record. It then lacks a line that was due. */
+  /**
+   * Until when its log may only be quiet after its last record. It then lacks a line that was due. For a learner
+   * that its leader dropped for good, this is before its last record.
+   */
   readonly quietUntil?: number;
   /** The interval between pings, in ms. */
   readonly pingMs: number;

@@ -11,7 +11,7 @@ import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { withQuietEnds } from './history/coverage.ts';
-import { combinedCoverage, type Coverage, findCoverage, NO_COVERAGE } from './history/logCoverage.ts';
+import { combinedCoverage, type Coverage, findCoverage } from './history/logCoverage.ts';
 import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
@@ -150,7 +150,7 @@ function clusterOf(members: readonly Server[], minSize: number, ensemble: Ensemb
     span: spanOf(members, [], ensemble),
     omissions: new Omissions(),
     ensemble,
-    coverage: NO_COVERAGE,
+    coverage: findCoverage(ensemble, []),
     notesUris: [],
     logs: [],
   };

@@ -167,17 +167,17 @@ function stuckForSameReason(
   const findings = [cause, ...others.flatMap(({ joinFailure }) => joinFailure ?? [])];
   return {
     servers: [server, ...distinctServers(others)],
-    verbPhrase: (others.length > 0 ? cause.verbPhraseForAll?.(findings) : undefined) ?? cause.verbPhrase,
+    verbPhrase: others.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase,
   };
 }
 
 function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
-  const pluralPhrase =
-    similar.length > 0
-      ? cause.verbPhraseForAll?.([cause, ...similar.map((other) => other.cause)])
-      : undefined;
-  return (pluralPhrase ?? cause.verbPhrase).replace(/\.$/, '');
+  const findings = [cause, ...similar.map((other) => other.cause)];
+  return (similar.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase).replace(/\.$/, '');
 }
+
+const pluralPhraseOf = ({ verbPhrase, verbPhraseForAll }: Finding, findings: readonly Finding[]): string =>
+  verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
 
 /** States the cause of an outage as a sentence. */
 const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>

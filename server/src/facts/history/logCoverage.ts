@@ -24,9 +24,6 @@ export interface LogCoverage {
   readonly showsStart: boolean;
 }
 
-/** The coverage of no logs at all. */
-export const NO_COVERAGE: LogCoverage = { of: () => 'none', partial: [], fragments: [], showsStart: false };
-
 /** The coverage of a server's logs together. */
 export function combinedCoverage(logs: readonly Coverage[]): Coverage {
   if (logs.includes('complete')) return 'complete';

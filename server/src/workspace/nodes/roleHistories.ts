@@ -108,7 +108,7 @@ function roleHistoryOf(
     from: clock.toInstant(first),
     to: clock.toInstant(last),
     roleChanges: datedChanges,
-    isAtLevelWarn: isAtLevelWarn(facts),
+    isAtLevelWarn: facts.hasOnlyWarnings,
     ...(skipped ? { unread: skipped } : {}),
   };
   return { roleHistory, log, isFiltered: isFiltered(facts) };
