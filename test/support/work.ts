@@ -25,7 +25,8 @@ const KINDS = Object.keys(noWork()) as (keyof Work)[];
 export async function countedRun(cwd: string, ...args: string[]): Promise<CountedRun> {
   const timer = new StepTimer();
   useTimer(timer);
-  const { out } = await runCli([...args, '.', '--no-cache'], { cwd }).finally(() => useTimer(undefined));
+  const paths = args[0] === 'detect' ? [] : ['.'];
+  const { out } = await runCli([...args, ...paths, '--no-cache'], { cwd }).finally(() => useTimer(undefined));
   const total = noWork();
   for (const work of timer.work.values()) for (const kind of KINDS) total[kind] += work[kind];
   return { out, total, steps: timer.work };

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { sessionId } from '../../scripts/bench/weeksLog.mjs';
 import { countWork, noWork, timed, useTimer } from '../../server/src/log/timings.ts';
@@ -24,6 +26,13 @@ describe('the budget of work', () => {
     const run = await countedRun(busyLogs({ ...WEEKS, files: 100 }).path, 'incidents');
     assert.match(run.out, /^10 incidents/);
     assertWithin(run, { bytes: 340e6, records: 53_000, commits: 60_000, ...FEW });
+  });
+
+  it('holds for the formats of all files in a folder', async () => {
+    const folder = join(busyLogs({ size: 2e6, files: 40 }).path, 'zk-1');
+    const run = await countedRun(folder, 'detect', ...readdirSync(folder));
+    assert.ok((run.out.match(/time zone/g)?.length ?? 0) >= 40);
+    assertWithin(run, { bytes: 24e6, records: 100, commits: 100, ...FEW });
   });
 
   it('holds for a correlation', async () => {

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { storeStream } from '../files/archives/streamContent.ts';
 import { uriOfFile } from '../files/fileUris.ts';
 import { isLog, type LogFile, readingProblem, recogniseFile } from '../files/logFile.ts';
@@ -32,10 +32,14 @@ import { detectExported, detectInArchive, type Detection, nonLogDetection } from
 import { isPipe } from './expandPaths.ts';
 import { openPaths } from './openPaths.ts';
 
+/** The time zones that were found for the logs in the folders of earlier files, by URI. */
+type KnownZones = Map<string, Pick<Detection, 'zone'>>;
+
 /** `log-lens detect FILE…`: prints each file's format and the confidence, or why it is not recognised. */
 export async function detect(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('detect: specify one or more files');
-  const detected = await mapConcurrently(args.paths, 16, (file) => detectPath(file, args.settings));
+  const zones: KnownZones = new Map();
+  const detected = await mapConcurrently(args.paths, 1, (file) => detectPath(file, args.settings, zones));
   const detections = detected.flat();
   if (args.format === 'json') print(`${visibleJson(detections, 2)}\n`);
   else for (const detection of detections) print(asText(detection));
@@ -46,10 +50,10 @@ export async function detect(args: Arguments, print: (text: string) => void): Pr
 const isStream = (path: string): boolean => path === '-' || isPipe(path);
 
 /** Detects a file, or every possible log in an archive. */
-async function detectPath(path: string, settings: Settings): Promise<Detection[]> {
+async function detectPath(path: string, settings: Settings, zones: KnownZones): Promise<Detection[]> {
   const archiveEntries = isStream(path) ? undefined : await detectInArchive(path, settings);
   if (archiveEntries) return archiveEntries;
-  const detection = await withPurposeNote(await detectFile(path, settings));
+  const detection = await withPurposeNote(await detectFile(path, settings, zones));
   const mayBeExport = !isStream(path) && (detection.format === null || detection.format === 'zookeeper');
   return (mayBeExport ? await detectExported(path, settings) : undefined) ?? [detection];
 }
@@ -61,7 +65,7 @@ async function withPurposeNote(detection: Detection): Promise<Detection> {
   return log && !isLog(log) && log.attachment ? { ...detection, notes: [...notes, log.reason] } : detection;
 }
 
-async function detectFile(file: string, settings: Settings): Promise<Detection> {
+async function detectFile(file: string, settings: Settings, zones: KnownZones): Promise<Detection> {
   // Windows opens a folder as an empty file.
   if ((await stat(file).catch(() => undefined))?.isDirectory())
     throw new UsageError(`${file}: ${t('is a directory')}`);
@@ -84,7 +88,7 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
       format: format.id,
       reason,
     })),
-    ...(accepted && (await detectZone(file, settings))),
+    ...(accepted && (await detectZone(file, settings, zones))),
     ...(parts.length > 1 && {
       logs: parts.map(({ name, recognition }) => ({ name, format: recognition.format.id })),
     }),
@@ -94,18 +98,28 @@ async function detectFile(file: string, settings: Settings): Promise<Detection> 
 }
 
 /** Finds a log's time zone with the help of the logs next to it, as every command does. */
-async function detectZone(file: string, settings: Settings): Promise<Pick<Detection, 'zone'>> {
+async function detectZone(
+  file: string,
+  settings: Settings,
+  zones: KnownZones,
+): Promise<Pick<Detection, 'zone'>> {
   if (isStream(file)) return {};
+  const known = zones.get(uriOfFile(file));
+  if (known) return known;
   const { snapshot, logs, others } = await openPaths([file], { ...settings, offsets: [], servers: [] });
-  const log = logs[0] ?? others[0];
-  const zone =
-    log &&
-    (logs[0]
-      ? (await clocksOf(snapshot.logs, settings)).get(log.uri)
-      : await clockOfOtherProgram(snapshot, log)
-    )?.zone;
-  if (!zone || (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc')) return {};
-  const { name, reason, assumed } = zone;
+  const [[log], [other]] = [logs, others];
+  if (!log) return other ? zoneOf(other, await clockOfOtherProgram(snapshot, other)) : {};
+  const clocks = await clocksOf(snapshot.logs, settings);
+  // Files in one folder have the same neighbours, which are slow to open again for each of hundreds.
+  for (const sibling of snapshot.logs)
+    if (dirname(sibling.uri) === dirname(log.uri))
+      zones.set(sibling.uri, zoneOf(sibling, clocks.get(sibling.uri)));
+  return zoneOf(log, clocks.get(log.uri));
+}
+
+function zoneOf({ dialect: { timeBase } }: LogFile, clock: Clock | undefined): Pick<Detection, 'zone'> {
+  if (!clock || (timeBase !== 'local' && timeBase !== 'utc')) return {};
+  const { name, reason, assumed } = clock.zone;
   return { zone: { name, reason, assumed } };
 }
 
