@@ -6,6 +6,7 @@ import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '.
 import { LogFolder } from '../support/logFolder.ts';
 import { timeAt, dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
 import { runCli } from '../support/terminal.ts';
+import { countedRun } from '../support/work.ts';
 
 const DROPOUT_TIMES = [410, 1_130, 1_420, 2_610, 3_050];
 const dropouts = logsWith(DROPOUT_TIMES.map(dropsOut), 3_600);
@@ -87,6 +88,19 @@ describe('what the occurrences have in common', () => {
     );
     const { inCommon } = await recurrenceIn({ ...dropouts, 'zk-1/messages': syslog([...logins, ...alarms]) });
     assert.deepEqual(inCommon, []);
+  });
+
+  it('is searched for no further once any match could be chance', async () => {
+    const words = 'ghijklmnopqrstuvwxyz'.split('').flatMap((a, _, letters) => letters.map((b) => a + b));
+    const jobs = words.flatMap((word, index) =>
+      [0, 1, 2].map((run) => [Math.floor(index * 0.7) + run, `cron[7]: job ${word} ran`] as const),
+    );
+    const folder = new LogFolder();
+    const files = { ...logsWith([70, 150, 260].map(dropsOut), 300), 'zk-1/messages': syslog(jobs) };
+    for (const [name, text] of Object.entries(files)) folder.write(name, text);
+    const { out, total } = await countedRun(folder.path, 'incidents', '--zone', 'UTC');
+    assert.match(out, /dropped out 3 times/);
+    assert.ok(total.maskings < words.length / 2, `${total.maskings} messages were compared`);
   });
 
   it('is a snapshot, although its zxid and file name differ each time', async () => {
