@@ -255,3 +255,123 @@ describe('a server without a log that last voted while no leader was known', () 
   it('is still outside the quorum if it votes as the logs end', async () =>
     assert.equal(await isStillOut(votes('10:01:39', 2)), true));
 });
+
+const ABORTED = 'java.net.SocketException: Software caused connection abort';
+const CLOSED = 'java.io.EOFException';
+
+const losesPeer = (time: string, myid: number, peer: number, exception: string): string =>
+  `${time} WARN QuorumCnxManager$RecvWorker: Connection broken for id ${peer}, my id = ${myid}\n${exception}`;
+
+const dropsLearner = (time: string, myid: number, exception: string): string =>
+  `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${exception}
+${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
+
+/** The log of a server that takes its role at 10:00:02. It ends with `lines`. */
+const logOf = (myid: number, ...lines: string[]): Files => ({
+  [`zk-${myid}/zookeeper.log`]: serverLog(
+    myid,
+    starts('10:00:00'),
+    (myid === 3 ? leads : follows)('10:00:02'),
+    ...lines,
+  ),
+});
+
+describe('a leader that loses one follower by a reset, and the other by a timeout', () => {
+  it('was not cut off', () =>
+    checkNoDiagnosis(
+      'network/leader-cut-off',
+      ensemble({
+        1: [losesLeader('10:01:01', 'java.net.SocketException: Connection reset'), follows('10:01:11')],
+        2: [runs('10:01:05'), losesLeader('10:01:10', TIMED_OUT), follows('10:01:30')],
+        3: [
+          dropsLearner('10:01:01', 1, ABORTED),
+          dropsLearner('10:01:10', 2, TIMED_OUT),
+          '10:01:10.300 INFO QuorumPeer: LOOKING',
+          leads('10:01:11', 2),
+        ],
+      }),
+    ));
+});
+
+describe('a leader whose log ends when a follower loses it', () => {
+  const lostBy = (exception: string): Files => ({
+    ...logOf(
+      2,
+      losesPeer('10:01:00', 2, 3, exception),
+      losesLeader('10:01:00', exception),
+      losesPeer('10:01:07', 2, 1, CLOSED),
+      leads('10:01:30', 2),
+      runs('10:01:35'),
+    ),
+    ...logOf(3, runs('10:00:59')),
+  });
+
+  it("has ended if it closed the connections, but not if the follower's host aborted them", async () => {
+    assert.match(
+      JSON.stringify(await diagnose(lostBy(CLOSED))),
+      /Server 3 \(leader\)[^.]* stopped or crashed/,
+    );
+    assert.doesNotMatch(
+      JSON.stringify(await diagnose(lostBy(ABORTED))),
+      /Server 3 \(leader\)[^.]* stopped or crashed/,
+    );
+  });
+
+  it('is named in a note, unless an outage explains the end of its log', async () => {
+    assert.match((await diagnose(lostBy(ABORTED))).notes.join(), /logs of server 3 end early/);
+    assert.doesNotMatch((await diagnose(lostBy(CLOSED))).notes.join(), /end early/);
+  });
+
+  it('is not vouched for by a follower that ends before it could time out', async () => {
+    const { incidents } = await diagnose({
+      ...lostBy(ABORTED),
+      ...logOf(1, runs('10:01:06'), starts('10:01:29'), follows('10:01:30'), runs('10:01:35')),
+    });
+    assert.match(incidents[0]?.words ?? '', /writes were possible for 23 s to 30 s/);
+  });
+});
+
+describe('a leader that is restarted', () => {
+  const loses = (myid: number): string =>
+    `${losesPeer('10:01:00', myid, 3, CLOSED)}\n${losesLeader('10:01:00', CLOSED)}`;
+
+  it('has no role to lose if its log begins in the middle of the start', async () => {
+    const { incidents } = await diagnose({
+      ...Object.fromEntries(
+        [1, 2].map((myid) => [
+          `zk-${myid}/zookeeper.log`,
+          serverLog(
+            myid,
+            runs('10:00:55'),
+            losesLeader('10:01:00', CLOSED),
+            myid === 1 ? follows('10:01:01') : leads('10:01:01', 2),
+            losesPeer('10:01:24', myid, 3, CLOSED),
+            runs('10:05:00'),
+          ),
+        ]),
+      ),
+      'zk-3/zookeeper.log': serverLog(
+        3,
+        '10:01:25 INFO FileSnap: Reading snapshot /data/version-2/snapshot.0',
+        '10:01:25.100 INFO QuorumPeer: LOOKING',
+        follows('10:01:26'),
+        runs('10:05:00'),
+      ),
+    });
+    assert.equal(incidents.length, 1);
+    assert.doesNotMatch(incidents[0]?.words ?? '', /froze|lost its followers/);
+  });
+
+  it('is no shutdown of the ensemble if the start fails just before the logs end', async () => {
+    const { incidents } = await diagnose({
+      ...logOf(2, losesPeer('10:00:58', 2, 1, CLOSED), loses(2), runs('10:01:08')),
+      ...logOf(
+        3,
+        runs('10:00:59'),
+        '10:01:01 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg',
+        '10:01:02 ERROR QuorumPeerMain: Unexpected exception, exiting abnormally\njava.io.IOException: No snapshot found, but there are log entries. Something is broken!',
+      ),
+    });
+    assert.match(incidents[0]?.words ?? '', /Server 2 is still outside the quorum/);
+  });
+});

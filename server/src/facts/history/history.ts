@@ -76,9 +76,11 @@ export class History {
       )
       .sort((a, b) => electedAt(b) - electedAt(a) || 0);
     const isUnproven =
-      leader?.isLogged === false &&
-      (this.#unseenEnds.some(({ term, from, to }) => term === leader.period && from <= at && at < to) ||
-        (isPastItsLog(leader, at) && hasOnlySilentWitnesses(own, at)));
+      leader?.isLogged !== true &&
+      (this.#unseenEnds.some(
+        ({ term, from, to }) => (!leader || term === leader.period) && from <= at && at < to,
+      ) ||
+        (leader !== undefined && isPastItsLog(leader, at) && hasOnlySilentWitnesses(own, at)));
     const states = own
       .map((state) => this.#underLeader(state, leader, own, at))
       .map((state): State =>

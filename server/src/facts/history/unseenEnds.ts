@@ -13,26 +13,30 @@ export interface UnseenEnd extends Span {
   readonly term: RolePeriod;
 }
 
+const lastLossIn = (outages: readonly ServerOutage[]): number =>
+  outages.reduce((last, { nextRole }) => Math.max(last, nextRole.from), -Infinity);
+
 /**
  * Finds when a leader may have been without a quorum, although its followers kept their roles.
  *
  * A leader that steps down hangs up on all followers, one timeout after it last heard a quorum. If one of them
  * finds no leader and others notice only later, those were probably frozen, and their quiet logs prove nothing.
+ * Nor does the log of a follower whose process ended before it could time out.
  */
 export function unseenEnds(outages: readonly ServerOutage[], cluster: Cluster): UnseenEnd[] {
   const byTerm = listsBy(
-    outages.filter(
-      (outage) =>
-        outage.lostRole.role === 'following' && outage.nextRole.role === 'looking' && isInOwnLog(outage),
-    ),
+    outages.filter((outage) => outage.lostRole.role === 'following' && isInOwnLog(outage)),
     ({ lostRole }) => leadershipFollowedIn(lostRole, cluster),
   );
-  return [...byTerm].flatMap(([term, losses]) => {
+  return [...byTerm].flatMap(([term, all]) => {
     // A process that ends also hangs up, but had its quorum until then.
     if (!term || periodBegunBy(term.server, term.to + TOLERANCE_MS)?.role === 'down') return [];
-    const to = losses.reduce((last, { nextRole }) => Math.max(last, nextRole.from), -Infinity);
+    const losses = all.filter(({ nextRole }) => nextRole.role === 'looking');
+    const [to, end] = [lastLossIn(losses), lastLossIn(all)];
     return losses.flatMap((outage) => {
       const { server, nextRole, isOpen } = outage;
+      if (end - to > TOLERANCE_MS && end - nextRole.from < server.timeoutMs && nextRole.to > end)
+        return { from: nextRole.from, to: end, term: term.period };
       if (to - nextRole.from <= TOLERANCE_MS || (nextRole.to < to && !isOpen)) return [];
       const { lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
       return lost?.category === 'leader-hung-up' && !leaderKeptLeading

@@ -121,9 +121,15 @@ export function withoutFinalShutdown(outages: readonly ServerOutage[], cluster: 
   );
 }
 
-/** Whether a server's process ended after a moment, and a new one runs. Nobody does that in a shutdown. */
+/** Whether a server's process ended after a moment, and a new one started. Nobody does that in a shutdown. */
 const hasRestartedSince = (at: number, server: Server): boolean =>
-  (periodsInRole(server, 'down').at(-1)?.from ?? -Infinity) >= at && server.periods.at(-1)?.role !== 'down';
+  periodsInRole(server, 'down').some(
+    (down) =>
+      down.from >= at &&
+      down !== server.periods.at(-1) &&
+      // A server that keeps failing to start may do so during a shutdown too.
+      (server.periods.at(-1)?.role !== 'down' || server.periods.findLast(isServing)?.to === down.from),
+  );
 
 /** Whether a server's own log shows it running without a role for longer than it takes to stop an ensemble. */
 const keepsLogging = ({ server, nextRole, from, to }: ServerOutage): boolean =>

@@ -93,6 +93,9 @@ function observedFirstRole(
   if (!first || !second || !lostUnknownRole(server)) return undefined;
   const until = second.role === 'down' ? second.to : second.from + timeoutMs;
   const early = observations.filter(({ at, onlyConfirms }) => !onlyConfirms && at <= until);
+  // If its process ended and it has not joined since, its log begins in the middle of the next start.
+  const lastSeen = early.findLast(({ role, at }) => role !== 'looking' && at < first.from);
+  if (second.role === 'looking' && lastSeen?.role === 'down') return undefined;
   return early.some(({ how, at }) => at >= first.from - timeoutMs && how !== undefined && how !== 'looking')
     ? (early.findLast(({ role }) => role === 'leading' || role === 'following')?.role ?? 'following')
     : undefined;

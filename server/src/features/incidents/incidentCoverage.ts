@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Cluster, isPartlyLogged, isServing, type Server } from '../../facts/cluster.ts';
 import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { isPastedText, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
+import { finalStateOf, isStray } from '../../facts/history/history.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -44,7 +45,8 @@ export async function coverageNotes(
       : [t('No incident found in these lines. They do not show the state of the ensemble.')];
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
   const withCompleteLogs = servers.filter(({ coverage }) => coverage === 'complete');
-  if (count > 0 || withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;
+  if (count > 0) return [...notes, ...earlyEndNotes(cluster, Math.min(span.to, requestedSpan.to))];
+  if (withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;
   const unproven = servers.filter(
     ({ periods }) =>
       !periods.some(isServing) &&
@@ -56,6 +58,23 @@ export async function coverageNotes(
       t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
     ];
   return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
+}
+
+/** Names the servers that vanish without an outage. They may hang, or their logs were collected earlier. */
+function earlyEndNotes(cluster: Cluster, end: number): string[] {
+  const vanished = cluster.servers.filter((server) => {
+    if ((server.quietUntil ?? end) + server.timeoutMs >= end || isStray(server, cluster)) return false;
+    const state = finalStateOf(server, cluster);
+    return state?.serving === 'unknown' && state.period !== undefined && isServing(state.period);
+  });
+  return vanished.length === 0
+    ? []
+    : [
+        t(
+          'The logs of {0} end early, and the other logs do not show the final state there.',
+          formatServerList(vanished),
+        ),
+      ];
 }
 
 /** Logs that were collected together begin and end within this time of each other. */

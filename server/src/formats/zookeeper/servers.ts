@@ -35,6 +35,10 @@ const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<ScannedKind, RoleC
   ['commit-mismatch', { kind: 'end' }],
 ]);
 
+/** Whether an election connection broke. One that this host aborted says nothing about the peer. */
+const isPeerLoss = ({ kind, fields }: LogRecord): boolean =>
+  kind === 'peer-connection-broken' && !/connection (?:was )?abort/.test(String(fields['exception']));
+
 function roleChangeOf(record: LogRecord): RoleChange | undefined {
   const { kind = '', message, fields } = record;
   const learner = kind === 'leader-lost-learner' && wasClosedByPeer(record) && learnerAddress(record);
@@ -68,7 +72,7 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
   // from the previous epoch.
   if (kind === 'zxid-expected-after-joining' && (fields['class'] ?? 'Learner') !== 'Learner')
     return epochChange(epochOf(fields['zxid']));
-  if (kind === 'peer-connection-broken') {
+  if (isPeerLoss(record)) {
     const serverId = fields['peerMyid'];
     return typeof serverId === 'number' ? { kind: 'lost-peer', serverId } : undefined;
   }
@@ -129,7 +133,8 @@ const PEER_STATES: ReadonlyMap<unknown, PeerSign['kind']> = new Map<unknown, Pee
   ['LEADING', 'leading'],
 ]);
 
-function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
+function peerSignOf(record: LogRecord): PeerSign | undefined {
+  const { kind, fields } = record;
   const { peerMyid: serverId, peerState, votedMyid: leader, round, peerEpoch: epoch, zxid } = fields;
   if (typeof serverId !== 'number') return undefined;
   if (
@@ -138,7 +143,7 @@ function peerSignOf({ kind, fields }: LogRecord): PeerSign | undefined {
     kind === 'learner-synchronised'
   )
     return { kind: 'joined', serverId };
-  if (kind === 'peer-connection-broken') return { kind: 'ended', serverId };
+  if (isPeerLoss(record)) return { kind: 'ended', serverId };
   const state = kind === 'vote-received' ? PEER_STATES.get(peerState) : undefined;
   return (
     state && {

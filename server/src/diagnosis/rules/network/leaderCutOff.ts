@@ -9,6 +9,7 @@ import { isQuorum } from '../../../facts/quorum.ts';
 import { type Instant, type Interval, shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
+import { connectionReset } from './reset.ts';
 
 export const leaderCutOff: Rule = {
   id: 'network/leader-cut-off',
@@ -51,7 +52,11 @@ export const leaderCutOff: Rule = {
         lostRole.role === 'leading' && (!isOwnFault || cause.kind === 'network'),
     );
     const cutOff = outages.filter(
-      ({ cause, server }) => cause.kind === 'network' && server !== leader?.server && isVoter(server),
+      ({ cause, server }) =>
+        cause.kind === 'network' &&
+        cause.id !== connectionReset.id &&
+        server !== leader?.server &&
+        isVoter(server),
     );
     // Only the leader's log shows followers that have no log.
     const timedOut = outages.filter(
