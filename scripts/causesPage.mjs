@@ -34,8 +34,8 @@ These are the results on input that had not been seen when it was measured. Some
 
 | Input | Right | Cause missing | False |
 | --- | ---: | ---: | ---: |
-| 20 runs of three real 3.8.0 servers, each with two or three faults | 16 | 2 | 2 |
-| 160 reduced copies of those logs: a server missing, cut short, or at level WARN | 142 | not counted | 18 |
+| 20 runs of three real 3.8.0 servers, each with two or three faults | 15 | 3 | 2 |
+| 160 reduced copies of those logs: a server missing, cut short, or at level WARN | 151 | not counted | 9 |
 | 130 public pastes, with earlier builds, model-labelled | 76 | 48 | 6 |
 
 \`npm run lab -- --chaos SEED…\` measures the first two rows with [random faults](../CONTRIBUTING.md#chaos-mode). It compares the JSON answer with what it did, and with the gaps in a client's writes. A cause is missing if a fault kept a server out for more than 14 s and is not named. A wrong cause is false, also with "probably", and so is a wrong state or a duration that is more than 4 s off. It does not check sentences or advice. Both false answers came from faults that overlapped.
