@@ -258,3 +258,33 @@ describe('a firewall that rejects connections', () => {
     assert.doesNotMatch((await descriptionsOf(listeningOn('/10.0.0.1:3999'))).join(), /firewall/);
   });
 });
+
+describe('a ZooKeeper 3.4 log that rotates during a sync', () => {
+  it('gives the same incidents as one file', async () => {
+    const before = serverLog(
+      2,
+      starts('10:00:00'),
+      '10:00:02 INFO QuorumPeer: FOLLOWING',
+      '10:00:02.100 INFO Follower: FOLLOWING - LEADER ELECTION TOOK - 300',
+    );
+    const after = serverLog(
+      2,
+      '10:00:02.200 INFO Learner: Getting a diff from the leader 0x0',
+      runs('10:00:15'),
+      starts('10:00:17'),
+      follows('10:00:19'),
+      runs('10:05:00'),
+    );
+    const whole = await diagnose({ ...ensemble(), 'zk-2/zookeeper.log': before + after });
+    const rotated = await diagnose({
+      ...ensemble(),
+      'zk-2/zookeeper.log.1': before,
+      'zk-2/zookeeper.log': after,
+    });
+    assert.match(whole.incidents[0]?.words ?? '', /^Server 2 stopped or crashed/);
+    assert.deepEqual(
+      rotated.incidents.map(({ words }) => words),
+      whole.incidents.map(({ words }) => words),
+    );
+  });
+});

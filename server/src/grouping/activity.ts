@@ -32,7 +32,7 @@ const ZONE_STEP_MS = 15 * 60_000;
 /** Summarises when and where a log's server ran. Undefined for a log without timestamps. */
 export function activityOf({ first, last, unread, facts, roleChanges }: LogSummary): Activity | undefined {
   if (first === undefined || last === undefined) return undefined;
-  const changes = roleChanges.filter(({ change }) => change.kind !== 'shows');
+  const changes = roleChanges.filter(({ change }) => change.kind !== 'shows' && change.kind !== 'syncs');
   // Some lines give an address without its host.
   const isOwnHostFact = ({ serverId, trait, value }: LocatedFact): boolean =>
     serverId === undefined && (trait === 'host' || value.includes(':'));

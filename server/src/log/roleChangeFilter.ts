@@ -35,7 +35,7 @@ export class RoleChangeFilter {
         this.#isTerse = change.isTerse === true;
         return (this.#role !== change.role || change.isTerse === true) && this.#setRole(change.role);
       case 'syncs':
-        return this.awaitsSync && (this.#hasSynced = true);
+        return this.#awaitsSync && (this.#hasSynced = true);
       case 'has-served':
         return this.#isTerse && this.#role === 'looking';
       case 'lost':
@@ -64,9 +64,9 @@ export class RoleChangeFilter {
     }
   }
 
-  /** Whether the server is a learner that has not yet logged a sync with its leader, and is not serving. */
-  get awaitsSync(): boolean {
-    return !this.#isServing && !this.#hasSynced && this.#isLearner;
+  /** Whether the server may be a learner before its sync. It may have taken that role in the previous file. */
+  get #awaitsSync(): boolean {
+    return !this.#isServing && !this.#hasSynced && (this.#role === undefined || this.#isLearner);
   }
 
   get #isLearner(): boolean {
