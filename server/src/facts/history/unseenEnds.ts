@@ -32,11 +32,15 @@ export function unseenEnds(outages: readonly ServerOutage[], cluster: Cluster): 
     // A process that ends also hangs up, but had its quorum until then.
     if (!term || periodBegunBy(term.server, term.to + TOLERANCE_MS)?.role === 'down') return [];
     const losses = all.filter(({ nextRole }) => nextRole.role === 'looking');
-    const [to, end] = [lastLossIn(losses), lastLossIn(all)];
+    const [to, lastLeftAt] = [lastLossIn(losses), lastLossIn(all)];
     return losses.flatMap((outage) => {
       const { server, nextRole, isOpen } = outage;
-      if (end - to > TOLERANCE_MS && end - nextRole.from < server.timeoutMs && nextRole.to > end)
-        return { from: nextRole.from, to: end, term: term.period };
+      if (
+        lastLeftAt - to > TOLERANCE_MS &&
+        lastLeftAt - nextRole.from < server.timeoutMs &&
+        nextRole.to > lastLeftAt
+      )
+        return { from: nextRole.from, to: lastLeftAt, term: term.period };
       if (to - nextRole.from <= TOLERANCE_MS || (nextRole.to < to && !isOpen)) return [];
       const { lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
       return lost?.category === 'leader-hung-up' && !leaderKeptLeading

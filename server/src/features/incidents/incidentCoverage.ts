@@ -69,12 +69,7 @@ function earlyEndNotes(cluster: Cluster, end: number): string[] {
   });
   return vanished.length === 0
     ? []
-    : [
-        t(
-          'The logs of {0} end early, and the other logs do not show the final state there.',
-          formatServerList(vanished),
-        ),
-      ];
+    : [t('The logs of {0} end early, so a later outage there may be missing.', formatServerList(vanished))];
 }
 
 /** Logs that were collected together begin and end within this time of each other. */
