@@ -63,6 +63,8 @@ async function searchAndHover(workbench) {
   // A transaction's row is no copy of its line, and an application's log has hovers only on demand.
   for (const row of [/ log\.100000001 +createSession/, / backup-a\.log +connection: SyncConnected/])
     assert.match(await workbench.hoverText(await lineWith(workbench, row), SESSION, /myid/), /counter/);
+  const creation = await lineWith(workbench, /create \/progress\/backup-a/);
+  assert.match(await workbench.hoverText(creation, '/progress/backup-a', /Created/), /by 0x400021d7c6d0000/);
   await workbench.screenshot('all-logs-search');
 
   await enter(workbench, 'Young GC', 'Enter searches');

@@ -8,7 +8,14 @@ import { chunksOf, eachRecord } from '../../server/src/reading/records/eachRecor
 import { type AskAnswer, requests } from '../../server/src/protocol/index.ts';
 import type { Unusual } from '../../server/src/protocol/unusual.ts';
 import { snapshotIn } from '../merge/support.ts';
-import { type AnyFiles, ensemble } from '../support/diagnosis.ts';
+import {
+  FIRST_SESSION,
+  javaConnects,
+  kafkaLog,
+  SECOND_SESSION,
+  serversWithSessions,
+} from '../support/clientLogs.ts';
+import { type AnyFiles, ensemble, type Files } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import {
   noisyApplication,
@@ -49,6 +56,17 @@ const every = (seconds: number, textAt: (at: number) => string | undefined): Tim
     const text = textAt(at);
     return text === undefined ? [] : [[at, text] as const];
   });
+
+/** Builds a transaction log from texts that begin with their session id. */
+const transactionLog = (transactions: readonly TimedText[]): Files => ({
+  'zk-1/transactions.log': transactions
+    .toSorted(([a], [b]) => a - b)
+    .map(([at, text], index) => {
+      const ids = `cxid 0x1 zxid 0x${(2 ** 32 + index).toString(16)}`;
+      return `2026-03-02T${timeAt(at)}.000Z session ${text.replace(' ', ` ${ids} `)}, 80 bytes\n`;
+    })
+    .join(''),
+});
 
 describe('noise', () => {
   it('gives no row, whatever its words and levels', async () => {
@@ -184,20 +202,43 @@ describe('a row', () => {
   });
 
   it('is a new kind of transaction', async () => {
-    const transactions = [
-      ...every(2, (at) => `setData /queue/item-${at}`),
-      [301, 'setACL /queue/head'] as const,
-    ]
-      .toSorted(([a], [b]) => a - b)
-      .map(
-        ([at, text], index) =>
-          `2026-03-02T${timeAt(at)}.000Z session 0x100000001 cxid 0x1 zxid 0x${(2 ** 32 + index).toString(16)} ${text}, 80 bytes\n`,
-      );
-    const { rows } = await unusualIn({ 'zk-1/transactions.log': transactions.join('') });
+    const { rows } = await unusualIn(
+      transactionLog([
+        ...every(2, (at) => `${FIRST_SESSION} setData /queue/item-${at}`),
+        [301, `${FIRST_SESSION} setACL /queue/head`],
+      ]),
+    );
     assert.deepEqual(
       rows.map(({ kind, lines }) => [kind, lines[0]?.text.split(',')[0]]),
       [['znode', 'setACL /queue/head']],
     );
+  });
+
+  it('is a usual transaction from another client, but not from the next session of the same one', async () => {
+    const writes = (sessionAt: (at: number) => string): Files =>
+      transactionLog(every(2, (at) => `${sessionAt(at)} setData /config/limits`));
+    const [row, ...others] = await rowsIn(writes((at) => (at === 300 ? SECOND_SESSION : FIRST_SESSION)));
+    assert.match(row ?? '', new RegExp(`^other session: setData /config/limits, .*${SECOND_SESSION}`));
+    assert.deepEqual(others, []);
+    const takesOver = writes((at) => (at >= 300 ? SECOND_SESSION : FIRST_SESSION));
+    assert.deepEqual(await rowsIn(takesOver), []);
+    assert.deepEqual(await rowsIn(writes((at) => (at % 6 === 0 ? SECOND_SESSION : FIRST_SESSION))), []);
+    assert.deepEqual(await rowsIn(writes((at) => `0x100007a1b2c${1_000 + at}`)), []);
+
+    const withClientLogs = async (second: string): Promise<string[]> => {
+      const logs = {
+        ...serversWithSessions(),
+        ...takesOver,
+        'billing/app.log': kafkaLog(javaConnects('10:01:00')),
+        [second]: kafkaLog(
+          ...(second === 'billing/app.log' ? [javaConnects('10:01:00')] : []),
+          javaConnects('10:03:00', SECOND_SESSION),
+        ),
+      };
+      return (await unusualIn(logs)).rows.filter(({ kind }) => kind === 'znode').map(({ label }) => label);
+    };
+    assert.deepEqual(await withClientLogs('cleanup/app.log'), ['other session']);
+    assert.deepEqual(await withClientLogs('billing/app.log'), []);
   });
 
   it('is an unknown message of a server, but not its start or its dropout', async () => {

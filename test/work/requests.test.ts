@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { it } from 'node:test';
 import { START } from '../../scripts/bench/weeksLog.mjs';
+import { diagnose } from '../support/diagnosis.ts';
 import type { LogFolder } from '../support/logFolder.ts';
 import { countAsyncSteps } from '../support/steps.ts';
 import { measureVisit } from '../support/visit.ts';
@@ -53,4 +54,21 @@ it('the work of each request grows no faster than the logs', async () => {
     }),
   );
   assert.deepEqual(growing, []);
+});
+
+it('the work for a flood of warnings without roles grows no faster than the flood', async () => {
+  const stepsFor = async (count: number): Promise<number> => {
+    const lines = Array.from({ length: count }, (_, index) => {
+      const time = new Date(START + 10 * index)
+        .toISOString()
+        .slice(0, 23)
+        .replace('T', ' ')
+        .replace('.', ',');
+      return `${time} [myid:] - WARN  [LearnerHandler-/10.0.0.2:41168:LearnerHandler@615] - took ${index}ms\n`;
+    });
+    const steps = await countAsyncSteps(() => diagnose({ 'zookeeper.log': lines.join('') }));
+    return Math.max(...steps.values());
+  };
+  const [short, long] = [await stepsFor(1_500), await stepsFor(SCALE * 1_500)];
+  assert.ok(long < MAX_GROWTH * short, `${short} to ${long} steps`);
 });

@@ -118,7 +118,10 @@ export class IncidentPage implements vscode.Disposable {
         draw(await this.#requestPage({ ...params, about: { ...about, decodeOnly: true } }, token));
       if (isNewPage && ('began' in target || target.is === 'unusual') && (await isSlow(complete)))
         draw(await this.#requestPage({ ...params, isDraft: true }, token));
-      return draw(await complete);
+      const page = draw(await complete);
+      // All logs have now been counted, which can complete what a limit left out of the list.
+      if (isNewPage && 'unusual' in about && answer?.omissions) void this.#incidents.refresh();
+      return page;
     } catch (error) {
       if (token.isCancellationRequested) return undefined;
       throw error;

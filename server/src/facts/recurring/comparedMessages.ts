@@ -3,7 +3,7 @@ import { blocksInSpans, recordsInSpans } from '../../files/recordsInSpans.ts';
 import { instant, type Span, type Stamp } from '../../log/instant.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { TableBuilder, type TemplateTable } from '../../log/templates/table.ts';
+import { BURST_MS, TableBuilder, type TemplateTable } from '../../log/templates/table.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -11,6 +11,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Omissions } from '../omissions.ts';
 import { identityOf } from '../routine/acrossLogs.ts';
 import { type LoggedMessage, LogMessages, type Occurrence } from '../routine/logMessages.ts';
+import { countedTable } from '../routine/tables.ts';
 import {
   candidateTest,
   type ComparedTimes,
@@ -45,7 +46,7 @@ const MIN_SLOW_PING_MS = 200;
 /**
  * Builds the table of messages for the time just before each occurrence of an incident, and for ordinary minutes.
  * Earlier logs in the list take priority. In a dense log, only the end of each minute is read. `skipped` are the
- * logs that the limits left out, in whole or in part. `gaveUp` is set if there are too many messages to compare.
+ * logs that the limits left out, in whole or in part. If one has a table already, that adds its rarer messages. `gaveUp` is set if there are too many messages to compare.
  * Rejects with the signal's reason.
  */
 export async function comparedMessages(
@@ -66,8 +67,11 @@ export async function comparedMessages(
     for (const read of ofHost) {
       const table = await readTable(read, omissions, control);
       if (table.uncounted > 0) skipped.push(read.dated);
-      for (const message of new LogMessages([{ dated: read.dated, table, share: 1 }]).messages)
-        found.push({ message, read });
+      const rare = skipped.includes(read.dated) ? rareMessages(read.dated) : [];
+      const known = new Set(rare.map(identityOf));
+      for (const message of rare) found.push({ message, read: { ...read, readMs: Infinity } });
+      for (const message of messagesOf(read.dated, table))
+        if (!known.has(identityOf(message))) found.push({ message, read });
     }
     for (const [identity, same] of listsBy(found, ({ message }) => identityOf(message))) {
       const message = joinParts(same);
@@ -79,6 +83,18 @@ export async function comparedMessages(
     }
   }
   return { messages: [...candidates.values()].flat(), skipped };
+}
+
+const messagesOf = (dated: DatedLog, table: TemplateTable): readonly LoggedMessage[] =>
+  new LogMessages([{ dated, table, share: 1 }]).messages;
+
+/** Returns the messages whose every time is in the table of the whole log. None if that has not been built. */
+function rareMessages(dated: DatedLog): LoggedMessage[] {
+  const table = countedTable(dated.log);
+  return (table ? messagesOf(dated, table) : []).filter(
+    ({ template: { kind }, occurrences }) =>
+      !(kind && eventOf({ kind, fields: {} })) && occurrences.every(({ from, to }) => to - from < BURST_MS),
+  );
 }
 
 /** Counts the records in the planned spans. A known event counts as one message, however it is worded. */
@@ -172,14 +188,14 @@ async function planReads(
       })
       .findLast(({ bytes }) => bytes <= Math.min(MAX_LOG_BYTES, bytesLeft));
     if (plan?.readMs !== windowsMs.at(-1)) skipped.push(datedLog);
-    if (!plan?.bytes) continue;
-    bytesLeft -= plan.bytes;
-    reads.push({ dated: datedLog, timeIndex, covered, ...plan });
+    if (!plan?.bytes && !countedTable(log)) continue;
+    bytesLeft -= plan?.bytes ?? 0;
+    reads.push({ dated: datedLog, timeIndex, covered, readMs: 0, spans: [], ...plan });
   }
   return { reads, skipped };
 }
 
-function eventOf({ kind, fields }: LogRecord): KnownEvent | undefined {
+function eventOf({ kind, fields }: Pick<LogRecord, 'kind' | 'fields'>): KnownEvent | undefined {
   if (kind === 'retransmission' || fields['retransmission'] === true) return 'retransmission';
   if (kind === 'snapshot-started' || kind === 'snapshot-taken') return 'snapshot';
   if (kind === 'purge-task' || kind === 'file-purged') return 'purge';

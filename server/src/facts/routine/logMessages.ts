@@ -20,12 +20,19 @@ export interface Occurrence extends Span {
   readonly period: Period;
 }
 
+/** The transactions of one session in one file. */
+export interface SessionOccurrence extends Occurrence {
+  readonly session: string;
+}
+
 /** One message of a log, in all of its rotated files. */
 export interface LoggedMessage {
-  readonly template: Omit<Template, 'count' | 'periods'>;
+  readonly template: Omit<Template, 'count' | 'periods' | 'writers'>;
   readonly count: number;
   /** In time order, and never empty. */
   readonly occurrences: readonly Occurrence[];
+  /** For a transaction: who made it. Their counts add up to less than `count` if they were too many to keep. */
+  readonly writers: readonly SessionOccurrence[];
   /** How often it came, if a burst counts once. */
   readonly bursts: number;
   /** How many rare messages differ from it in one word, itself included. */
@@ -41,9 +48,10 @@ export interface CountedLog {
   readonly share: number;
 }
 
-interface Collected extends Omit<Template, 'periods'> {
+interface Collected extends Omit<Template, 'periods' | 'writers'> {
   count: number;
   occurrences: Occurrence[];
+  writers: SessionOccurrence[];
 }
 
 /** A steady message comes at least this often, and in all but one of this many equal parts of its log. */
@@ -76,6 +84,7 @@ export class LogMessages {
         template,
         count: template.count,
         occurrences,
+        writers: template.writers.sort((a, b) => a.from - b.from),
         bursts,
         lookalikes: lookalikes.get(template) ?? 1,
         isSteady: showsSteady && isSteady(occurrences, bursts, this.activeTime),
@@ -106,28 +115,30 @@ function collect(files: readonly CountedLog[]): {
   lookalikes: Map<Collected, number>;
 } {
   const index = new TemplateIndex<Collected>();
-  const add = (template: Omit<Collected, 'occurrences'>, occurrences: readonly Occurrence[]): void => {
-    const sum = index.get(template, template.masked) ?? { ...template, count: 0, occurrences: [] };
+  const add = ({ occurrences, writers, ...template }: Collected): void => {
+    const sum = index.get(template, template.masked) ?? {
+      ...template,
+      count: 0,
+      occurrences: [],
+      writers: [],
+    };
     index.set(template, template.masked, sum);
     sum.count += template.count;
     for (const occurrence of occurrences) sum.occurrences.push(occurrence);
+    sum.writers.push(...writers);
   };
   for (const { dated, table } of files)
-    for (const { periods, ...template } of table.templates)
-      add(
-        template,
-        periods.map((period) => ({
-          dated,
-          period,
-          from: dated.clock.toInstant(period.from),
-          to: dated.clock.toInstant(period.to),
-        })),
-      );
+    for (const { periods, writers = [], ...template } of table.templates)
+      add({
+        ...template,
+        occurrences: periods.map((period) => occurrenceOf(period, dated)),
+        writers: writers.map(({ session, period }) => ({ ...occurrenceOf(period, dated), session })),
+      });
   const { families, lookalikes } = findFamilies(index.values(), false);
   for (const { masked, members } of families)
     for (const member of members) {
       index.delete(member);
-      add({ ...member, masked }, member.occurrences);
+      add({ ...member, masked });
     }
   const freeTexts = new Map(
     index
@@ -139,10 +150,18 @@ function collect(files: readonly CountedLog[]): {
     const family = index.familyOf(template) ?? freeTexts.get(sourceOf(template));
     if (!family) continue;
     index.delete(template);
-    add({ ...family, count: template.count }, template.occurrences);
+    const { count, occurrences, writers } = template;
+    add({ ...family, count, occurrences, writers });
   }
   return { collected: index.values(), lookalikes };
 }
+
+const occurrenceOf = (period: Period, dated: DatedLog): Occurrence => ({
+  dated,
+  period,
+  from: dated.clock.toInstant(period.from),
+  to: dated.clock.toInstant(period.to),
+});
 
 function countBursts(occurrences: readonly Occurrence[]): number {
   let [bursts, countedUntil] = [0, -Infinity];

@@ -15,14 +15,19 @@ export const countWholeLog = async (dated: DatedLog, control: TaskControl): Prom
   share: 1,
 });
 
-/** Whether a log has been counted in full. */
-export const isCounted = (log: LogFile): boolean => alreadyRead(log, 'templateTable') !== undefined;
+/** Returns the table of a whole log, if something has asked for it before. */
+export const countedTable = (log: LogFile): TemplateTable | undefined => alreadyRead(log, 'templateTable');
+
+/** Counts the logs that have a table. An answer that a limit cut short may be better once there are more. */
+export const countTables = (logs: readonly DatedLog[]): number =>
+  logs.filter(({ log }) => countedTable(log)).length;
 
 /** About 1 MB. */
 const MAX_QUICK_BLOCKS = 40;
 
 const quickTable = cachedAsync(async (log: LogFile): Promise<Omit<CountedLog, 'dated'>> => {
   const { count } = await log.timeIndex();
+  if (count <= MAX_QUICK_BLOCKS) return { table: await readOnce(log, 'templateTable'), share: 1 };
   const blocks = evenSample([...Array(count).keys()], MAX_QUICK_BLOCKS);
   const [builder, yielder] = [new TableBuilder(PERIOD_BUDGET), new Yielder()];
   for (const index of blocks) {
@@ -39,7 +44,7 @@ const messagesByTable = cached(() => new WeakMap<DatedLog['clock'], LogMessages>
  * full, only blocks from all over it are. Rejects with an I/O error.
  */
 export async function quickMessages(dated: DatedLog): Promise<LogMessages> {
-  const whole: TemplateTable | undefined = alreadyRead(dated.log, 'templateTable');
+  const whole = countedTable(dated.log);
   const { table, share } = whole ? { table: whole, share: 1 } : await quickTable(dated.log);
   const known = messagesByTable(table);
   const messages = known.get(dated.clock) ?? new LogMessages([{ dated, table, share }]);

@@ -7,6 +7,7 @@ import { isUnexplainedFreeze, lacksRootCause, mayBePlanned } from '../../diagnos
 import type { Cluster } from '../../facts/cluster.ts';
 import type { Omission } from '../../facts/omissions.ts';
 import { outagesOf } from '../../facts/outages/outages.ts';
+import { countTables } from '../../facts/routine/tables.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -164,7 +165,9 @@ type ComparisonResult = Pick<Recurrence, 'inCommon'> & {
  * Caches the comparisons, because the tree view, the timeline and the report all ask for the same
  * recurrences.
  */
-const comparisons = cached((_cluster: Cluster) => new Map<string, ComparisonResult>());
+const comparisons = cached(
+  (_cluster: Cluster) => new Map<string, { result: ComparisonResult; tables: number }>(),
+);
 
 async function compareOccurrences(
   occurrences: readonly Incident[],
@@ -173,10 +176,11 @@ async function compareOccurrences(
   control: TaskControl,
 ): Promise<ComparisonResult> {
   const key = [occurrences[0]?.first.node, occurrences[0]?.from, occurrences.length, all.length].join(' ');
-  const cachedResult = comparisons(cluster).get(key);
-  if (cachedResult) return cachedResult;
-  const server = cluster.members.find(({ node }) => occurrences.every(({ first }) => first.node === node));
   const otherLogs = await snapshot.dateOtherLogs();
+  const tables = countTables([...cluster.logs, ...otherLogs]);
+  const known = comparisons(cluster).get(key);
+  if (known && (known.result.omitted.length === 0 || known.tables === tables)) return known.result;
+  const server = cluster.members.find(({ node }) => occurrences.every(({ first }) => first.node === node));
   const { traits, omitted } = await findCommonTraits(
     occurrences,
     all,
@@ -185,9 +189,9 @@ async function compareOccurrences(
     control,
   );
   const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : {};
-  const compared = { inCommon: traits, ruledOut, omitted };
-  comparisons(cluster).set(key, compared);
-  return compared;
+  const result = { inCommon: traits, ruledOut, omitted };
+  comparisons(cluster).set(key, { result, tables });
+  return result;
 }
 
 /** Returns the worst of the least certain incidents, so that its description holds for all of them. */

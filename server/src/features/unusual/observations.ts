@@ -27,7 +27,7 @@ export interface Citation {
 
 /** Something unusual about one message of one log. */
 export interface Observation {
-  readonly kind: 'new' | 'rare' | 'rate' | 'stopped' | 'number';
+  readonly kind: 'new' | 'rare' | 'rate' | 'stopped' | 'number' | 'writer';
   readonly message: LoggedMessage;
   /** The record that shows it, and then others worth reading. */
   readonly citations: readonly [Citation, ...Citation[]];
@@ -67,6 +67,8 @@ const MIN_RATE_BASELINE_MS = 30_000;
 const MIN_STOP_MS = 20_000;
 /** A message has begun or stopped if its log lacks it for this many times its longest gap. */
 const GAPS = 3;
+/** The writers of a transaction are known once it came this often for each of them. */
+const MIN_WRITES_EACH = 10;
 
 /** What a message is compared with. */
 export interface Surroundings {
@@ -74,6 +76,8 @@ export interface Surroundings {
   readonly focus: Focus;
   /** Returns how often a message comes, in its own log or in others. */
   readonly burstsOf: (message: LoggedMessage) => number;
+  /** Returns the name of the application that has a session, if its log was collected. */
+  readonly clientOf: (session: string) => string | undefined;
 }
 
 /** An observation in the time of interest. */
@@ -91,6 +95,7 @@ export function observe(message: LoggedMessage, surroundings: Surroundings): Loc
   return [
     appearance(message, surroundings),
     stop(message, log),
+    newWriter(message, surroundings),
     ...deviationsOf(message).map((deviation) => departure(message, deviation, focus)),
   ].flatMap((found) => {
     const at = found?.citations[0].at ?? NaN;
@@ -205,6 +210,42 @@ function departure(
     number: { measure, usual: usual.value, extreme: extreme.value },
     weight,
   };
+}
+
+/**
+ * Observes a client that makes a transaction which only others made before. After an expiry, the same client has a
+ * new session. So each earlier session must belong to another application, or go on writing.
+ */
+function newWriter(message: LoggedMessage, { focus, clientOf }: Surroundings): Observation | undefined {
+  const { writers, occurrences, count } = message;
+  if (sumOfCounts(writers) < count) return undefined;
+  const ends = new Map(writers.map(({ session, to }) => [session, to]));
+  const newcomers = writers.filter(({ session, from }) => {
+    const earlier = new Set(writers.filter((other) => other.from < from).map((other) => other.session));
+    const client = clientOf(session);
+    const isAnother = (other: string): boolean =>
+      client !== undefined && clientOf(other) !== undefined
+        ? clientOf(other) !== client
+        : (ends.get(other) ?? from) > from;
+    const writes = sumOfCounts(occurrences.filter(({ to }) => to < from));
+    return (
+      earlier.size > 0 &&
+      !earlier.has(session) &&
+      from - (writers[0]?.from ?? from) >= MIN_RATE_BASELINE_MS &&
+      writes >= MIN_WRITES_EACH * earlier.size &&
+      [...earlier].every(isAnother)
+    );
+  });
+  const cited = maxBy(newcomers, ({ from }) => focus.nearness(from));
+  return (
+    cited && {
+      kind: 'writer',
+      message,
+      citations: [firstLineOf(cited)],
+      count: sumOfCounts(writers.filter(({ session }) => session === cited.session)),
+      weight: 1 / newcomers.length,
+    }
+  );
 }
 
 /** Observes a steady message that no longer came, although its log went on. */

@@ -46,7 +46,7 @@ export async function rowOf({ shown, count }: UnusualEvent, snapshot: Snapshot):
     snapshot,
   );
   return {
-    kind: first.message.template.kind === 'transaction' ? 'znode' : first.kind,
+    kind: first.kind === 'writer' || first.message.template.kind === 'transaction' ? 'znode' : first.kind,
     instant: first.citations[0].at,
     label,
     source,
@@ -92,6 +92,7 @@ function labelOf({ kind, number }: SharedObservation, text: string): string {
     return [name, formatNumber(number.usual), '→', formatNumber(number.extreme)].filter(Boolean).join(' ');
   }
   if (kind === 'rate') return t('more often');
+  if (kind === 'writer') return t('other session');
   if (kind === 'stopped') return t('last time');
   return kind === 'new' ? t('new') : t('rare');
 }

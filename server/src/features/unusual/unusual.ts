@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { mayBePlanned } from '../../diagnosis/traits.ts';
 import { type CountedLog, LogMessages } from '../../facts/routine/logMessages.ts';
-import { countWholeLog, isCounted } from '../../facts/routine/tables.ts';
+import { countedTable, countWholeLog } from '../../facts/routine/tables.ts';
 import { isFromExcerpts, isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
@@ -55,7 +55,7 @@ export function findingsToAskAbout(
 export const isQuickToFind = (snapshot: Snapshot): boolean =>
   countedLogs.has(snapshot) ||
   [...snapshot.logs, ...snapshot.otherLogs]
-    .filter((log) => hasMessages(log) && !isCounted(log))
+    .filter((log) => hasMessages(log) && !countedTable(log))
     .reduce((sum, { size, compressed }) => sum + size * (compressed ? COMPRESSION_RATIO : 1), 0) <=
     MAX_QUICK_BYTES;
 
@@ -89,8 +89,10 @@ export async function findUnusual(
     control.signal?.throwIfAborted();
     const server = log.files[0] && serverOf(log.files[0].dated, snapshot);
     const factor = server && nodes.size > 0 && !nodes.has(server.name) ? OTHER_HOST_FACTOR : 1;
+    const addresses = snapshot.forLog(log.files[0]?.dated.log.uri ?? '').ensembleIfBuilt?.addresses;
+    const clientOf = (session: string): string | undefined => addresses?.clientOf(session);
     return log.messages
-      .flatMap((message) => observe(message, { log, focus, burstsOf }))
+      .flatMap((message) => observe(message, { log, focus, burstsOf, clientOf }))
       .filter(addsToFindings(log, outageTimes))
       .map((found) => ({ ...found, weight: found.weight * factor }));
   });

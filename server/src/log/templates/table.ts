@@ -13,6 +13,14 @@ export interface Template extends Variant {
   count: number;
   /** In time order. */
   periods: Period[];
+  /** For a transaction: the sessions that made it, in order of their first one. Empty once they are too many. */
+  readonly writers?: Writer[];
+}
+
+/** The transactions of one template that one session made. */
+export interface Writer {
+  readonly session: string;
+  readonly period: Period;
 }
 
 /** Every message of a log, with when it came and which numbers it had. */
@@ -24,6 +32,7 @@ export interface TemplateTable {
 
 const MAX_TEMPLATES = 5_000;
 const MAX_TEXT_LENGTH = 300;
+const MAX_WRITERS = 16;
 /** Records of one template within this time are a burst, which counts as one occurrence. */
 export const BURST_MS = 2_000;
 /** The templates of a log share a budget of periods. Each gets between these many. */
@@ -58,6 +67,13 @@ export class TableBuilder {
     const template = this.#index.find(this.#shape.readText(textToGroup(record))) ?? this.#create(record);
     if (template) this.#count(template, record.stamp, record.line);
     else this.#uncounted++;
+    if (template?.writers && (template.count === 1 || template.writers.length > 0))
+      countWriter(template.writers, record);
+  }
+
+  /** How many records found no room so far. */
+  get uncounted(): number {
+    return this.#uncounted;
   }
 
   /** Counts a record whose whole message is `bytes[start, end)`, if that has a template already. Returns whether it has. */
@@ -126,6 +142,7 @@ export class TableBuilder {
       numberCount: shape.numberCount,
       count: 0,
       periods: [],
+      ...(record.kind === 'transaction' && { writers: [] }),
       stepMs: this.#periodBudget === undefined ? 1 : BURST_MS,
       rate: 0,
     };
@@ -140,6 +157,7 @@ export class TableBuilder {
       const family: OpenTemplate = {
         ...(members[0] as OpenTemplate),
         masked,
+        writers: [],
         count: members.reduce((sum, { count }) => sum + count, 0),
         periods: members.flatMap(({ periods }) => periods).sort((a, b) => a.from - b.from),
       };
@@ -147,5 +165,16 @@ export class TableBuilder {
       this.#index.set(family, masked, family);
     }
     this.#isFull = this.#index.size > 0.9 * MAX_TEMPLATES;
+  }
+}
+
+function countWriter(writers: Writer[], { fields, stamp, line }: LogRecord): void {
+  const session = String(fields['sessionId']);
+  const known = writers.find((writer) => writer.session === session)?.period;
+  if (known) [known.to, known.lastLine, known.count] = [stamp, line, known.count + 1];
+  else if (writers.length === MAX_WRITERS) writers.length = 0;
+  else {
+    const period = { from: stamp, to: stamp, count: 1, line, lastLine: line, peaks: [] };
+    writers.push({ session: Buffer.from(session).toString(), period });
   }
 }
