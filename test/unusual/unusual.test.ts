@@ -15,7 +15,7 @@ import {
   SECOND_SESSION,
   serversWithSessions,
 } from '../support/clientLogs.ts';
-import { type AnyFiles, ensemble, type Files } from '../support/diagnosis.ts';
+import { type AnyFiles, ensemble, type Files, follows, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import {
   noisyApplication,
@@ -239,6 +239,23 @@ describe('a row', () => {
     };
     assert.deepEqual(await withClientLogs('cleanup/app.log'), ['other session']);
     assert.deepEqual(await withClientLogs('billing/app.log'), []);
+  });
+
+  it('names a few servers, also one with the id 0, and only counts many', async () => {
+    const sourceWith = async (count: number): Promise<string | undefined> => {
+      const logs = Array.from({ length: count }, (_, myid): [string, string] => [
+        `zk-${myid}/zookeeper.log`,
+        serverLog(
+          myid,
+          starts('10:00:00'),
+          follows('10:00:02'),
+          '10:01:00 WARN Plugin: The keytab was replaced',
+        ),
+      ]);
+      return (await unusualIn(Object.fromEntries(logs))).rows[0]?.source;
+    };
+    assert.equal(await sourceWith(3), 'servers 0, 1 and 2');
+    assert.equal(await sourceWith(7), '7 servers');
   });
 
   it('is an unknown message of a server, but not its start or its dropout', async () => {

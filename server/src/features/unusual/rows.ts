@@ -18,6 +18,7 @@ import { MAX_LINES, type SharedObservation, type UnusualEvent } from './events.t
 import type { Citation } from './observations.ts';
 
 const MAX_TEXT_LENGTH = 400;
+const MAX_NAMED_SERVERS = 5;
 
 /** Reads the lines of an event, and words it. */
 export async function rowOf({ shown, count }: UnusualEvent, snapshot: Snapshot): Promise<UnusualRow> {
@@ -99,13 +100,20 @@ function labelOf({ kind, number }: SharedObservation, text: string): string {
 
 /** Names the servers on whose hosts some logs were written, and the other logs by their folder or file. */
 function sourceOf(logs: readonly DatedLog[], snapshot: Snapshot): string {
-  const servers = [...new Set(logs.flatMap((dated) => serverOf(dated, snapshot) ?? []))]
-    // A standalone server logs the id 0.
-    .map(({ name, myid }) => ({ node: name, myid: myid === 0 ? undefined : myid }))
-    .sort((a, b) => (a.myid ?? 0) - (b.myid ?? 0));
+  const nodes = [...new Set(logs.flatMap((dated) => serverOf(dated, snapshot) ?? []))];
+  const hasPeers = logs.some(({ log }) =>
+    snapshot.forLog(log.uri).ensembleIfBuilt?.roster.nodes.some(({ myid = 0 }) => myid > 0),
+  );
+  // A standalone server logs the id 0.
+  const servers = nodes.map(({ name, myid }) => ({
+    node: name,
+    myid: hasPeers || myid !== 0 ? myid : undefined,
+  }));
+  const serverList =
+    servers.length > MAX_NAMED_SERVERS ? t('{0} servers', servers.length) : formatServerList(servers);
   const others = logs
     .filter((dated) => !serverOf(dated, snapshot))
     .map(({ log }) => [log.path && folderOwnerOf(log.path), nameOf(log)].filter(Boolean).join('/'));
-  const names = [...(servers.length > 0 ? [formatServerList(servers)] : []), ...new Set(others)];
+  const names = [...(servers.length > 0 ? [serverList] : []), ...new Set(others)];
   return only(names) ?? t('{0} logs', logs.length);
 }
