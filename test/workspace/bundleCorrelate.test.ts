@@ -3,6 +3,7 @@ import { truncateSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { listUnreadFiles } from '../../server/src/features/logs/unread.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import type { Correlation, LogHits } from '../../server/src/protocol/correlation.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
@@ -186,6 +187,16 @@ describe('a correlation with compressed logs', () => {
       ['node2'],
     );
     assert.ok(isLog(await workspace.catalogue.find(uri)));
+  });
+
+  it('does not list a compressed log as unread because the compressed file is in a tab', async () => {
+    const folder = new ArchiveFolder();
+    folder.write('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100)));
+    const workspace = workspaceOf(folder);
+    workspace.previewUris = [folder.uri('node1/zookeeper.log.1.gz')];
+    const snapshot = await workspace.snapshot();
+    assert.equal(snapshot.logs.length, 1);
+    assert.deepEqual(listUnreadFiles(snapshot), []);
   });
 
   it('does not decompress hundreds of megabytes to date another log, and says so', async () => {
