@@ -281,16 +281,21 @@ describe('a report', () => {
   const titleOf = (...incidents: ReportedIncident[]): string =>
     reportPageOf(reportOf({ incidents }), String).title;
 
-  it('has the first entry of the summary as its title', () => {
+  it('has the first sentence of the summary as its title, and the others below it', () => {
     const words = 'Server 1 was cut off. No writes were possible for 2 s.';
     const lost = paused(2, 5_000, {
       cause: { ...cause, id: 'network/packet-loss' },
       noWritesMs: 2_000,
       words,
+      brief: ['Server 1 was cut off.', 'No writes were possible for 2 s.'],
       impact: ['No writes were possible for 2 s.'],
     });
     assert.equal(titleOf(), 'No incident found');
-    assert.equal(titleOf(paused(1, 9_000), lost), 'Server 1 was cut off. No writes were possible for 2 s');
+    assert.equal(titleOf(paused(1, 9_000), lost), 'Server 1 was cut off');
+    assert.match(
+      asMarkdown(reportPageOf(reportOf({ incidents: [paused(1, 9_000), lost] }), String)),
+      /Details:.* No writes were possible for 2 s\./,
+    );
   });
 
   it('describes a recurrence once, and lists its occurrences in a table', () => {

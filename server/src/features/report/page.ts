@@ -242,17 +242,9 @@ function timeFormatter({ from, to, zone }: Report): (at: number) => string {
   };
 }
 
-const MAX_TITLE_LENGTH = 140;
-
-/** Returns the first entry of the summary, without the sentences that would make the title too long. */
-function titleOf({ summary: [first], omissions, incidents, problems }: Report): string {
+/** Returns the first sentence of the summary. The rest follows below the title. */
+function titleOf({ summary: [first], omissions }: Report): string {
   if (!first)
     return omissions ? t('No incident found, but the analysis is incomplete') : t('No incident found');
-  // With a single finding, one sentence is enough: the summary below the title has the rest.
-  const sentences = (first.sentences ?? [first.words]).slice(
-    0,
-    incidents.length + problems.length === 1 ? 1 : undefined,
-  );
-  while (sentences.length > 1 && paragraph(sentences).length > MAX_TITLE_LENGTH) sentences.pop();
-  return paragraph(sentences).replace(/[.。]$/, '');
+  return (first.sentences?.[0] ?? first.words).replace(/[.。]$/, '');
 }
