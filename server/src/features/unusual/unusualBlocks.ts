@@ -26,7 +26,7 @@ export function unusualScope(unusual: Unusual, style: OutputStyle): string {
 }
 
 export const nothingUnusualText = (): string =>
-  t('No message is new or rare, and no rate or number left its range.');
+  t('Nothing unusual was found. What servers log at a start or in an incident is left out.');
 
 /** Returns the rows in time order, with the start of the trouble between them. */
 export const rowsAndTroubles = ({ rows, troubles }: Unusual): (UnusualRow | Trouble)[] =>
