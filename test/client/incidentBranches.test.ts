@@ -160,6 +160,28 @@ describe('the rows of the Incidents view', () => {
     );
   });
 
+  it('begin with the notes if nothing was found, and fold many changes without a known effect', () => {
+    const change = { uri: log, line: 0, instant: pause.from, before: 0, after: 0, observedAfterMs: 0 };
+    const changes = ['added', 'promoted', 'doubled', 'removed'].map((words) => ({
+      ...change,
+      words,
+      verdict: words === 'doubled' ? ('helped' as const) : ('unknown' as const),
+      verdictWords: '',
+    }));
+    assert.deepEqual(rowsOf({ ...answer, incidents: [], changes }), [
+      'note',
+      'allLogs',
+      'timeline',
+      'unusual',
+      'doubled: probably helped',
+      'changes',
+      '  added',
+      '  promoted',
+      '  removed',
+      'files',
+    ]);
+  });
+
   it('are empty without servers or incidents, so that the welcome text shows', () => {
     assert.deepEqual(rowsOf({ ...answer, incidents: [], notes: ['None.'], unread: [], servers: 0 }), []);
   });

@@ -217,8 +217,8 @@ describe('a reconfiguration', () => {
     const { incidents, changes } = await diagnose(servers(5, removal, SHRUNK));
     assert.deepEqual(incidents, []);
     assert.deepEqual(
-      changes?.map(({ words }) => words),
-      ['Reconfiguration: servers 4 and 5 removed'],
+      changes?.map(({ title, words }) => [title, words]),
+      [['Servers 4 and 5 removed', 'Reconfiguration: servers 4 and 5 removed']],
     );
   });
 

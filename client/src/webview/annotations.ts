@@ -111,20 +111,20 @@ function paintTitle(
 /** Paints a flag for each change or note, with as much of its text as fits. */
 export function paintFlags(
   brush: Brush,
-  flags: readonly Pick<Change, 'instant' | 'words'>[],
+  flags: readonly Pick<Change, 'instant' | 'words' | 'title'>[],
   { kind, y }: PictureRow,
 ): void {
   const { context, theme, viewport } = brush;
   useFont(brush, 'strong');
   paintLabel(brush, kind === 'notes' ? t('Noted lines') : t('Changes'), y + 10);
-  for (const [index, { instant, words }] of flags.entries()) {
+  for (const [index, { instant, words, title = words }] of flags.entries()) {
     const x = Math.round(xOf(viewport, instant));
     if (x < plotLeft(viewport) || x > viewport.width) continue;
     context.fillStyle = kind === 'notes' ? theme.yellow : theme.green;
     context.fillRect(x, y + 5, 8, 9);
     useFont(brush, 'plain');
     const nextX = Math.min(viewport.width, xOf(viewport, flags[index + 1]?.instant ?? Infinity));
-    const text = truncateToFit(context, words, nextX - x - 16);
+    const text = truncateToFit(context, title, nextX - x - 16);
     if (text !== '') paintTextOnBackground(brush, text, x + 12, y + 10);
   }
 }

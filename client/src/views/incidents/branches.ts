@@ -43,16 +43,19 @@ export type IncidentBranch =
       readonly timeFormat: TimeFormat;
     }
   | { readonly kind: 'change'; readonly change: Change; readonly timeFormat: TimeFormat }
+  /** Changes without a known effect, folded into one row. */
+  | { readonly kind: 'changes'; readonly changes: readonly Change[]; readonly timeFormat: TimeFormat }
   | { readonly kind: 'reading'; readonly count: number }
   | { readonly kind: 'files'; readonly unread: IncidentsAnswer['unread'] }
   | { readonly kind: 'omission'; readonly text: string }
   /** A log whose server is unknown, and the note that says why. */
   | { readonly kind: 'unassigned'; readonly uri: string; readonly note: string }
-  | { readonly kind: 'note' | 'timeNote'; readonly text: string };
+  | { readonly kind: 'note' | 'timeNote' | 'error'; readonly text: string };
 
 /** Returns the children of a row, or the top-level rows. */
 export function children(branch: IncidentBranch | undefined, answer: IncidentsAnswer): IncidentBranch[] {
   if (!branch) return rootRows(answer);
+  if (branch.kind === 'changes') return branch.changes.map((change) => changeRow(change, branch.timeFormat));
   return branch.kind === 'recurrence'
     ? branch.recurrence.incidents.flatMap((index) => incidentRow(index, answer, branch.timeFormat))
     : [];
@@ -97,16 +100,37 @@ function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
       ...ensemble,
     })),
   ];
+  const notes = noteRows(answer);
+  // Without a finding, the notes say how far the all-clear goes.
+  const leadingNotes = findings.length === 0 ? notes.filter(({ kind }) => kind === 'note') : [];
   return [
     ...omissions.map((text): IncidentBranch => ({ kind: 'omission', text })),
     // The answer comes first: the summary, or the only finding.
     ...(incidents.length + problems.length > 1
       ? [{ kind: 'summary' } as const, ...tools, ...findings]
-      : [...findings, ...tools]),
-    ...changes.map((change): IncidentBranch => ({ kind: 'change', change, timeFormat })),
+      : [...findings, ...leadingNotes, ...tools]),
+    ...changeRows(changes, timeFormat),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
-    ...noteRows(answer),
+    ...notes.filter((note) => !leadingNotes.includes(note)),
     { kind: 'files', unread },
+  ];
+}
+
+const changeRow = (change: Change, timeFormat: TimeFormat): IncidentBranch => ({
+  kind: 'change',
+  change,
+  timeFormat,
+});
+
+/** More changes without a known effect than this are folded. */
+const MAX_UNFOLDED_CHANGES = 2;
+
+function changeRows(changes: readonly Change[], timeFormat: TimeFormat): IncidentBranch[] {
+  const unknown = changes.filter(({ verdict }) => verdict === 'unknown');
+  if (unknown.length <= MAX_UNFOLDED_CHANGES) return changes.map((change) => changeRow(change, timeFormat));
+  return [
+    ...changes.filter(({ verdict }) => verdict !== 'unknown').map((change) => changeRow(change, timeFormat)),
+    { kind: 'changes', changes: unknown, timeFormat },
   ];
 }
 

@@ -49,6 +49,15 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
         .join('\n');
       return withEvidenceCommand(item, branch.change);
     }
+    case 'changes': {
+      const item = createRow(t('{0} changes', branch.changes.length), {
+        icon: CHANGE_ICON,
+        state: Collapsed,
+      });
+      const times = branch.changes.map(({ instant }) => startText(instant, branch.timeFormat));
+      item.description = t('{0} to {1}', times[0] ?? '', times.at(-1) ?? '');
+      return item;
+    }
     case 'reading':
       return createRow(t('Still reading {0}', countText(branch.count, 'log')), {
         icon: new vscode.ThemeIcon('sync~spin'),
@@ -69,6 +78,8 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     case 'timeNote':
       return withFilesCommand(sentenceRow(branch.text, new vscode.ThemeIcon('watch')));
     case 'note':
+      return withPageCommand(sentenceRow(branch.text, new vscode.ThemeIcon('info')), SUMMARY);
+    case 'error':
       return sentenceRow(branch.text, new vscode.ThemeIcon('info'));
   }
 }

@@ -20,7 +20,7 @@ export const incidentsView = (server: ServerProcess): IncidentsView =>
     request: requestIncidents,
     children,
     treeItem,
-    errorRow: (text) => ({ kind: 'note', text }),
+    errorRow: (text) => ({ kind: 'error', text }),
     summary: (answer) => {
       const message = headingText(answer);
       if (message === undefined) return {};

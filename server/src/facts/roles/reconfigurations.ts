@@ -5,7 +5,7 @@ import { membershipOf, type Reconfiguration, removalsOf } from '../../workspace/
 import type { Cluster } from '../cluster.ts';
 import { lineOfRole } from '../evidence.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { formatServerList } from '../names.ts';
+import { capitalised, formatServerList } from '../names.ts';
 import { troublesAtStart } from '../outages/failures.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 
@@ -19,11 +19,19 @@ export const lineOfReconfiguration = (
 ): Promise<LineLocation | undefined> => lineOfRole({ role: 'unknown', from: at, to: at, location }, cluster);
 
 /** Describes a reconfiguration: `Reconfiguration: servers 4 and 5 removed`. */
-export function reconfigurationText({ before, after }: Reconfiguration): string {
-  if (!after) return t('Reconfiguration (add zoo.cfg.dynamic.* to see what changed)');
+export function reconfigurationText(change: Reconfiguration): string {
+  const difference = describeDifference(change);
+  return difference === undefined
+    ? t('Reconfiguration (add zoo.cfg.dynamic.* to see what changed)')
+    : t('Reconfiguration: {0}', difference);
+}
+
+/** Says what a reconfiguration changed, if that is known: `servers 4 and 5 removed`. */
+function describeDifference({ before, after }: Reconfiguration): string | undefined {
+  if (!after) return undefined;
   const namesOf = (ids: readonly number[]): string =>
     formatServerList(ids.map((myid) => ({ myid, node: '' })));
-  if (!before) return t('Reconfiguration: {0}', t('now {0}', namesOf([...after.roles.keys()])));
+  if (!before) return t('now {0}', namesOf([...after.roles.keys()]));
   const ids = [...new Set([...before.roles.keys(), ...after.roles.keys()])];
   const describeChange = (
     oldRole: string | undefined,
@@ -44,13 +52,13 @@ export function reconfigurationText({ before, after }: Reconfiguration): string 
       describeChange(oldRole, undefined, (names) => t('{0} removed', names)),
     ),
   ];
-  return t('Reconfiguration: {0}', parts.join(t('; ')) || t('addresses or weights changed'));
+  return parts.join(t('; ')) || t('addresses or weights changed');
 }
 
 /** The reconfigurations as changes to show next to the incidents. */
 export async function reconfigurationChanges(
   cluster: Cluster,
-): Promise<(LineLocation & { at: Instant; words: string })[]> {
+): Promise<(LineLocation & { at: Instant; words: string; title: string })[]> {
   const changes = [];
   const newest = cluster.omissions.keepNewest(
     reconfigurationsOf(cluster),
@@ -60,7 +68,10 @@ export async function reconfigurationChanges(
   );
   for (const change of newest) {
     const line = await lineOfReconfiguration(change, cluster);
-    if (line) changes.push({ ...line, at: change.at, words: reconfigurationText(change) });
+    const words = reconfigurationText(change);
+    const difference = change.before && describeDifference(change);
+    if (line)
+      changes.push({ ...line, at: change.at, words, title: difference ? capitalised(difference) : words });
   }
   return changes;
 }
