@@ -16,8 +16,15 @@ export default async (open) => {
 
   assert.match(await timeline.locator('#legend').innerText(), /Leader\s+Follower/);
 
+  const blankHeight = await timeline
+    .locator('body')
+    .evaluate(
+      ({ parentElement: root, offsetHeight }) =>
+        root.scrollHeight - Math.max(offsetHeight, root.clientHeight),
+    );
+  assert.ok(blankHeight <= 1, `${blankHeight} px of blank space below the chart`);
+
   // Use the keyboard to go to the first incident, and then to the log line of its cause.
-  await timeline.locator('#stage').focus();
   await page.keyboard.press('n');
   await assertEventually(async () => {
     assert.match(
@@ -56,6 +63,17 @@ export default async (open) => {
     (text) => text.startsWith('14:17:48.213 · Server 9, leader'),
     'the moment of the line',
   );
+  await timeline.getByRole('button', { name: 'Table' }).click();
+  await eventually(
+    () =>
+      timeline
+        .locator('tr')
+        .first()
+        .evaluate((row) => row.getBoundingClientRect().bottom < row.ownerDocument.defaultView.innerHeight),
+    Boolean,
+    'the table in view',
+  );
+  await workbench.screenshot('timeline-table');
   assert.deepEqual(
     errors.filter((text) => /Content Security Policy|timeline/i.test(text)),
     [],

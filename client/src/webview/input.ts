@@ -8,8 +8,8 @@ const ZOOM_FACTOR = 0.6;
 const DOUBLE_PRESS_MS = 600;
 
 /**
- * Connects the mouse and keyboard to the current page. Keys act only while the canvas has the focus, and
- * never with Ctrl, Alt or Cmd.
+ * Connects the mouse and keyboard to the current page. Keys never act with Ctrl, Alt or Cmd. Those that
+ * also scroll or press a button act only while the canvas has the focus.
  */
 export function listenToInput(currentPage: () => TimelinePage | undefined): void {
   const withPage = (action: (page: TimelinePage) => void) => (): void => {
@@ -49,7 +49,9 @@ function zoomToRange(page: TimelinePage): void {
 }
 
 function toggleTable(): void {
-  const isShown = document.querySelector('table')?.classList.toggle('shown') ?? false;
+  const table = document.querySelector('table');
+  const isShown = table?.classList.toggle('shown') ?? false;
+  if (isShown) table?.rows[0]?.scrollIntoView({ block: 'center' });
   elementById('as-table').setAttribute('aria-pressed', String(isShown));
 }
 
@@ -84,11 +86,14 @@ function listenToKeys(currentPage: () => TimelinePage | undefined): void {
       lastEnterTime = now;
     },
   };
-  elementById('stage').addEventListener('keydown', (event) => {
+  document.addEventListener('keydown', (event) => {
+    const stage = elementById('stage');
+    if (event.key.length > 1 && event.target !== stage) return;
     const action = event.ctrlKey || event.metaKey || event.altKey ? undefined : keys[event.key];
     const page = currentPage();
     if (!action || !page) return;
     event.preventDefault();
+    if (event.target === document.body) stage.focus();
     action(page);
   });
 }
