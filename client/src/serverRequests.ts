@@ -31,7 +31,12 @@ export async function requestCorrelation(
 ): Promise<Correlation | undefined> {
   return withProgress(t('Correlating logs…'), async (token) => {
     await sendOpenTabs(server);
-    return requestCorrelationSilently(server, params, token);
+    const answer = await requestCorrelationSilently(server, params, token);
+    // Without other logs there is only the cause to show, so wait for it.
+    const awaitsCause = answer.logs.length === 0 && answer.still === undefined;
+    return awaitsCause
+      ? requestCorrelationSilently(server, { ...params, provisional: false }, token)
+      : answer;
   });
 }
 

@@ -5,8 +5,7 @@ import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
-export const name =
-  'The target of a jump is readable in a small window, and the starting editor does not scroll';
+export const name = 'The target of a jump is readable in a small window, and the starting line stays in view';
 
 export default async (open) => {
   const folder = createLogFolder();
@@ -14,6 +13,7 @@ export default async (open) => {
     const recorded = path.join(folder, 'recorded');
     fs.cpSync(path.join(samplesFolder, 'recorded/incident'), recorded, { recursive: true });
     await checkJumpBelow(open, recorded);
+    await checkLoneLog(open, recorded, path.join(folder, 'lone'));
     await checkJumpBeside(open, path.join(folder, 'short'));
   } finally {
     fs.rmSync(folder, { recursive: true });
@@ -102,6 +102,30 @@ async function checkJumpBelow(open, folder) {
     (text) => text.includes('UTC · 17:50:29 +08:00'),
     'the time in the zone of the logs',
   );
+}
+
+/** Checks that a log without others shows its cause, and that the preview does not cover a low starting line. */
+async function checkLoneLog(open, recorded, folder) {
+  const message = 'Exception when following the leader';
+  const text = fs.readFileSync(path.join(recorded, 'zk-4/zookeeper.log'), 'utf8');
+  fs.mkdirSync(folder);
+  fs.writeFileSync(path.join(folder, 'zookeeper.log'), text);
+  const line = text.split('\n').findIndex((logged) => logged.includes(message)) + 1;
+  const workbench = await open({ folder, openFile: 'zookeeper.log' });
+  await workbench.page.setViewportSize({ width: 1366, height: 768 });
+  await eventually(workbench.statusBarText, (status) => /\d incident/.test(status), 'the incidents');
+  await workbench.goToLine(line - 13);
+  await eventually(() => workbench.isReadable(message, UPPER), Boolean, 'the compact line');
+  await workbench.clickText(line, 'Exception when');
+  const before = await workbench.editorGroups();
+
+  await workbench.press('Control+Alt+k');
+  await eventually(workbench.pickItems, ([first]) => first.separator === 'cause', 'the cause');
+  await eventually(workbench.editorGroups, (groups) => groups.length === 2, 'the preview');
+  await eventually(() => workbench.isReadable(message, UPPER), Boolean, 'the starting line');
+  await workbench.screenshot('landing-lone-log');
+  await workbench.press('Escape');
+  await assertEventually(async () => assert.deepEqual(await workbench.editorGroups(), before));
 }
 
 /** Presses Previous until the starting editor is active, and returns the names of the tabs on the way. */

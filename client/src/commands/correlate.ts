@@ -7,10 +7,11 @@ import { editorLineOf, isInView } from '../openAt.ts';
 import { requestCorrelation } from '../serverRequests.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
-import { pickCorrelatedLog } from '../views/correlationPick.ts';
+import { noOtherLogText, pickCorrelatedLog } from '../views/correlationPick.ts';
 import { addJumpOrigin } from '../views/jumpDecorations.ts';
 import { editorIn } from '../views/layout.ts';
 import { opensBelow } from '../views/otherLogsGroup.ts';
+import { causeLinesOf } from '../views/pickLines.ts';
 import { watchUser } from '../watchUser.ts';
 
 /** The command's argument: from a link or code lens, the line-number menu (1-based), or an editor menu. */
@@ -65,8 +66,8 @@ export async function correlateAndPick(
   if (origin) correlations.rememberOrigin({ ...origin, column });
   correlations.originColumn = column;
   correlations.set({ params, answer });
-  if (answer.logs.length === 0) {
-    void vscode.window.showWarningMessage(t('No other log found. Open the folder with all logs.'));
+  if (answer.logs.length === 0 && causeLinesOf(answer).length === 0) {
+    void vscode.window.showWarningMessage(noOtherLogText());
     return;
   }
   if (hasMoved()) {

@@ -7,7 +7,7 @@ import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
-import { closeOpenedSince, rememberLayout, restoreLayout } from './layout.ts';
+import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
 import { groupForOtherLogs, moveActiveGroupUp } from './otherLogsGroup.ts';
 import { CORRECT_CLOCK, type PickRow, rowsOf, WORKSPACE_ROW } from './pickRows.ts';
 import { settingRows } from './settingRows.ts';
@@ -64,11 +64,22 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const layout = await rememberLayout();
   const originColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
   let group: Promise<vscode.ViewColumn> | undefined;
-  const restore = async (): Promise<void> => restoreLayout(layout, await group).then(moveGroupBack);
+  let scrollBack: (() => Promise<void>) | undefined;
+  const restore = async (): Promise<void> => {
+    await restoreLayout(layout, await group);
+    await scrollBack?.();
+    await moveGroupBack();
+  };
   // Read the correlation only now, because it may have been updated while the editors were arranged.
   const answer = correlations.current?.answer;
   if (!answer) return restore().then(() => undefined);
-  const column = (): Promise<vscode.ViewColumn> => (group ??= groupForOtherLogs(originLine));
+  const makeRoom = async (): Promise<vscode.ViewColumn> => {
+    const otherColumn = await groupForOtherLogs(originLine);
+    const editor = editorIn(originColumn);
+    if (editor && originLine !== undefined) scrollBack = await keepInView(editor, originLine);
+    return otherColumn;
+  };
+  const column = (): Promise<vscode.ViewColumn> => (group ??= makeRoom());
   const pick = vscode.window.createQuickPick<PickRow>();
   pick.title = correlationTitle(answer);
   pick.placeholder = placeholder(answer);
@@ -195,8 +206,11 @@ function initialRow(
   );
 }
 
+export const noOtherLogText = (): string => t('No other log found. Open the folder with all logs.');
+
 /** Builds the placeholder text. The keyboard hints come first, because the box truncates long text. */
 function placeholder({ scope, logs }: Correlation): string {
+  if (logs.length === 0) return noOtherLogText();
   const keys = t('↑↓ previews, Enter opens, Escape cancels.');
   const count = t(logs.length === 1 ? '{0} other log' : '{0} other logs', logs.length);
   return `${keys} ${t('{0}: {1}', count, scope.reason)}`;

@@ -123,6 +123,25 @@ async function restoreGroup({ column, activeFile, view }: GroupState): Promise<v
   if (view.topLine !== undefined) await scrollTo(editor, view.topLine);
 }
 
+/**
+ * Scrolls an editor just enough to show a line and the next, after a new group has made it shorter. Returns a
+ * function that scrolls it back, unless the user has moved the cursor meanwhile.
+ */
+export async function keepInView(editor: vscode.TextEditor, line: number): Promise<() => Promise<void>> {
+  // VS Code reports the new visible range before it answers a later request.
+  await readGrid();
+  const { selection, visibleRanges, document } = editor;
+  const [topLine, bottomLine] = [visibleRanges[0]?.start.line, visibleRanges.at(-1)?.end.line];
+  const nextLine = Math.min(line + 1, document.lineCount - 1);
+  if (topLine === undefined || bottomLine === undefined || nextLine <= bottomLine)
+    return () => Promise.resolve();
+  editor.revealRange(new vscode.Range(line, 0, nextLine, 0));
+  return async () => {
+    if (vscode.window.visibleTextEditors.includes(editor) && editor.selection.isEqual(selection))
+      await scrollTo(editor, topLine);
+  };
+}
+
 /** Makes a line the first one in view. */
 async function scrollTo(editor: vscode.TextEditor, topLine: number): Promise<void> {
   const reveal = async (line: number): Promise<number | undefined> => {
