@@ -2,29 +2,50 @@ import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, parseBundleUri, bundleUri, visibleText } from '#protocol';
-import { isArchive } from './archiveNames.ts';
+import { compressedLogName, isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
+import { openLine } from './openAt.ts';
 import type { Slices } from './slices.ts';
+import { watchUser } from './watchUser.ts';
 
 export const BINARY_FILE_EDITOR = 'logLens.capture';
 
 /**
  * Handles a click on a binary file.
  *
- * A capture or a ZooKeeper data file opens as decoded text, and an archive of logs as a bundle. A file that
- * merely has such a name goes to VS Code's own editor. This editor's tab stays open only to show a message.
+ * A compressed log, a capture or a ZooKeeper data file opens as text, and an archive of logs as a bundle. A file
+ * that merely has such a name goes to VS Code's own editor. This editor's tab stays open only to show a message.
  */
 export function registerBinaryFileEditor(slices: Slices, bundles: BundleView): vscode.Disposable {
   return vscode.window.registerCustomEditorProvider(BINARY_FILE_EDITOR, {
     openCustomDocument: (uri) => ({ uri, dispose: () => undefined }),
     resolveCustomEditor: ({ uri }, panel) => {
       const tab = new PlaceholderTab(uri, panel);
-      const opening = isArchive(uri.path) ? openArchive(bundles, tab) : openDecoded(slices, tab);
-      opening.catch((error: unknown) =>
+      openContent(slices, bundles, tab).catch((error: unknown) =>
         tab.showMessage(error instanceof Error ? error.message : String(error)),
       );
     },
   } satisfies vscode.CustomReadonlyEditorProvider);
+}
+
+function openContent(slices: Slices, bundles: BundleView, tab: PlaceholderTab): Promise<void> {
+  if (isArchive(tab.uri.path)) return openArchive(bundles, tab);
+  const logName = compressedLogName(tab.uri.path);
+  return logName === undefined ? openDecoded(slices, tab) : openCompressedLog(slices, tab, logName);
+}
+
+async function openCompressedLog(slices: Slices, tab: PlaceholderTab, name: string): Promise<void> {
+  const uri = vscode.Uri.parse(uriInside(tab.uri, name));
+  const hasMoved = watchUser();
+  tab.showMessage(t('Reading the log…'));
+  try {
+    await vscode.workspace.fs.stat(uri);
+  } catch {
+    return tab.reopenWithDefaultEditor();
+  }
+  if (tab.closed.isCancellationRequested) return;
+  await openLine(slices, { uri, line: 0 }, { ...tab.placement, preserveFocus: hasMoved() });
+  tab.close();
 }
 
 async function openArchive(bundles: BundleView, tab: PlaceholderTab): Promise<void> {
@@ -115,7 +136,10 @@ const COMPRESSED_BINARY =
 /** Returns the uri to decode. For a compressed file, that is the file inside it. */
 function uriToDecode(uri: vscode.Uri): string {
   const name = COMPRESSED_BINARY.exec(uri.path)?.[1];
-  if (name === undefined) return uri.toString();
+  return name === undefined ? uri.toString() : uriInside(uri, name);
+}
+
+function uriInside(uri: vscode.Uri, name: string): string {
   const { file, inside } = parseBundleUri(uri.toString()) ?? { file: uri.toString(), inside: [] };
   return bundleUri({ file, inside: [...inside, name] });
 }

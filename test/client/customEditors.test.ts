@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { it } from 'node:test';
-import { isArchive } from '../../client/src/archiveNames.ts';
+import { compressedLogName, isArchive } from '../../client/src/archiveNames.ts';
 
 interface Manifest {
   readonly contributes: {
@@ -45,6 +45,11 @@ it('one pattern at most matches a file, and none an archive whose name suggests 
     'zk.tgz',
     'zk3.tar.zst',
     'prod-zk-1.zip',
+    'zookeeper.log.tar.gz',
+    'zookeeper.log.gz',
+    'zookeeper.log.2023-10-25.xz',
+    'zookeeper_host9.out.gz',
+    'zk-1.log-20231025.zst',
   ];
   const others = [
     'zookeeper.log',
@@ -54,6 +59,8 @@ it('one pattern at most matches a file, and none an archive whose name suggests 
     'logs.zip',
     'src.tar',
     'zksync.zip',
+    'access.log.1.gz',
+    'zookeeper.sql.gz',
   ];
   for (const scheme of ['file', 'vscode-remote', 'log-lens-bundle'])
     assert.deepEqual(
@@ -81,4 +88,17 @@ it('archives open in the bundle view, but tcpmon backups and single compressed f
     [...archives, ...others].filter((name) => isArchive(`/collected/${name}`)),
     archives,
   );
+});
+
+it('a compressed log opens as the text in it, but archives and binary files do not', () => {
+  const nameIn = (file: string): string | undefined => compressedLogName(`/collected.log.d/${file}`);
+  assert.deepEqual(['zookeeper.log.1.gz', 'zk.out.xz'].map(nameIn), ['zookeeper.log.1', 'zk.out']);
+  const others = [
+    'zookeeper.log.tar.gz',
+    'log.100000001.gz',
+    'trace.pcap.gz',
+    'tcpmon-dataf-1.zst',
+    'zk.log',
+  ];
+  assert.deepEqual(others.filter(nameIn), []);
 });

@@ -10,6 +10,8 @@ import { event, inIncident } from './incident.mjs';
 
 export const name = 'Opens a bundle from the explorer, and correlates from a log in it';
 
+const ROTATED_LOG = '2023-10-24 09:00:00,000 [myid:9] - INFO  [main:QuorumPeer@1480] - FOLLOWING\n';
+
 export default async (open) => {
   const folder = createLogFolder();
   try {
@@ -67,6 +69,15 @@ export default async (open) => {
       ([first, second]) => first?.trim() === 'zk-78' && second?.trim() === 'zookeeper.log',
       'the landing outside the bundle',
     );
+
+    // A click on a compressed log opens its text.
+    fs.writeFileSync(path.join(folder, 'zookeeper.log.1.gz'), zlib.gzipSync(ROTATED_LOG));
+    await workbench.runCommand('Focus on Folders View');
+    await workbench.runCommand('Refresh Explorer');
+    await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'zookeeper.log.1.gz' }).click();
+    await eventually(workbench.activeTab, (tab) => tab?.name === 'zookeeper.log.1', 'the compressed log');
+    await assertEventually(async () => assert.match((await workbench.lineText(1)) ?? '', /FOLLOWING/));
+    await workbench.waitForLanguageMode('ZooKeeper Log');
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }
