@@ -17,6 +17,7 @@ export default async (open) => {
     eventually(() => workbench.isReadable(text, 0), Boolean, `${text} in view`);
   const compactLine = new RegExp(`^14:17:48,213 … ERROR … ${MESSAGE}$`);
   const wholeLine = /^2023-10-25T14:17:48,213 \[myid:\] - ERROR \[LearnerHandler/;
+  const wrappedLine = new RegExp(`${wholeLine.source}(?!.*still open)`);
 
   await waitForLine(line, compactLine);
   await waitUntilReadable(MESSAGE);
@@ -88,9 +89,17 @@ export default async (open) => {
   // Alt+Z wraps whole lines, and brings the compact view back.
   await workbench.clickText(line, 'Unexpected');
   await workbench.press('Alt+z');
-  await waitForLine(line, /^2023-10-25T14:17:48,213 \[myid:\] - ERROR \[LearnerHandler(?!.*still open)/);
+  await waitForLine(line, wrappedLine);
   await workbench.press('Alt+z');
   await waitForLine(line, compactLine);
+  // So does the command of the View menu and the palette, also in turn with the key.
+  await workbench.runCommand('View: Toggle Word Wrap');
+  await waitForLine(line, wrappedLine);
+  for (let press = 0; press < 3; press++) await workbench.press('Alt+z');
+  await page.waitForTimeout(1_000);
+  await waitForLine(line, compactLine);
+  await waitUntilReadable(MESSAGE);
+  assert.deepEqual(await workbench.notifications(), []);
 
   await checkWordWrap(
     await open({ openFile: inIncident(file), line, settings: { 'editor.wordWrap': 'on' } }),
@@ -105,6 +114,12 @@ async function checkWordWrap(workbench) {
   await eventually(workbench.statusBarText, (text) => text.includes('while word wrap is on'), 'the reason');
   assert.ok(await workbench.isReadable('2023-10-25T14:17:48,213 [myid:] - ERROR [LearnerHandler', 0));
   await workbench.screenshot('compact-word-wrap');
+  await workbench.runCommand('View: Toggle Word Wrap');
+  await eventually(
+    () => workbench.isReadable('[myid:]', 0),
+    (isShown) => !isShown,
+    'compact lines',
+  );
 }
 
 /** Whether the overview ruler has a red mark. */

@@ -62,6 +62,15 @@ export default async (open) => {
   });
   await workbench.screenshot('incident-page');
 
+  // The button above the list saves all incidents, although one has the focus.
+  await page.getByRole('button', { name: 'Save Report…' }).click();
+  await eventually(
+    () => page.locator('.quick-input-widget input:visible').first().inputValue(),
+    (value) => value.endsWith('incidents.html'),
+    'the name of the whole report',
+  );
+  await workbench.press('Escape');
+
   await incidentPage.getByRole('link', { name: 'gc.log.0.current' }).first().click();
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('gc.log.0.current'), 'the GC log');
   assert.equal((await workbench.visibleEditors()).length, 2);

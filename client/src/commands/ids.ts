@@ -46,6 +46,7 @@ export const TOGGLE_FOLLOW = 'logLens.toggleFollow';
 export const TOGGLE_COMPACT = 'logLens.toggleCompactView';
 export const TOGGLE_WORD_WRAP = 'logLens.toggleWordWrap';
 export const SAVE_REPORT = 'logLens.saveReport';
+export const SAVE_FULL_REPORT = 'logLens.saveFullReport';
 export const OPEN_SAMPLE = 'logLens.openSampleIncident';
 export const OPEN_TCPMON_SAMPLE = 'logLens.openTcpmonSample';
 export const SHOW_PAGE = 'logLens.showSummary';

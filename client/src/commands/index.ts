@@ -27,7 +27,7 @@ import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { openSampleIncident, openTcpmonSample } from './openSample.ts';
-import { saveReport } from './saveReport.ts';
+import { saveReport, saveReportAbout } from './saveReport.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
 import { showInTimeline, showTimeline } from './showTimeline.ts';
@@ -91,9 +91,11 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.ADD_TO_NOTES]: addToNotes,
   [ids.TOGGLE_FOLLOW]: (services) => services.follow.toggle(),
   [ids.TOGGLE_COMPACT]: (services) => services.compact.toggle(),
-  [ids.TOGGLE_WORD_WRAP]: (services, { wraps }: { wraps: boolean }) => services.compact.toggleWordWrap(wraps),
+  [ids.TOGGLE_WORD_WRAP]: (services) => services.compact.toggleWordWrap(),
   [ids.SAVE_REPORT]: (services, branch?: IncidentBranch, target?: vscode.Uri) =>
     saveReport(services, branch, target),
+  // VS Code passes the focused row to a button above a view, which would limit the report to that incident.
+  [ids.SAVE_FULL_REPORT]: (services) => saveReportAbout(services, {}),
   [ids.OPEN_SAMPLE]: (services) => openSampleIncident(services),
   [ids.OPEN_TCPMON_SAMPLE]: (services) => openTcpmonSample(services),
   [ids.SEARCH_PAST]: filterAllLogs,

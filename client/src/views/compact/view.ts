@@ -5,12 +5,12 @@ import type { IncidentsView } from '../incidents/view.ts';
 import { type Blocks, CompactEditor } from './compactEditor.ts';
 import { blocksInView, CompactRanges } from './ranges.ts';
 import { CompactStyles } from './styles.ts';
+import { WordWrap } from './wordWrap.ts';
 
 const LANGUAGES: ReadonlySet<string> = new Set(['zookeeper-log', 'gc-log', 'tcpmon-export']);
 /** Decides whether the view is on, until the button is used. */
 const SETTING = 'logLens.correlate.foldPrefixes';
 const STATE_KEY = 'compactView';
-const WORD_WRAP = 'editor.wordWrap';
 const MESSAGE_MS = 5_000;
 
 /** Keeps time, level and message of every visible log in view, by hiding the rest of each line. */
@@ -22,8 +22,8 @@ export class CompactView implements vscode.Disposable {
   readonly #styles = new CompactStyles();
   /** VS Code creates a new editor object when a tab is activated again. */
   readonly #editors = new WeakMap<vscode.TextEditor, CompactEditor>();
-  /** Whether Alt+Z has turned word wrap on or off in a document. */
-  readonly #wrapsByKey = new WeakMap<vscode.TextDocument, boolean>();
+  /** Word wrap counts hidden text, so compact lines would break after a few words. */
+  readonly #wordWrap: WordWrap;
   readonly #subscriptions: vscode.Disposable;
 
   constructor(server: ServerProcess, incidents: IncidentsView, state: vscode.Memento) {
@@ -32,8 +32,10 @@ export class CompactView implements vscode.Disposable {
     this.#state = state;
     this.#ranges = new CompactRanges(server);
     const updateAll = (): void => this.#updateAll();
+    this.#wordWrap = new WordWrap((document) => this.#supports(document), updateAll);
     this.#subscriptions = vscode.Disposable.from(
       this.#styles,
+      this.#wordWrap,
       vscode.window.onDidChangeVisibleTextEditors(updateAll),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#update(textEditor)),
       vscode.window.onDidChangeTextEditorSelection(({ textEditor, kind }) =>
@@ -44,7 +46,6 @@ export class CompactView implements vscode.Disposable {
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.#supports(document) && updateAll()),
       vscode.workspace.onDidChangeConfiguration((change) => {
         if (change.affectsConfiguration(SETTING)) void this.#remember(undefined);
-        else if (change.affectsConfiguration(WORD_WRAP)) updateAll();
       }),
       server.onDidSyncDocuments(updateAll),
       incidents.onDidAnswer(updateAll),
@@ -54,29 +55,20 @@ export class CompactView implements vscode.Disposable {
   /** Turns the view on or off for all logs, and remembers that. */
   async toggle(): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
-    // The menu may have turned word wrap off again, so the button overrides the key.
-    if (document && this.#wrapsByKey.get(document)) {
-      this.#wrapsByKey.set(document, false);
-      await this.#remember(true);
-    } else if (document && this.#supports(document) && this.#isWrapped(document))
+    if (!document || !this.#supports(document) || !this.#wordWrap.isOn(document))
+      return this.#remember(!this.#isOn());
+    this.#wordWrap.reset(document);
+    if (this.#wordWrap.isOn(document))
       vscode.window.setStatusBarMessage(t('The compact view is off while word wrap is on.'), MESSAGE_MS);
-    else await this.#remember(!this.#isOn());
+    else await this.#remember(true);
   }
 
-  /** Passes Alt+Z on to VS Code, which tells extensions about word wrap only through the key's condition. */
-  async toggleWordWrap(wraps: boolean): Promise<void> {
-    const editor = vscode.window.activeTextEditor;
-    const showsCursor = editor?.visibleRanges.some((range) => range.contains(editor.selection.active));
-    if (editor) this.#wrapsByKey.set(editor.document, wraps);
-    this.#updateAll();
-    await vscode.commands.executeCommand('editor.action.toggleWordWrap');
-    // Wrapped lines above may have pushed the cursor out of view.
-    if (editor && showsCursor)
-      editor.revealRange(editor.selection, vscode.TextEditorRevealType.InCenterIfOutsideViewport);
+  toggleWordWrap(): Promise<void> {
+    return this.#wordWrap.toggle();
   }
 
   isShownIn(document: vscode.TextDocument): boolean {
-    return this.#supports(document) && this.#isOn() && !this.#isWrapped(document);
+    return this.#supports(document) && this.#isOn() && !this.#wordWrap.isOn(document);
   }
 
   /** Makes the cursor's line compact too, so that its message can be read at either end of a jump. */
@@ -90,12 +82,6 @@ export class CompactView implements vscode.Disposable {
 
   #isOn(): boolean {
     return this.#state.get<boolean>(STATE_KEY) ?? vscode.workspace.getConfiguration().get(SETTING, true);
-  }
-
-  /** Word wrap counts hidden text, so compact lines would break after a few words. */
-  #isWrapped(document: vscode.TextDocument): boolean {
-    const setting = vscode.workspace.getConfiguration(undefined, document).get<string>(WORD_WRAP, 'off');
-    return this.#wrapsByKey.get(document) ?? setting !== 'off';
   }
 
   async #remember(isOn: boolean | undefined): Promise<void> {
@@ -112,6 +98,7 @@ export class CompactView implements vscode.Disposable {
   }
 
   #updateAll(): void {
+    this.#wordWrap.watchActiveEditor();
     if (!this.#server.started) return;
     const editors = vscode.window.visibleTextEditors;
     for (const editor of editors) this.#update(editor);
