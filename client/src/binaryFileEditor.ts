@@ -5,8 +5,8 @@ import { BUNDLE_SCHEME, parseBundleUri, bundleUri, visibleText } from '#protocol
 import { compressedLogName, isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
 import { openLine } from './openAt.ts';
+import { IN_BACKGROUND, type OpenOptions } from './openDocument.ts';
 import type { Slices } from './slices.ts';
-import { watchUser } from './watchUser.ts';
 
 export const BINARY_FILE_EDITOR = 'logLens.capture';
 
@@ -36,7 +36,6 @@ function openContent(slices: Slices, bundles: BundleView, tab: PlaceholderTab): 
 
 async function openCompressedLog(slices: Slices, tab: PlaceholderTab, name: string): Promise<void> {
   const uri = vscode.Uri.parse(uriInside(tab.uri, name));
-  const hasMoved = watchUser();
   tab.showMessage(t('Reading the log…'));
   try {
     await vscode.workspace.fs.stat(uri);
@@ -44,7 +43,7 @@ async function openCompressedLog(slices: Slices, tab: PlaceholderTab, name: stri
     return tab.reopenWithDefaultEditor();
   }
   if (tab.closed.isCancellationRequested) return;
-  await openLine(slices, { uri, line: 0 }, { ...tab.placement, preserveFocus: hasMoved() });
+  await openLine(slices, { uri, line: 0 }, tab.latePlacement());
   tab.close();
 }
 
@@ -70,7 +69,9 @@ async function openDecoded(slices: Slices, tab: PlaceholderTab): Promise<void> {
       tab.showMessage(t('Reading was cancelled. Close this tab and open the file again.'));
       return;
     }
-    await slices.show(answer, answer.line, tab.placement);
+    await slices.loadDocument(vscode.Uri.parse(answer.uri), answer.languageId);
+    if (tab.closed.isCancellationRequested) return;
+    await slices.show(answer, answer.line, tab.latePlacement());
     tab.close();
   } catch (error) {
     // Inside a bundle the server is asked first, because the editor would extract the whole file.
@@ -93,6 +94,12 @@ class PlaceholderTab {
     this.#panel = panel;
     this.placement = { viewColumn: panel.viewColumn ?? vscode.ViewColumn.Active, preview: isPreview(uri) };
     panel.onDidDispose(() => this.#closing.cancel());
+  }
+
+  /** Where content goes that took time to read. The user may have gone to another tab or group meanwhile. */
+  latePlacement(): OpenOptions {
+    const { visible, active } = this.#panel;
+    return { ...this.placement, ...(visible ? { preserveFocus: !active } : IN_BACKGROUND) };
   }
 
   showMessage(message: string): void {

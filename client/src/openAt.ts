@@ -4,17 +4,31 @@ import { openDocument, type OpenOptions } from './openDocument.ts';
 import { locationInLog, type LogLine, type Slices } from './slices.ts';
 import type { CompactView } from './views/compact/view.ts';
 import { highlightJumpTarget } from './views/jumpDecorations.ts';
+import { watchUser } from './watchUser.ts';
+
+/** A jump that takes less time than this is still what the user expects. */
+const LATE_MS = 1_000;
+
+/** Counts the jumps that were asked for, and those that were made. */
+const jumps = { requested: 0, made: 0 };
 
 /**
  * Jumps to a line of a log: marks the line and brings its message into view. A log that is too large opens as a slice.
- * `message` helps to find the message if the compact view is off. Returns the document that was opened.
+ * `message` helps to find the message if the compact view is off. Returns its document. A late jump is
+ * dropped if the user has moved, or has asked for another.
  */
 export async function openAt(
   { slices, compact }: { readonly slices: Slices; readonly compact: CompactView },
   location: LogLine & { readonly message?: string },
   options: OpenOptions = {},
 ): Promise<vscode.Uri> {
-  const { uri, line, editor } = await openLine(slices, location, options);
+  const [request, made, start, hasMoved] = [++jumps.requested, jumps.made, Date.now(), watchUser()];
+  const { uri, line, viewColumn = options.viewColumn } = await slices.documentFor(location);
+  // An earlier jump moves the cursor too.
+  const isOvertaken = request !== jumps.requested || (made === jumps.made && hasMoved());
+  if (isOvertaken && Date.now() - start > LATE_MS) return uri;
+  const editor = await openDocument(uri, line, { ...options, ...(viewColumn && { viewColumn }) });
+  jumps.made++;
   if (editor && line < editor.document.lineCount) {
     highlightJumpTarget(editor, line);
     compact.compactCursorLine(editor);
@@ -27,14 +41,10 @@ export async function openAt(
 }
 
 /** Puts the cursor on a line of a log, without marking it. */
-export async function openLine(
-  slices: Slices,
-  location: LogLine,
-  options: OpenOptions = {},
-): Promise<{ uri: vscode.Uri; line: number; editor: vscode.TextEditor | undefined }> {
+export async function openLine(slices: Slices, location: LogLine, options: OpenOptions = {}): Promise<void> {
   const { uri, line, viewColumn } = await slices.documentFor(location);
   const column = viewColumn === undefined ? {} : { viewColumn };
-  return { uri, line, editor: await openDocument(uri, line, { ...column, ...options }) };
+  await openDocument(uri, line, { ...column, ...options });
 }
 
 /** Returns the editor line that shows a line of a log, or undefined if the editor shows something else. */

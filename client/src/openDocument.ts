@@ -4,7 +4,12 @@ export interface OpenOptions {
   readonly viewColumn?: vscode.ViewColumn;
   readonly preserveFocus?: boolean;
   readonly preview?: boolean;
+  /** Opens a tab behind the active one. */
+  readonly background?: boolean;
 }
+
+/** The options for a late answer that must be opened, although the user has gone elsewhere. */
+export const IN_BACKGROUND: OpenOptions = { background: true, preserveFocus: true, preview: false };
 
 /**
  * Opens a document with the cursor on a 0-based line, using VS Code's own command, which also opens files

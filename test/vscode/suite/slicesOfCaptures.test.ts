@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
 import { dataFile } from '../../support/tcpmonData';
-import { knownEvent, logUri, openLog, until, writeLog } from './incident';
+import { activeLine, knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const allTabs = (): vscode.Tab[] => vscode.window.tabGroups.all.flatMap(({ tabs }) => [...tabs]);
@@ -48,6 +48,47 @@ describe("Slices of tcpmon's raw data", function () {
       new vscode.Position(0, document.lineAt(0).text.length - 3),
     );
     assert.ok(hovers.length > 0);
+  });
+
+  /** Runs `work` while slices load slowly, and `meanwhile` as soon as one begins to. */
+  async function whileLoading(work: () => Thenable<unknown>, meanwhile: () => unknown): Promise<void> {
+    const { openTextDocument } = vscode.workspace;
+    const slowly = async (uri: vscode.Uri): Promise<vscode.TextDocument> => {
+      Object.assign(vscode.workspace, { openTextDocument });
+      await meanwhile();
+      await new Promise((resolve) => setTimeout(resolve, 1_200));
+      return openTextDocument(uri);
+    };
+    Object.assign(vscode.workspace, {
+      openTextDocument: (uri: vscode.Uri) => (uri.scheme === SCHEME ? slowly(uri) : openTextDocument(uri)),
+    });
+    try {
+      await work();
+    } finally {
+      Object.assign(vscode.workspace, { openTextDocument });
+    }
+  }
+
+  it('open late from a link only if the user has not moved', async () => {
+    const editor = await openLog(logUri(pivot.file));
+    const follow = (): Thenable<unknown> => run('openLine', { uri: raw.toString(), line: 3 });
+    await whileLoading(follow, () => (editor.selection = new vscode.Selection(20, 0, 20, 0)));
+    assert.deepEqual([activeLine(), allTabs().length], [`${pivot.file}:21`, 1]);
+    await whileLoading(follow, () => undefined);
+    assert.equal(vscode.window.activeTextEditor?.document.uri.scheme, SCHEME);
+  });
+
+  it('open late behind the tab to which the user has gone', async () => {
+    const isSlice = ({ input }: vscode.Tab): boolean =>
+      input instanceof vscode.TabInputText && input.uri.scheme === SCHEME;
+    await whileLoading(
+      async () => {
+        await vscode.commands.executeCommand('vscode.open', raw, { preview: false });
+        await until('the slice and the log', () => allTabs().some(isSlice) && allTabs().length === 2);
+      },
+      () => openLog(logUri(pivot.file)),
+    );
+    assert.equal(activeLine().split(':')[0], pivot.file);
   });
 
   it('can start a correlation and be its target', async () => {

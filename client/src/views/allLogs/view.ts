@@ -5,6 +5,7 @@ import type { ServerProcess } from '../../languageClient.ts';
 import { serveReadOnly } from '../../readOnlyFiles.ts';
 import { requestMerged } from '../../serverRequests.ts';
 import { encodeWithBom } from '../../sliceFiles.ts';
+import { IN_BACKGROUND } from '../../openDocument.ts';
 import { watchUser } from '../../watchUser.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { DEFAULT_FILTER, effectiveFilter } from './filters.ts';
@@ -204,7 +205,7 @@ export class AllLogs implements vscode.Disposable {
     const line = lineOf(this.layout, this.merged.sources, anchor);
     const selection = new vscode.Selection(line, 0, line, 0);
     if (outcome.hasMoved) {
-      const options = { background: true, preserveFocus: true, preview: false, selection };
+      const options = { ...IN_BACKGROUND, selection };
       if (!hasTab()) await vscode.commands.executeCommand('vscode.open', this.#uri, options);
       return;
     }
