@@ -16,13 +16,17 @@ async function grep(pattern: RegExp, file: string): Promise<readonly Incident[]>
 const timeOf = ({ from }: Incident): string => new Date(from).toISOString().slice(11, 19);
 const wordsOf = (incidents: readonly Incident[]): string => incidents.map(({ words }) => words).join('\n');
 
+const SLOW_DISK = 'stalledDisks/slow/zk-1/zookeeper.log';
 const OBSERVER = 'observers/zk4/server.log';
 
 describe('a grep of a recorded log', () => {
   it("lists an observer's elections, although it lacks the roles between them", async () => {
     const incidents = await grep(/LOOKING|FOLLOWING|LEADING/, OBSERVER);
     assert.deepEqual(incidents.map(timeOf), ['01:42:44', '01:42:59', '01:43:12', '01:43:49', '01:44:34']);
-    for (const { words } of incidents) assert.equal(words, 'The server looked for a leader. Cause unknown.');
+    for (const { brief, words } of incidents) {
+      assert.deepEqual(brief, ['The server looked for a leader.', 'Cause unknown.']);
+      assert.match(words, /The logs do not show the duration or a recovery\./);
+    }
   });
 
   for (const [pattern, file] of [
@@ -61,5 +65,23 @@ describe('a grep of a recorded log', () => {
   it('does not blame the disk for an fsync that a freeze may have prolonged', async () => {
     const [stall] = await grep(/WARN|ERROR/, 'incidents/quorum-lost/zk-1/zookeeper.log');
     assert.deepEqual([stall?.cause.id, stall?.cause.certainty], ['disk/slow-fsync', 'possible']);
+  });
+
+  it("calls a single long fsync in one server's log only a possible cause", async () => {
+    const [stall] = await grep(/./, 'incidents/quorum-lost/zk-1/zookeeper.log');
+    assert.deepEqual([stall?.cause.id, stall?.cause.certainty], ['disk/slow-fsync', 'possible']);
+  });
+
+  it('blames the disk if the server logged during the fsync', async () => {
+    const [stall] = await grep(/^(?!.{11}19:1[1-9])/, SLOW_DISK);
+    assert.deepEqual([stall?.cause.id, stall?.cause.certainty], ['disk/slow-fsync', 'proven']);
+  });
+
+  it('does not call an unnamed server a follower, because it may be an observer', async () => {
+    assert.match(
+      wordsOf(await grep(/ERROR/, 'observers/zk3/server.log')),
+      /^A follower or observer dropped out/,
+    );
+    assert.match(wordsOf(await grep(/WARN|ERROR/, 'leaderCutOff/zk-1/zookeeper.log')), /^Server 1 /);
   });
 });

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import fc from 'fast-check';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
@@ -101,12 +103,28 @@ const FRAMES: readonly ((lines: readonly string[]) => readonly string[])[] = [
   (lines) => lines.map((line) => `│${line.padEnd(220)}│`),
 ];
 
-async function findingsOf(files: Record<string, string>, path: string, input?: string): Promise<string[]> {
+async function answerTo(
+  files: Record<string, string>,
+  path: string,
+  input?: string,
+): Promise<IncidentsAnswer> {
   const { out } = await runCli(['incidents', path, '--json', '--zone', 'UTC'], {
     cwd: new LogFolder(files).path,
     ...(input !== undefined && { input }),
   });
-  const { incidents, problems } = JSON.parse(out) as IncidentsAnswer;
+  return JSON.parse(out) as IncidentsAnswer;
+}
+
+async function textsOf(...args: Parameters<typeof answerTo>): Promise<unknown[]> {
+  const { fromExcerpts, summary, incidents, problems } = await answerTo(...args);
+  return [
+    fromExcerpts,
+    ...[...summary, ...incidents, ...problems].map(({ words, cause }) => [words, cause.fix]),
+  ];
+}
+
+async function findingsOf(...args: Parameters<typeof answerTo>): Promise<string[]> {
+  const { incidents, problems } = await answerTo(...args);
   return [...incidents, ...problems].map(({ cause, from }) => `${cause.id} ${from}`).sort();
 }
 
@@ -162,6 +180,27 @@ describe('the same lines', () => {
       RUNS,
     ));
 
+  for (const { cause, files } of EVENTS.slice(0, 3))
+    it(`get the same words and advice as a file, as notes and on standard input: ${cause}`, async () => {
+      const log = `${Object.values(files('04')).flat().join('\n')}\n`;
+      const asFile = await textsOf({ 'zookeeper.log': log }, 'zookeeper.log');
+      assert.deepEqual(await textsOf({}, '-', log), asFile);
+      assert.deepEqual(await textsOf({ 'notes.md': `\`\`\`\n${log}\`\`\`\n` }, 'notes.md'), asFile);
+    });
+
+  it('are called excerpts if they have gaps, but not if they are a whole log on standard input', async () => {
+    const log = readFileSync(
+      join(import.meta.dirname, '../fixtures/incidents/quorum-lost/zk-1/zookeeper.log'),
+      'utf8',
+    );
+    const grep = log
+      .split('\n')
+      .filter((line) => line.includes('Peer state changed'))
+      .join('\n');
+    assert.equal((await answerTo({}, '-', log)).fromExcerpts, undefined);
+    assert.equal((await answerTo({ 'grep.log': grep }, 'grep.log')).fromExcerpts, true);
+  });
+
   it('lose no finding among harmless lines', () =>
     fc.assert(
       fc.asyncProperty(
@@ -181,4 +220,49 @@ describe('the same lines', () => {
       ),
       RUNS,
     ));
+});
+
+describe('notes on two cases', () => {
+  const dropout = (time: string): string[] => [
+    logged(time, 1, 'WARN QuorumPeer[myid=1]/0.0.0.0:2181:Follower', 'Exception when following the leader'),
+    'java.net.SocketTimeoutException: Read timed out',
+  ];
+  const causesIn = async (...blocks: readonly (readonly string[])[]): Promise<string> =>
+    (
+      await findingsOf({}, '-', blocks.map((lines) => ['```', ...lines, '```\n'].join('\n')).join('\n'))
+    ).join();
+
+  const pause = [
+    ofClient('04 12:00:00,000', 'Opening socket connection to server zk-1/10.0.0.1:2181'),
+    '[2024-03-04 12:00:30,000] WARN We slept 25000ms instead of 3000ms (org.apache.hadoop.hbase.util.Sleeper)',
+  ];
+  const failedConnect = [
+    logged(
+      '04 12:00:00,000',
+      2,
+      'WARN LeaderConnector-/10.0.0.3:2888:Learner$LeaderConnector',
+      'Unexpected exception, tries=0, remaining init limit=9000, connecting to /10.0.0.3:2888',
+    ),
+    'java.net.ConnectException: Connection timed out',
+  ];
+  for (const [cause, lines] of [
+    [/jvm-pause\/application/, pause],
+    [/unknown\/exception/, failedConnect],
+  ] as const)
+    it(`keep ${cause} beside another day's dropout, but not beside one at its time`, async () => {
+      assert.match(await causesIn(lines, dropout('20 12:00:10,000')), cause);
+      assert.doesNotMatch(await causesIn(lines, dropout('04 12:00:10,000')), cause);
+    });
+
+  it("keep a JVM's failed start that has a warning in the layout of a GC log", async () => {
+    const warning =
+      '[0.005s][warning][os,thread] Failed to start thread "GC Thread#0" - pthread_create failed (EPERM)';
+    const output = [
+      'Using config: /conf/zoo.cfg',
+      warning,
+      '# Cannot create worker GC thread. Out of system resources.',
+    ];
+    assert.match(await causesIn(output, dropout('20 12:00:10,000')), /ended\/not-launched/);
+    assert.doesNotMatch(await causesIn([warning], dropout('20 12:00:10,000')), /not-launched/);
+  });
 });

@@ -66,11 +66,11 @@ describe('excerpts that identify no server', () => {
     assert.match(await correlate(notes), /^server at line 7 · notes\.md:7 .*the last quoted entry$/m));
 });
 
-it('the report on a pasted dropout has no end or duration, and says nothing of the quorum', async () => {
+it('the report on a pasted dropout has no end or duration, and claims nothing about the quorum', async () => {
   const folder = new LogFolder();
   folder.write('notes.md', block(LOST_LEADER));
   await runCli(['report', 'notes.md', '--output', 'report.md'], { cwd: folder.path });
   const report = readFileSync(folder.at('report.md'), 'utf8');
   assert.match(report, /\| server 2 \| 09:15:12\.310 \| unknown \| unknown \|/);
-  assert.doesNotMatch(report, /quorum/i);
+  assert.deepEqual(report.match(/quorum[^.]*/gi), ['quorum state unknown']);
 });

@@ -1,5 +1,4 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
-import { hasOnlyExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
 import { withSafeRestarts } from './dataPlan.ts';
 import { type Deployment, deploymentOf } from './deployment.ts';
@@ -18,7 +17,7 @@ export async function advise(
   const deployment = await deploymentOf(cluster, stillOut);
   const all = withSafeRestarts(flatSteps(advice(deployment, servers)), deployment);
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
-  const steps = (immediate.length > 0 && hasOnlyExcerpts(cluster) ? immediate : all).map((step) =>
+  const steps = (immediate.length > 0 && cluster.coverage.isSparse ? immediate : all).map((step) =>
     toProtocolStep(step, deployment),
   );
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };

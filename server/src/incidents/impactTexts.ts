@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
+import { type Cluster, isPartlyLogged, isServing, type Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
 import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
@@ -113,7 +113,7 @@ export function recoveryImpact(
       short: t('duration unknown'),
       sentence: unfinished.every(servesLater)
         ? t('The duration is unknown.')
-        : kind === 'not-joined'
+        : kind === 'not-joined' || unfinished.some(({ server }) => isPartlyLogged(server))
           ? t('The logs do not show the duration or a recovery.')
           : t('Duration and recovery are unknown, because the logs end too soon.'),
     };

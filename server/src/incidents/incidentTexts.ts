@@ -2,7 +2,6 @@ import { t } from '@vscode/l10n';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
-import { hasOnlyExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
 import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
@@ -51,24 +50,21 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.lostConnections ? 0 : outageServers.length + stillOut.length;
   const isEndUnknown = primary.lostConnections !== undefined && outages.some((outage) => outage.isEndUnknown);
-  // Nobody expects a few quoted lines to show the whole outage.
-  const isExcerpt = hasOnlyExcerpts(cluster);
-  const impact = isEndUnknown
-    ? []
-    : withoutRedundant(recovery, quorum, incident).flatMap((part) =>
-        isExcerpt && part.isUnknown ? [] : part.sentence,
-      );
+  const parts = isEndUnknown ? [] : withoutRedundant(recovery, quorum, incident);
+  const impact = parts.map(({ sentence }) => sentence);
+  // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
+  const { isSparse } = cluster.coverage;
   const isCauseUnknown = isUnknownCause(cause) && !lastFailure(primary);
   const opening = openingSentences(incident, similar).filter((sentence) => sentence !== undefined);
-  const unknown = unknownText(isCauseUnknown, isEndUnknown && !isExcerpt);
+  const briefUnknown = isUnknownCause(cause) && unknownText(isCauseUnknown, isEndUnknown && !isSparse);
   return {
     ...(primary.lostRole.role === 'leading' && { firstWasLeader: true }),
     brief: [
       // The first sentence about flapping gives only a count.
       ...opening.slice(0, incident.kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
       ...causes,
-      ...impact,
-      ...(isUnknownCause(cause) && unknown ? [unknown] : []),
+      ...parts.flatMap(({ isUnknown, sentence }) => (isSparse && isUnknown ? [] : sentence)),
+      ...(briefUnknown ? [briefUnknown] : []),
     ],
     words: joinSentences([
       ...opening,
@@ -78,7 +74,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       primary.isStartUnknown ? t('The outage began before the logs start.') : undefined,
       ...impact,
       busiestWriter && writerText(busiestWriter),
-      unknown,
+      unknownText(isCauseUnknown, isEndUnknown),
     ]),
     impact: [...effects, ...impact],
     title: titleOf(incident, similar),

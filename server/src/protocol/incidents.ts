@@ -23,7 +23,7 @@ export interface IncidentsAnswer {
   problems: Problem[];
   /** Repeated warnings and errors, most notable first. */
   patterns: Pattern[];
-  /** Present if all lines are quoted in notes, or are a short piped or selected text. */
+  /** Present if all logs are excerpts: short with gaps, or a few lines of one process about one event. */
   fromExcerpts?: true;
   /** The warnings among such lines that belong to no finding, the most notable first. Absent if there are none. */
   otherWarnings?: IncidentLine[];

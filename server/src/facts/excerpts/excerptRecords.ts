@@ -11,7 +11,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
 import { type ClientLog, type ClientNotice, clientsOf, hasServerLogs } from '../sessions/clientLogs.ts';
-import { hasOnlyExcerpts, MAX_EXCERPT_BYTES, shortExcerpts } from './shortExcerpts.ts';
+import { MAX_EXCERPT_BYTES, shortExcerpts } from './shortExcerpts.ts';
 
 /** A record of a short excerpt, with what its exception shows. */
 export interface ExcerptRecord extends LogRecord {
@@ -133,9 +133,9 @@ export const clientExcerptsOf = cached((cluster: Cluster): Promise<Excerpt[]> =>
 export const excerptsOf = cached(async (cluster: Cluster): Promise<Excerpt[]> => {
   if (!hasServerLogs(cluster))
     return sizeOf(clientsOf(cluster)) > MAX_EXCERPT_BYTES ? [] : clientExcerptsOf(cluster);
-  // A user who pastes a whole server start also wants its warnings explained.
-  const servers = hasOnlyExcerpts(cluster) ? cluster.servers : shortExcerpts(cluster);
-  return Promise.all(servers.map(async (server) => ({ server, records: await recordsOf(server.logs) })));
+  return Promise.all(
+    shortExcerpts(cluster).map(async (server) => ({ server, records: await recordsOf(server.logs) })),
+  );
 });
 
 /** Returns the records of a server in time order, from all excerpts. One excerpt may mix several servers. */

@@ -2,8 +2,8 @@ import { blockAt } from '../../files/blockCache.ts';
 import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { nameOfText } from '../../workspace/pastedText.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { MAX_EVENT_MS } from '../history/logCoverage.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
 
 /** The largest size of one server's logs that counts as a pasted excerpt. */
@@ -32,21 +32,22 @@ export function shortExcerpts({ servers }: Cluster): readonly Server[] {
   return withLogs.every(isShort) ? withLogs : [];
 }
 
-/** Whether all lines were chosen by a person: they are quoted in notes, or are a short piped or selected text. */
-export function hasOnlyExcerpts({ logs, ensemble: { clients = [] } }: Cluster): boolean {
-  const all = [...logs, ...clients];
-  const isChosen = ({ uri, quoted, size }: LogFile): boolean =>
-    quoted !== undefined || (nameOfText(uri) !== undefined && size <= MAX_EXCERPT_BYTES);
-  return all.length > 0 && all.every(({ log }) => isChosen(log));
-}
-
-/** Excerpts in notes that are further apart than this are about different events, in ms. */
-const MAX_EVENT_MS = 3_600_000;
-
 /** How far in time a line can explain another one. Notes may describe several events, even of several ensembles. */
 export const reachMsOf = cached(({ logs, otherLogs = [] }: Cluster): number =>
   [...logs, ...otherLogs].some(({ log }) => isFromExcerpts(log)) ? MAX_EVENT_MS : Infinity,
 );
+
+/** Whether any server has lines that are near enough to explain what happened at an instant. */
+export function hasServerLinesNear(at: number, cluster: Cluster): boolean {
+  const reachMs = reachMsOf(cluster);
+  return cluster.servers.some(({ logs }) =>
+    logs.some(({ log, clock }) => {
+      const { first, last } = cluster.ensemble.roster.factsByLog.get(log.uri) ?? {};
+      if (first === undefined || last === undefined) return true;
+      return clock.toInstant(first) - reachMs <= at && at <= clock.toInstant(last) + reachMs;
+    }),
+  );
+}
 
 /** Reads every record of a short log. Empty if it cannot be read, which is reported elsewhere. */
 export async function allRecords(log: LogFile): Promise<LogRecord[]> {

@@ -1,4 +1,4 @@
-import { isFromExcerpts } from '../../files/logFile.ts';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isFiltered, type LogFacts } from '../../workspace/nodes/logFacts.ts';
@@ -22,6 +22,8 @@ export interface LogCoverage {
   readonly fragments: readonly DatedLog[];
   /** False if no log shows a server starting, so that the logs may be windows cut from longer ones. */
   readonly showsStart: boolean;
+  /** True if all logs are excerpts: short with gaps, or a few lines of one process about one event. */
+  readonly isSparse: boolean;
 }
 
 /** The coverage of a server's logs together. */
@@ -34,6 +36,8 @@ export function combinedCoverage(logs: readonly Coverage[]): Coverage {
 const CUT_OFF_MS = 5_000;
 /** A single grep match with its context lines is smaller than this. */
 const MAX_MATCH_BYTES = 16 << 10;
+/** Lines of excerpts that are further apart than this are about different events, in ms. */
+export const MAX_EVENT_MS = 3_600_000;
 
 /** Decides how complete each server log is. */
 export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): LogCoverage {
@@ -62,11 +66,21 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
       datedLog.log.uri,
       facts.hasOnlyWarnings && !isFromExcerpts(datedLog.log) ? 'warnings' : 'some-lines',
     );
+  const showsStart = ensemble.members.some(({ periods }) => periods.some(({ role }) => role === 'starting'));
+  const all = [...logs, ...(ensemble.clients ?? [])].map(({ log }) => log);
+  const isShort = all.reduce((sum, { size }) => sum + size, 0) < MAX_MATCH_BYTES;
+  const hasGaps = (log: LogFile): boolean =>
+    isFromExcerpts(log) || (isShort && byUri.get(log.uri) === 'some-lines');
+  const isOneEvent = ({ facts: { first, last } }: (typeof serverLogs)[number]): boolean =>
+    (last ?? 0) - (first ?? 0) < MAX_EVENT_MS;
+  const isFewLines =
+    isShort && all.length === 1 && !showsStart && (logs.length === 0 || serverLogs.some(isOneEvent));
   return {
     of: (uri) => byUri.get(uri) ?? 'none',
     partial: partial.map(({ datedLog }) => datedLog),
     fragments: showsRoles ? [] : others.flatMap((other) => (cutOff.includes(other) ? [] : other.datedLog)),
-    showsStart: ensemble.members.some(({ periods }) => periods.some(({ role }) => role === 'starting')),
+    showsStart,
+    isSparse: isFewLines || (all.length > 0 && all.every(hasGaps)),
   };
 }
 

@@ -50,7 +50,7 @@ function lineTitle(line: LinkLine, dropouts: readonly Dropout[]): string {
   const host = (dropout && addressLineOf(dropout))?.host ?? line.host;
   const name = serverName({
     myid: learner,
-    node: (side === 'learner' ? node : undefined) ?? host ?? t('a follower'),
+    node: (side === 'learner' ? node : undefined) ?? host ?? t('a follower or observer'),
   });
   if (side === 'leader') {
     if (kind === 'timeout') return t('the leader timed out waiting for {0}', name);

@@ -160,7 +160,9 @@ function learnerOf(dropout: Dropout, cluster: Cluster): Server {
   const serversByKey = excerptServersByKey(cluster);
   const key = myid ?? name;
   const server =
-    serverOf(myid, node, cluster) ?? serversByKey.get(key) ?? unknownServer(myid, name ?? t('a follower'));
+    serverOf(myid, node, cluster) ??
+    serversByKey.get(key) ??
+    unknownServer(myid, name ?? t('a follower or observer'));
   if (key !== undefined) serversByKey.set(key, server);
   return server;
 }

@@ -38,21 +38,15 @@ export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
 const EDGE_MS = 250;
 
 /**
- * Whether some slow fsyncs could be process freezes that a log at level WARN hides. The pause monitor reports
- * freezes below 10 s at level INFO. A line or a GC in the middle of an fsync shows that the process was
- * running.
+ * Whether some slow fsyncs could be process freezes that the logs hide. A line or a GC in the middle of an
+ * fsync shows that the process was running.
  */
 export async function mayBeHiddenFreezes(
   fsyncs: readonly TroubleMessage[],
   server: Server,
   cluster: Cluster,
 ): Promise<boolean> {
-  const { factsByLog } = cluster.ensemble.roster;
-  if (!server.logs.every(({ log }) => factsByLog.get(log.uri)?.hasOnlyWarnings && !isFromExcerpts(log)))
-    return false;
-  // A log whose only warnings are slow fsyncs was filtered, so it does not show the log level.
-  if ((await messagesOf(server, 'warnings', ALL_TIME)).every(({ kind }) => kind === 'fsync-slow'))
-    return false;
+  if (!isLoneStall(server, cluster) && !(await hidesShortPauses(server, cluster))) return false;
   const gcLogs = server.gcLogs.filter(({ log }) => ['local', 'utc'].includes(log.dialect.timeBase));
   const logs = [...server.logs, ...gcLogs];
   const shortestMs = fsyncs.reduce((shortest, { ms = 0 }) => Math.min(shortest, ms), Infinity);
@@ -62,4 +56,18 @@ export async function mayBeHiddenFreezes(
     if (await hasRecordIn(logs, { from: shift(at, EDGE_MS - ms), to: shift(at, -EDGE_MS) })) return false;
   }
   return true;
+}
+
+/** Whether a server had only one slow fsync, and the logs of peers that could show a freeze are missing. */
+const isLoneStall = ({ troubles }: Server, { servers, voters }: Cluster): boolean =>
+  servers.length < Math.max(2, voters) &&
+  troubles.filter(({ category }) => category === 'disk-slow').length === 1;
+
+/** Whether a server logs at level WARN. The pause monitor reports freezes below 10 s at level INFO. */
+async function hidesShortPauses(server: Server, { ensemble: { roster } }: Cluster): Promise<boolean> {
+  return (
+    server.logs.every(({ log }) => roster.factsByLog.get(log.uri)?.hasOnlyWarnings && !isFromExcerpts(log)) &&
+    // A log whose only warnings are slow fsyncs was filtered, so it does not show the log level.
+    (await messagesOf(server, 'warnings', ALL_TIME)).some(({ kind }) => kind !== 'fsync-slow')
+  );
 }

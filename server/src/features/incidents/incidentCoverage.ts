@@ -2,12 +2,10 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { type Cluster, isPartlyLogged, isServing, type Server } from '../../facts/cluster.ts';
 import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
-import { hasOnlyExcerpts, shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { finalStateOf, isStray } from '../../facts/history/history.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
-import { isFromExcerpts } from '../../files/logFile.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
@@ -44,10 +42,9 @@ export async function coverageNotes(
     return clientNotes(cluster, counts);
   if (!span) return [noSpanNote(cluster, count)];
   // Who quotes a few lines knows that they are not the whole story.
-  const isPart = shortExcerpts(cluster).length > 0 || cluster.logs.some(({ log }) => isFromExcerpts(log));
-  if (hasOnlyExcerpts(cluster) && isPart) {
-    if (count + counts.problems > 0) return [];
-    if (!cluster.coverage.partial.some(({ log }) => log.quoted) || !servers.every(isPartlyLogged))
+  if (cluster.coverage.isSparse) {
+    if (count + counts.problems > 0) return missingLogNotes(cluster);
+    if (!servers.every(({ coverage }) => coverage === 'some-lines'))
       return [t('No incident found in these lines. They do not show the state of the ensemble.')];
   }
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];

@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
 import { type Cluster, countServers } from '../../facts/cluster.ts';
-import { hasOnlyExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
 import { serverName } from '../../facts/names.ts';
 import type { Omission } from '../../facts/omissions.ts';
@@ -122,7 +121,7 @@ async function incidentsOfEnsemble(
   );
   const skipsWarnings = isBrief && !areWarningsWorthReading(requested, snapshot);
   const patternResult =
-    skipsWarnings || (isBrief && hasOnlyExcerpts(cluster))
+    skipsWarnings || (isBrief && cluster.coverage.isSparse)
       ? { patterns: [], omissions: [] }
       : await findPatterns(cluster, { incidents: described, problems }, { from, to }, control);
   const omissions = omissionNotes(requested, { from, to }, [
@@ -148,7 +147,7 @@ async function incidentsOfEnsemble(
     ...(totalOutages !== undefined && { totalOutages }),
     problems,
     patterns: patternResult.patterns,
-    ...(hasOnlyExcerpts(cluster) && { fromExcerpts: true }),
+    ...(cluster.coverage.isSparse && { fromExcerpts: true }),
     ...(otherWarnings.length > 0 && { otherWarnings }),
     ensembles: [{ name: cluster.ensemble.name, servers: cluster.members.map(toProtocolName) }],
     ...(changes.length > 0 ? { changes } : {}),

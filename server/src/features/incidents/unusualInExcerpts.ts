@@ -1,7 +1,6 @@
 import { type Cluster, isAnonymous } from '../../facts/cluster.ts';
 import { textOfRecord } from '../../facts/evidence.ts';
 import { type ExcerptRecord, excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
-import { hasOnlyExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { whyHarmless } from '../../facts/messages/harmless.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import type { Span } from '../../log/instant.ts';
@@ -24,7 +23,7 @@ export async function unusualInExcerpts(
   findings: readonly (Incident | Problem)[],
   span: Span,
 ): Promise<IncidentLine[]> {
-  if (findings.length === 0 || !hasOnlyExcerpts(cluster)) return [];
+  if (findings.length === 0 || !cluster.coverage.isSparse) return [];
   const durationOf = ({ fields }: ExcerptRecord): number => Number(fields['durationMs'] ?? MIN_DURATION_MS);
   const isUnusual = (record: ExcerptRecord): boolean =>
     weightOf(record.level) >= weightOf('WARN') &&

@@ -41,7 +41,9 @@ export async function quotationsIn(lines: readonly string[]): Promise<Quotations
   };
 }
 
-const isOwnLog = ({ recognition }: QuotedLog): boolean => !recognition.format.isGeneric;
+/** A JVM prints its warnings to the console in the layout of a GC log. */
+const isOwnLog = ({ recognition: { format, dialect } }: QuotedLog): boolean =>
+  !format.isGeneric && !dialect.hasPauses;
 
 /** Other attachments count only for a known server and time, which notes rarely give. */
 function asOutput(excerpt: Excerpt): ConsoleExcerpt[] {

@@ -22,7 +22,7 @@ export const slowFsync: ExcerptRule = {
     evidence:
       '`fsync-ing the write ahead log` took most of tickTime × syncLimit, and the process was not paused meanwhile. Without an outage, five fsyncs of 1 s or more, three if one took half that timeout, or two if one took all of it, are a problem. In a short excerpt, one is enough.',
     lookalike:
-      'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot. Level WARN hides the monitor’s reports below 10 s, so the cause is then only possible, unless a line or a GC during an fsync shows that the process ran.',
+      'A pause of the process, which prolongs the fsync that it interrupts. The GC log or the pause monitor shows it, and one or two lines alone cannot. Level WARN hides the monitor’s reports below 10 s, and a single slow fsync looks like a freeze if the logs of peers are missing. In both cases the cause is only possible, unless a line or a GC during an fsync shows that the process ran.',
     fix: 'Check with `iostat -x` what else uses the disk, and whether the volume is throttled. If it stays slow, [use faster storage](#use-faster-storage) at the same path.',
   },
   async whyDown(outage, cluster) {

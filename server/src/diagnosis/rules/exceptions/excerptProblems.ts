@@ -52,6 +52,10 @@ export function findingsAbout(
   );
 }
 
+/** Whether an excerpt ends too long before another to be about the same event. */
+const endsLongBefore = (a: Excerpt, b: Excerpt, cluster: Cluster): boolean =>
+  (b.records[0]?.at ?? -Infinity) - (a.records.at(-1)?.at ?? Infinity) > reachMsOf(cluster);
+
 type FailedRecord = ExcerptRecord & { readonly exception: ExceptionReading };
 
 /** Reports the exceptions of short excerpts that no finding explains, once for each kind of failure. */
@@ -79,7 +83,13 @@ export async function exceptionProblems(
       );
     const causes = failed.filter((record) => record.exception.failure?.category && !isExplained(record));
     // With several logs, the rules have compared both ends, and found the symptoms harmless.
-    const isAlone = only(excerpts) === excerpt && reported.length + losses.length + causes.length === 0;
+    const near = excerpts.filter(
+      (other) => !endsLongBefore(other, excerpt, cluster) && !endsLongBefore(excerpt, other, cluster),
+    );
+    const isAlone =
+      only(near) === excerpt &&
+      losses.length + causes.length === 0 &&
+      failed.every(({ at }) => findingsAbout(at, reported, cluster).length === 0);
     const symptoms = failed.filter(
       ({ exception }) => !exception.failure?.severity || (client && exception.failure.check),
     );

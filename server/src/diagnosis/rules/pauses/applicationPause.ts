@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { hasServerLinesNear } from '../../../facts/excerpts/shortExcerpts.ts';
 import { type ClientEvent, type ClientLog, isUnnamedClient } from '../../../facts/sessions/clientLogs.ts';
 import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -14,12 +15,12 @@ export const applicationPause: Rule = {
   doc: {
     title: 'An application reports its own pause',
     evidence:
-      "There is no server log, and a ZooKeeper client's log reports a pause of 4 s or more: `We slept …` of HBase, or JvmPauseMonitor. A ZooKeeper server embedded in that JVM pauses with it.",
+      "There is no server log, or in notes none within an hour, and a ZooKeeper client's log reports a pause of 4 s or more: `We slept …` of HBase, or JvmPauseMonitor. A ZooKeeper server embedded in that JVM pauses with it.",
     lookalike: "A frozen host. Unless the line names a GC, only the application's GC log decides.",
     fix: "Check the application's GC log, and whether its host swaps or is short of CPU.",
   },
-  problems: ({ servers, ensemble }) =>
-    servers.length > 0 ? [] : (ensemble.clients ?? []).flatMap(findPauses),
+  problems: (cluster) =>
+    (cluster.ensemble.clients ?? []).flatMap(findPauses).filter(({ to }) => !hasServerLinesNear(to, cluster)),
 };
 
 function findPauses(client: ClientLog): ProblemFinding[] {

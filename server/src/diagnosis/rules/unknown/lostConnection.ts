@@ -11,7 +11,6 @@ import {
   excerptsOf,
   recordsOfServer,
 } from '../../../facts/excerpts/excerptRecords.ts';
-import { hasOnlyExcerpts } from '../../../facts/excerpts/shortExcerpts.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { loggingClassOf } from '../../../facts/messages/stackTrace.ts';
 import { serverName, capitalised } from '../../../facts/names.ts';
@@ -60,7 +59,7 @@ export const lostConnection: Rule = {
         check,
         involved.some(({ isUnnamed, myid }) => isUnnamed && myid === undefined) && involved.length > 1
           ? t('Add the complete server logs and the GC logs of both ends for that time.')
-          : hasOnlyExcerpts(cluster) && !isLeader && !peers.some(isOtherEnd)
+          : cluster.coverage.isSparse && !isLeader && !peers.some(isOtherEnd)
             ? t('Add the complete server log and the GC log of {0} and of the leader.', serverName(server))
             : askForFiles(involved, 'gc', {
                 outage,
