@@ -201,6 +201,15 @@ describe('the same lines', () => {
     assert.equal((await answerTo({ 'grep.log': grep }, 'grep.log')).fromExcerpts, true);
   });
 
+  it('are called excerpts if one grep covers several servers', async () => {
+    const grep = ['zk-1', 'zk-2', 'zk-3'].flatMap((host) =>
+      readFileSync(join(import.meta.dirname, '../fixtures/leaderCutOff', host, 'zookeeper.log'), 'utf8')
+        .split('\n')
+        .flatMap((line) => (line.includes('Peer state changed') ? `${host}/zookeeper.log:${line}\n` : [])),
+    );
+    assert.equal((await answerTo({}, '-', grep.join(''))).fromExcerpts, true);
+  });
+
   it('lose no finding among harmless lines', () =>
     fc.assert(
       fc.asyncProperty(

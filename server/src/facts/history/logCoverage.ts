@@ -1,4 +1,5 @@
 import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
+import { fileOf } from '../../files/partAt.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isFiltered, type LogFacts } from '../../workspace/nodes/logFacts.ts';
@@ -68,7 +69,9 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
     );
   const showsStart = ensemble.members.some(({ periods }) => periods.some(({ role }) => role === 'starting'));
   const all = [...logs, ...(ensemble.clients ?? [])].map(({ log }) => log);
-  const isShort = all.reduce((sum, { size }) => sum + size, 0) < MAX_MATCH_BYTES;
+  // The logs that share a file each have its size.
+  const sizes = new Map(all.map(({ uri, size }) => [fileOf(uri), size]));
+  const isShort = [...sizes.values()].reduce((sum, size) => sum + size, 0) < MAX_MATCH_BYTES;
   const hasGaps = (log: LogFile): boolean =>
     isFromExcerpts(log) || (isShort && byUri.get(log.uri) === 'some-lines');
   const isOneEvent = ({ facts: { first, last } }: (typeof serverLogs)[number]): boolean =>
