@@ -7,6 +7,7 @@ import { useLineWidth } from '../../server/src/features/render/text.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
+import { GOODBYE } from './notes.ts';
 
 const ofServer = (myid: number, time: string, message: string, level = 'WARN'): string =>
   `2024-${time},000 [myid:${myid}] - ${level} [QuorumPeer[myid=${myid}]/0.0.0.0:2181:Follower@100] - ${message}`;
@@ -85,6 +86,11 @@ describe('a report', () => {
       await reportOn({ 'notes.txt': NOTES }, 'notes.txt'),
       /^# The backup job starves server 2\n\nIt runs on the same disk, see the ticket\.\n\n7 incidents[^]*Server 2 dropped out 4 times/,
     ));
+
+  it('says that it is from excerpts, and counts no writer that may be one of the other servers', async () => {
+    const notes = `${NOTES}\n\`\`\`\n${GOODBYE}\n\`\`\`\n`;
+    assert.match(await reportOn({ 'notes.md': notes }, 'notes.md'), / · 3 servers · from excerpts · /);
+  });
 
   it('does not begin with a README that lies next to the logs', async () =>
     assert.match(

@@ -106,12 +106,16 @@ it('corrects the clock of standard input with --offset=-=TIME', async () => {
   assert.equal((await startOf()) - (await startOf('--offset=-=+2s')), 2_000);
 });
 
-it("a pasted client's line gets no step about future logs, unlike the same line in a file", async () => {
+it("a client's single line gets no step about future logs, unlike the same line in a long log", async () => {
   const input = `[2026-03-02 10:00:00,000] ERROR Unable to resolve address: zk:2181 (org.apache.zookeeper.client.StaticHostProvider)
 java.net.UnknownHostException: zk
 `;
   const { out } = await runCli(['incidents', '-'], { input });
   assert.match(out, /getent hosts zk/);
   assert.doesNotMatch(out, /new logs/);
-  assert.match((await runCli(['incidents', new LogFolder({ 'app.log': input }).path])).out, /new logs/);
+  const inFile = async (text: string): Promise<string> =>
+    (await runCli(['incidents', new LogFolder({ 'app.log': text }).path])).out;
+  assert.doesNotMatch(await inFile(input), /new logs/);
+  const routine = '[2026-03-02 09:00:00,000] INFO Handled a request (com.example.Api)\n';
+  assert.match(await inFile(routine.repeat(400) + input), /new logs/);
 });

@@ -44,6 +44,8 @@ export interface Report {
   zone: string;
   /** Present if the logs do not show that time zone. */
   zoneAssumed?: true;
+  /** Present if all logs are excerpts. */
+  fromExcerpts?: true;
   /** The indexes in `summary` and `recurrences` refer to this report's lists. */
   summary: SummaryEntry[];
   recurrences: Recurrence[];

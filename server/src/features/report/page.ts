@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { isAnonymous } from '../../facts/cluster.ts';
 import { serverName } from '../../facts/names.ts';
 import type { Instant } from '../../log/instant.ts';
 import { hasSecret } from '../../log/secrets.ts';
@@ -54,8 +55,10 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   const began = singleIncident && t('began at {0}', time(singleIncident.from));
   const formatToSecond = (at: number): string => formatMoment(at as Instant, zone).replace(/\.\d+ .*/, '');
   const until = formatToSecond(to).replace(formatToSecond(from).slice(0, 11), '');
+  const named = servers.filter(({ node, myid }) => !isAnonymous({ node, myid }));
   const scope = [
-    ...countTexts({ ...report, servers: servers.length }),
+    ...countTexts({ ...report, servers: named.length || Math.min(1, servers.length) }),
+    ...(report.fromExcerpts ? [t('from excerpts')] : []),
     // `to` is 0 if no line has a date. There is then no time range to show.
     ...(to === 0
       ? []

@@ -181,6 +181,7 @@ async function ensembleReport(
     recurrences,
     zone: mostCommonZone(cluster.ensemble),
     ...(all.zoneAssumed && { zoneAssumed: true }),
+    ...(all.fromExcerpts && { fromExcerpts: true }),
     incidents,
     ...(all.totalOutages !== undefined && numbered.length > 1 && { totalOutages: all.totalOutages }),
     problems,
