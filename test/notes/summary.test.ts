@@ -72,6 +72,12 @@ For evidence and advice, add --incident N, or --all for everything.
       await inTerminal({ 'notes.txt': NOTES.repeat(3_000) }, 'notes.txt'),
       /notes can be up to 4 MiB/,
     ));
+
+  it('is not written for notes with too many blocks', async () =>
+    assert.match(
+      await inTerminal({ 'notes.md': '```\nLOOKING\n```\n'.repeat(2_001) }, 'notes.md'),
+      /notes can have up to 2000 code blocks/,
+    ));
 });
 
 describe('a report', () => {

@@ -13,12 +13,14 @@ import { type ByteSource, textSource } from '../../reading/source/byteSource.ts'
 import { decodeText } from '../../reading/text/decodeText.ts';
 import type { Attachment } from '../attachment.ts';
 import { pathOfUri } from '../fileUris.ts';
-import type { LogFile } from '../logFile.ts';
+import type { LogFile, Unusable } from '../logFile.ts';
 import { runOnce } from '../runOnce.ts';
 import { excerptName } from './excerptName.ts';
 
 /** A larger text is not read as notes. */
 export const MAX_NOTES_BYTES = 4 << 20;
+/** Each block is a log of its own, so that this many take about half a minute. */
+const MAX_BLOCKS = 2_000;
 const LINE_END = /\r\n|\r|\n/;
 
 /** Where a text comes from. It decides only what the content leaves open. */
@@ -57,11 +59,15 @@ export async function readAsNotes(
   fingerprint: string,
   text: string,
   origin: TextOrigin,
-): Promise<LogFile | string> {
+): Promise<LogFile | Unusable | string> {
   const isChosen = origin === 'markdown' || (origin === 'paste' && text.length <= HEAD_BYTES);
   if (text.length > MAX_NOTES_BYTES || !(isChosen || showsNotes(text.slice(0, HEAD_BYTES).split(LINE_END))))
     return text;
   const lines = text.split(LINE_END);
+  if (lines.filter((line) => FENCE.test(line)).length > 2 * MAX_BLOCKS) {
+    const reason = t('notes can have up to {0} code blocks; split them into several files', MAX_BLOCKS);
+    return { uri, problem: 'foreign', fingerprint, isKnown: true, looksLikeLog: true, reason };
+  }
   const notes = await quotationsIn(lines);
   const { logs, fenced, hasProse, isOneLog } = notes;
   const isNotes = logs.length > 0 && !isOneLog && (isChosen || hasProse || fenced.length > 0);
