@@ -31,17 +31,18 @@ export function registerBinaryFileEditor(slices: Slices, bundles: BundleView): v
 function openContent(slices: Slices, bundles: BundleView, tab: PlaceholderTab): Promise<void> {
   if (isArchive(tab.uri.path)) return openArchive(bundles, tab);
   const logName = compressedLogName(tab.uri.path);
-  return logName === undefined ? openDecoded(slices, tab) : openCompressedLog(slices, tab, logName);
+  return logName === undefined ? openDecoded(slices, tab) : openCompressedLog(slices, bundles, tab, logName);
 }
 
-async function openCompressedLog(slices: Slices, tab: PlaceholderTab, name: string): Promise<void> {
+async function openCompressedLog(
+  slices: Slices,
+  bundles: BundleView,
+  tab: PlaceholderTab,
+  name: string,
+): Promise<void> {
   const uri = vscode.Uri.parse(uriInside(tab.uri, name));
   tab.showMessage(t('Reading the log…'));
-  try {
-    await vscode.workspace.fs.stat(uri);
-  } catch {
-    return tab.reopenWithDefaultEditor();
-  }
+  if (!(await bundles.hasEntry(uri))) return tab.reopenWithDefaultEditor();
   if (tab.closed.isCancellationRequested) return;
   await openLine(slices, { uri, line: 0 }, tab.latePlacement());
   tab.close();

@@ -122,6 +122,16 @@ export class BundleView implements vscode.Disposable {
     return { isOpened: false };
   }
 
+  /** Whether a file inside an archive exists and can be read. */
+  async hasEntry(uri: vscode.Uri): Promise<boolean> {
+    const params: BundleParams = { uri: uri.toString() };
+    const client = await this.#server.client();
+    return client.sendRequest(bundleRequests.stat, params).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /** Closes an archive, if it is open. */
   async close({ file }: Pick<BundleBranch, 'file'>): Promise<void> {
     if (!this.#roots.some((other) => other.file === file)) return;
