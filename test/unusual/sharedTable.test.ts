@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { buildReport } from '../../server/src/features/report/report.ts';
 import { findUnusual } from '../../server/src/features/unusual/unusual.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { snapshotIn } from '../merge/support.ts';
@@ -38,6 +39,14 @@ describe('the table of messages', () => {
     assert.deepEqual(
       [after.patterns.map(({ count, atLeast }) => [count, atLeast]), after.omissions],
       [[[30_000, undefined]], undefined],
+    );
+  });
+
+  it('gives the report those warnings too', async () => {
+    const { patterns } = await buildReport(await snapshotIn(new LogFolder(withWarnings(12_000))), {});
+    assert.deepEqual(
+      patterns.map(({ count, atLeast }) => [count, atLeast]),
+      [[12_000, undefined]],
     );
   });
 

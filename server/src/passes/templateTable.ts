@@ -1,4 +1,4 @@
-import type { Dialect } from '../log/format.ts';
+import { type Dialect, hasMeasurements } from '../log/format.ts';
 import { PERIOD_BUDGET, TableBuilder, type TemplateTable } from '../log/templates/table.ts';
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -9,7 +9,7 @@ import type { Pass } from './pass.ts';
 /** A larger log gets one more period for this many bytes. */
 const BYTES_PER_PERIOD = 16_000;
 
-/** Counts the messages of a whole log. */
+/** Counts the messages of a whole log. Of measurements, it counts only events, such as a pause or a retransmission. */
 export const templateTable: Pass<TemplateTable> = { urgency: 'soon', isCached: true, read: readTable };
 
 async function readTable(
@@ -23,12 +23,25 @@ async function readTable(
     !(dialect.linesAround ?? dialect.memory ?? dialect.restamp);
   if (hasPlainRecords) await countLines(source, dialect, builder, control);
   else {
-    const yielder = new Yielder(control);
-    for await (const records of eachRecord(chunksOf(source), dialect, control.signal)) {
-      for (const record of records) builder.add(record);
+    const [yielder, isMeasurement] = [new Yielder(control), hasMeasurements(dialect)];
+    for await (const records of eachRecord(chunksOf(source), changesOnly(dialect), control.signal)) {
+      for (const record of records) if (!(record.detail && isMeasurement)) builder.add(record);
       control.progress?.(records.at(-1)?.byteOffset ?? source.size);
       await yielder.yieldIfDue();
     }
   }
   return builder.finish();
+}
+
+/** Skips the socket samples that cannot show a change, which are most of them. */
+function changesOnly(dialect: Dialect): Dialect {
+  if (!dialect.mayMatter) return dialect;
+  const keep = (line: string): string => {
+    const bytes = Buffer.from(line);
+    return dialect.mayMatter?.(bytes, 0, bytes.length) ? line : '';
+  };
+  return {
+    ...dialect,
+    read: (section, memory) => dialect.read({ ...section, lines: section.lines.map(keep) }, memory),
+  };
 }

@@ -34,7 +34,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
-import { findUnusual, isQuickToFind } from '../unusual/unusual.ts';
+import { countLogs, findUnusual, isQuickToFind } from '../unusual/unusual.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
 
@@ -54,7 +54,12 @@ export async function buildReport(
   control: TaskControl = {},
   notesAccess: NotesAccess = {},
 ): Promise<Report> {
-  const latest = await incidentsIn(snapshot, {}, control);
+  let latest = await incidentsIn(snapshot, {}, control);
+  // The report needs the tables of messages anyway, and they have what a limit left out.
+  if (latest.omissions && isQuickToFind(snapshot)) {
+    await countLogs(snapshot, { signal: control.signal });
+    latest = await incidentsIn(snapshot, {}, control);
+  }
   // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
   const requestedSpan = {
     from: about.from ?? about.began ?? -Infinity,

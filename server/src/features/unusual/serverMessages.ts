@@ -1,6 +1,7 @@
 import type { LogMessages } from '../../facts/routine/logMessages.ts';
 import { announcesWork, isWarning } from '../../facts/routine/routine.ts';
 import { countBelow } from '../../log/bisect.ts';
+import { hasMeasurements } from '../../log/format.ts';
 import type { Focus } from './focus.ts';
 import type { Observation } from './observations.ts';
 
@@ -9,7 +10,7 @@ const START_KINDS = new Set(['banner', 'environment', 'configuration-read']);
 const [BEFORE_START_MS, AFTER_START_MS] = [10_000, 20_000];
 
 /**
- * Builds the test for the observations about a server log that add something to the findings. What a server logs
+ * Builds the test for the observations about a server's logs that add something to the findings. What a server logs
  * as it starts, drops out or rejoins is rare, but belongs to that event. `outages` has the times of all incidents.
  */
 export function addsToFindings(
@@ -23,7 +24,10 @@ export function addsToFindings(
   const isStarting = (at: number): boolean =>
     (starts[countBelow(starts, at - AFTER_START_MS)] ?? Infinity) <= at + BEFORE_START_MS;
   return ({ kind, message: { template }, citations: [{ at, dated }] }) => {
-    if (!dated.log.dialect.catalogue) return true;
+    const { dialect } = dated.log;
+    if (hasMeasurements(dialect))
+      return isWarning(template) && kind !== 'number' && !outages.isDuringTrouble(at);
+    if (!dialect.catalogue) return true;
     if (template.kind === undefined)
       return !isStarting(at) || (isWarning(template) && template.level !== 'WARN');
     if (isStarting(at) || outages.isDuringTrouble(at)) return false;

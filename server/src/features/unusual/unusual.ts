@@ -2,10 +2,10 @@ import { t } from '@vscode/l10n';
 import { mayBePlanned } from '../../diagnosis/traits.ts';
 import { type CountedLog, LogMessages } from '../../facts/routine/logMessages.ts';
 import { countedTable, countWholeLog } from '../../facts/routine/tables.ts';
-import { isFromExcerpts, isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
+import { isFromExcerpts, type LogFile, readingProblem } from '../../files/logFile.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
-import { TRANSACTIONS } from '../../log/measure.ts';
+import { hasMeasurements } from '../../log/format.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type { Unusual } from '../../protocol/unusual.ts';
@@ -30,7 +30,10 @@ const CONCURRENCY = 2;
 
 /** Logs up to this size are compared in about a second. */
 const MAX_QUICK_BYTES = 16 << 20;
+/** Measurements can have gigabytes, and the rules read them around each incident anyway. */
+const MAX_MEASUREMENT_BYTES = 16 << 20;
 const COMPRESSION_RATIO = 10;
+const RAW_SAMPLES_RATIO = 100;
 
 export interface UnusualQuestion extends Partial<Span> {
   /** What the rows lead up to. Without any, all time counts alike. */
@@ -55,16 +58,23 @@ export function findingsToAskAbout(
 export const isQuickToFind = (snapshot: Snapshot): boolean =>
   countedLogs.has(snapshot) ||
   [...snapshot.logs, ...snapshot.otherLogs]
-    .filter((log) => hasMessages(log) && !countedTable(log))
-    .reduce((sum, { size, compressed }) => sum + size * (compressed ? COMPRESSION_RATIO : 1), 0) <=
-    MAX_QUICK_BYTES;
+    .filter((log) => !log.dialect.describesState && !hasMeasurements(log.dialect) && !countedTable(log))
+    .reduce((sum, log) => sum + textBytesOf(log), 0) <= MAX_QUICK_BYTES;
 
-/** Whether a log has messages. GC logs, socket samples and packets are measurements, which the rules read. */
-const hasMessages = (log: LogFile): boolean =>
-  !log.dialect.describesState &&
-  (log.dialect.catalogue !== undefined ||
-    isFromOtherProgram(log) ||
-    log.dialect.measure?.(TRANSACTIONS) !== undefined);
+/** Estimates how much text a log has. */
+const textBytesOf = ({ size, compressed, decoded }: LogFile): number =>
+  size * (compressed ? COMPRESSION_RATIO : 1) * (decoded?.samples ? RAW_SAMPLES_RATIO : 1);
+
+/** Finds the GC logs, captures and tcpmon data that exceed their limit. The smallest ones count first. */
+function excessMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
+  let bytes = 0;
+  return new Set(
+    logs
+      .filter(({ log }) => hasMeasurements(log.dialect))
+      .sort((a, b) => textBytesOf(a.log) - textBytesOf(b.log))
+      .filter(({ log }) => (bytes += textBytesOf(log)) > MAX_MEASUREMENT_BYTES),
+  );
+}
 
 /**
  * Lists what is new, rare or out of its range in all logs. It reads each of them in full, once, and reports its
@@ -123,14 +133,14 @@ async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<T
 const countedLogs = new WeakMap<Snapshot, { logs: LogMessages[]; notes: string[] }>();
 
 /** Counts the messages of every log. A log's rotated files are one baseline. */
-async function countLogs(
+export async function countLogs(
   snapshot: Snapshot,
   { signal, progress }: TaskControl,
 ): Promise<{ logs: LogMessages[]; notes: string[] }> {
   const known = countedLogs.get(snapshot);
   if (known) return known;
-  const all = originalLogs(await allDatedLogs(snapshot, { signal }), snapshot).filter(({ log }) =>
-    hasMessages(log),
+  const all = originalLogs(await allDatedLogs(snapshot, { signal }), snapshot).filter(
+    ({ log }) => !log.dialect.describesState,
   );
   const nameOf = ({ log }: DatedLog): string => snapshot.nameOf(log.uri);
   const notes = all
@@ -138,9 +148,11 @@ async function countLogs(
     .map((dated) => t('{0}: skipped: its records have no dates', nameOf(dated)));
   if (all.some(({ log }) => isFromExcerpts(log)))
     notes.push(t('Excerpts were not compared, because they do not show what is usual.'));
-  const dated = all
-    .filter((file) => hasDates(file) && !isFromExcerpts(file.log))
-    .sort((a, b) => b.log.size - a.log.size);
+  const comparable = all.filter((file) => hasDates(file) && !isFromExcerpts(file.log));
+  const excess = excessMeasurements(comparable);
+  if (excess.size > 0)
+    notes.push(t('Large GC logs, captures and tcpmon files that were not compared: {0}.', excess.size));
+  const dated = comparable.filter((file) => !excess.has(file)).sort((a, b) => b.log.size - a.log.size);
   const totalBytes = dated.reduce((sum, { log }) => sum + log.size, 0);
   let doneBytes = 0;
   const counted = await mapConcurrently(dated, CONCURRENCY, async (file): Promise<CountedLog | []> => {

@@ -47,9 +47,19 @@ function mix(hash: number, position: number): number {
   return Math.imul(spread ^ (spread >>> 15), 0xc2b2_ae35) ^ (spread >>> 13);
 }
 
-/** Returns the text that a record is grouped by. For a transaction, that is its operation and parent path. */
-export function textToGroup({ kind, message, fields }: LogRecord): string {
-  const { exception, path, operation, bytes } = fields;
+/** Matches a packet's line without the ZooKeeper message in it. */
+const PACKET_HEADER = /^.*? win \d+(?: retransmission)?/;
+
+/**
+ * Returns the text that a record is grouped by. For a pause, that is its name, for a packet its TCP header, and for
+ * a transaction its operation and parent path.
+ */
+export function textToGroup({ kind, title, message, fields }: LogRecord): string {
+  if (title !== undefined) return title;
+  if (kind === 'packet') return PACKET_HEADER.exec(message)?.[0] ?? message;
+  const { exception, path, operation, bytes, collection } = fields;
+  // An allocation stall names the thread that waited.
+  if (kind === 'other' && typeof collection === 'string') return collection;
   if (kind === 'transaction' && typeof path === 'string')
     return `${operation} ${path.slice(0, path.lastIndexOf('/')) || path}, ${bytes} bytes`;
   return exception ? `${message} | ${exception}` : message;

@@ -14,11 +14,11 @@ export interface Template extends Variant {
   /** In time order. */
   periods: Period[];
   /** For a transaction: the sessions that made it, in order of their first one. Empty once they are too many. */
-  readonly writers?: Writer[];
+  readonly writers?: SessionWrites[];
 }
 
 /** The transactions of one template that one session made. */
-export interface Writer {
+export interface SessionWrites {
   readonly session: string;
   readonly period: Period;
 }
@@ -168,7 +168,7 @@ export class TableBuilder {
   }
 }
 
-function countWriter(writers: Writer[], { fields, stamp, line }: LogRecord): void {
+function countWriter(writers: SessionWrites[], { fields, stamp, line }: LogRecord): void {
   const session = String(fields['sessionId']);
   const known = writers.find((writer) => writer.session === session)?.period;
   if (known) [known.to, known.lastLine, known.count] = [stamp, line, known.count + 1];
