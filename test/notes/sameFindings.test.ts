@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -104,7 +105,7 @@ const FRAMES: readonly ((lines: readonly string[]) => readonly string[])[] = [
 ];
 
 async function answerTo(
-  files: Record<string, string>,
+  files: Record<string, string | Buffer>,
   path: string,
   input?: string,
 ): Promise<IncidentsAnswer> {
@@ -187,6 +188,14 @@ describe('the same lines', () => {
       assert.deepEqual(await textsOf({}, '-', log), asFile);
       assert.deepEqual(await textsOf({ 'notes.md': `\`\`\`\n${log}\`\`\`\n` }, 'notes.md'), asFile);
     });
+
+  it('give the same findings in compressed notes', async () => {
+    const blocks = EVENTS.flatMap(({ files }) => Object.values(files('04')));
+    const notes = blocks.map((lines) => ['Then:', '```', ...lines, '```\n'].join('\n')).join('\n');
+    const plain = await findingsOf({ 'notes.md': notes }, 'notes.md');
+    assert.equal(plain.length, EVENTS.length);
+    assert.deepEqual(await findingsOf({ 'notes.md.gz': gzipSync(notes) }, 'notes.md.gz'), plain);
+  });
 
   it('are called excerpts if they have gaps, but not if they are a whole log on standard input', async () => {
     const log = readFileSync(

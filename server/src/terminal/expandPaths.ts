@@ -76,8 +76,10 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
     warnNow(t('{0}: {1}', displayPath(archive), reason));
   if (inArchives.notOpened.length > 0)
     warnNow(t('{0}: {1}', path, notOpenedText(inArchives.notOpened.length)));
+  // Notes that were named alone are read for the logs that they quote, also if they are compressed.
+  const namedNotes = isNamedArchive && inArchives.uris.length === 0 ? inArchives.markdown : [];
   return {
-    uris: [...(isNamedArchive ? [] : uris), ...inArchives.uris],
+    uris: [...(isNamedArchive ? namedNotes : uris), ...inArchives.uris],
     unusable: [...inArchives.unusable, ...deniedFolders.map(deniedFolder)],
     notes: [...notes, ...inArchives.markdown],
     isTruncated,

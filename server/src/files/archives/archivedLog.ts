@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { HEAD_BYTES } from '../../formats/detect.ts';
 import { cachedAsync } from '../../log/cached.ts';
+import { withPlainSpaces } from '../../log/copiedText.ts';
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { timed } from '../../log/timings.ts';
@@ -19,6 +20,7 @@ import { passes, type PassName, type PassResult } from '../../passes/registry.ts
 import { unlessRewritten } from '../../passes/rewritten.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type ByteSource, bytesAt, bytesSource, yieldingSource } from '../../reading/source/byteSource.ts';
+import { decodeText } from '../../reading/text/decodeText.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
 import { hasNoBreakSpaces, mayBeCopiedText, withoutNoBreakSpaces } from '../../reading/text/noBreakSpaces.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -27,6 +29,8 @@ import { mebibytes } from '../../decoders/unpack/limits.ts';
 import type { BinaryFile, WithSource } from '../binary/binaryKind.ts';
 import { kindsOf } from '../binary/binaryKinds.ts';
 import { binaryLog } from '../binary/binaryLog.ts';
+import { isNote } from '../discover.ts';
+import { MAX_NOTES_BYTES, readAsNotes } from '../excerpts/notesLog.ts';
 import { isLog, type LogFile, type Unusable } from '../logFile.ts';
 import { logOf } from '../recogniseLog.ts';
 import type { LogReader } from '../logReader.ts';
@@ -57,6 +61,11 @@ export async function openArchivedLog(
   }
   let content = await textContent(entry, store);
   let bytes = await content.head(HEAD_BYTES);
+  if (namingPath !== undefined && isNote(path)) {
+    const text = withPlainSpaces(decodeText(await content.head(MAX_NOTES_BYTES + 1)));
+    const notes = await readAsNotes(uri, entry.key, text, 'markdown');
+    if (typeof notes !== 'string') return notes;
+  }
   if (mayBeCopiedText(content.size) && hasNoBreakSpaces(bytes)) {
     content = mappedContent(content, withoutNoBreakSpaces);
     bytes = await content.head(HEAD_BYTES);
