@@ -39,10 +39,17 @@ const STATUS_LINE = /^(?:zk_\S{1,200}\t| ?\/\S{1,80}\(queued=|[\w.]{1,200}=\S*$|
 export function readPaste(rawLines: readonly string[]): Paste | undefined {
   const nonBlank = nonBlankLines(rawLines);
   if (nonBlank.every(({ text }) => STATUS_LINE.test(text))) return undefined;
-  const asPasted = pasteOf(nonBlank, 0);
-  const joined = unwrap(nonBlank, startsLine);
+  // Reading a line is slow, and most lines are the same with and without unwrapping.
+  const known = new Map<string, PastedLine>();
+  const read = (text: string): PastedLine => {
+    const line = known.get(text) ?? readLine(text);
+    known.set(text, line);
+    return line;
+  };
+  const asPasted = pasteOf(nonBlank, 0, read);
+  const joined = unwrap(nonBlank, (text) => startsLine(text, read(text)));
   const joinCount = nonBlank.length - joined.length;
-  const unwrapped = joinCount > 0 ? pasteOf(joined, joinCount) : undefined;
+  const unwrapped = joinCount > 0 ? pasteOf(joined, joinCount, read) : undefined;
   if (!asPasted || !unwrapped) return asPasted ?? unwrapped;
   const gain = countUnderstood(unwrapped) - countUnderstood(asPasted);
   // A single join is weak evidence of wrapping: the longest line of any text looks as if it were wrapped.
@@ -83,8 +90,8 @@ const foreignTraceLines = (
     ),
   ]);
 
-function pasteOf(joined: readonly JoinedLine[], joinCount: number): Paste | undefined {
-  const lines = joined.map(({ line, text }): NumberedLine => ({ ...readLine(text), line, fullText: text }));
+function pasteOf(joined: readonly JoinedLine[], joinCount: number, read: typeof readLine): Paste | undefined {
+  const lines = joined.map(({ line, text }): NumberedLine => ({ ...read(text), line, fullText: text }));
   const records = recordsOf(lines);
   const serverRecords = records.filter(({ header }) => header.writer === 'server').length;
   const hasClient =

@@ -128,9 +128,8 @@ function unknownMessageStart(text: string): number | undefined {
   return from + (separator ? separator.index + separator[0].length : 0);
 }
 
-/** Whether a text must be the start of a line, and cannot be the wrapped rest of another. */
-export function startsLine(text: string): boolean {
-  const line = readLine(text);
+/** Whether a text, which was read as `line`, must be the start of a line, and cannot be the wrapped rest of another. */
+export function startsLine(text: string, line: PastedLine): boolean {
   if (line.kind !== 'header')
     return /^\s*(?:at \S|at$|Caused by: |\.\.\. \d|(?:java|javax|org)\.\S{1,200}(?:Exception|Error)\b(?!\.))/.test(
       text,
