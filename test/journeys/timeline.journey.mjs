@@ -63,6 +63,12 @@ export default async (open) => {
     (text) => text.startsWith('14:17:48.213 · Server 9, leader'),
     'the moment of the line',
   );
+  // The chart of the line's message comes later, and moves the table down.
+  await eventually(
+    () => timeline.locator('table').textContent(),
+    (text) => /Incident 1[^]*Incident 2/.test(text),
+    'both occurrences of the message',
+  );
   await timeline.getByRole('button', { name: 'Table' }).click();
   await eventually(
     () =>
