@@ -57,6 +57,7 @@ async function launch() {
   page = await openPage(runFolder);
   page.on('crash', () => end(crashExitCode, 'The workbench page crashed.'));
   if (isVerbose) page.on('console', (message) => console.error(`[workbench] ${message.text()}`));
+  if (request.tests) await page.addInitScript(skipPainting);
   await page.exposeFunction('codeAutomationLog', () => {});
   await page.exposeFunction('codeAutomationExit', (code) => void end(code));
   await page.goto(
@@ -65,6 +66,14 @@ async function launch() {
   );
   if (request.tests) setTimeout(endOnTimeout, limitMs);
   endWithParent();
+}
+
+/** Keeps layout and focus, but paints nothing, which is slow without a GPU. Runs in the page. */
+function skipPainting() {
+  const { document, CSSStyleSheet } = globalThis;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(':root { opacity: 0 }');
+  document.adoptedStyleSheets.push(sheet);
 }
 
 /** Exits if the parent process dies, so that the server and the browser do not outlive it. */
@@ -101,7 +110,8 @@ function relayFile(file) {
 async function endOnTimeout() {
   const screenshot = path.join(artefacts, 'vscode-timeout.png');
   fs.mkdirSync(artefacts, { recursive: true });
-  await page.screenshot({ path: screenshot, timeout: 10_000 }).catch(() => {});
+  const style = ':root { opacity: 1 !important }';
+  await page.screenshot({ path: screenshot, style, timeout: 10_000 }).catch(() => {});
   await end(
     timeoutExitCode,
     `The tests did not end within ${limitMs / 1000} s; the screen then: ${screenshot}`,

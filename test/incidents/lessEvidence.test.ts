@@ -6,6 +6,7 @@ import { reductionsOf } from '../../scripts/lab/chaos/reductions.mjs';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { doubledOutages, stateContradictions } from '../support/contradictions.ts';
 import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 
@@ -14,6 +15,15 @@ const SEED = Number(process.env['SEED'] ?? 1);
 
 /** The contradictions that remain with the default seed. Remove a line when it is fixed, and add none. */
 const KNOWN_FAILURES = readFileSync(join(import.meta.dirname, 'knownContradictions.txt'), 'utf8').split('\n');
+
+const wholeRuns = new Map<string, Snapshot>();
+
+/** Opens all logs of a recording, once for all tests that compare with them. */
+async function wholeRun(run: string): Promise<Snapshot> {
+  const snapshot = wholeRuns.get(run) ?? (await snapshotOf(filesOfRun(run)));
+  wholeRuns.set(run, snapshot);
+  return snapshot;
+}
 
 /** Cause ids that name only a symptom, such as a failed start, and so contradict no real cause. */
 const SYMPTOM_IDS = /^(?:unknown\/|ended\/(?:unclear|start-failed))/;
@@ -52,7 +62,7 @@ describe('less evidence contradicts no proven cause, outage or state, and lists 
   for (const [index, run] of RECORDED_RUNS.entries())
     it(run, async () => {
       const files = filesOfRun(run);
-      const whole = await snapshotOf(files);
+      const whole = await wholeRun(run);
       const complete = await incidents(whole);
       assert.ok(complete.servers > 1);
       const violations = doubledOutages(complete);
@@ -99,7 +109,7 @@ describe('no state is contradicted if', () => {
       const files = filesOfRun(run);
       const reduced = reductionsOf(files, seed * 100 + RECORDED_RUNS.indexOf(run))[name];
       assert.ok(reduced);
-      const whole = await findIncidents(await snapshotOf(files));
+      const whole = await findIncidents(await wholeRun(run));
       const part = await findIncidents(await snapshotOf(reduced));
       assert.deepEqual(stateContradictions(whole.history, part.history), []);
     });

@@ -98,10 +98,10 @@ describe('installing the package', () => {
         cwd: project.path,
       });
     git('init', '--quiet');
-    // Compressing the samples for each clone would take longer than the build.
+    // Compressing the samples, and copying the tests' recordings for each clone, would take longer than the build.
     git('config', 'core.compression', '0');
     git('config', 'pack.window', '0');
-    git('add', '--all');
+    git('add', '--all', ':!test', ':!docs');
     git('commit', '--quiet', '--message', 'As it is now');
 
     const folder = new LogFolder({ 'package.json': '{}' });

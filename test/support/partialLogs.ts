@@ -31,7 +31,10 @@ const timeOfRecord = (record: string): number => instantOf(record.slice(14, 19))
 export const between =
   (from: number, to: number): RecordFilter =>
   (records) =>
-    records.filter((record) => timeOfRecord(record) >= from && timeOfRecord(record) <= to);
+    records.filter((record) => {
+      const at = timeOfRecord(record);
+      return at >= from && at <= to;
+    });
 
 /** Converts records to Kafka's layout. Without thread names, it hides which learner a leader drops. */
 const withoutThreads: RecordFilter = (records) =>
@@ -42,14 +45,21 @@ const withoutThreads: RecordFilter = (records) =>
     ),
   );
 
+const recordsByPath = new Map<string, readonly string[]>();
+
+function recordsOf(path: string): readonly string[] {
+  const records = recordsByPath.get(path) ?? String(gunzipSync(readFileSync(path))).split(/^(?=2026-)/m);
+  recordsByPath.set(path, records);
+  return records;
+}
+
 /** Writes the filtered logs of a recording to a new folder, and returns its path. */
 export function collectLogs(recording: string, filters: readonly RecordFilter[]): string {
   const files: Record<string, string> = {};
   for (const myid of [1, 2, 3, 4, 5]) {
-    const log = gunzipSync(readFileSync(join(FIXTURES, recording, `zk-${myid}.log.gz`))).toString();
     const records = filters.reduce<readonly string[]>(
       (selected, filter) => filter(selected, myid),
-      log.split(/^(?=2026-)/m),
+      recordsOf(join(FIXTURES, recording, `zk-${myid}.log.gz`)),
     );
     if (records.length === 0) continue;
     files[`zk-${myid}/zookeeper.log`] = records.join('');

@@ -15,7 +15,7 @@ const PROCESS_LIMIT_MS = 30 * 60_000;
 /** The same on every machine, and not UTC, which would hide a dependence on the local time zone. */
 const TIME_ZONE = 'America/New_York';
 /** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
-const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=32', '--max-semi-space-size=64'];
+const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--max-semi-space-size=128'];
 /** Optimising only the hottest functions saves another tenth. Later versions of Node do not know this flag. */
 const NODE_20_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
 
