@@ -86,8 +86,9 @@ class CursorStatusItems implements vscode.Disposable {
       instant === undefined || offsetMinutes === 0
         ? zone?.short
         : `· ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
+    if (this.shownUri !== uri.toString()) this.#setCommands(uri);
     this.shownUri = uri.toString();
-    this.#showServer(answer ?? {}, uri);
+    this.#showServer(answer ?? {});
     const tooltip = [
       deltaMs !== undefined && t('{0}: {1}', t('Time since the previous log entry'), formatExact(deltaMs)),
       zone && t('Time zone: {0} {1}', zoneLabel(zone.name), zone.reason),
@@ -98,7 +99,6 @@ class CursorStatusItems implements vscode.Disposable {
       zone && `$(clock) ${escapeLabel([zone.offset, remark].filter(Boolean).join(' '))}`,
       tooltip.filter(Boolean).join('\n'),
     );
-    this.#clock.command = { title: t('Set the Clock of This Log…'), command: SET_CLOCK, arguments: [uri] };
     showOrHide(
       this.#distance,
       spanMs === undefined ? undefined : `Δ ${formatExact(spanMs)}`,
@@ -106,20 +106,28 @@ class CursorStatusItems implements vscode.Disposable {
     );
   }
 
-  #showServer({ member, reason, isUnassigned, about = [] }: CursorAnswer, uri: vscode.Uri): void {
+  /** VS Code withdraws an item's command when another is set, so a click at that moment would fail. */
+  #setCommands(uri: vscode.Uri): void {
+    this.#clock.command = { title: t('Set the Clock of This Log…'), command: SET_CLOCK, arguments: [uri] };
+    this.#server.command = {
+      title: t('Assign this log to a server'),
+      command: ASSIGN_SERVER,
+      arguments: [uri],
+    };
+  }
+
+  #showServer({ member, reason, isUnassigned, about = [] }: CursorAnswer): void {
     const name = member ? serverName(member) : isUnassigned && t('server unknown');
-    const title = t('Assign this log to a server');
     const tooltip = [
       member && `${memberText(member)}${addressOwnersText(about)}`,
       reason && (member ? ownerReasonText(reason) : visibleText(reason)),
-      title,
+      t('Assign this log to a server'),
     ];
     showOrHide(
       this.#server,
       name && `$(${member ? 'server' : 'question'}) ${escapeLabel(name)}`,
       tooltip.filter(Boolean).join('\n'),
     );
-    this.#server.command = { title, command: ASSIGN_SERVER, arguments: [uri] };
   }
 
   hide(): void {
