@@ -197,6 +197,15 @@ describe('the same lines', () => {
     assert.deepEqual(await findingsOf({ 'notes.md.gz': gzipSync(notes) }, 'notes.md.gz'), plain);
   });
 
+  it('are refused, and not cut, in compressed notes that have too many bytes', async () => {
+    const block = ['```', ...Object.values(EVENTS[0]!.files('04')).flat(), '```\n'].join('\n');
+    const prose = Array.from({ length: 200_000 }, (_, index) => `后来又出现了 ${index}\n`).join('');
+    const { path } = new LogFolder({ 'notes.md.gz': gzipSync(block + block + prose) });
+    const { out, err } = await runCli(['incidents', 'notes.md.gz'], { cwd: path });
+    assert.match(err, /notes can be up to 4 MiB/);
+    assert.doesNotMatch(out, /dropped out/i);
+  });
+
   it('are called excerpts if they have gaps, but not if they are a whole log on standard input', async () => {
     const log = readFileSync(
       join(import.meta.dirname, '../fixtures/incidents/quorum-lost/zk-1/zookeeper.log'),

@@ -61,9 +61,9 @@ export async function openArchivedLog(
   }
   let content = await textContent(entry, store);
   let bytes = await content.head(HEAD_BYTES);
-  if (namingPath !== undefined && isNote(path)) {
-    const text = withPlainSpaces(decodeText(await content.head(MAX_NOTES_BYTES + 1)));
-    const notes = await readAsNotes(uri, entry.key, text, 'markdown');
+  const markdown = namingPath !== undefined && isNote(path) && (await content.head(MAX_NOTES_BYTES + 1));
+  if (markdown && markdown.length <= MAX_NOTES_BYTES) {
+    const notes = await readAsNotes(uri, entry.key, withPlainSpaces(decodeText(markdown)), 'markdown');
     if (typeof notes !== 'string') return notes;
   }
   if (mayBeCopiedText(content.size) && hasNoBreakSpaces(bytes)) {
