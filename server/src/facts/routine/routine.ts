@@ -7,7 +7,7 @@ import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { hasOutlyingNumber, isInFlood } from './deviations.ts';
 import type { LoggedMessage, LogMessages } from './logMessages.ts';
-import { quickMessages } from './tables.ts';
+import { usualMessages } from './tables.ts';
 
 export type RecordTest = (record: LogRecord) => boolean;
 
@@ -84,7 +84,7 @@ const isOrdinaryEvent: RecordTest = ({ kind, detail, explanation, fields }) =>
  * rate. `starts` are those of the incidents, in order. Rejects with an I/O error.
  */
 export async function steadyTest(dated: DatedLog, starts: readonly number[]): Promise<RecordTest> {
-  const messages = await quickMessages(dated);
+  const messages = await usualMessages(dated);
   const isBackground = cached(
     (message: LoggedMessage) => message.isSteady && !comesWithIncidents(message, starts),
   );

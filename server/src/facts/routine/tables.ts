@@ -1,12 +1,34 @@
-import { blockAt } from '../../files/blockCache.ts';
-import type { LogFile } from '../../files/logFile.ts';
+// The table of messages, and all questions to it. A large log is counted in full only for Unusual. Until then, a
+// question gets the table of the part that it is about, within the limits here.
+import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
-import { PERIOD_BUDGET, TableBuilder, type TemplateTable } from '../../log/templates/table.ts';
-import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import type { Instant, Span } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { type LogRecord, weightOf } from '../../log/record.ts';
+import type { Period } from '../../log/templates/periods.ts';
+import { BURST_MS, type Template, type TemplateTable } from '../../log/templates/table.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { evenSample } from '../recurring/precursors.ts';
-import { type CountedLog, LogMessages } from './logMessages.ts';
+import { MINUTE_MS, WINDOWS_MS } from '../recurring/precursors.ts';
+import { identityOf } from './acrossLogs.ts';
+import { type CountedLog, type LoggedMessage, LogMessages } from './logMessages.ts';
+import {
+  type Counting,
+  countPart,
+  type IndexedLog,
+  partBefore,
+  type PartBefore,
+  partThroughout,
+} from './tablePart.ts';
+
+/** For what is usual in a log: about 1 MB. */
+const MAX_USUAL_BLOCKS = 40;
+/** For the warnings of one server. */
+const [MAX_WARNING_BYTES, MAX_WARNINGS] = [64 << 20, 5_000];
+/** For the messages before some times: of one log, and of all. */
+const [MAX_LOG_BYTES, MAX_BYTES, MAX_LOGS] = [6 << 20, 24 << 20, 100];
 
 /** Counts every record of a log, once. Rejects with an I/O error or the signal's reason. */
 export const countWholeLog = async (dated: DatedLog, control: TaskControl): Promise<CountedLog> => ({
@@ -22,32 +44,161 @@ export const countedTable = (log: LogFile): TemplateTable | undefined => already
 export const countTables = (logs: readonly DatedLog[]): number =>
   logs.filter(({ log }) => countedTable(log)).length;
 
-/** About 1 MB. */
-const MAX_QUICK_BLOCKS = 40;
-
-const quickTable = cachedAsync(async (log: LogFile): Promise<Omit<CountedLog, 'dated'>> => {
-  const { count } = await log.timeIndex();
-  if (count <= MAX_QUICK_BLOCKS) return { table: await readOnce(log, 'templateTable'), share: 1 };
-  const blocks = evenSample([...Array(count).keys()], MAX_QUICK_BLOCKS);
-  const [builder, yielder] = [new TableBuilder(PERIOD_BUDGET), new Yielder()];
-  for (const index of blocks) {
-    for (const record of (await blockAt(log, index)).records()) builder.add(record);
-    await yielder.yieldIfDue();
+/** Indexes a log, unless it has no times or cannot be read. Rejects with the signal's reason. */
+async function indexed(dated: DatedLog, { onUnreadable, signal }: Counting): Promise<IndexedLog | undefined> {
+  try {
+    const timeIndex = await dated.log.timeIndex({ signal });
+    signal?.throwIfAborted();
+    return timeIndex.range && { dated, timeIndex };
+  } catch (error) {
+    signal?.throwIfAborted();
+    onUnreadable?.(error, dated);
+    return undefined;
   }
-  return { table: builder.finish(), share: blocks.length / count };
+}
+
+function spanOf({ dated: { clock }, timeIndex: { range } }: IndexedLog): Span {
+  return range ? { from: clock.toInstant(range.min), to: clock.toInstant(range.max) } : { from: 0, to: 0 };
+}
+
+const usualTable = cachedAsync(async (log: LogFile, dated: DatedLog): Promise<CountedLog> => {
+  const timeIndex = await log.timeIndex();
+  if (timeIndex.count <= MAX_USUAL_BLOCKS) return countWholeLog(dated, {});
+  return (await countPart(partThroughout({ dated, timeIndex }, MAX_USUAL_BLOCKS))).tables[0] as CountedLog;
 });
 
 const messagesByTable = cached(() => new WeakMap<DatedLog['clock'], LogMessages>());
 
-/**
- * Returns the messages of one file for an answer that must not wait. Until a large file has been counted in
- * full, only blocks from all over it are. Rejects with an I/O error.
- */
-export async function quickMessages(dated: DatedLog): Promise<LogMessages> {
+/** Returns the messages of one file, to tell what is usual in it. Rejects with an I/O error. */
+export async function usualMessages(dated: DatedLog): Promise<LogMessages> {
   const whole = countedTable(dated.log);
-  const { table, share } = whole ? { table: whole, share: 1 } : await quickTable(dated.log);
+  const { table, share } = whole ? { table: whole, share: 1 } : await usualTable(dated.log, dated);
   const known = messagesByTable(table);
   const messages = known.get(dated.clock) ?? new LogMessages([{ dated, table, share }]);
   known.set(dated.clock, messages);
   return messages;
+}
+
+/** The tables of a server's warnings and errors. Some before `unreadUntil` may be missing. */
+interface Warnings {
+  readonly tables: readonly CountedLog[];
+  readonly unreadUntil: number;
+}
+
+/** Returns the warnings and errors that the logs of one server have in a span. Rejects with the signal's reason. */
+export async function warningsIn(
+  logs: readonly DatedLog[],
+  span: Span,
+  { signal }: TaskControl,
+): Promise<Warnings> {
+  const tables = wholeWarnings(logs, span);
+  if (tables) return { tables, unreadUntil: -Infinity };
+  const uriByRecord = new Map<string, string>();
+  const select = (record: LogRecord, { log, clock }: DatedLog): LogRecord | undefined => {
+    const at = clock.toInstant(record.stamp);
+    // A zookeeper.out may repeat the zookeeper.log next to it.
+    const key = `${at} ${record.message.trim()}`;
+    if (!(at >= span.from && at <= span.to) || (uriByRecord.get(key) ?? log.uri) !== log.uri)
+      return undefined;
+    uriByRecord.set(key, log.uri);
+    return record;
+  };
+  // An unreadable log is reported elsewhere.
+  const counting = { select, onUnreadable: () => undefined, maxWarnings: MAX_WARNINGS, signal };
+  const newestFirst = (
+    await mapConcurrently(logs, 1, async (dated) => (await indexed(dated, counting)) ?? [])
+  )
+    .flat()
+    .sort((a, b) => spanOf(b).to - spanOf(a).to);
+  const end = Math.min(span.to, newestFirst[0] ? spanOf(newestFirst[0]).to : 0);
+  const part = partBefore(newestFirst, [end], [end - span.from], MAX_WARNING_BYTES);
+  const counted = await countPart(part, counting);
+  return { tables: counted.tables, unreadUntil: end - Math.min(part.cutMs, counted.cutMs) };
+}
+
+/**
+ * Takes the warnings from the tables of whole logs. Undefined if a table is missing or inexact, if the span cuts a
+ * log, or if one log may repeat another.
+ */
+function wholeWarnings(logs: readonly DatedLog[], span: Span): CountedLog[] | undefined {
+  const tables: CountedLog[] = [];
+  const ranges: Span[] = [];
+  for (const dated of logs) {
+    const table = countedTable(dated.log);
+    // The members of a family can have different levels.
+    if (!table || table.uncounted > 0 || table.templates.some(({ masked }) => masked)) return undefined;
+    const templates = table.templates.filter(({ level }) => weightOf(level) >= weightOf('WARN'));
+    const times = templates.map((template) => timesOf(template, dated));
+    const from = Math.min(...times.map((time) => time.from));
+    const to = Math.max(...times.map((time) => time.to));
+    if (from < span.from || to > span.to || ranges.some((other) => from <= other.to && other.from <= to))
+      return undefined;
+    ranges.push({ from, to });
+    tables.push({ dated, table: { templates, uncounted: 0 }, share: 1 });
+  }
+  return tables;
+}
+
+/** Returns when a message came first and last. */
+export const timesOf = ({ periods }: Template, { clock }: DatedLog): { from: Instant; to: Instant } => ({
+  from: clock.toInstant((periods[0] as Period).from),
+  to: clock.toInstant((periods.at(-1) as Period).to),
+});
+
+/** A message whose times are all known for `readMs` before each time in question. */
+export interface TimedMessage {
+  readonly message: LoggedMessage;
+  readonly readMs: number;
+  /** The time that its log covers. */
+  readonly covered: Span;
+}
+
+/**
+ * Returns the messages before some instants, which are in order, for one host after another. Earlier logs in the
+ * list take priority. Logs that a limit leaves out, in whole or in part, are added to `skipped`. Rejects with the
+ * signal's reason.
+ */
+export async function* messagesBefore(
+  logs: readonly DatedLog[],
+  ends: readonly number[],
+  counting: Counting,
+  skipped: Set<DatedLog>,
+): AsyncGenerator<TimedMessage[]> {
+  const parts: { log: IndexedLog; part: PartBefore | undefined }[] = [];
+  let bytesLeft = MAX_BYTES;
+  for (const dated of logs) {
+    if (parts.length === MAX_LOGS) skipped.add(dated);
+    const log = parts.length < MAX_LOGS && (await indexed(dated, counting));
+    if (!log) continue;
+    // A job that takes minutes to do harm is in another program's log. Server logs are too dense for that window.
+    const lengthsMs = WINDOWS_MS.filter((ms) => ms <= MINUTE_MS || isFromOtherProgram(dated.log));
+    const near = partBefore([log], ends, lengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft));
+    const part = near.bytes > 0 && near.lengthMs < near.cutMs ? near : undefined;
+    if (near.cutMs < Infinity) skipped.add(dated);
+    bytesLeft -= part?.bytes ?? 0;
+    if (part ?? countedTable(dated.log)) parts.push({ log, part });
+  }
+  for (const ofHost of listsBy(parts, ({ log }) => log.dated.node).values())
+    yield (
+      await mapConcurrently(ofHost, 1, async ({ log, part }): Promise<TimedMessage[]> => {
+        const { tables, cutMs } = await countPart(part ?? { blocks: [] }, counting);
+        if (cutMs < Infinity) skipped.add(log.dated);
+        const rare = skipped.has(log.dated) ? rareMessages(log.dated) : [];
+        const known = new Set(rare.map(identityOf));
+        const others = new LogMessages(tables).messages.filter((message) => !known.has(identityOf(message)));
+        const covered = spanOf(log);
+        return [
+          ...rare.map((message) => ({ message, readMs: Infinity, covered })),
+          ...others.map((message) => ({ message, readMs: part?.lengthMs ?? 0, covered })),
+        ];
+      })
+    ).flat();
+}
+
+/** Returns the messages whose every time is in the table of the whole log. None if that has not been built. */
+function rareMessages(dated: DatedLog): readonly LoggedMessage[] {
+  const table = countedTable(dated.log);
+  return new LogMessages(table ? [{ dated, table, share: 1 }] : []).messages.filter(({ occurrences }) =>
+    occurrences.every(({ from, to }) => to - from < BURST_MS),
+  );
 }

@@ -1,14 +1,14 @@
 import { t } from '@vscode/l10n';
 import { hasOutlyingNumber } from '../../facts/routine/deviations.ts';
 import { announcesWork, routineTest, steadyTest } from '../../facts/routine/routine.ts';
-import { quickMessages } from '../../facts/routine/tables.ts';
+import { partBefore, recordsInPart } from '../../facts/routine/tablePart.ts';
+import { usualMessages } from '../../facts/routine/tables.ts';
 import { messageTemplate } from '../../facts/routine/template.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
-import { blocksInSpans, recordsInSpans } from '../../files/recordsInSpans.ts';
-import { instant, type Span } from '../../log/instant.ts';
+import type { Span } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
-import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { BLOCK_BYTES, type TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { hasDates } from '../merge/sources.ts';
@@ -105,20 +105,14 @@ async function triggersIn(
   onTooDense: () => void,
 ): Promise<Trigger[]> {
   const { log, clock } = dated;
+  const lengthsMs = [16, 8, 4, 2, 1].map((divisor) => onset.to - onset.from + TRIGGER_SEARCH_MS / divisor);
   const timeIndex = await log.timeIndex();
-  const choices = [1, 2, 4, 8, 16].map((divisor) => [
-    {
-      from: clock.toStamp(instant(onset.from - TRIGGER_SEARCH_MS / divisor)),
-      to: clock.toStamp(instant(onset.to)),
-    },
-  ]);
-  const spans = choices.find((candidate) => blocksInSpans(timeIndex, candidate).length <= MAX_BLOCKS);
-  if (spans !== choices[0]) onTooDense();
-  if (!spans) return [];
+  const part = partBefore([{ dated, timeIndex }], [onset.to], lengthsMs, MAX_BLOCKS * BLOCK_BYTES);
+  if (part.cutMs < Infinity) onTooDense();
   const isRoutine = await routineTest(dated, () => Promise.resolve(incidentStarts));
   const latest = new Map<string, LogRecord>();
   let isStarting = false;
-  for await (const records of recordsInSpans(log, timeIndex, spans))
+  for await (const records of recordsInPart(part))
     for (const record of records) {
       // What a server logs as it starts or joins is rare, and belongs to that event.
       if (log.dialect.servers?.roleChange(record)?.kind === 'start') isStarting = true;
@@ -134,7 +128,7 @@ async function triggersIn(
         latest.set(messageTemplate(record), record);
     }
   if (latest.size === 0) return [];
-  const [messages, isSteady] = [await quickMessages(dated), await steadyTest(dated, incidentStarts)];
+  const [messages, isSteady] = [await usualMessages(dated), await steadyTest(dated, incidentStarts)];
   return [...latest.values()].flatMap((record) => {
     if (isSteady(record)) return [];
     const at = clock.toInstant(record.stamp);

@@ -91,7 +91,7 @@ export async function findCommonTraits(
     server && leaderChangeTrait(occurrences, server, cluster),
     timeOfDayTrait(localStarts),
   ];
-  const names = [...new Set(skipped)].map(({ log, node }) => [node, nameOf(log)].filter(Boolean).join('/'));
+  const names = [...skipped].map(({ log, node }) => [node, nameOf(log)].filter(Boolean).join('/'));
   const omitted = gaveUp
     ? [t('The logs have too many different messages to find what so few occurrences have in common.')]
     : names.length > 0

@@ -1,0 +1,193 @@
+import { recordsInSpans } from '../../files/recordsInSpans.ts';
+import { warningsWithin } from '../../files/warningsWithin.ts';
+import { countBelow } from '../../log/bisect.ts';
+import { instant, type Span, stamp } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { LogRecord } from '../../log/record.ts';
+import { PERIOD_BUDGET, TableBuilder } from '../../log/templates/table.ts';
+import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { bytesOfBlocks } from '../../reading/records/block.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { evenSample } from '../recurring/precursors.ts';
+import type { CountedLog } from './logMessages.ts';
+
+export interface IndexedLog {
+  readonly dated: DatedLog;
+  readonly timeIndex: TimeIndex;
+}
+
+interface PartBlock {
+  readonly log: IndexedLog;
+  readonly index: number;
+  /** How long before the next time in question it ends. */
+  readonly backMs: number;
+}
+
+/** As much of some logs as an answer can wait for. */
+export interface LogPart {
+  /** The nearest first. */
+  readonly blocks: readonly PartBlock[];
+  /** The times in question, in order and apart. Without them, the part stands for the whole logs. */
+  readonly spans?: readonly Span[];
+}
+
+export interface PartBefore extends LogPart {
+  readonly spans: readonly Span[];
+  readonly bytes: number;
+  /** How far its spans go back. */
+  readonly lengthMs: number;
+  /** How far back the nearest block ends that did not fit. Infinite if all did. */
+  readonly cutMs: number;
+}
+
+/** Chooses blocks from all over a log. */
+export const partThroughout = (log: IndexedLog, maxBlocks: number): LogPart => ({
+  blocks: evenSample([...Array(log.timeIndex.count).keys()], maxBlocks).map((index) => ({
+    log,
+    index,
+    backMs: 0,
+  })),
+});
+
+/**
+ * Chooses the blocks that lead up to some instants, for the longest of `lengthsMs` that fits `maxBytes`. If none
+ * does, it chooses the nearest blocks. Both lists are in ascending order.
+ */
+export function partBefore(
+  logs: readonly IndexedLog[],
+  ends: readonly number[],
+  lengthsMs: readonly number[],
+  maxBytes: number,
+): PartBefore {
+  const [shortestMs = 0, longestMs = 0] = [lengthsMs[0], lengthsMs.at(-1)];
+  const near = logs.flatMap((log) => blocksBefore(log, ends, longestMs)).sort((a, b) => a.backMs - b.backMs);
+  const bytesOf = ({ log, index }: PartBlock): number => bytesOfBlocks(log.timeIndex, index);
+  let sum = 0;
+  // The last block may exceed the limit, because a single one can be larger than it.
+  const fitting = near.filter((block) => (sum += bytesOf(block)) - bytesOf(block) < maxBytes);
+  const cutMs = near[fitting.length]?.backMs ?? Infinity;
+  const lengthMs = lengthsMs.findLast((ms) => ms < cutMs) ?? shortestMs;
+  const blocks = fitting.filter(({ backMs }) => backMs <= lengthMs);
+  const bytes = blocks.reduce((total, block) => total + bytesOf(block), 0);
+  return { blocks, spans: spansBefore(ends, lengthMs), bytes, lengthMs, cutMs };
+}
+
+function blocksBefore(log: IndexedLog, ends: readonly number[], lengthMs: number): PartBlock[] {
+  const { timeIndex, dated } = log;
+  const backMsOf = (min = NaN, max = NaN): number => {
+    const end = ends[countBelow(ends, dated.clock.toInstant(stamp(min)))] ?? NaN;
+    return Math.max(0, end - dated.clock.toInstant(stamp(max)));
+  };
+  return blocksWhere(timeIndex, (min, max) => min <= max && backMsOf(min, max) <= lengthMs).map((index) => ({
+    log,
+    index,
+    backMs: backMsOf(timeIndex.min[index], timeIndex.max[index]),
+  }));
+}
+
+function spansBefore(ends: readonly number[], lengthMs: number): Span[] {
+  const spans: Span[] = [];
+  for (const to of ends) {
+    const isJoined = to - lengthMs <= (spans.at(-1)?.to ?? NaN);
+    spans.push({ from: (isJoined ? spans.pop()?.from : undefined) ?? to - lengthMs, to });
+  }
+  return spans;
+}
+
+/** Reads the records in a part of one log, in file order. Rejects with an I/O error or the signal's reason. */
+export async function* recordsInPart(
+  { blocks, spans = [{ from: -Infinity, to: Infinity }] }: LogPart,
+  signal?: AbortSignal,
+): AsyncGenerator<LogRecord[]> {
+  if (!blocks[0]) return;
+  const { dated, timeIndex } = blocks[0].log;
+  const toStamp = (at: number) => (Number.isFinite(at) ? dated.clock.toStamp(instant(at)) : stamp(at));
+  const stamps = spans.map(({ from, to }) => ({ from: toStamp(from), to: toStamp(to) }));
+  const indexes = blocks.map(({ index }) => index).sort((a, b) => a - b);
+  yield* recordsInSpans(dated.log, timeIndex, stamps, signal, indexes);
+}
+
+export interface Counting extends TaskControl {
+  /** Says as what a record counts, if at all. */
+  readonly select?: (record: LogRecord, dated: DatedLog) => LogRecord | undefined;
+  /** Gets the errors of reading a log. Without it, they are thrown. */
+  readonly onUnreadable?: (error: unknown, dated: DatedLog) => void;
+  /**
+   * If set, only warnings and errors count, which a fast search finds. After this many, only errors are searched
+   * for. After as many errors, the search ends.
+   */
+  readonly maxWarnings?: number;
+}
+
+/** How many blocks are searched for warnings at once. */
+const SEARCH_BLOCKS = 32;
+
+/**
+ * Builds the tables of messages for a part of some logs. Within spans, they have the time of every record. `cutMs`
+ * says how far back something is missing, and is infinite if nothing is. Rejects with the signal's reason.
+ */
+export async function countPart(
+  part: LogPart,
+  { select = (record) => record, onUnreadable, maxWarnings, signal }: Counting = {},
+): Promise<{ tables: CountedLog[]; cutMs: number }> {
+  const yielder = new Yielder({ signal });
+  const newBuilder = (): TableBuilder => new TableBuilder(part.spans ? undefined : PERIOD_BUDGET);
+  // A search gives errors their own table, so that warnings cannot fill it.
+  const builders = new Map<IndexedLog, [errors: TableBuilder | undefined, others: TableBuilder]>();
+  const isSearch = maxWarnings !== undefined;
+  let [found, errors, cutMs] = [0, 0, Infinity];
+  for (const blocks of runsOf(part, isSearch ? SEARCH_BLOCKS : Infinity)) {
+    const { log, backMs } = blocks[0] as PartBlock;
+    const minLevel = isSearch && found >= maxWarnings ? 'ERROR' : 'WARN';
+    if (minLevel === 'ERROR') cutMs = Math.min(cutMs, backMs);
+    if (isSearch && errors >= maxWarnings) break;
+    const ofLog = builders.get(log) ?? [isSearch ? newBuilder() : undefined, newBuilder()];
+    builders.set(log, ofLog);
+    try {
+      const batches = isSearch
+        ? [await searchRun(blocks, minLevel, signal)]
+        : recordsInPart({ ...part, blocks }, signal);
+      for await (const records of batches) {
+        for (const record of records) {
+          const isError = isSearch && record.level !== 'WARN';
+          [found, errors] = [found + 1, errors + Number(isError)];
+          const counted = select(record, log.dated);
+          if (counted) ofLog[isError ? 0 : 1]?.add(counted);
+        }
+        await yielder.yieldIfDue();
+      }
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (!onUnreadable) throw error;
+      onUnreadable(error, log.dated);
+    }
+    if (ofLog.some((builder) => builder && builder.uncounted > 0)) cutMs = Math.min(cutMs, backMs);
+  }
+  const tables = [...builders].flatMap(([{ dated, timeIndex }, ofLog]) => {
+    const share = part.spans ? 1 : part.blocks.length / timeIndex.count;
+    return ofLog.flatMap((builder) => (builder ? { dated, table: builder.finish(), share } : []));
+  });
+  return { tables, cutMs };
+}
+
+/** Groups the blocks that are within `maxBlocks` of each other in one log. The nearest run comes first. */
+function runsOf({ blocks }: LogPart, maxBlocks: number): PartBlock[][] {
+  return [...listsBy(blocks, ({ log }) => log).values()]
+    .flatMap((ofLog) => {
+      const last = ofLog.reduce((highest, { index }) => Math.max(highest, index), 0);
+      return [...listsBy(ofLog, ({ index }) => Math.floor((last - index) / maxBlocks)).values()];
+    })
+    .sort(([a], [b]) => (a?.backMs ?? 0) - (b?.backMs ?? 0));
+}
+
+function searchRun(
+  blocks: readonly PartBlock[],
+  minLevel: 'WARN' | 'ERROR',
+  signal: AbortSignal | undefined,
+): Promise<LogRecord[]> {
+  const indexes = blocks.map(({ index }) => index);
+  const { log } = (blocks[0] as PartBlock).log.dated;
+  return warningsWithin(log, Math.min(...indexes), Math.max(...indexes), minLevel, { signal });
+}
