@@ -45,6 +45,17 @@ describe('the tools for assistants', () => {
       );
   });
 
+  it('search the text as it is shown and as it is written, and count a line once', async () => {
+    const pause = (time: string, text: string): string =>
+      `[2026-03-02T${time}.000+0000][info][gc] GC(1) Pause ${text} 90M->20M(300M) 150.000ms\n`;
+    const gcLog = pause('10:01:00', 'Young (Allocation Failure)') + pause('10:02:00', 'Full (System.gc())');
+    const { call } = assistantFor(new LogFolder({ ...ensemble(), 'zk-1/gc.log': gcLog }));
+    for (const text of ['Full GC', 'Pause Full', 'System.gc()'])
+      for (const span of [{}, { from: '2026-03-02T10:01:30Z' }])
+        assert.match((await call('search', { text, ...span })).text, /gc\.log: 1 line\n {2}2 /);
+    assert.match((await call('search', { text: 'Full GC', to: '2026-03-02T10:01:30Z' })).text, /not found/);
+  });
+
   it('leave routine out of the nearest lines of a correlation', async () => {
     const { call } = assistantFor(
       new LogFolder(

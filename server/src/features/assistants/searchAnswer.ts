@@ -1,17 +1,21 @@
 import { t } from '@vscode/l10n';
 import { printedForms, printedZxids } from '../../zookeeper/ids.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { readingProblem } from '../../files/logFile.ts';
+import { type LogFile, readingProblem } from '../../files/logFile.ts';
+import { fileOf } from '../../files/partAt.ts';
 import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
+import type { Span } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import { fitsRawSamples } from '../merge/rawSamples.ts';
+import { asWrittenNotes, withFilter } from '../merge/recordFilter.ts';
+import { allDatedLogs, hasDates, toMergeSource } from '../merge/sources.ts';
 import { markedQuote } from '../render/assistant.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, parseTimeRange, stringArgument } from './input.ts';
 import { describeRecord } from './recordsAnswer.ts';
-import { type FileMatches, searchTimeRange, searchWholeFile, MAX_SEARCH_BYTES } from './searchFile.ts';
+import { type FileMatches, MAX_SEARCH_BYTES, searchWholeFile, withRecordsOf } from './searchFile.ts';
 import { findFileByName, listLogFiles, formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
 
 /** The number of logs searched concurrently. */
@@ -29,42 +33,32 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
     );
   const name = stringArgument(input, 'file');
   const requestedFile = name === undefined ? undefined : findFileByName(context, name);
-  const { needles, target } = parseQuery(text);
+  const query = parseQuery(text);
   const all = requestedFile ? [requestedFile] : listLogFiles(context);
   // Like `merge`, it leaves out only raw tcpmon data that is too large. An endpoint is found without decoding.
   const skipsRawSamples = !requestedFile && !fitsRawSamples(all);
-  const isEndpoint = typeof target === 'object';
+  const isEndpoint = typeof query.target === 'object';
   const files = all.filter(
     ({ decoded }) =>
       !skipsRawSamples || !decoded?.samples || (isEndpoint && decoded.blocksWith !== undefined),
   );
   const skippedCount = all.length - files.length;
-  const span = await parseTimeRange(input, snapshot);
-  const hasSpan = span.from !== undefined || span.to !== undefined;
+  const { from, to } = await parseTimeRange(input, snapshot);
+  const span = (from ?? to) === undefined ? undefined : { from: from ?? -Infinity, to: to ?? Infinity };
   const problems =
     skippedCount === 0
       ? []
       : [t('Large files of raw tcpmon data skipped: {0}. To search one, pass it as "file".', skippedCount)];
-  const results = await mapConcurrently(files, CONCURRENCY, async (file): Promise<FileMatches> => {
-    try {
-      return hasSpan
-        ? await searchTimeRange(context, file, needles, span)
-        : await searchWholeFile(context, file, needles, target);
-    } catch (error) {
-      control.signal?.throwIfAborted();
-      problems.push(t('{0}: {1}', formatLocation(context, file), readingProblem(error)));
-      return { uri: file.uri, count: 0, records: [] };
-    }
-  });
+  const results = await searchFiles(context, files, { ...query, span }, problems);
   problems.unshift(...partlyReadNotes(snapshot));
   const matchingFiles = results.filter(({ count }) => count > 0);
   const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);
   // Sanitise and shorten the query like log text, but drop the quote marker and the space after it.
-  const query = markedQuote(text).slice(2);
+  const quoted = markedQuote(text).slice(2);
   if (total === 0)
     return [
-      t('"{0}" was not found in {1}.', query, searchedLogs),
+      t('"{0}" was not found in {1}.', quoted, searchedLogs),
       ...limitedNotes(problems),
       unreadNote(context),
     ]
@@ -88,14 +82,14 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
       matchingFiles.some(({ isTruncated }) => isTruncated)
         ? t(
             '"{0}" appears on at least {1} lines in {2} of {3}.',
-            query,
+            quoted,
             total,
             matchingFiles.length,
             searchedLogs,
           )
         : total === 1
-          ? t('"{0}" appears on 1 line in {1} of {2}.', query, matchingFiles.length, searchedLogs)
-          : t('"{0}" appears on {1} lines in {2} of {3}.', query, total, matchingFiles.length, searchedLogs),
+          ? t('"{0}" appears on 1 line in {1} of {2}.', quoted, matchingFiles.length, searchedLogs)
+          : t('"{0}" appears on {1} lines in {2} of {3}.', quoted, total, matchingFiles.length, searchedLogs),
       matchingFiles.some(({ count }) => count > maxPerLog)
         ? t('Only the first matches are shown. Narrow the search with "file", "from" and "to".')
         : '',
@@ -108,20 +102,67 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   );
 }
 
+interface Query {
+  readonly texts: string[];
+  readonly target?: bigint | Endpoint;
+}
+
+/** Finds the matches in each file. What could not be searched is added to `problems`. */
+async function searchFiles(
+  context: ToolContext,
+  files: readonly LogFile[],
+  { texts, target, span }: Query & { readonly span: Span | undefined },
+  problems: string[],
+): Promise<FileMatches[]> {
+  const { snapshot, control } = context;
+  const results = new Map(
+    files.map(({ uri }): [string, FileMatches] => [uri, { uri, count: 0, records: [] }]),
+  );
+  const failed = (log: LogFile) => (error: unknown) => {
+    control.signal?.throwIfAborted();
+    const problem = t('{0}: {1}', formatLocation(context, log), readingProblem(error));
+    if (!problems.includes(problem)) problems.push(problem);
+  };
+  await mapConcurrently(span ? [] : files, CONCURRENCY, (file) =>
+    searchWholeFile(context, file, texts, target).then((found) => results.set(file.uri, found), failed(file)),
+  );
+  // Ids and endpoints are shown as they are written.
+  if (!span && target !== undefined) return [...results.values()];
+  const logs = (await allDatedLogs(snapshot, control)).filter(
+    (dated) => hasDates(dated) && results.has(fileOf(dated.log.uri)),
+  );
+  const sources = (
+    await mapConcurrently(logs, 1, (dated) =>
+      toMergeSource(dated, snapshot, control).catch(failed(dated.log)),
+    )
+  ).filter((source) => source !== undefined);
+  await withFilter({ grep: texts.map((text) => ({ text })) }, sources, snapshot, async (filter) => {
+    problems.push(...asWrittenNotes(filter, snapshot));
+    for (const source of sources) {
+      const before = results.get(fileOf(source.log.uri)) as FileMatches;
+      const found = await withRecordsOf(source, before, { filter, texts, span }, control).catch(
+        failed(source.log),
+      );
+      results.set(before.uri, found ?? before);
+    }
+  });
+  return [...results.values()];
+}
+
 /**
  * Returns the strings to search for: the text, or all spellings of a session id or zxid. `target` is the id
  * or endpoint that the text denotes.
  */
-function parseQuery(text: string): { readonly needles: string[]; readonly target?: bigint | Endpoint } {
+function parseQuery(text: string): Query {
   const trimmed = text.trim();
   const [, digits] = /^(?:0x)+([0-9a-f]{9,16})$/i.exec(trimmed) ?? [];
   if (digits === undefined) {
     const target = parseEndpoint(trimmed);
-    return { needles: [text], ...(target ? { target } : {}) };
+    return { texts: [text], ...(target ? { target } : {}) };
   }
   const target = BigInt(`0x${digits}`);
   const spellings = digits.length < SESSION_DIGITS ? printedZxids(target) : printedForms(target);
-  return { needles: [...new Set([trimmed, ...spellings])], target };
+  return { texts: [...new Set([trimmed, ...spellings])], target };
 }
 
 /** The minimum number of hex digits in a session id. */

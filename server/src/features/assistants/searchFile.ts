@@ -1,14 +1,19 @@
+import { ALL_TIME } from '../../facts/messages/messages.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { fileOf, partAt } from '../../files/partAt.ts';
+import { partAt } from '../../files/partAt.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import type { Endpoint } from '../../log/endpoint.ts';
-import { instant } from '../../log/instant.ts';
+import type { Span } from '../../log/instant.ts';
 import type { ProtocolRecord } from '../../protocol/records.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
-import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import { MAX_NEEDLE_BYTES } from '../../reading/search/findText.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { toProtocolRecord } from '../logs/records.ts';
+import { filteredRecords } from '../merge/filteredRecords.ts';
+import type { RecordFilter } from '../merge/recordFilter.ts';
+import { rowText } from '../merge/rowText.ts';
+import type { MergeSource } from '../merge/sources.ts';
 import type { ToolContext } from './toolContext.ts';
 
 /** The maximum size of a search text, in bytes. */
@@ -96,37 +101,34 @@ async function recordOfLine(
   return { ...converted, line, message };
 }
 
-/** Finds the matching lines within a time range. Only the blocks that overlap the range are read. */
-export async function searchTimeRange(
-  { snapshot, control }: ToolContext,
-  file: LogFile,
-  texts: readonly string[],
-  { from = -Infinity, to = Infinity }: { readonly from?: number; readonly to?: number },
+/**
+ * Adds what the search of `merge` finds in a log of the file. In a span, that is every match. Without one,
+ * {@link searchWholeFile} has found the lines as written, and it adds the records that match only as shown.
+ */
+export async function withRecordsOf(
+  source: MergeSource,
+  found: FileMatches,
+  { filter, texts, span }: { filter: RecordFilter; texts: readonly string[]; span: Span | undefined },
+  control: TaskControl,
 ): Promise<FileMatches> {
+  if (!span && !filter.parsesWhole(source)) return found;
   const records: ProtocolRecord[] = [];
-  let count = 0;
-  const datedLogs = [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
-  for (const dated of datedLogs.filter(({ log }) => fileOf(log.uri) === file.uri)) {
-    const { log, clock } = dated;
-    const { dialect } = log;
-    if (clock.undated !== undefined || dialect.timeBase === 'uptime' || dialect.timeBase === 'none') continue;
-    const span = { from: clock.toStamp(instant(from)), to: clock.toStamp(instant(to)) };
-    const timeIndex = await log.timeIndex(control);
-    const batches = recordsBetween(
-      { dialect, timeIndex, read: (use) => log.read(use) },
-      span,
-      control.signal,
-    );
-    for await (const batch of batches)
-      for (const { record, lines } of batch)
-        for (const [index, line] of lines.entries()) {
-          if (!texts.some((text) => line.includes(text))) continue;
-          count++;
-          if (records.length >= MAX_KEPT) continue;
-          const converted = toProtocolRecord({ file: log.uri, ...dated }, record);
-          const isShown = index === 0 && showsMatch(converted, texts);
-          records.push(isShown ? converted : { ...converted, line: record.line + index, message: line });
-        }
-  }
-  return { uri: file.uri, count, records };
+  let { count } = found;
+  for await (const batch of filteredRecords(source, span ?? ALL_TIME, filter, new Yielder(control)))
+    for (const { record, lines } of batch) {
+      const written = [...lines.entries()].filter(([, line]) => texts.some((text) => line.includes(text)));
+      if (written.length > 0 && !span) continue;
+      count += Math.max(1, written.length);
+      if (records.length >= MAX_KEPT) continue;
+      const converted = toProtocolRecord({ file: source.log.uri, ...source }, record);
+      if (written.length === 0) records.push({ ...converted, message: rowText(source, { record, lines }) });
+      for (const [index, message] of written.slice(0, MAX_KEPT))
+        records.push(
+          index === 0 && showsMatch(converted, texts)
+            ? converted
+            : { ...converted, line: record.line + index, message },
+        );
+    }
+  const all = [...found.records, ...records].sort((a, b) => a.line - b.line);
+  return { ...found, count, records: all.slice(0, MAX_KEPT) };
 }

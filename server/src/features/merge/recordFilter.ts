@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type RecordTest, routineTest } from '../../facts/routine/routine.ts';
 import { messageTemplate } from '../../facts/routine/template.ts';
@@ -11,6 +12,7 @@ import { FILTER_LEVELS, type LogFilter, type TextPattern } from '../../protocol/
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { evidenceLines } from './evidenceLines.ts';
@@ -166,6 +168,14 @@ export class RecordFilter {
       else this.searchedAsWritten.push(source);
     }
   }
+}
+
+/** Names the logs in which a search may have missed the text as shown. */
+export function asWrittenNotes({ searchedAsWritten }: RecordFilter, { nameOf }: Snapshot): string[] {
+  const names = shortList(searchedAsWritten.map(({ log }) => nameOf(log.uri)));
+  return searchedAsWritten.length === 0
+    ? []
+    : [t('Too large to search the text as shown, so only the original lines were searched: {0}.', names)];
 }
 
 /** A regular expression for the start of a row, or for the punctuation that a row adds. */

@@ -9,7 +9,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
-import type { RecordFilter } from './recordFilter.ts';
+import { asWrittenNotes, type RecordFilter } from './recordFilter.ts';
 import { shownText } from './rowText.ts';
 import type { MergeSource } from './sources.ts';
 
@@ -53,15 +53,10 @@ export async function searchUndatedText(
         matches.push({ uri, name: nameOf(uri), line, text: shownText(lines[line]?.trim() ?? '') });
     }
   }
-  const rawOnly = filter.searchedAsWritten.map(({ log }) => nameOf(log.uri));
   const notes = [
     count > 0 && t('Matches without a date: {0}, in {1}.', count, shortList([...matching])),
     skipped.length > 0 && t('Not searched: {0}.', shortList(skipped)),
-    rawOnly.length > 0 &&
-      t(
-        'Too large to search the text as shown, so only the original lines were searched: {0}.',
-        shortList(rawOnly),
-      ),
+    ...asWrittenNotes(filter, snapshot),
   ];
   return { matches, notes: notes.filter((note) => note !== false) };
 }
