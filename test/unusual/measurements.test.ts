@@ -52,14 +52,26 @@ describe('a GC log', () => {
     assert.match((await rowsIn({ 'zk-1/gc.log': gcLog(events) })).join('\n'), /^new 2: .*Stall.*$/);
   });
 
-  it('is counted as not compared if it is too large', async () => {
-    const log = gcLog({});
-    const { notes, records } = await unusualIn({
-      'zk-1/gc.log': log,
-      'zk-2/gc.log': log.replaceAll('\n', `${' '.repeat(150_000)}\n`),
-    });
-    assert.deepEqual(notes, ['Large GC logs, captures and tcpmon files that were not compared: 1.']);
-    assert.equal(records, SECONDS.length);
+  it('is compared at any size if that is asked for, and is named where another answer does not wait for it', async () => {
+    const large = gcLog({ 400: 'GC(80) Pause Full (Heap Dump Initiated GC) 90M->20M(300M) 150.000ms' });
+    const snapshot = await snapshotIn(
+      new LogFolder({
+        'zk-1/gc.log': gcLog({}),
+        'zk-2/gc.log': large.replaceAll('\n', `${' '.repeat(150_000)}\n`),
+      }),
+    );
+    const ask = async (isAddition: boolean): Promise<unknown[]> => {
+      const { records, rows, notes } = await findUnusual(snapshot, { findings: [], isAddition });
+      return [
+        records,
+        rows.length,
+        ...notes.map((note) => note.replace(/\S+(?=zk-2)/, '').replaceAll('\\', '/')),
+      ];
+    };
+    const note = 'These large files are compared only when you ask for Unusual: zk-2/gc.log.';
+    assert.deepEqual(await ask(true), [SECONDS.length, 0, note]);
+    assert.deepEqual(await ask(false), [2 * SECONDS.length, 1]);
+    assert.deepEqual(await ask(true), [2 * SECONDS.length, 1]);
   });
 });
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { buildReport } from '../../server/src/features/report/report.ts';
 import { findUnusual } from '../../server/src/features/unusual/unusual.ts';
@@ -8,6 +9,7 @@ import { snapshotIn } from '../merge/support.ts';
 import { ensemble, type Files } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { dropsOut, logsWith, syslog } from '../support/recurringDropouts.ts';
+import { transactionLog } from '../support/transactionLog.ts';
 
 /** Lists the incidents before and after Unusual has built the tables of all logs. */
 async function aroundUnusual(folder: { readonly path: string }): Promise<[IncidentsAnswer, IncidentsAnswer]> {
@@ -48,6 +50,18 @@ describe('the table of messages', () => {
       patterns.map(({ count, atLeast }) => [count, atLeast]),
       [[12_000, undefined]],
     );
+  });
+
+  it('is built unasked beside preallocated transaction logs and compressed logs', async () => {
+    const lines = Array.from(
+      { length: 20_000 },
+      (_, index) => [index / 100, `app[7]: ${'served '.repeat(14)}`] as const,
+    );
+    const folder = new LogFolder({ ...ensemble(), 'zk-1/messages.gz': gzipSync(syslog(lines)) });
+    const transaction = '2026-03-02T10:02:00.000Z 0x4 0x1 0x100000001 delete /locks/a';
+    folder.write('zk-1/version-2/log.100000001', transactionLog(transaction, 20 << 20));
+    const { unusual } = await buildReport(await snapshotIn(folder), {});
+    assert.ok((unusual?.records ?? 0) > lines.length);
   });
 
   it('does not count the warnings twice that a second log repeats', async () => {

@@ -100,9 +100,10 @@ export async function unusualSection(
 ): Promise<OutputBlock[]> {
   if (findings.every((finding) => 'undated' in finding)) return [];
   const [heading, link] = [{ heading: t('Unusual') }, linkToUnusual(about)];
-  if (skipsRows || !isQuickToFind(snapshot))
+  if (skipsRows || !(await isQuickToFind(snapshot)))
     return [heading, linkedText({ text: t('Compare all logs, and list what was new before this'), link })];
-  const found = await findUnusual(snapshot, { findings, isChosen: true, maxRows: SECTION_ROWS }, control);
+  const question = { findings, isChosen: true, isAddition: true, maxRows: SECTION_ROWS };
+  const found = await findUnusual(snapshot, question, control);
   const { shown } = await prepareForDisplay(found, snapshot);
   const more = t('Show {0} more, which are more common or further back', shown.omitted);
   return [

@@ -56,8 +56,8 @@ export async function buildReport(
 ): Promise<Report> {
   let latest = await incidentsIn(snapshot, {}, control);
   // The report needs the tables of messages anyway, and they have what a limit left out.
-  if (latest.omissions && isQuickToFind(snapshot)) {
-    await countLogs(snapshot, { signal: control.signal });
+  if (latest.omissions && (await isQuickToFind(snapshot))) {
+    await countLogs(snapshot, true, { signal: control.signal });
     latest = await incidentsIn(snapshot, {}, control);
   }
   // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
@@ -127,7 +127,7 @@ async function withUnusual(
   snapshot: Snapshot,
   { signal }: TaskControl,
 ): Promise<Report> {
-  if (!isQuickToFind(snapshot))
+  if (!(await isQuickToFind(snapshot)))
     return {
       ...report,
       notes: [
@@ -139,6 +139,7 @@ async function withUnusual(
   const question = {
     findings,
     isChosen: requested !== undefined,
+    isAddition: true,
     maxRows: MAX_UNUSUAL_ROWS,
     ...(to !== undefined && { to }),
   };

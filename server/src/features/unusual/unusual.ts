@@ -4,6 +4,7 @@ import { type CountedLog, LogMessages } from '../../facts/routine/logMessages.ts
 import { countedTable, countWholeLog } from '../../facts/routine/tables.ts';
 import { isFromExcerpts, type LogFile, readingProblem } from '../../files/logFile.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
+import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { hasMeasurements } from '../../log/format.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
@@ -13,7 +14,9 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { rotationSets } from '../../workspace/rotation/rotation.ts';
+import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { limitRawSamples } from '../merge/rawSamples.ts';
 import { allDatedLogs, hasDates, originalLogs, serverOf } from '../merge/sources.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findEvents } from './events.ts';
@@ -28,12 +31,10 @@ const OTHER_HOST_FACTOR = 0.6;
 /** One for each thread. */
 const CONCURRENCY = 2;
 
-/** Logs up to this size are compared in about a second. */
+/** Logs up to this size are compared in about a second. So are as many GC logs, captures and tcpmon data. */
 const MAX_QUICK_BYTES = 16 << 20;
-/** Measurements can have gigabytes, and the rules read them around each incident anyway. */
-const MAX_MEASUREMENT_BYTES = 16 << 20;
-const COMPRESSION_RATIO = 10;
-const RAW_SAMPLES_RATIO = 100;
+/** Counting these takes as long as counting this many times as much text. */
+const [TRANSACTIONS_RATIO, RAW_SAMPLES_RATIO] = [4, 100];
 
 export interface UnusualQuestion extends Partial<Span> {
   /** What the rows lead up to. Without any, all time counts alike. */
@@ -41,6 +42,8 @@ export interface UnusualQuestion extends Partial<Span> {
   /** True if the user chose these findings. Otherwise, planned work among them is left out. */
   readonly isChosen?: boolean;
   readonly maxRows?: number;
+  /** True if the rows only add to another answer, which must not wait for large measurements. */
+  readonly isAddition?: boolean;
 }
 
 /** Asks about all findings, or about the one with a number. Undefined if there is no such number. */
@@ -55,24 +58,30 @@ export function findingsToAskAbout(
 }
 
 /** Whether so little is left to read that an answer may include what is unusual without being asked. */
-export const isQuickToFind = (snapshot: Snapshot): boolean =>
-  countedLogs.has(snapshot) ||
-  [...snapshot.logs, ...snapshot.otherLogs]
-    .filter((log) => !log.dialect.describesState && !hasMeasurements(log.dialect) && !countedTable(log))
-    .reduce((sum, log) => sum + textBytesOf(log), 0) <= MAX_QUICK_BYTES;
+export async function isQuickToFind(snapshot: Snapshot): Promise<boolean> {
+  if (countedLogs(snapshot).size > 0) return true;
+  let bytes = 0;
+  for (const log of [...snapshot.logs, ...snapshot.otherLogs]) {
+    if (log.dialect.describesState || hasMeasurements(log.dialect) || countedTable(log)) continue;
+    // Most of a transaction log can be preallocated zeros.
+    const usedBytes = await log.decoded?.transactions?.usedBytes().catch(() => 0);
+    bytes += usedBytes === undefined ? log.size : usedBytes * TRANSACTIONS_RATIO;
+    if (bytes > MAX_QUICK_BYTES) return false;
+  }
+  return true;
+}
 
-/** Estimates how much text a log has. */
-const textBytesOf = ({ size, compressed, decoded }: LogFile): number =>
-  size * (compressed ? COMPRESSION_RATIO : 1) * (decoded?.samples ? RAW_SAMPLES_RATIO : 1);
+/** Estimates how much text a GC log, a capture or tcpmon data has. */
+const textBytesOf = ({ size, decoded }: LogFile): number => size * (decoded?.samples ? RAW_SAMPLES_RATIO : 1);
 
-/** Finds the GC logs, captures and tcpmon data that exceed their limit. The smallest ones count first. */
-function excessMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
+/** Finds the GC logs, captures and tcpmon data that are not quick to count. The smallest ones count first. */
+function slowMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
   let bytes = 0;
   return new Set(
     logs
-      .filter(({ log }) => hasMeasurements(log.dialect))
+      .filter(({ log }) => hasMeasurements(log.dialect) && !countedTable(log))
       .sort((a, b) => textBytesOf(a.log) - textBytesOf(b.log))
-      .filter(({ log }) => (bytes += textBytesOf(log)) > MAX_MEASUREMENT_BYTES),
+      .filter(({ log }) => (bytes += textBytesOf(log)) > MAX_QUICK_BYTES),
   );
 }
 
@@ -82,10 +91,10 @@ function excessMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
  */
 export async function findUnusual(
   snapshot: Snapshot,
-  { findings, isChosen = false, maxRows = MAX_ROWS, ...span }: UnusualQuestion,
+  { findings, isChosen = false, isAddition = false, maxRows = MAX_ROWS, ...span }: UnusualQuestion,
   control: TaskControl = {},
 ): Promise<Unusual> {
-  const { logs, notes } = await countLogs(snapshot, control);
+  const { logs, notes } = await countLogs(snapshot, isAddition, control);
   const troubles = troublesOf(
     findings.filter((finding) => isChosen || !('kind' in finding && isPlannedWork(finding))),
   );
@@ -130,14 +139,23 @@ async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<T
     .sort((a, b) => a.from - b.from);
 }
 
-const countedLogs = new WeakMap<Snapshot, { logs: LogMessages[]; notes: string[] }>();
+interface CountedLogs {
+  readonly logs: LogMessages[];
+  readonly notes: string[];
+}
 
-/** Counts the messages of every log. A log's rotated files are one baseline. */
+const countedLogs = cached((_snapshot: Snapshot) => new Map<'all' | 'quick', CountedLogs>());
+
+/**
+ * Counts the messages of every log, or with `isQuick` leaves out the measurements that take long. A log's rotated
+ * files are one baseline.
+ */
 export async function countLogs(
   snapshot: Snapshot,
+  isQuick: boolean,
   { signal, progress }: TaskControl,
-): Promise<{ logs: LogMessages[]; notes: string[] }> {
-  const known = countedLogs.get(snapshot);
+): Promise<CountedLogs> {
+  const known = countedLogs(snapshot).get('all') ?? (isQuick && countedLogs(snapshot).get('quick'));
   if (known) return known;
   const all = originalLogs(await allDatedLogs(snapshot, { signal }), snapshot).filter(
     ({ log }) => !log.dialect.describesState,
@@ -148,11 +166,22 @@ export async function countLogs(
     .map((dated) => t('{0}: skipped: its records have no dates', nameOf(dated)));
   if (all.some(({ log }) => isFromExcerpts(log)))
     notes.push(t('Excerpts were not compared, because they do not show what is usual.'));
-  const comparable = all.filter((file) => hasDates(file) && !isFromExcerpts(file.log));
-  const excess = excessMeasurements(comparable);
-  if (excess.size > 0)
-    notes.push(t('Large GC logs, captures and tcpmon files that were not compared: {0}.', excess.size));
-  const dated = comparable.filter((file) => !excess.has(file)).sort((a, b) => b.log.size - a.log.size);
+  const { logs: comparable, notes: rawNotes } = await limitRawSamples(
+    all.filter((file) => hasDates(file) && !isFromExcerpts(file.log)),
+    undefined,
+    { signal },
+  );
+  if (rawNotes.length > 0)
+    notes.push(t('The raw tcpmon data is too large to compare. Correlate and the timeline read it.'));
+  const slow = isQuick ? slowMeasurements(comparable) : new Set<DatedLog>();
+  if (slow.size > 0)
+    notes.push(
+      t(
+        'These large files are compared only when you ask for Unusual: {0}.',
+        shortList([...slow].map(nameOf)),
+      ),
+    );
+  const dated = comparable.filter((file) => !slow.has(file)).sort((a, b) => b.log.size - a.log.size);
   const totalBytes = dated.reduce((sum, { log }) => sum + log.size, 0);
   let doneBytes = 0;
   const counted = await mapConcurrently(dated, CONCURRENCY, async (file): Promise<CountedLog | []> => {
@@ -186,6 +215,6 @@ export async function countLogs(
   const rotated = new Set(sets.flat());
   const series = [...sets, ...files.filter((file) => !rotated.has(file)).map((file) => [file])];
   const result = { logs: await mapConcurrently(series, 1, (set) => new LogMessages(set)), notes };
-  countedLogs.set(snapshot, result);
+  countedLogs(snapshot).set(slow.size > 0 ? 'quick' : 'all', result);
   return result;
 }
