@@ -10,7 +10,7 @@ import {
 } from '../kernel/kernel.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import type { TaskControl } from '../yielder.ts';
-import { type ManyTexts, manyTexts } from './manyTexts.ts';
+import { type ManyTexts, manyTexts, MIN_TEXT_BYTES } from './manyTexts.ts';
 import { type NeedleGroup, groupsOf } from './needleGroups.ts';
 
 export { MAX_NEEDLE_BYTES };
@@ -79,7 +79,7 @@ export async function findText(
 ): Promise<SearchEnd> {
   const kernel = takeKernel();
   const { chunk } = kernel;
-  let search: ManyTexts | readonly NeedleGroup[] | undefined;
+  let search: Search | undefined;
   const counter = new LineCounter(
     needles,
     omitsBytes === true,
@@ -126,23 +126,31 @@ function wholeLines(chunk: Uint8Array, length: number): number {
   return lineFeed < 0 ? Math.max(0, length) : lineFeed + 1;
 }
 
+/** The scans that together find all needles. */
+type Search = readonly (ManyTexts | NeedleGroup)[];
+
 /** For less input than this, tuning the search to it takes longer than it saves. */
 const SMALL_BYTES = CHUNK_BYTES;
 /** The most recent searches, newest first. The same few are run on many small logs in a row. */
 let recentSearches: readonly {
   readonly needles: readonly Uint8Array[];
-  readonly search: ManyTexts | readonly NeedleGroup[];
+  readonly search: Search;
 }[] = [];
 const MAX_RECENT_SEARCHES = 48;
 
-/** Chooses a search method: hashes for many needles or little input, and byte pairs otherwise. */
-function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): ManyTexts | readonly NeedleGroup[] {
+/** Chooses a search method: hashes for many needles or little input, and byte pairs otherwise and for short needles. */
+function searchFor(needles: readonly Uint8Array[], sample: Uint8Array): Search {
   const cachedSearch = recentSearches.find((entry) => areEqual(needles, entry.needles));
   const usesHashes = needles.length > MAX_NEEDLES || (needles.length > 1 && sample.length < SMALL_BYTES);
-  if (cachedSearch && (sample.length < SMALL_BYTES || (usesHashes && 'table' in cachedSearch.search)))
+  if (
+    cachedSearch &&
+    (sample.length < SMALL_BYTES || (usesHashes && cachedSearch.search.some((scan) => 'table' in scan)))
+  )
     return cachedSearch.search;
-  const many = usesHashes ? manyTexts(needles, sample) : undefined;
-  const search = many ?? groupsOf(needles, sample);
+  const long = needles.filter(({ length }) => length >= MIN_TEXT_BYTES);
+  const many = usesHashes && long.length > 1 ? manyTexts(long, sample) : undefined;
+  const rest = many ? needles.filter((needle) => !long.includes(needle)) : needles;
+  const search = [...(many ? [many] : []), ...(rest.length > 0 ? groupsOf(rest, sample) : [])];
   recentSearches = [{ needles, search }, ...recentSearches.filter((entry) => entry !== cachedSearch)].slice(
     0,
     MAX_RECENT_SEARCHES,
@@ -156,11 +164,12 @@ const areEqual = (needles: readonly Uint8Array[], others: readonly Uint8Array[])
     needles.every((needle, index) => Buffer.compare(needle, others[index] ?? needle) === 0));
 
 /** Finds the needles that begin among the chunk's first `length` bytes, in order. */
-function findMatches(kernel: Kernel, search: ManyTexts | readonly NeedleGroup[], length: number): number[] {
-  const positions =
-    'table' in search
-      ? kernel.findMany(search, 0, length)
-      : search.flatMap((group) => findGroupMatches(group, kernel, length)).sort((a, b) => a - b);
+function findMatches(kernel: Kernel, search: Search, length: number): number[] {
+  const positions = search
+    .flatMap((scan) =>
+      'table' in scan ? kernel.findMany(scan, 0, length) : findGroupMatches(scan, kernel, length),
+    )
+    .sort((a, b) => a - b);
   return positions.filter((position, index) => index === 0 || position !== positions[index - 1]);
 }
 

@@ -26,7 +26,7 @@ export const MAX_PIECES = 1 << 11;
 /** The maximum total size of all texts. */
 export const MAX_TEXT_BYTES = 1 << 14;
 /** The minimum length of a text. A shorter one would make `step` too small to be fast. */
-const MIN_TEXT_BYTES = 6;
+export const MIN_TEXT_BYTES = 6;
 const MAX_STEP = 8;
 /** How many bytes are sampled to learn which pieces are rare. */
 const SAMPLE_BYTES = 16 << 10;
