@@ -19,7 +19,7 @@ import { requestParts } from './requests.mjs';
 import { timeline } from './timeline.mjs';
 import { unusual } from './unusual.mjs';
 import { captures, transactions } from './binaryFiles.mjs';
-import { backups, dropouts, followUp, rotated, small, storm, weeks } from './workloads.mjs';
+import { backups, dropouts, followUp, otherPrograms, rotated, small, storm, weeks } from './workloads.mjs';
 
 /** The parts that can be measured separately, in the order of the report. */
 const PARTS = {
@@ -33,6 +33,7 @@ const PARTS = {
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
   unusual,
+  'other-programs': otherPrograms,
   correlate,
   exactness,
   layouts,

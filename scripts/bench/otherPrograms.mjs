@@ -3,8 +3,8 @@ import { seededRandom } from './random.mjs';
 /** The one message that is logged only once, near the end of the first log. */
 export const PLANTED = 'set write.cache to off';
 
-const START = Date.UTC(2026, 10, 20);
-const SPAN_MS = 2 * 86_400_000;
+export const START = Date.UTC(2026, 10, 20);
+export const SPAN_MS = 2 * 86_400_000;
 const LINES_PER_CHUNK = 2_000;
 const SYLLABLES = 'ba ce di fo gu ha ke li mo nu pa re si to vu wa xe yi zo'.split(' ');
 

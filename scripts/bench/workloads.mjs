@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { isInstalled, measure, shellQuote } from './commands.mjs';
 import { MAX_PEAK, median, ratioFigure, runFigure } from './figures.mjs';
-import { backupsFolder, stormFolder, weeksFolder } from './folders.mjs';
+import { backupsFolder, otherProgramsFolder, stormFolder, weeksFolder } from './folders.mjs';
+import { SPAN_MS, START } from './otherPrograms.mjs';
 import { sessionId } from './weeksLog.mjs';
 
 /** Times the terminal's questions about three weeks of logs, beside other programs that read the same files. */
@@ -100,14 +101,36 @@ export const dropouts = (run) =>
     '2,000 dropouts: `incidents`': ['incidents', flappingFolder(2_000, run.dir)],
   });
 
-/** Writes the logs of three servers, of which one drops out `count` times in three weeks. */
-function flappingFolder(count, dir = join(tmpdir(), 'log-lens-bench')) {
-  const folder = join(dir, `flapping-${count}`);
-  const end = 21 * 86_400;
+/** Times the answers that must not wait for the logs of other programs, each with an empty cache. */
+export async function otherPrograms(run) {
+  const { folder: others, logs } = otherProgramsFolder(run.size / 2, false, run.dir);
+  const folder = writeDropouts(`${others}-with-servers`, 20, START, SPAN_MS / 1_000);
+  for (const log of logs) {
+    const path = log.replace(others, folder);
+    mkdirSync(dirname(path), { recursive: true });
+    if (!existsSync(path)) linkSync(log, path);
+  }
+  const zone = ['--zone', 'UTC'];
+  const at = `${join(folder, 'zk-1/zookeeper.log')}:49`;
+  return [
+    ...(await timeCommands(run, {
+      'Other programs and 20 dropouts: `incidents`': ['incidents', folder, ...zone],
+    })),
+    ...(await timeCommands(run, {
+      'Other programs and 20 dropouts: the first `correlate`': ['correlate', folder, '--at', at, ...zone],
+    })),
+  ];
+}
+
+const flappingFolder = (count, dir = join(tmpdir(), 'log-lens-bench')) =>
+  writeDropouts(join(dir, `flapping-${count}`), count, Date.UTC(2026, 0, 1), 21 * 86_400);
+
+/** Writes the logs of three servers, of which one drops out `count` times in the `end` seconds from `start`. */
+function writeDropouts(folder, count, start, end) {
   const times = Array.from({ length: count }, (_, index) => Math.floor(((index + 1) * (end - 100)) / count));
   for (const id of [1, 2, 3]) {
     const line = (second, source, message, level = 'INFO ') => {
-      const time = new Date(Date.UTC(2026, 0, 1, 0, 0, second)).toISOString().slice(0, 19).replace('T', ' ');
+      const time = new Date(start + 1_000 * second).toISOString().slice(0, 19).replace('T', ' ');
       return `${time},000 [myid:${id}] - ${level} [main:${source}@1] - ${message}\n`;
     };
     const runs = (second) => line(second, 'NIOServerCnxn', 'Processing ruok command from /10.0.0.9:4000');
