@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { findUnusual } from '../../server/src/features/unusual/unusual.ts';
@@ -368,6 +370,28 @@ describe('the comparison of all logs', () => {
     assert.deepEqual(
       rows.map(({ lines }) => lines[0]?.text),
       (await unusualIn(noisyLogs())).rows.map(({ lines }) => lines[0]?.text),
+    );
+  });
+});
+
+describe('the report', () => {
+  async function reportOn(files: AnyFiles): Promise<string> {
+    const output = join(new LogFolder().path, 'report.md');
+    await cli(files, 'report', '--output', output);
+    return readFileSync(output, 'utf8');
+  }
+
+  it('has the rows with their times, and their day', async () => {
+    const report = await reportOn(noisyLogs());
+    assert.match(report, /^\| 10:05:44 \| server 1 \| new \| .*netpolicy/m);
+    assert.match(report, /records compared · 2026-03-02 · times in UTC · A row is a fact/);
+  });
+
+  it('gives no all-clear in its title beside an unexplained error', async () => {
+    assert.match(await reportOn(ensemble()), /^# No incident found\n/);
+    assert.match(
+      await reportOn(ensemble({ 1: ['10:02:00 ERROR Plugin: The sink broke'] })),
+      /^# No incident found, but some warnings or errors are not explained\n/,
     );
   });
 });

@@ -29,7 +29,8 @@ import {
 } from '../render/incidentBlocks.ts';
 import { headlineOf, otherRows } from '../render/overview.ts';
 import { maskedNote } from '../render/secrets.ts';
-import { unusualTable, unusualTitle } from '../unusual/unusualBlocks.ts';
+import { rulesOutAllClear } from '../incidents/patterns.ts';
+import { unusualScope, unusualTable, unusualTitle } from '../unusual/unusualBlocks.ts';
 import { appendixOf, durationText, otherKeyLines } from './appendix.ts';
 import { clientSection } from './clients.ts';
 import { withShortPaths } from './paths.ts';
@@ -99,12 +100,15 @@ export function reportPageOf(fullReport: Report, pathOf: (uri: string) => string
   };
 }
 
-function unusualSection({ unusual }: Report, style: OutputStyle): OutputBlock[] {
+function unusualSection({ unusual, zone }: Report, reportStyle: OutputStyle): OutputBlock[] {
   if (!unusual?.rows.length) return [];
+  // The rows can be from other days than the report.
+  const style = { ...reportStyle, dateTime: (at: number) => formatMoment(at as Instant, zone) };
   const more =
     unusual.omitted > 0 &&
     t('More common or further from the trouble, and so left out: {0}.', unusual.omitted);
-  const notes = [t('A row is a fact, not a cause.'), more, ...unusual.notes].filter((note) => note !== false);
+  const scope = `${unusualScope(unusual, style)} · ${t('A row is a fact, not a cause.')}`;
+  const notes = [scope, more, ...unusual.notes].filter((note) => note !== false);
   return [{ heading: unusualTitle(unusual) }, unusualTable(unusual, style), { text: paragraph(notes) }];
 }
 
@@ -246,8 +250,11 @@ function timeFormatter({ from, to, zone }: Report): (at: number) => string {
 }
 
 /** Returns the first sentence of the summary. The rest follows below the title. */
-function titleOf({ summary: [first], omissions }: Report): string {
-  if (!first)
-    return omissions ? t('No incident found, but the analysis is incomplete') : t('No incident found');
-  return (first.sentences?.[0] ?? first.words).replace(/[.。]$/, '');
+function titleOf(report: Report): string {
+  const [first] = report.summary;
+  if (first) return (first.sentences?.[0] ?? first.words).replace(/[.。]$/, '');
+  if (report.omissions) return t('No incident found, but the analysis is incomplete');
+  if (report.patterns.some((pattern) => rulesOutAllClear(pattern, report)))
+    return t('No incident found, but some warnings or errors are not explained');
+  return report.fromExcerpts ? t('No incident found in these lines') : t('No incident found');
 }
