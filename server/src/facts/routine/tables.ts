@@ -164,35 +164,49 @@ export async function* messagesBefore(
   counting: Counting,
   skipped: Set<DatedLog>,
 ): AsyncGenerator<TimedMessage[]> {
-  const parts: { log: IndexedLog; part: PartBefore | undefined }[] = [];
+  const planned: PlannedLog[] = [];
   let bytesLeft = MAX_BYTES;
   for (const dated of logs) {
-    if (parts.length === MAX_LOGS) skipped.add(dated);
-    const log = parts.length < MAX_LOGS && (await indexed(dated, counting));
+    if (planned.length === MAX_LOGS) {
+      skipped.add(dated);
+      continue;
+    }
+    const log = await indexed(dated, counting);
     if (!log) continue;
     // A job that takes minutes to do harm is in another program's log. Server logs are too dense for that window.
     const lengthsMs = WINDOWS_MS.filter((ms) => ms <= MINUTE_MS || isFromOtherProgram(dated.log));
     const near = partBefore([log], ends, lengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft));
-    const part = near.bytes > 0 && near.lengthMs < near.cutMs ? near : undefined;
     if (near.cutMs < Infinity) skipped.add(dated);
+    const part = near.bytes > 0 && near.lengthMs < near.cutMs ? near : undefined;
     bytesLeft -= part?.bytes ?? 0;
-    if (part ?? countedTable(dated.log)) parts.push({ log, part });
+    if (part ?? countedTable(dated.log)) planned.push({ log, part });
   }
-  for (const ofHost of listsBy(parts, ({ log }) => log.dated.node).values())
-    yield (
-      await mapConcurrently(ofHost, 1, async ({ log, part }): Promise<TimedMessage[]> => {
-        const { tables, cutMs } = await countPart(part ?? { blocks: [] }, counting);
-        if (cutMs < Infinity) skipped.add(log.dated);
-        const rare = skipped.has(log.dated) ? rareMessages(log.dated) : [];
-        const known = new Set(rare.map(identityOf));
-        const others = new LogMessages(tables).messages.filter((message) => !known.has(identityOf(message)));
-        const covered = spanOf(log);
-        return [
-          ...rare.map((message) => ({ message, readMs: Infinity, covered })),
-          ...others.map((message) => ({ message, readMs: part?.lengthMs ?? 0, covered })),
-        ];
-      })
-    ).flat();
+  for (const ofHost of listsBy(planned, ({ log }) => log.dated.node).values())
+    yield (await mapConcurrently(ofHost, 1, (log) => timedMessages(log, counting, skipped))).flat();
+}
+
+/** A log, and the part of it to count. It has none if not even the shortest window fits. */
+interface PlannedLog {
+  readonly log: IndexedLog;
+  readonly part: PartBefore | undefined;
+}
+
+/** Counts the part. If that is not all that was asked for, the table of the whole log adds its rare messages. */
+async function timedMessages(
+  { log, part }: PlannedLog,
+  counting: Counting,
+  skipped: Set<DatedLog>,
+): Promise<TimedMessage[]> {
+  const { tables, cutMs } = await countPart(part ?? { blocks: [] }, counting);
+  if (cutMs < Infinity) skipped.add(log.dated);
+  const rare = skipped.has(log.dated) ? rareMessages(log.dated) : [];
+  const known = new Set(rare.map(identityOf));
+  const others = new LogMessages(tables).messages.filter((message) => !known.has(identityOf(message)));
+  const covered = spanOf(log);
+  return [
+    ...rare.map((message) => ({ message, readMs: Infinity, covered })),
+    ...others.map((message) => ({ message, readMs: part?.lengthMs ?? 0, covered })),
+  ];
 }
 
 /** Returns the messages whose every time is in the table of the whole log. None if that has not been built. */

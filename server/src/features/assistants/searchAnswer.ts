@@ -118,11 +118,13 @@ async function searchFiles(
   const results = new Map(
     files.map(({ uri }): [string, FileMatches] => [uri, { uri, count: 0, records: [] }]),
   );
-  const failed = (log: LogFile) => (error: unknown) => {
-    control.signal?.throwIfAborted();
-    const problem = t('{0}: {1}', formatLocation(context, log), readingProblem(error));
-    if (!problems.includes(problem)) problems.push(problem);
-  };
+  const failed =
+    (log: LogFile) =>
+    (error: unknown): undefined => {
+      control.signal?.throwIfAborted();
+      const problem = t('{0}: {1}', formatLocation(context, log), readingProblem(error));
+      if (!problems.includes(problem)) problems.push(problem);
+    };
   await mapConcurrently(span ? [] : files, CONCURRENCY, (file) =>
     searchWholeFile(context, file, texts, target).then((found) => results.set(file.uri, found), failed(file)),
   );
