@@ -33,7 +33,7 @@ async function counted(part: LogPart, maxWarnings?: number): Promise<number[][]>
     .flatMap(({ table }) => table.templates)
     .map(({ count, periods }) => [
       count,
-      ...[periods[0]?.from, periods.at(-1)?.to].map((at = NaN) => (at - START) / 1_000),
+      ...[periods[0]?.from, periods.at(-1)?.to].map((at) => (Number(at) - START) / 1_000),
     ]);
 }
 

@@ -375,9 +375,9 @@ describe('the comparison of all logs', () => {
 });
 
 describe('the report', () => {
-  async function reportOn(files: AnyFiles): Promise<string> {
+  async function reportOn(files: AnyFiles, ...options: string[]): Promise<string> {
     const output = join(new LogFolder().path, 'report.md');
-    await cli(files, 'report', '--output', output);
+    await cli(files, 'report', '--output', output, ...options);
     return readFileSync(output, 'utf8');
   }
 
@@ -385,6 +385,16 @@ describe('the report', () => {
     const report = await reportOn(noisyLogs());
     assert.match(report, /^\| 10:05:44 \| server 1 \| new \| .*netpolicy/m);
     assert.match(report, /records compared · 2026-03-02 · times in UTC · A row is a fact/);
+  });
+
+  it('has the rows of large logs only with --all, and says so', async () => {
+    const lines = Array.from(
+      { length: 600 },
+      (_, second) => [second, `dump[1]: ${'x '.repeat(15_000)}`] as const,
+    );
+    const files = { ...noisyLogs(), 'zk-1/dump.log': syslog(lines) };
+    assert.match(await reportOn(files), /not compared for what is unusual.*report --all/);
+    assert.match(await reportOn(files, '--all'), /^\| 10:05:44 .*netpolicy/m);
   });
 
   it('gives no all-clear in its title beside an unexplained error', async () => {

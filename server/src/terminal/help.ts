@@ -67,6 +67,7 @@ export const OPTIONS: readonly (readonly [
     'print every incident in full, with the time and meaning of each line, and all patterns',
   ],
   ['--all', ['unusual'], 'list every row, not just the 30 that are rarest and nearest to the trouble'],
+  ['--all', ['report'], 'include what is unusual in large logs too, which takes longer'],
   ['--format text|markdown|json', ['correlate'], 'output format (default: text)'],
   ['--incident N', ['incidents'], 'print one incident or problem in full, by its number in the list'],
   ['--incident N', ['unusual'], 'list what led up to one incident or problem, by its number'],

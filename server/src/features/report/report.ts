@@ -132,7 +132,9 @@ async function withUnusual(
       ...report,
       notes: [
         ...report.notes,
-        t('These large logs were not compared for what is unusual. To list it, run log-lens unusual.'),
+        t(
+          'These large logs were not compared for what is unusual. To include it, open Unusual first, or run log-lens report --all.',
+        ),
       ],
     };
   const findings = requested ? [requested] : [...report.incidents, ...report.problems];
