@@ -6,6 +6,7 @@ import { serverName } from '../../facts/names.ts';
 import type { Omission } from '../../facts/omissions.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import { diagnosedHistory, partialHistoryNote } from '../../facts/znodes/transactionHistory.ts';
+import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
@@ -175,11 +176,16 @@ async function incidentsOfEnsemble(
 }
 
 /** Returns the span that the logs cover, and their most common UTC offset. */
-export function toProtocolSpan({
-  servers,
-  span,
-}: Cluster): Pick<IncidentsAnswer, 'span' | 'zoneOffsetMinutes' | 'zoneAssumed'> {
-  if (!span) return {};
+export function toProtocolSpan(
+  cluster: Cluster,
+): Pick<IncidentsAnswer, 'span' | 'zoneOffsetMinutes' | 'zoneAssumed'> {
+  const { servers, span } = cluster;
+  if (!span) {
+    const clients = clientsWithoutServerLogs(cluster);
+    return clients.length > 0 && clients.every(({ clock }) => clock.zone.assumed)
+      ? { zoneAssumed: true }
+      : {};
+  }
   const offsetCounts = new Map<number, number>();
   const serverLogs = servers.flatMap(({ logs }) => logs);
   for (const { clock } of serverLogs) {
