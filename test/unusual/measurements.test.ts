@@ -60,8 +60,8 @@ describe('a GC log', () => {
         'zk-2/gc.log': large.replaceAll('\n', `${' '.repeat(150_000)}\n`),
       }),
     );
-    const ask = async (isAddition: boolean): Promise<unknown[]> => {
-      const { records, rows, notes } = await findUnusual(snapshot, { findings: [], isAddition });
+    const ask = async (scope: 'all' | 'quick'): Promise<unknown[]> => {
+      const { records, rows, notes } = await findUnusual(snapshot, { findings: [], scope });
       return [
         records,
         rows.length,
@@ -69,9 +69,9 @@ describe('a GC log', () => {
       ];
     };
     const note = 'These large files are compared only when you ask for Unusual: zk-2/gc.log.';
-    assert.deepEqual(await ask(true), [SECONDS.length, 0, note]);
-    assert.deepEqual(await ask(false), [2 * SECONDS.length, 1]);
-    assert.deepEqual(await ask(true), [2 * SECONDS.length, 1]);
+    assert.deepEqual(await ask('quick'), [SECONDS.length, 0, note]);
+    assert.deepEqual(await ask('all'), [2 * SECONDS.length, 1]);
+    assert.deepEqual(await ask('quick'), [2 * SECONDS.length, 1]);
   });
 });
 

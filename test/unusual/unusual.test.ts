@@ -397,6 +397,15 @@ describe('the report', () => {
     assert.match(await reportOn(files, '--all'), /^\| 10:05:44 .*netpolicy/m);
   });
 
+  it('names a large GC log that it did not compare, also if it has no rows', async () => {
+    const pause = (id: number): string =>
+      `[2026-03-02T${timeAt(id)}.000+0000][info][gc] GC(${id}) Pause Young (Allocation Failure) 90M->20M(300M) 2.100ms`;
+    const gcLog = Array.from({ length: 600 }, (_, id) => pause(id).padEnd(id < 100 ? 0 : 35_000)).join('\n');
+    const report = await reportOn({ ...ensemble(), 'zk-1/gc.log': gcLog });
+    assert.doesNotMatch(report, /^## Unusual/m);
+    assert.match(report, /compared only when you ask for Unusual: .*gc\.log/);
+  });
+
   it('gives no all-clear in its title beside an unexplained error', async () => {
     assert.match(await reportOn(ensemble()), /^# No incident found\n/);
     assert.match(

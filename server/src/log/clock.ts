@@ -33,6 +33,10 @@ export interface Clock {
   toStamp(instant: Instant): Stamp;
 }
 
+/** Converts an end of a time range to a stamp. An open end stays infinite. */
+export const boundToStamp = (clock: Clock, at: number): Stamp =>
+  Number.isFinite(at) ? clock.toStamp(at as Instant) : (at as Stamp);
+
 /** Says that a log overlaps no server log in the time zone that was first assumed for it. */
 export interface TimeDoubt {
   readonly position: 'before' | 'after' | 'between';

@@ -1,7 +1,8 @@
 import { recordsInSpans } from '../../files/recordsInSpans.ts';
 import { warningsWithin } from '../../files/warningsWithin.ts';
 import { countBelow } from '../../log/bisect.ts';
-import { instant, type Span, type Stamp, stamp } from '../../log/instant.ts';
+import { boundToStamp } from '../../log/clock.ts';
+import { type Span, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { PERIOD_BUDGET, TableBuilder } from '../../log/templates/table.ts';
@@ -103,8 +104,11 @@ export async function* recordsInPart(
 ): AsyncGenerator<LogRecord[]> {
   if (!blocks[0]) return;
   const { dated, timeIndex } = blocks[0].log;
-  const toStamp = (at: number): Stamp => (Number.isFinite(at) ? dated.clock.toStamp(instant(at)) : stamp(at));
-  const stamps = spans.map(({ from, to }) => ({ from: toStamp(from), to: toStamp(to) }));
+  const { clock } = dated;
+  const stamps = spans.map(({ from, to }) => ({
+    from: boundToStamp(clock, from),
+    to: boundToStamp(clock, to),
+  }));
   const indexes = blocks.map(({ index }) => index).sort((a, b) => a - b);
   yield* recordsInSpans(dated.log, timeIndex, stamps, signal, indexes);
 }

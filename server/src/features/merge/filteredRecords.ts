@@ -1,7 +1,8 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
-import { instant, type Span, type Stamp, stamp } from '../../log/instant.ts';
+import { boundToStamp } from '../../log/clock.ts';
+import { type Span, type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { blocksWhere, countRecords } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
@@ -33,8 +34,7 @@ export async function* filteredRecords(
 ): AsyncGenerator<readonly RecordLines[]> {
   const { log, clock, timeIndex } = source;
   const { dialect } = log;
-  const toStamp = (at: number): Stamp => (Number.isFinite(at) ? clock.toStamp(instant(at)) : stamp(at));
-  const [from, to] = [toStamp(span.from), toStamp(span.to)];
+  const [from, to] = [boundToStamp(clock, span.from), boundToStamp(clock, span.to)];
   if (!timeIndex.range || timeIndex.range.min > to || timeIndex.range.max < from) return;
   const start = dialect.memory && span.leadsIn ? leadIn(timeIndex, from) : from;
   const all = blocksWhere(timeIndex, (min, max) => min <= to && max >= start);

@@ -102,7 +102,7 @@ export async function unusualSection(
   const [heading, link] = [{ heading: t('Unusual') }, linkToUnusual(about)];
   if (skipsRows || !(await isQuickToFind(snapshot)))
     return [heading, linkedText({ text: t('Compare all logs, and list what was new before this'), link })];
-  const question = { findings, isChosen: true, isAddition: true, maxRows: SECTION_ROWS };
+  const question = { findings, isChosen: true, scope: 'quick' as const, maxRows: SECTION_ROWS };
   const found = await findUnusual(snapshot, question, control);
   const { shown } = await prepareForDisplay(found, snapshot);
   const more = t('Show {0} more, which are more common or further back', shown.omitted);

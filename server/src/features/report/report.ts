@@ -57,7 +57,7 @@ export async function buildReport(
   let latest = await incidentsIn(snapshot, {}, control);
   // The report needs the tables of messages anyway, and they have what a limit left out.
   if (latest.omissions && (await isQuickToFind(snapshot))) {
-    await countLogs(snapshot, true, { signal: control.signal });
+    await countLogs(snapshot, 'quick', { signal: control.signal });
     latest = await incidentsIn(snapshot, {}, control);
   }
   // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
@@ -141,7 +141,7 @@ async function withUnusual(
   const question = {
     findings,
     isChosen: requested !== undefined,
-    isAddition: true,
+    scope: 'quick' as const,
     maxRows: MAX_UNUSUAL_ROWS,
     ...(to !== undefined && { to }),
   };
@@ -149,7 +149,9 @@ async function withUnusual(
     await findUnusual(snapshot, question, { signal }),
     snapshot,
   );
-  return { ...report, unusual: shown, notes: [...new Set([...report.notes, ...notes])] };
+  // Without rows, the report has no section that could say what was not compared.
+  const skipped = shown.rows.length === 0 ? shown.notes : [];
+  return { ...report, unusual: shown, notes: [...new Set([...report.notes, ...skipped, ...notes])] };
 }
 
 const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>

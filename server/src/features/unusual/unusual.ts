@@ -31,10 +31,13 @@ const OTHER_HOST_FACTOR = 0.6;
 /** One for each thread. */
 const CONCURRENCY = 2;
 
-/** Logs up to this size are compared in about a second. So are as many GC logs, captures and tcpmon data. */
+/** How much an answer waits for: of logs with messages, and again of GC logs, captures and tcpmon data. */
 const MAX_QUICK_BYTES = 16 << 20;
 /** Counting these takes as long as counting this many times as much text. */
 const [TRANSACTIONS_RATIO, RAW_SAMPLES_RATIO] = [4, 100];
+
+/** `quick` leaves out large GC logs, captures and tcpmon data, for rows that only add to another answer. */
+type Scope = 'all' | 'quick';
 
 export interface UnusualQuestion extends Partial<Span> {
   /** What the rows lead up to. Without any, all time counts alike. */
@@ -42,8 +45,7 @@ export interface UnusualQuestion extends Partial<Span> {
   /** True if the user chose these findings. Otherwise, planned work among them is left out. */
   readonly isChosen?: boolean;
   readonly maxRows?: number;
-  /** True if the rows only add to another answer, which must not wait for large measurements. */
-  readonly isAddition?: boolean;
+  readonly scope?: Scope;
 }
 
 /** Asks about all findings, or about the one with a number. Undefined if there is no such number. */
@@ -91,10 +93,10 @@ function slowMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
  */
 export async function findUnusual(
   snapshot: Snapshot,
-  { findings, isChosen = false, isAddition = false, maxRows = MAX_ROWS, ...span }: UnusualQuestion,
+  { findings, isChosen = false, scope = 'all', maxRows = MAX_ROWS, ...span }: UnusualQuestion,
   control: TaskControl = {},
 ): Promise<Unusual> {
-  const { logs, notes } = await countLogs(snapshot, isAddition, control);
+  const { logs, notes } = await countLogs(snapshot, scope, control);
   const troubles = troublesOf(
     findings.filter((finding) => isChosen || !('kind' in finding && isPlannedWork(finding))),
   );
@@ -144,18 +146,15 @@ interface CountedLogs {
   readonly notes: string[];
 }
 
-const countedLogs = cached((_snapshot: Snapshot) => new Map<'all' | 'quick', CountedLogs>());
+const countedLogs = cached((_snapshot: Snapshot) => new Map<Scope, CountedLogs>());
 
-/**
- * Counts the messages of every log, or with `isQuick` leaves out the measurements that take long. A log's rotated
- * files are one baseline.
- */
+/** Counts the messages of every log in the scope. A log's rotated files are one baseline. */
 export async function countLogs(
   snapshot: Snapshot,
-  isQuick: boolean,
+  scope: Scope,
   { signal, progress }: TaskControl,
 ): Promise<CountedLogs> {
-  const known = countedLogs(snapshot).get('all') ?? (isQuick && countedLogs(snapshot).get('quick'));
+  const known = countedLogs(snapshot).get('all') ?? countedLogs(snapshot).get(scope);
   if (known) return known;
   const all = originalLogs(await allDatedLogs(snapshot, { signal }), snapshot).filter(
     ({ log }) => !log.dialect.describesState,
@@ -173,7 +172,7 @@ export async function countLogs(
   );
   if (rawNotes.length > 0)
     notes.push(t('The raw tcpmon data is too large to compare. Correlate and the timeline read it.'));
-  const slow = isQuick ? slowMeasurements(comparable) : new Set<DatedLog>();
+  const slow = scope === 'quick' ? slowMeasurements(comparable) : new Set<DatedLog>();
   if (slow.size > 0)
     notes.push(
       t(
