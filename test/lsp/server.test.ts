@@ -550,12 +550,19 @@ it('a code action correlates around the line', async () => {
 });
 
 it('workspace folders can be added and removed', async () => {
-  const [first, second] = [incident(), incident()];
+  const first = incident();
+  // Not a copy of the first folder: a copied log is left out as soon as the servers are identified.
+  const second = new LogFolder({ 'node6/zookeeper.log': zookeeperLine('10:32:31,701', 'Notification') });
   const client = await connectEditor({ folders: [first] });
-  const ask = async (): Promise<number> =>
-    (await correlate(client, { uri: first.uri(PIVOT), line: 1, scope: 'workspace' })).logs.length;
-  const others = Object.keys(TEXTS).length - 1;
-  assert.equal(await ask(), others);
+  const ask = async (): Promise<string[]> => {
+    const argument = { uri: first.uri(PIVOT), line: 1, scope: 'workspace', provisional: false };
+    return (await correlate(client, argument)).logs.map(({ uri }) => uri).sort();
+  };
+  const others = Object.keys(TEXTS)
+    .flatMap((name) => (name === PIVOT ? [] : first.uri(name)))
+    .sort();
+  const both = [...others, second.uri('node6/zookeeper.log')].sort();
+  assert.deepEqual(await ask(), others);
   const event = (added: LogFolder[], removed: LogFolder[]): Promise<void> =>
     client.connection.sendNotification('workspace/didChangeWorkspaceFolders', {
       event: {
@@ -564,13 +571,13 @@ it('workspace folders can be added and removed', async () => {
       },
     });
   await event([second], []);
-  assert.equal(await ask(), 2 * others + 1);
+  assert.deepEqual(await ask(), both);
   await client.connection.sendNotification('workspace/didChangeWorkspaceFolders', {
     event: { added: [{ uri: 'vscode-vfs://github/a/b', name: 'elsewhere' }], removed: [] },
   });
-  assert.equal(await ask(), 2 * others + 1, 'a virtual folder is ignored');
+  assert.deepEqual(await ask(), both, 'a virtual folder is ignored');
   await event([], [second]);
-  assert.equal(await ask(), others);
+  assert.deepEqual(await ask(), others);
 });
 
 describe('error handling', () => {
