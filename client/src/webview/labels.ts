@@ -9,7 +9,10 @@ export function summaryText(model: TimelineModel): string {
   const {
     problems: { length },
     omissions = [],
+    notes,
   } = model;
+  // Without a finding, the notes say how far the all-clear goes.
+  if (model.incidents.length + length === 0 && notes.length > 0) return notes.join(' ');
   return [
     incidentSummary(model),
     ...(length === 0
