@@ -10,7 +10,7 @@ import type { Pass } from './pass.ts';
 const BYTES_PER_PERIOD = 16_000;
 
 /** Counts the messages of a whole log. Of measurements, it counts only events, such as a pause or a retransmission. */
-export const templateTable: Pass<TemplateTable> = { urgency: 'soon', isCached: true, read: readTable };
+export const templateTable: Pass<TemplateTable> = { urgency: 'counting', isCached: true, read: readTable };
 
 async function readTable(
   source: ByteSource,

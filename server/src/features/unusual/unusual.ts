@@ -28,8 +28,8 @@ import { addsToFindings } from './serverMessages.ts';
 export const MAX_ROWS = 30;
 /** How much a line counts if it is from the host of a server that had no trouble. */
 const OTHER_HOST_FACTOR = 0.6;
-/** One for each thread. */
-const CONCURRENCY = 2;
+/** One for each thread that may count. */
+const CONCURRENCY = 4;
 
 /** How much an answer waits for: of logs with messages, and again of GC logs, captures and tcpmon data. */
 const MAX_QUICK_BYTES = 16 << 20;
