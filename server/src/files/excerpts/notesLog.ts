@@ -42,11 +42,16 @@ const showsNotes = (lines: readonly string[]): boolean =>
         (/^#{1,6} \S/.test(line) || isProse(line) || promptOn(line)?.shellHost !== undefined)),
   );
 
+/** Whether each line has a time of day near its start, as in a syslog. */
+const allHaveTimes = (lines: readonly string[]): boolean =>
+  lines.length > 0 && lines.every((line) => /^.{0,24}\d:\d\d:\d\d/.test(line));
+
 /** A quick test on the first bytes of a file, which logs do not pass. */
 export function mayBeNotes(name: string, head: Buffer): boolean {
   if ((hasLogName(name) && !head.includes('```')) || head.subarray(2).includes('\0\0')) return false;
   const lines = decodeText(head).split('\n');
   // A logged message can have any text.
+  if (head.length >= HEAD_BYTES && allHaveTimes(lines.slice(0, -1))) return false;
   return !(hasLogName(name) && isLogLine(lines[0] ?? '')) && showsNotes(lines);
 }
 
