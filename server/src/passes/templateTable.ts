@@ -4,7 +4,7 @@ import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 import { countLines } from './countLines.ts';
-import type { Pass } from './pass.ts';
+import type { Pass, PassOptions } from './pass.ts';
 
 /** A larger log gets one more period for this many bytes. */
 const BYTES_PER_PERIOD = 16_000;
@@ -16,8 +16,10 @@ async function readTable(
   source: ByteSource,
   dialect: Dialect,
   control: TaskControl = {},
+  _before?: TemplateTable,
+  { share = 1 }: PassOptions = {},
 ): Promise<TemplateTable> {
-  const builder = new TableBuilder(PERIOD_BUDGET + source.size / BYTES_PER_PERIOD);
+  const builder = new TableBuilder(share * PERIOD_BUDGET + source.size / BYTES_PER_PERIOD, share);
   const hasPlainRecords =
     (dialect.hasUniformHeaders ?? dialect.headerShape) &&
     !(dialect.linesAround ?? dialect.memory ?? dialect.restamp);

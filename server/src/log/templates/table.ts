@@ -31,6 +31,11 @@ export interface TemplateTable {
 }
 
 const MAX_TEMPLATES = 5_000;
+/**
+ * The table of one of many rotated files makes room at its share of the limit, but not below this. It then joins only
+ * large families, which the other files will have too, and no free text, which would hide a program's rare messages.
+ */
+const [MIN_SHARED_TEMPLATES, MIN_SHARED_FAMILY] = [200, 100];
 const MAX_TEXT_LENGTH = 300;
 const MAX_WRITERS = 16;
 /** Records of one template within this time are a burst, which counts as one occurrence. */
@@ -55,10 +60,16 @@ export class TableBuilder {
   readonly #periodBudget: number | undefined;
   #uncounted = 0;
   #isFull = false;
+  /** The size at which families are joined next. */
+  #room: number;
 
-  /** Without a budget, each distinct time is a period of its own. The caller must then limit the records. */
-  constructor(periodBudget?: number) {
+  /**
+   * Without a budget, each distinct time is a period of its own. The caller must then limit the records. `share` is
+   * the part of a log's templates that one of its rotated files may have.
+   */
+  constructor(periodBudget?: number, share = 1) {
     this.#periodBudget = periodBudget;
+    this.#room = Math.max(MIN_SHARED_TEMPLATES, share * MAX_TEMPLATES);
   }
 
   /** Counts a record, unless it has no date. */
@@ -126,7 +137,7 @@ export class TableBuilder {
 
   #create(record: LogRecord): OpenTemplate | undefined {
     const shape = this.#shape;
-    if (this.#index.size >= MAX_TEMPLATES) {
+    if (this.#index.size >= this.#room) {
       if (!this.#isFull) this.#joinFamilies();
       return this.#isFull ? undefined : (this.#index.find(shape) ?? this.#create(record));
     }
@@ -152,7 +163,9 @@ export class TableBuilder {
 
   /** Makes room. The table is full if that frees too little. */
   #joinFamilies(): void {
-    for (const { masked, members } of findFamilies(this.#index.values(), true).families) {
+    const isAtLimit = this.#room === MAX_TEMPLATES;
+    for (const { masked, members } of findFamilies(this.#index.values(), isAtLimit).families) {
+      if (!isAtLimit && members.length < MIN_SHARED_FAMILY) continue;
       for (const member of members) this.#index.delete(member);
       const family: OpenTemplate = {
         ...(members[0] as OpenTemplate),
@@ -164,7 +177,8 @@ export class TableBuilder {
       this.#limitPeriods(family);
       this.#index.set(family, masked, family);
     }
-    this.#isFull = this.#index.size > 0.9 * MAX_TEMPLATES;
+    this.#isFull = isAtLimit && this.#index.size > 0.9 * MAX_TEMPLATES;
+    this.#room = Math.min(MAX_TEMPLATES, Math.max(this.#room, 2 * this.#index.size));
   }
 }
 

@@ -14,13 +14,13 @@ const FEW_FILES = 4;
 const MAX_OVERLAP_MS = 60_000;
 
 /**
- * Divides the samples of each server log among its rotated files, and batches the small ones. Returns the files of
- * each log, also of those that have only one.
+ * Divides the samples of each server log, and of each of `otherLogs`, among its rotated files, and batches the small
+ * ones. Returns the files of each server log, also of those that have only one.
  */
-export function shareSamples(logs: readonly LogFile[]): LogFile[][] {
+export function shareSamples(logs: readonly LogFile[], otherLogs: readonly LogFile[] = []): LogFile[][] {
   const serverLogs = logs.filter(({ dialect }) => dialect.catalogue);
   const sets = rotationSets(serverLogs, (log) => log);
-  for (const files of sets) {
+  for (const files of [...sets, ...rotationSets(otherLogs, (log) => log)]) {
     if (files.length <= FEW_FILES || isReadInFull(files.reduce((sum, { size }) => sum + size, 0))) continue;
     // A power of two, so that cached results stay valid as files are added.
     const share = 2 ** Math.floor(Math.log2(FEW_FILES / files.length));
