@@ -17,7 +17,7 @@ function manyLogs(): LogFolder {
   return new LogFolder({
     ...Object.fromEntries(names.map((name) => [name, LINE])),
     [TARGET_LOG]: LINE,
-    'zk-9/gc.log': gcLog('10:32:31.000'),
+    'zk-9/gc.log': gcLog('2023-10-24T10:32:31.000+0800'),
   });
 }
 
@@ -83,7 +83,7 @@ describe('quickSnapshot in a workspace with a thousand logs', () => {
 
   it('returns the logs in the same folder if the scan stalls, but waits for all logs to identify servers', async (context) => {
     const folder = manyLogs();
-    const workspace = createWorkspace(folder);
+    const workspace = createWorkspace(folder, { zones: [] });
     const { catalogue } = workspace;
     const log = await logAt(workspace, folder.uri(TARGET_LOG));
     const find = catalogue.find.bind(catalogue);

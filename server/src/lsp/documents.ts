@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { LineSource } from '../features/document/lineSource.ts';
@@ -156,10 +157,17 @@ export async function withClock(
     : (findDatedLog(document.log.parts?.[0] ?? document.log, logs) ??
       (await otherProgramWithClock(document.log, snapshot)));
   if (!datedLog) return undefined;
-  const { clock } = datedLog;
+  const clock = snapshot.context.complete ? asProvisional(datedLog.clock) : datedLog.clock;
   const log = document.log.parts ? document.log : datedLog.log;
   const dialect = dialectFor(log, parseSliceUri(document.uri));
   return { ...document, snapshot, log, dialect, clock, zones: logs.map((entry) => entry.clock.zone.name) };
+}
+
+/** Marks an assumed time zone as provisional. A log that has not been found yet may show the real one. */
+function asProvisional(clock: Clock): Clock {
+  if (!clock.zone.assumed) return clock;
+  const reason = t('assumed for now, because the other logs are still being read');
+  return { ...clock, zone: { ...clock.zone, reason } };
 }
 
 /** Finds the clock of another program's log, which may depend on the servers' clocks. */
