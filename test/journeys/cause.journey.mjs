@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
-import { eventually } from './eventually.mjs';
+import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'Jumps from an effect to its cause far down in the same log';
 
@@ -21,12 +21,12 @@ export default async (open) => {
     await eventually(workbench.statusBarText, (status) => status.includes('3 incidents'), 'the incidents');
 
     await workbench.press('Control+Alt+k');
-    const rows = await eventually(
+    await eventually(
       workbench.pickItems,
       ([first]) => first.label.includes('Slow fsync · server 1'),
       'the cause',
     );
-    assertSections(rows);
+    await assertEventually(async () => assertSections(await workbench.pickItems()));
     await workbench.screenshot('pick-sections');
     await workbench.press('Enter');
     await eventually(

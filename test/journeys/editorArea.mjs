@@ -2,6 +2,7 @@ import { eventually, waitLimitMs } from './eventually.mjs';
 
 const activeEditor = '.editor-group-container.active > .editor-container .editor-instance .monaco-editor';
 const contentHover = '.monaco-resizable-hover .monaco-hover:visible .hover-contents';
+const UNFINISHED_HOVER = /^Loading|still\sbeing\sread/;
 
 /**
  * Reads and operates the tabs and the text of the active editor.
@@ -53,7 +54,7 @@ export function editorArea(page, input) {
 
   return {
     /**
-     * Hovers over a text and returns the content of the hover. Retries until the extension answers.
+     * Hovers over a text and returns the content of the hover. Retries until the answer is final.
      * @param {number} lineNumber counted from 1
      * @param {string} text the mouse points at its first occurrence in the line
      * @param {RegExp} [containing] waits for a hover that matches
@@ -67,7 +68,7 @@ export function editorArea(page, input) {
         await page.mouse.move(x, y);
         const content = await eventually(
           async () => (await page.locator(contentHover).allInnerTexts()).join('\n').trim(),
-          (hover) => hover !== '' && !/^Loading/.test(hover) && containing.test(hover),
+          (hover) => hover !== '' && !UNFINISHED_HOVER.test(hover) && containing.test(hover),
           'a hover',
           2_000,
         ).catch(() => '');

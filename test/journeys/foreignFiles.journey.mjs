@@ -89,16 +89,18 @@ export default async (open) => {
     await workbench.runCommand('Refresh Explorer');
     await clickFile('collected.tar.gz', { button: 'right' });
     await page.getByRole('menuitem', { name: 'Open Log Bundle' }).click({ delay: 200 });
-    await assertEventually(async () =>
-      assert.equal((await workbench.tree('Log Bundles')).filter(({ level }) => level === 1).length, 2),
-    );
+    const waitForTwoBundles = () =>
+      assertEventually(async () =>
+        assert.equal((await workbench.tree('Log Bundles')).filter(({ level }) => level === 1).length, 2),
+      );
+    await waitForTwoBundles();
 
     // Now that ZooKeeper logs are open, the user probably expects logs in this archive too, and gets a notice.
     await writeArchive(path.join(folder, 'zookeeper-src.tar.gz'), 'src/main.c', 'int main() {}\n');
     await workbench.runCommand('Close All Editors');
     await workbench.chooseFile(path.join(folder, 'zookeeper-src.tar.gz'));
     await workbench.webview().getByText('No supported log was found in zookeeper-src.tar.gz.').waitFor();
-    assert.equal((await workbench.tree('Log Bundles')).filter(({ level }) => level === 1).length, 2);
+    await waitForTwoBundles();
   } finally {
     fs.rmSync(folder, { recursive: true });
   }

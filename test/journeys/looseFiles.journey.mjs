@@ -78,7 +78,6 @@ async function checkCauses(workbench, files, incidents, prefix) {
 
   const hover = await workbench.hoverText(event('first.expiring').line, '0x80000af480856bb');
   assert.match(hover, /myid\s+0x08\s+8[^]*timestamp[^]*counter[^]*expired 14:17:41.*Full GC/);
-  assert.doesNotMatch(hover, /still being read/);
   await workbench.screenshot(`${prefix}-hover`);
 
   for (const { id, cause, keyLine, shown, readable } of incidents) {

@@ -95,9 +95,13 @@ async function answersInNotes(workbench) {
 
 async function correlatesInNotes(workbench) {
   await workbench.clickText(TIMEOUT_LINE, 'ERROR');
-  await workbench.rightClickLineNumber(TIMEOUT_LINE);
-  assert.ok((await workbench.contextMenuItems()).includes('Correlate Around This Line'));
-  await workbench.press('Escape');
+  // An open menu does not update when context keys change.
+  await assertEventually(async () => {
+    await workbench.rightClickLineNumber(TIMEOUT_LINE);
+    const labels = await workbench.contextMenuItems();
+    await workbench.press('Escape');
+    assert.ok(labels.includes('Correlate Around This Line'), labels.join());
+  });
   await workbench.clickText(TIMEOUT_LINE, 'ERROR');
   await workbench.press('Control+Alt+k');
   await eventually(

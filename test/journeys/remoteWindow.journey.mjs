@@ -28,8 +28,11 @@ export default async (open) => {
       const hasLine = (text) => text.includes(`${node} writes entry 119`);
       await workbench.openFile('zk-1/zookeeper.log', 120);
       await workbench.press('Control+Alt+k');
-      const landings = await eventually(workbench.pickItems, (items) => items.length > 1, 'both landings');
-      assert.ok(landings[row].label.includes(node), landings[row].label);
+      await eventually(
+        workbench.pickItems,
+        (items) => items.length > 1 && items[row].label.includes(node),
+        `both landings, with ${node} in row ${row + 1}`,
+      );
       if (row > 0) await workbench.press('ArrowDown');
       await eventually(() => textsInView(page), hasLine, `the line of ${node} in the preview`);
       assert.equal(await placeholder.count(), 0);

@@ -5,7 +5,7 @@ import * as zlib from 'node:zlib';
 import * as vscode from 'vscode';
 import { pack } from 'tar-stream';
 import type { Correlation } from '#protocol';
-import { knownEvent, logUri, openLog, until } from './incident';
+import { hoverAt, knownEvent, logUri, openLog } from './incident';
 
 const SCHEME = 'log-lens-bundle';
 const LOG_IN_ARCHIVE = 'var/log/zookeeper/zookeeper.log';
@@ -69,13 +69,7 @@ describe('Log bundles', function () {
     assert.equal(document.languageId, 'zookeeper-log');
     assert.equal(document.getText(), fs.readFileSync(log.fsPath, 'utf8'));
     const at = new vscode.Position(pivot.line - 1, 5);
-    const hovers = async (): Promise<vscode.Hover[]> =>
-      vscode.commands.executeCommand<vscode.Hover[]>('vscode.executeHoverProvider', logInBundle, at);
-    await until('a hover in the bundle', async () => (await hovers()).length > 0);
-    const hoverTexts = (await hovers())
-      .flatMap(({ contents }) => contents)
-      .map((content) => (content as vscode.MarkdownString).value);
-    assert.match(hoverTexts.join('\n'), /2023-10-2/);
+    assert.match(await hoverAt(logInBundle, at), /2023-10-2/);
   });
 
   it('refuse to be edited', async () => {

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as vscode from 'vscode';
-import { logUri, readLog, until, writeLog } from './incident';
+import { hoverAt, logUri, readLog, writeLog } from './incident';
 
 describe("An application's log", () => {
   after(async () => {
@@ -18,20 +18,7 @@ describe("An application's log", () => {
     );
     const { document } = await vscode.window.showTextDocument(uri);
     const position = new vscode.Position(1, expiryLine.indexOf(id) + 3);
-    await until(
-      'a hover',
-      async () => {
-        const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-          'vscode.executeHoverProvider',
-          uri,
-          position,
-        );
-        return hovers.some(({ contents }) =>
-          (contents[0] as vscode.MarkdownString).value.includes(`Session ${id}`),
-        );
-      },
-      30_000,
-    );
+    assert.match(await hoverAt(uri, position), new RegExp(`Session ${id}`));
     const locations = await vscode.commands.executeCommand<vscode.Location[]>(
       'vscode.executeReferenceProvider',
       uri,

@@ -1,31 +1,16 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { knownEvent, logUri, openLog } from './incident';
+import { hoverAt, knownEvent, logUri, openLog } from './incident';
 
 /** Returns the hover on the first occurrence of `word` on a 1-based line. */
 async function hoverOn(uri: vscode.Uri, line: number, word: string, languageId?: string): Promise<string> {
   const { document } = await openLog(uri, languageId);
   const column = document.lineAt(line - 1).text.indexOf(word);
   assert.notEqual(column, -1, `"${word}" is on line ${line}: ${document.lineAt(line - 1).text}`);
-  const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-    'vscode.executeHoverProvider',
-    uri,
-    new vscode.Position(line - 1, column + 2),
-  );
-  return hovers
-    .flatMap(({ contents }) => contents)
-    .map((content) => (content instanceof vscode.MarkdownString ? content.value : ''))
-    .join('\n');
+  return hoverAt(uri, new vscode.Position(line - 1, column + 2));
 }
 
 describe('Hover', () => {
-  // There are no hovers until the server has started.
-  before(async () => {
-    const { file, line } = knownEvent('first.readTimedOut');
-    while ((await hoverOn(logUri(file), line, 'LearnerHandler')) === '')
-      await new Promise((resolve) => setTimeout(resolve, 50));
-  });
-
   it('decodes a session id into myid, timestamp and counter', async () => {
     const { file, line } = knownEvent('first.expiring');
     const text = await hoverOn(logUri(file), line, '0x80000af480856bb');

@@ -53,6 +53,24 @@ export async function until(what: string, condition: () => unknown, timeoutMs = 
   }
 }
 
+/** Returns the Markdown of a hover, once the server has started and has read the logs. */
+export async function hoverAt(uri: vscode.Uri, position: vscode.Position): Promise<string> {
+  let text = '';
+  await until('a final hover', async () => {
+    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
+      'vscode.executeHoverProvider',
+      uri,
+      position,
+    );
+    text = hovers
+      .flatMap(({ contents }) => contents)
+      .map((content) => (content instanceof vscode.MarkdownString ? content.value : ''))
+      .join('\n');
+    return text !== '' && !text.includes('still being read');
+  });
+  return text;
+}
+
 /** Returns the cursor position as `path:line`, relative to the incident folder and 1-based. */
 export function activeLine(): string {
   const editor = vscode.window.activeTextEditor;

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { activeLine, knownEvent, logUri, openLog, until } from './incident';
+import { activeLine, hoverAt, knownEvent, logUri, openLog, until } from './incident';
 
 describe('All Logs', function () {
   // Longer than one wait, so that a failure names what it waited for.
@@ -24,15 +24,8 @@ describe('All Logs', function () {
     assert.ok(times.length > 20);
     assert.deepEqual(times, [...times].sort());
 
-    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-      'vscode.executeHoverProvider',
-      mergedEditor.document.uri,
-      new vscode.Position(mergedEditor.selection.active.line, line.indexOf('Unexpected') + 2),
-    );
-    const hoverTexts = hovers.flatMap(({ contents }) =>
-      contents.map((content) => (content as vscode.MarkdownString).value),
-    );
-    assert.match(hoverTexts.join('\n'), /lost the learner/);
+    const message = new vscode.Position(mergedEditor.selection.active.line, line.indexOf('Unexpected') + 2);
+    assert.match(await hoverAt(mergedEditor.document.uri, message), /lost the learner/);
 
     const { document } = mergedEditor;
     const sessionHovers = await vscode.commands.executeCommand<vscode.Hover[]>(

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { knownEvent, logUri, openLog, until } from './incident';
+import { hoverAt, knownEvent, logUri, openLog, until } from './incident';
 
 const sample = (): vscode.Uri => {
   const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
@@ -59,14 +59,7 @@ describe('A language server that crashes', function () {
     process.kill(first, 'SIGKILL');
     const ended = performance.now();
     const at = new vscode.Position(pivot.line - 1, 5);
-    await until('a hover', async () => {
-      const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-        'vscode.executeHoverProvider',
-        uri,
-        at,
-      );
-      return hovers.length > 0;
-    });
+    await hoverAt(uri, at);
     console.log(`      a hover ${Math.round(performance.now() - ended)} ms after the server ended`);
     assert.notDeepEqual(languageServers(), [first]);
     await until('the same answer', async () => {

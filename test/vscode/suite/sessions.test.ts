@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { EditorPage } from '#protocol';
-import { knownEvent, logUri, openLog, until } from './incident';
+import { hoverAt, knownEvent, logUri, openLog, until } from './incident';
 
 const ID = '0x80000af480856bb';
 
@@ -11,22 +11,6 @@ async function locateId(): Promise<{ uri: vscode.Uri; position: vscode.Position 
   const uri = logUri(file);
   const { document } = await openLog(uri);
   return { uri, position: new vscode.Position(line - 1, document.lineAt(line - 1).text.indexOf(ID)) };
-}
-
-/** Returns the hover once the server has started and has read the logs. */
-async function hoverAt(uri: vscode.Uri, position: vscode.Position): Promise<string> {
-  for (;;) {
-    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-      'vscode.executeHoverProvider',
-      uri,
-      position.translate(0, 3),
-    );
-    const text = hovers
-      .flatMap(({ contents }) => contents)
-      .map((content) => (content instanceof vscode.MarkdownString ? content.value : ''))
-      .join('\n');
-    if (text !== '' && !/still being read/i.test(text)) return text;
-  }
 }
 
 /** Returns the text of a page, with a space in place of tags. */
@@ -52,7 +36,7 @@ describe('Sessions', () => {
 
   it('have a hover that says how they ended, with working links', async () => {
     const { uri, position } = await locateId();
-    const text = await hoverAt(uri, position);
+    const text = await hoverAt(uri, position.translate(0, 3));
     assert.match(text, /First seen 14:00:05 · expired 14:17:41/);
     const links = [...text.matchAll(/\[([^\]]*)\]\(command:([\w.]+)\?([^)]*)\)/g)];
     assert.deepEqual(

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { knownEvent, logUri, openLog, until, writeLog } from './incident';
+import { hoverAt, knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const RECORDS = 620_000;
@@ -98,15 +98,7 @@ describe('Slices of a log above 50 MB', function () {
   it('answer hovers, symbols and correlations with the original file and line', async () => {
     const { document, selection } = await openAround(400_000);
     const at = new vscode.Position(selection.active.line, 3);
-    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-      'vscode.executeHoverProvider',
-      document.uri,
-      at,
-    );
-    const text = hovers
-      .flatMap(({ contents }) => contents.map((content) => (content as vscode.MarkdownString).value))
-      .join('\n');
-    assert.match(text, /2023-10-25 14:06:40\.000/);
+    assert.match(await hoverAt(document.uri, at), /2023-10-25 14:06:40\.000/);
     const symbols = await vscode.commands.executeCommand<vscode.DocumentSymbol[] | undefined>(
       'vscode.executeDocumentSymbolProvider',
       document.uri,

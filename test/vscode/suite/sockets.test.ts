@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { logUri, openLog, until } from './incident';
+import { hoverAt, logUri, openLog } from './incident';
 
 const LOG = logUri('zk-9-node-143/zookeeper.log');
 
@@ -16,19 +16,8 @@ async function goodbyeAddress(): Promise<vscode.Position> {
 describe('An endpoint', () => {
   it('has a hover with its retransmissions, and a link that copies a Wireshark filter', async () => {
     const position = await goodbyeAddress();
-    let text = '';
-    await until('the logs to be read', async () => {
-      const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-        'vscode.executeHoverProvider',
-        LOG,
-        position,
-      );
-      text = hovers
-        .flatMap(({ contents }) => contents)
-        .map((content) => (content instanceof vscode.MarkdownString ? content.value : ''))
-        .join('\n');
-      return text.includes('| Retransmitted |');
-    });
+    const text = await hoverAt(LOG, position);
+    assert.match(text, /\| Retransmitted \|/);
     assert.match(text, /Connection: 10\.20\.0\.141:42652 ↔ 10\.20\.0\.143:2888/);
     assert.match(text, /5 segments \(2 → 7\)/);
     const link = /\(command:(logLens\.copyWiresharkFilter)\?([^)]+)\)/.exec(text);

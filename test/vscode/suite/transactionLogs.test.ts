@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import * as vscode from 'vscode';
 import { snappy } from '../../support/snappy';
 import { snapshot, transactionLog } from '../../support/transactionLog';
-import { knownEvent, until, writeLog } from './incident';
+import { hoverAt, knownEvent, until, writeLog } from './incident';
 
 const CREATE = '2023-10-25T06:17:48.000Z 0x4000012a3150000 0x1 0x100000009 create /app';
 
@@ -32,13 +32,8 @@ describe('Transaction logs', function () {
     );
     const { document } = vscode.window.activeTextEditor ?? assert.fail('no editor');
     assert.match(document.lineAt(1).text, / session 0x4000012a3150000 .* create \/app, 40 bytes$/);
-    const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
-      'vscode.executeHoverProvider',
-      document.uri,
-      new vscode.Position(1, document.lineAt(1).text.indexOf('0x4')),
-    );
-    const contents = hovers.flatMap((hover) => hover.contents as vscode.MarkdownString[]);
-    assert.match(contents.map(({ value }) => value).join('\n'), /0x4000012a3150000/);
+    const position = new vscode.Position(1, document.lineAt(1).text.indexOf('0x4'));
+    assert.match(await hoverAt(document.uri, position), /0x4000012a3150000/);
   });
 
   const snapshotBytes = snapshot('0x4000012a3150000 4000');

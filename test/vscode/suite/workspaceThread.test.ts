@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { openLog, until, writeLog } from './incident';
+import { hoverAt, openLog, writeLog } from './incident';
 
 const LINE = '2021-03-04 10:32:31,100 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n';
 const COUNT = 1_000;
@@ -21,15 +21,7 @@ describe('A thousand logs', () => {
   it('have hovers and correlations, like a few logs', async () => {
     const uri = writeLog('many/zk-0/zookeeper.log', LINE);
     await openLog(uri);
-    await until('a hover on a time', async () => {
-      const position = new vscode.Position(0, 12);
-      const [hover] = await vscode.commands.executeCommand<vscode.Hover[]>(
-        'vscode.executeHoverProvider',
-        uri,
-        position,
-      );
-      return (hover?.contents[0] as vscode.MarkdownString | undefined)?.value.includes('2021');
-    });
+    assert.match(await hoverAt(uri, new vscode.Position(0, 12)), /2021/);
     const params = { uri: uri.toString(), line: 0, provisional: false };
     const answer = await vscode.commands.executeCommand<Correlation>('logLens.correlate', params);
     assert.equal(answer.logs.filter((log) => log.uri.includes('/many/')).length, COUNT);
