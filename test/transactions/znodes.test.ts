@@ -192,11 +192,18 @@ describe('the path of a znode in a log', () => {
 
   it('has a hover with who created it, set its ACL and deleted it', async () => {
     const { hover } = await open();
-    const text = await hover('reports/app.log', 4, '/locks/a');
+    // A path may be that of a file, so it has no hover until the transactions have been read.
+    const cardOf = async (line: number, path: string): Promise<string> => {
+      let card = '';
+      for (let tries = 0; card === '' && tries < 100; tries++)
+        card = await hover('reports/app.log', line, path);
+      return card;
+    };
+    const text = await cardOf(4, '/locks/a');
     assert.match(text, new RegExp(`Created \\(ephemeral\\).*2026-03-02 10:01:01 by ${OWNER} \\(billing\\)`));
     assert.match(text, new RegExp(`Deleted.*10:03:30 by ${OTHER} \\(reports\\), which did not own it`));
     assert.match(text, /Parent's ACL set.*10:03:20 .* · world:anyone:dr/);
-    assert.match(await hover('reports/app.log', 5, '/locks'), /Children.*3 created, 2 deleted/);
+    assert.match(await cardOf(5, '/locks'), /Children.*3 created, 2 deleted/);
   });
 
   it('has none if no transaction has it', async () => {
