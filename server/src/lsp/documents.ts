@@ -157,7 +157,7 @@ export async function withClock(
     : (findDatedLog(document.log.parts?.[0] ?? document.log, logs) ??
       (await otherProgramWithClock(document.log, snapshot)));
   if (!datedLog) return undefined;
-  const clock = snapshot.context.complete ? asProvisional(datedLog.clock) : datedLog.clock;
+  const clock = snapshot.isPartial ? asProvisional(datedLog.clock) : datedLog.clock;
   const log = document.log.parts ? document.log : datedLog.log;
   const dialect = dialectFor(log, parseSliceUri(document.uri));
   return { ...document, snapshot, log, dialect, clock, zones: logs.map((entry) => entry.clock.zone.name) };
