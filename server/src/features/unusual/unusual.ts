@@ -44,6 +44,8 @@ export interface UnusualQuestion extends Partial<Span> {
   readonly findings: readonly (Incident | Problem)[];
   /** True if the user chose these findings. Otherwise, planned work among them is left out. */
   readonly isChosen?: boolean;
+  /** The line or time that the user asks about. The rows lead up to it. */
+  readonly at?: Span & { readonly uri?: string | undefined };
   readonly maxRows?: number;
   readonly scope?: Scope;
 }
