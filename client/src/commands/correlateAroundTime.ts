@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { offsetText, parseEnteredTime, requests, type LogTimeZone } from '#protocol';
+import { invalidTimeText, offsetText, parseEnteredSpan, requests, type LogTimeZone } from '#protocol';
 import type { Services } from '../services.ts';
 import { correlateAndPick } from './correlate.ts';
 
@@ -17,8 +17,6 @@ export async function correlateAroundTime(services: Services): Promise<void> {
  */
 async function askForTime({ server, incidents }: Services): Promise<string | undefined> {
   const box = vscode.window.createInputBox();
-  // Undefined until the server has answered, and null if the logs use several time zones.
-  let zone: LogTimeZone | null | undefined;
   box.title = t('Correlate Around a Time');
   const { zoneOffsetMinutes } = incidents.answer ?? {};
   box.prompt =
@@ -35,7 +33,6 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
     .then((client) => client.sendRequest<LogTimeZone | null>(requests.zone, {}))
     .then(
       (answer) => {
-        zone = answer;
         if (!answer) return;
         box.prompt = promptForZone(answer);
       },
@@ -45,9 +42,8 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
     return await new Promise<string | undefined>((resolve) => {
       box.onDidChangeValue(() => (box.validationMessage = undefined));
       box.onDidAccept(() => {
-        const parsed = parseEnteredTime(box.value, zone, incidents.answer ?? {});
-        if ('time' in parsed) resolve(parsed.time);
-        else box.validationMessage = parsed.problem;
+        if (parseEnteredSpan(box.value)) resolve(box.value);
+        else box.validationMessage = invalidTimeText(box.value);
       });
       box.onDidHide(() => resolve(undefined));
       box.show();

@@ -44,7 +44,7 @@ export {
 } from './documentUris.ts';
 export { commands, requests, notifications } from './methods.ts';
 export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
-export { parseEnteredTime, type LogTimes } from './enteredTime.ts';
+export { findTimestamp, invalidTimeText, parseEnteredSpan } from './enteredTime.ts';
 export { foldCopies, type FoldedLogs, foldRotatedFiles, hasNothingToShow } from './foldLogs.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayText, offsetText, zoneLabel } from './zoneTexts.ts';

@@ -18,6 +18,8 @@ export interface WindowRequest {
   readonly logs: readonly DatedLog[];
   readonly ensemble: GetEnsemble | undefined;
   readonly lookBack?: LookBack | undefined;
+  /** The length of the minute, day or interval that the user asked about. */
+  readonly lengthMs?: number | undefined;
 }
 
 /** The start of the event that a line reports, for lines that do not show it themselves. */
@@ -44,7 +46,7 @@ export async function pivotWindow(
 ): Promise<CorrelationWindow> {
   const isUserWidth = request.windowMs !== undefined;
   const halfWidthMs = request.windowMs ?? request.usualMs;
-  const { lookBack } = request;
+  const { lookBack, lengthMs } = request;
   if (lookBack && !isUserWidth && lookBack.from < facts.instant - halfWidthMs) {
     const reason = t('{0} before: {1}', formatSpan(facts.instant - lookBack.from), lookBack.reason);
     return { from: lookBack.from, to: facts.instant + halfWidthMs, reason };
@@ -53,6 +55,12 @@ export async function pivotWindow(
   const servers = needsEnsemble ? await request.ensemble?.() : undefined;
   const isPending = servers === 'pending';
   const ensemble = isPending ? undefined : servers;
-  const window = causeWindow(facts, { halfWidthMs, isUserWidth, ensemble, isPending });
+  const window = lengthMs
+    ? {
+        from: facts.instant - halfWidthMs,
+        to: facts.instant + lengthMs + halfWidthMs,
+        reason: `${formatSpan(lengthMs)} ±${formatSpan(halfWidthMs)}`,
+      }
+    : causeWindow(facts, { halfWidthMs, isUserWidth, ensemble, isPending });
   return isUserWidth ? window : widenToTrouble(window, facts, request.logs, ensemble, control);
 }

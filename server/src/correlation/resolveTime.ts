@@ -1,0 +1,141 @@
+import { t } from '@vscode/l10n';
+import { localClock, type ZoneSource } from '../log/clock.ts';
+import { type Instant, type Interval, shift, type Span, stamp } from '../log/instant.ts';
+import { only } from '../log/listsBy.ts';
+import { offsetMinutes } from '../log/zone.ts';
+import {
+  DAY_MS,
+  type EnteredTime,
+  invalidTimeText,
+  parseEnteredSpan,
+  parseEnteredTime,
+} from '../protocol/enteredTime.ts';
+import { dayText } from '../protocol/zoneTexts.ts';
+import { CannotAnswer } from './pivot.ts';
+import type { TimeDefaults } from './timeDefaults.ts';
+
+/** The instants that a typed time covers, with both ends included. A time with seconds is one instant. */
+export interface ResolvedTime extends Interval {
+  readonly text: string;
+  /** 60,000 for a minute, and zero for an instant. */
+  readonly lengthMs: number;
+  /** The time zone in which it was read. */
+  readonly zone: ZoneSource;
+}
+
+/** Resolves a typed time, or an interval `FROM/TO`. Rejects with {@link CannotAnswer}. */
+export const resolveTime = async (text: string, defaults: TimeDefaults): Promise<ResolvedTime> =>
+  onlyReading(text, await readingsOf(text, defaults));
+
+/** Lists what a typed time can mean, one reading for each day. Rejects with {@link CannotAnswer}. */
+export async function readingsOf(text: string, defaults: TimeDefaults): Promise<ResolvedTime[]> {
+  const [from, to] = parseEnteredSpan(text) ?? [];
+  if (!from) throw new CannotAnswer(invalidTimeText(text));
+  if (!to) return preferCovered(await onEachDay(text, from, defaults), defaults);
+  const readings = await intervalsBetween(text, from, to, defaults);
+  if (readings.some(isReversed)) throw new CannotAnswer(t('"{0}" ends before it starts.', text));
+  return readings;
+}
+
+/**
+ * Resolves the ends of a range, which includes all of its last minute or day. The caller checks their order.
+ * Rejects with {@link CannotAnswer}.
+ */
+export async function resolveRange(
+  from: string | undefined,
+  to: string | undefined,
+  defaults: TimeDefaults,
+): Promise<Partial<Interval>> {
+  if (from === undefined) return to === undefined ? {} : { to: (await resolveTime(to, defaults)).to };
+  if (to === undefined) return { from: (await resolveTime(from, defaults)).from };
+  const [start, end] = [from, to].map(parseEnteredTime);
+  if (!start || !end) throw new CannotAnswer(invalidTimeText(start ? to : from));
+  const text = hasYear(start) ? to : from;
+  const range = onlyReading(text, await intervalsBetween(text, start, end, defaults));
+  return { from: range.from, to: range.to };
+}
+
+/** The date of an instant in a time zone. */
+export const dayIn = ({ name }: ZoneSource, at: number): string => dayText(at, offsetMinutes(name, at));
+
+const MAX_LISTED_DAYS = 10;
+
+function onlyReading(text: string, readings: readonly ResolvedTime[]): ResolvedTime {
+  const reading = only(readings);
+  if (reading) return reading;
+  const days = readings.map(({ zone, from }) => dayIn(zone, from));
+  const listed = days.length > MAX_LISTED_DAYS ? [days[0], '…', ...days.slice(1 - MAX_LISTED_DAYS)] : days;
+  throw new CannotAnswer(
+    t('The logs cover several days. Add one of these dates to "{0}": {1}.', text, listed.join(t(', '))),
+  );
+}
+
+const hasYear = ({ date }: EnteredTime): boolean => /^\d{4}/.test(date);
+const isReversed = ({ from, to }: Span): boolean => from > to;
+
+/** Bounds the work if a log has a wrong year. The latest days are kept. */
+const MAX_DAYS = 3660;
+
+/** Places a time on its date, or on every day of the logs that fits. Returns at least one reading. */
+async function onEachDay(text: string, time: EnteredTime, defaults: TimeDefaults): Promise<ResolvedTime[]> {
+  const zone = time.zone
+    ? { name: time.zone, reason: t('as entered'), assumed: false }
+    : await defaults.zone();
+  const clock = localClock(zone);
+  const on = (day: string): ResolvedTime => {
+    const after = (ms: number): Instant => clock.toInstant(stamp(Date.parse(day) + ms));
+    const from = after(time.msOfDay);
+    // A day may have 23 or 25 hours.
+    const lengthMs = time.lengthMs === DAY_MS ? after(DAY_MS) - from : time.lengthMs;
+    return { text, from, to: shift(from, Math.max(0, lengthMs - 1)), lengthMs, zone };
+  };
+  if (hasYear(time)) return [on(time.date)];
+  const span = await defaults.span();
+  const [first, last] = span ? [span.from, span.to].map((at) => Date.parse(dayIn(zone, at))) : [];
+  const length = first === undefined || last === undefined ? 0 : (last - first) / DAY_MS + 1;
+  const days = Array.from({ length: Math.min(length, MAX_DAYS) }, (_, index) =>
+    dayText((last ?? 0) - index * DAY_MS, 0),
+  ).filter((day) => day.endsWith(time.date));
+  if (days.length === 0)
+    throw new CannotAnswer(t('No log covers "{0}". Enter the full date, as in 2023-10-24 10:32.', text));
+  return days.reverse().map(on);
+}
+
+/** A time this close to the first or last record counts as covered. */
+const MARGIN_MS = 60_000;
+
+/** Keeps the readings that the logs cover, if there are any. */
+async function preferCovered(readings: ResolvedTime[], defaults: TimeDefaults): Promise<ResolvedTime[]> {
+  const span = readings.length > 1 ? await defaults.span() : undefined;
+  const covered = readings.filter(
+    ({ from, to }) => span && from <= span.to + MARGIN_MS && Math.max(to, from + MARGIN_MS) >= span.from,
+  );
+  return covered.length > 0 ? covered : readings;
+}
+
+/** Pairs the readings of two ends. If the logs do not decide their days, they are less than a day apart. */
+async function intervalsBetween(
+  text: string,
+  first: EnteredTime,
+  last: EnteredTime,
+  defaults: TimeDefaults,
+): Promise<ResolvedTime[]> {
+  const [starts, ends] = [await onEachDay(text, first, defaults), await onEachDay(text, last, defaults)];
+  const join = (start: ResolvedTime, end: ResolvedTime): ResolvedTime => ({
+    ...start,
+    to: end.to,
+    lengthMs: end.from + end.lengthMs - start.from,
+  });
+  const [likelyStarts, likelyEnds] = [
+    await preferCovered(starts, defaults),
+    await preferCovered(ends, defaults),
+  ];
+  const [start, end] = [only(likelyStarts), only(likelyEnds)];
+  if (start && end && start.from <= end.to) return [join(start, end)];
+  const pairs = starts.flatMap((candidate) => {
+    const next = ends.find(({ to }) => to >= candidate.from);
+    return next && next.to - candidate.from < DAY_MS ? join(candidate, next) : [];
+  });
+  if (pairs.length > 0) return preferCovered(pairs, defaults);
+  return [join(onlyReading(text, likelyStarts), onlyReading(text, likelyEnds))];
+}

@@ -1,0 +1,64 @@
+import { t } from '@vscode/l10n';
+import type { ZoneSource } from '../log/clock.ts';
+import type { Span } from '../log/instant.ts';
+import { listsBy } from '../log/listsBy.ts';
+import { mapConcurrently } from '../reading/promises.ts';
+import { commonZone } from '../workspace/clocks/commonZone.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { sampledStamps, spanOfTimes } from '../workspace/clocks/sampledStamps.ts';
+import type { Ensemble } from '../workspace/nodes/ensemble.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
+
+/** Supplies what a typed time leaves out. Each part is read only if it is needed. */
+export interface TimeDefaults {
+  zone(): Promise<ZoneSource>;
+  /** From the first record to the last. */
+  span(): Promise<Span | undefined>;
+}
+
+/** Takes the time zone and the days from the server logs, or else from any logs. `zone` overrides theirs. */
+export function timeDefaults(snapshot: Snapshot, zone?: ZoneSource): TimeDefaults {
+  const readSpan = async (): Promise<Span | undefined> => {
+    const logs = await snapshot.datedLogs();
+    return (
+      (await spanOfLogs(logs.filter(({ log }) => log.dialect.catalogue))) ??
+      spanOfLogs([...logs, ...(await snapshot.dateOtherLogs())])
+    );
+  };
+  let span: Promise<Span | undefined> | undefined;
+  return {
+    zone: async () =>
+      zone ??
+      commonZone(await snapshot.datedLogs()) ??
+      zoneOfMostServers(await snapshot.ensemble()) ??
+      commonZone(await snapshot.dateOtherLogs()) ?? { name: 'UTC', reason: t('assumed'), assumed: true },
+    span: () => (span ??= readSpan()),
+  };
+}
+
+/** Returns the time zone in which most servers log, and answers are printed. The first server wins a tie. */
+export function zoneOfMostServers({
+  members,
+  clocks,
+}: Pick<Ensemble, 'members' | 'clocks'>): ZoneSource | undefined {
+  const zones = members.flatMap(
+    ({ node }) => clocks.get(node.logs.find(({ dialect }) => dialect.catalogue)?.uri ?? '')?.zone ?? [],
+  );
+  return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
+}
+
+const CONCURRENCY = 8;
+
+/** Finds the time that some logs cover, from their indexes or their ends. */
+export async function spanOfLogs(
+  logs: readonly Pick<DatedLog, 'log' | 'clock'>[],
+): Promise<Span | undefined> {
+  const times = await mapConcurrently(logs, CONCURRENCY, async ({ log, clock }) => {
+    if (log.dialect.timeBase === 'uptime') return [];
+    const index =
+      log.quoted || log.decoded ? await log.timeIndex().catch(() => undefined) : log.timeIndexIfBuilt?.();
+    const stamps = index?.range ? [index.range.min, index.range.max] : await sampledStamps(log);
+    return stamps.filter(Number.isFinite).map((at) => clock.toInstant(at));
+  });
+  return spanOfTimes(times.flat());
+}
