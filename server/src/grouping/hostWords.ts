@@ -27,6 +27,10 @@ export const hostWords = cachedByText((name): readonly string[] =>
     .filter((word) => word !== '' && !BARE.test(word)),
 );
 
+/** Returns a host name without its domain, or an IP address as it is. */
+export const withoutDomain = (host: string): string =>
+  /^[\d.]+$/.test(host) ? host : (host.split('.', 1)[0] ?? '');
+
 export const hasNumber = (word: string): boolean => /\d/.test(word);
 
 /** Returns a word without its last number: `zk-` for `zk-8`. Hosts that are numbered alike have the same. */

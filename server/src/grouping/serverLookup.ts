@@ -1,12 +1,10 @@
 import { addTo, only } from '../log/listsBy.ts';
 import { type CollectedFile, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
-import { hasNumber, hostWords, seriesOf } from './hostWords.ts';
+import { hasNumber, hostWords, seriesOf, withoutDomain } from './hostWords.ts';
 
 type Key = 'id' | 'name' | 'host' | 'word' | 'folder' | 'file';
 
-/** Returns a host name without its domain, or an IP address as it is. */
-const shortHost = (host: string): string =>
-  /^[\d.]+$/.test(host) ? host : (host.toLowerCase().split('.', 1)[0] ?? '');
+const shortHost = (host: string): string => withoutDomain(host).toLowerCase();
 
 /** Finds servers by what a file may say of its server. Each lookup succeeds only if exactly one fits. */
 export class ServerLookup {

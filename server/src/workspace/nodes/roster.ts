@@ -9,6 +9,7 @@ import { type LogFile, readingProblem, type Unusable } from '../../files/logFile
 import type { LogReader } from '../../files/logReader.ts';
 import { groupByServer, type GroupingInput, type GroupingResult } from '../../grouping/groupByServer.ts';
 import { type CollectedFile, type Group, idOf, type Reason } from '../../grouping/groups.ts';
+import { withoutDomain } from '../../grouping/hostWords.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -36,6 +37,8 @@ export interface Roster {
   readonly unassignedLogs: readonly LogFile[];
   /** The server of each log, configuration and attachment, by URI. Nothing else decides whose a file is. */
   readonly owners: ReadonlyMap<string, { readonly node: RosterNode | undefined; readonly reason: Reason }>;
+  /** The host on the lines of each syslog, without its domain, by URI. */
+  readonly statedHosts: ReadonlyMap<string, string | undefined>;
   /** The original of each log that is a copy, by URI. A copy has an owner, but is not among its `logs`. */
   readonly copies: ReadonlyMap<string, string>;
   /** Guessed joins and contradicted assignments. */
@@ -209,6 +212,7 @@ export async function rosterOf(
     nodes: [...nodes.values()].sort(byId),
     unassignedLogs,
     owners: new Map([...owners].map(([uri, { group, reason }]) => [uri, { node: nodes.get(group), reason }])),
+    statedHosts: new Map([...hosts].map(([uri, host]) => [uri, host && withoutDomain(host)])),
     copies,
     assumptions,
     doubts: new Map(assumptions.flatMap(({ sides, text }) => sides.flat().map((uri) => [uri, text]))),

@@ -1,0 +1,111 @@
+import { listsBy, only } from '../log/listsBy.ts';
+import { type Folder, findHostFolders, isNumbered, type PlacedLog } from './hostFolders.ts';
+
+/** Where a log was written. Both names are untrusted text. */
+export interface Origin {
+  /** The same for all logs of one machine. Empty if neither the lines nor the path show it. */
+  readonly host: string;
+  /** Absent for a log of the whole host, such as a syslog. */
+  readonly program?: string;
+}
+
+/** Formats an origin as `db1 postgresql`. */
+export const originLabel = ({ host, program }: Origin): string => [host, program].filter(Boolean).join(' ');
+
+/** Logs that all programs of a host write to. */
+const HOST_LOG = /^(?:syslog|messages|journal(?:ctl|d)?|auth|secure|kern(?:el)?|dmesg|daemon)$/i;
+/** File names that any program may use. */
+const ANY_PROGRAM =
+  /^(?:app(?:lication)?|server|client|main|error|access|console|std(?:out|err)|gc|log|\d*)$/i;
+/** Folders that hold several hosts or programs, or older files, and name none. */
+const COLLECTION =
+  /^(?:(?:app|application|client|service|server|host|node|pod|container|other)s|remote|old|rotated|[\d_T:-]+)$/i;
+
+/** Finds the host and program of each log. */
+export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log, Origin> {
+  const logs = all.map((log) => ({
+    ...log,
+    original: log,
+    folders: log.folders.filter(({ name }) => !COLLECTION.test(name) || /^\d{1,3}$/.test(name)),
+  }));
+  const folders = findHostFolders(logs, ({ isServerLog, stem }) => isServerLog || HOST_LOG.test(stem));
+  const hosts = nameHostFolders(folders);
+  const hostInName = hostsInNames(logs, [...hosts.values()]);
+  const serverFolders = new Set(
+    logs.flatMap((log) => (log.isServerLog ? log.folders.map(({ path }) => path) : [])),
+  );
+  return new Map(
+    logs.map((log) => {
+      const folder = folders.get(log);
+      const ofFolder = folder && hosts.get(folder.path);
+      // In a host's own folder, a log may be named after the peer that it is about.
+      const isOwnFolder = folder && ofFolder && (isNumbered(ofFolder) || serverFolders.has(folder.path));
+      const named = isOwnFolder ? undefined : hostInName(log);
+      const host = log.server ?? (ofFolder ? (named ?? ofFolder) : (log.statedHost ?? named ?? folder?.name));
+      const stem = withoutName(log.stem, named ?? log.statedHost ?? host ?? '');
+      const at = folder ? log.folders.indexOf(folder) : log.folders.length;
+      const below = log.folders.slice(at + 1).at(-1);
+      const above = folder && log.folders[named === undefined ? at - 1 : at];
+      const isAboveProgram = above && serverFolders.size > 0 && !serverFolders.has(above.path);
+      const program = below?.name ?? (isAboveProgram && ANY_PROGRAM.test(stem) ? above.name : stem);
+      const isOfHost = HOST_LOG.test(program) || HOST_LOG.test(stem) || program === '';
+      return [log.original, { host: host ?? '', ...(!isOfHost && { program }) }];
+    }),
+  );
+}
+
+/** Names each host's folder after its server, its lines or itself. Leaves out folders of several hosts. */
+function nameHostFolders(folders: ReadonlyMap<PlacedLog, Folder>): Map<string, string> {
+  const candidates = [...listsBy([...folders], ([, { path }]) => path)].flatMap(([path, entries]) => {
+    const servers = [...new Set(entries.flatMap(([{ server }]) => server ?? []))];
+    const stated = [...new Set(entries.flatMap(([{ statedHost }]) => statedHost ?? []))];
+    const isShared = servers.length > 1 || stated.length > 1;
+    return isShared ? [] : { path, name: entries[0]?.[1].name ?? '', server: servers[0], stated: stated[0] };
+  });
+  // Cloned machines may all log the same host name.
+  const byStated = listsBy(candidates, ({ stated }) => stated);
+  return new Map(
+    candidates.map(({ path, name, server, stated }) => [
+      path,
+      server ?? only(byStated.get(stated))?.stated ?? name,
+    ]),
+  );
+}
+
+/** A word with its number: `db1`, `web-02`. */
+const NUMBERED_WORD = /(?<![a-z\d])[a-z]{1,40}-?\d{1,3}(?![a-z\d])/gi;
+
+/**
+ * Returns a function that finds the host in a file's name: a known one, or else the numbered word that tells
+ * otherwise equal names apart, as in `db1-postgresql.log`.
+ */
+function hostsInNames(
+  logs: readonly PlacedLog[],
+  hosts: readonly string[],
+): (log: PlacedLog) => string | undefined {
+  const known = new Set([...hosts, ...logs.flatMap(({ server, statedHost }) => [server, statedHost])]);
+  const seriesOf = (stem: string, word: string): string => stem.replace(word, word.replace(/\d+$/, '/'));
+  const series = listsBy(
+    [...new Set(logs.map(({ stem }) => stem))].flatMap((stem) =>
+      (stem.match(NUMBERED_WORD) ?? []).map((word) => seriesOf(stem, word)),
+    ),
+    (key) => key,
+  );
+  return ({ stem }) => {
+    const words = stem.match(NUMBERED_WORD) ?? [];
+    // `app-1.log` and `app-2.log` may be rotated files.
+    const isHost = (word: string): boolean =>
+      !/-\d+$/.test(stem.endsWith(word) ? word : '') && !only(series.get(seriesOf(stem, word)));
+    return only(words.filter((word) => known.has(word))) ?? only(words.filter(isHost));
+  };
+}
+
+/** Removes a host's name from either end of a file's name. */
+function withoutName(stem: string, host: string): string {
+  if (stem === host) return '';
+  for (const separator of '-_.') {
+    if (stem.startsWith(host + separator)) return stem.slice(host.length + 1);
+    if (stem.endsWith(separator + host)) return stem.slice(0, -host.length - 1);
+  }
+  return stem;
+}
