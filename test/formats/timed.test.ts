@@ -102,12 +102,20 @@ E1025 14:17:47.000001    1 main.go:9] stopped`,
     `2023-10-25T14:17:46.100 - {"a":"${'x'.repeat(265)}","at":"2023-10-25T14:17:46.100Z"}
 2023-10-25T06:17:47.100 - {"a":"${'x'.repeat(266)}","at":"2023-10-25T14:17:47.100+08:00"}`,
   ],
+  'a log that was written within one second': [
+    ['a', 'b', 'c', 'd', 'e'].map((name) => `2023-10-25 14:17:46 status installed lib${name}`).join('\n'),
+    ['a', 'b', 'c', 'd', 'e']
+      .map((name) => `2023-10-25T14:17:46.000 - status installed lib${name}`)
+      .join('\n'),
+  ],
 };
 
 const NOT_LOGS: Readonly<Record<string, string>> = {
   'notes that name a time':
     'What happened\n\nAt 2023-10-25 14:17:46 the leader paused.\nNobody knows why.\nAsk Ops.',
   'a configuration with a heading': '#Wed Oct 25 14:17:46 CST 2023\nclientPort=2181\nserver.1=a:2888:3888',
+  'a table with one time and a column of text': '2023-10-25 14:17:46 | disk is full\n'.repeat(9),
+  'a listing of files of one second': '-rw-r--r-- 1 ops ops 9 2023-10-25 14:17:46 notes.txt\n'.repeat(9),
   'rows that all begin with the time of a query': 'a,2023-10-25T14:17:46Z,2023-10-25T14:00:00Z\n'.repeat(9),
 };
 

@@ -36,14 +36,18 @@ const MAX_DATE_LENGTH = 50;
 /** The share of unindented lines that must have a date. */
 const MIN_SHARE = 0.5;
 
-/** If this many lines or more all have the same date, the file is not a log. */
+/** If this many lines or more all have the same date, the file may be a table. */
 const MAX_EQUAL_DATES = 5;
+/** What follows a date that fills a cell. */
+const CELL_END = /^["']?(?: {0,40}[,;|\t]|\s{0,40}$)/;
 
 interface DateMatch {
   readonly start: number;
   /** The character before the date, unless it is a letter or digit. */
   readonly before: string;
   readonly text: string;
+  /** The rest of the line. */
+  readonly after: string;
   readonly style: DateStyle;
 }
 
@@ -119,7 +123,15 @@ function firstDate(
   const match = pattern.exec(line);
   const style = match && styleIn(match[0]);
   return style && match.index <= MAX_DATE_COLUMN
-    ? [{ start: match.index, before: line[match.index - 1]?.replace(/\w/, '') ?? '', text: match[0], style }]
+    ? [
+        {
+          start: match.index,
+          before: line[match.index - 1]?.replace(/\w/, '') ?? '',
+          text: match[0],
+          after: line.slice(match.index + match[0].length),
+          style,
+        },
+      ]
     : [];
 }
 
@@ -134,11 +146,21 @@ function largestGroup(dates: readonly DateMatch[]): readonly DateMatch[] {
   return groups.sort((a, b) => b.length - a.length)[0] ?? [];
 }
 
+/**
+ * Whether the lines are rows that all have the time of a query or a listing. A log that was written within one
+ * second has a message of several words after each date, and no second date.
+ */
+function isQueryResult(group: readonly DateMatch[]): boolean {
+  if (group.length < MAX_EQUAL_DATES || group.some(({ text }) => text !== group[0]?.text)) return false;
+  const isRow = ({ after }: DateMatch): boolean =>
+    CELL_END.test(after) || FIRST_DATE.test(after) || (after.match(/\s\p{L}{2}/gu) ?? []).length < 2;
+  return group.every(isRow);
+}
+
 function positionOf(group: readonly DateMatch[], minCount: number): DatePosition | undefined {
   const [first] = group;
   if (!first || group.length < minCount) return undefined;
-  // Not a log but a query result, in which every row starts with the time of the query.
-  if (group.length >= MAX_EQUAL_DATES && group.every(({ text }) => text === first.text)) return undefined;
+  if (isQueryResult(group)) return undefined;
   const { before, start, text: example } = first;
   const style = resolveDayMonthOrder(
     first.style,
