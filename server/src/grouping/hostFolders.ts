@@ -42,6 +42,7 @@ export function findHostFolders<Log extends PlacedLog>(
       namesByPattern.set(pattern, (namesByPattern.get(pattern) ?? new Set()).add(folder.name));
     }
   const hostNames = new Set<string>();
+  const syslogFolders = new Set<string>();
   const hostParents = new Set<string>();
   const folderOf = (log: Log): Folder | undefined => {
     const own = log.folders.slice(commonDepth);
@@ -52,6 +53,7 @@ export function findHostFolders<Log extends PlacedLog>(
     return (
       certain.findLast(({ name, hasVarLog }) => hasVarLog || stated.has(name)) ??
       candidates.findLast(({ name }) => hostNames.has(name)) ??
+      own.findLast(({ path }) => syslogFolders.has(path) && !hostParents.has(path)) ??
       candidates.findLast((folder) => (namesByPattern.get(patternOf(log, folder))?.size ?? 0) > 1) ??
       candidates.findLast((folder) => hostParents.has(parentOf(log, folder))) ??
       candidates.at(-1)
@@ -65,6 +67,7 @@ export function findHostFolders<Log extends PlacedLog>(
   const marked = foldersOf(logs.filter(marksHost));
   for (const [log, folder] of marked) {
     hostNames.add(folder.name);
+    if (!log.isServerLog) syslogFolders.add(folder.path);
     hostParents.add(parentOf(log, folder));
   }
   return new Map([...marked, ...foldersOf(logs.filter((log) => !marksHost(log)))]);

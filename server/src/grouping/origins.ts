@@ -7,6 +7,8 @@ export interface Origin {
   readonly host: string;
   /** Absent for a log of the whole host, such as a syslog. */
   readonly program?: string;
+  /** Set for a syslog whose lines name several hosts. */
+  readonly isCentral?: true;
 }
 
 /** Formats an origin as `db1 postgresql`. */
@@ -20,6 +22,9 @@ const ANY_PROGRAM =
 /** Folders that hold several hosts or programs, or older files, and name none. */
 const COLLECTION =
   /^(?:(?:app|application|client|service|server|host|node|pod|container|other)s|remote|old|rotated|[\d_T:-]+)$/i;
+
+/** Whether a name from a file, such as `app` or `server`, identifies no program. */
+export const isGenericProgram = (name: string): boolean => ANY_PROGRAM.test(name);
 
 /** Finds the host and program of each log. */
 export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log, Origin> {

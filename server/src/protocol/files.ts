@@ -12,6 +12,8 @@ export interface ListedFile {
   server?: { node: string; myid?: number; ensemble?: string; reason: string };
   /** The application that wrote it, if that is a ZooKeeper client. */
   client?: string;
+  /** The host and program of another program's log, if its host is known: `db1 postgresql`. */
+  origin?: string;
   /** Absent if it has no dates. `brief` is a short form of the reason. */
   zone?: LogTimeZone & { brief: string };
   /** The offset that is subtracted from its timestamps, in ms. Absent if there is none. */

@@ -2,15 +2,26 @@ import { basename, dirname, sep } from 'node:path';
 import { ownerOf, withoutArchiveExtension } from '../files/archives/bundleName.ts';
 import { orBackupUri } from '../files/captures/dataFileUris.ts';
 import { isGeneric } from '../files/genericFolder.ts';
-import { isFromOtherProgram, type LogFile } from '../files/logFile.ts';
+import { isFromOtherProgram, type LogFile, type Unusable } from '../files/logFile.ts';
 import type { Folder } from '../grouping/hostFolders.ts';
+import { withoutDomain } from '../grouping/hostWords.ts';
 import { findOrigins, type Origin } from '../grouping/origins.ts';
 import { cached, cachedByText } from '../log/cached.ts';
+import { only } from '../log/listsBy.ts';
+import type { DatedLog } from './clocks/datedLogs.ts';
+import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';
-import { rotationStem } from './nodes/nodeNames.ts';
-import type { Snapshot } from './snapshot.ts';
+import { otherProgramsIn, rotationStem } from './nodes/nodeNames.ts';
 
 export { type Origin, originLabel } from '../grouping/origins.ts';
+
+/** The part of a snapshot that origins are found from. */
+interface Snapshot {
+  readonly logs: readonly LogFile[];
+  readonly otherLogs: readonly LogFile[];
+  readonly ensembleIfBuilt: Ensemble | undefined;
+  find(uri: string): LogFile | Unusable | undefined;
+}
 
 /** Returns the host and program of a log. Until the servers are identified, only the paths count. */
 export function originOf(uri: string, snapshot: Snapshot): Origin {
@@ -24,31 +35,65 @@ export function originOf(uri: string, snapshot: Snapshot): Origin {
 export const originsIn = (snapshot: Snapshot, ensemble: Ensemble | undefined): ReadonlyMap<string, Origin> =>
   cachedOrigins(ensemble?.roster ?? snapshot, snapshot, ensemble);
 
-const cachedOrigins = cached(
-  (_key: object, { logs, otherLogs }: Snapshot, ensemble: Ensemble | undefined) => {
-    const placed = [...logs, ...otherLogs].map((log) => ({
+const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemble | undefined) => {
+  const placed = [...snapshot.logs, ...snapshot.otherLogs].map((log) => {
+    const hosts = [...new Set(ensemble?.roster.statedHosts.get(log.uri)?.map(withoutDomain))];
+    return {
       log,
       folders: log.path === undefined ? [] : foldersOf(dirname(log.path)),
       stem: stemOf(log),
       isServerLog: log.dialect.catalogue !== undefined,
-      server: (ensemble?.memberOf(log.uri) ?? ensemble?.roster.owners.get(log.uri))?.node?.name,
-      statedHost: ensemble?.roster.statedHosts.get(log.uri),
-    }));
-    const origins = findOrigins(placed.filter(({ log }) => log.path !== undefined && !log.quoted));
-    return new Map(
-      placed.map((entry): [string, Origin] => {
-        const { log, server, statedHost, isServerLog } = entry;
-        const origin = origins.get(entry) ?? { host: server ?? statedHost ?? '' };
-        const { hasPauses, sessions } = log.dialect;
-        if (isFromOtherProgram(log) || (ensemble && server === undefined)) return [log.uri, origin];
-        const isZooKeeper = isServerLog || hasPauses || sessions?.isTransactionLog;
-        return [log.uri, { host: origin.host, ...(isZooKeeper && { program: 'zookeeper' }) }];
-      }),
-    );
-  },
-);
+      server: ensemble && serverNameOf(log, ensemble),
+      statedHost: only(hosts),
+      isCentral: hosts.length > 1,
+    };
+  });
+  const origins = findOrigins(placed.filter(({ log }) => log.path !== undefined && !log.quoted));
+  return new Map(
+    placed.map((entry): [string, Origin] => {
+      const { log, server, statedHost, isCentral } = entry;
+      const origin = origins.get(entry) ?? { host: server ?? statedHost ?? '' };
+      if (isCentral) return [log.uri, { ...origin, isCentral }];
+      if (isFromOtherProgram(log) || (ensemble && server === undefined)) return [log.uri, origin];
+      return [log.uri, { host: origin.host, ...(isFromZooKeeper(log) && { program: 'zookeeper' }) }];
+    }),
+  );
+});
 
-const stemOf = ({ path = '' }: LogFile): string =>
+const isFromZooKeeper = ({ dialect, path = '' }: LogFile): boolean =>
+  dialect.hasPauses
+    ? otherProgramsIn(basename(path)).length === 0
+    : Boolean(dialect.catalogue ?? dialect.sessions?.isTransactionLog);
+
+/** Names the server on a log's host. A JVM of which there is only a GC log may be any program. */
+function serverNameOf({ uri }: LogFile, ensemble: Ensemble): string | undefined {
+  const node = ensemble.roster.owners.get(uri)?.node;
+  if (!node || (node.myid === undefined && node.logs.every(({ dialect }) => dialect.hasPauses)))
+    return undefined;
+  return (ensemble.memberOf(node.logs[0]?.uri ?? uri)?.node ?? node).name;
+}
+
+/** Names each log after its server, or else its host. The logs of other programs get their program too. */
+export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): readonly DatedLog[] {
+  const ensemble = snapshot.ensembleIfBuilt;
+  const clientsByGcLog = new Map(
+    ensemble?.clients?.flatMap(({ name, gcLogs }) => gcLogs.map(({ log }) => [log.uri, name] as const)),
+  );
+  return withOwnerNames(logs, ensemble).map((dated) => {
+    const { log, node } = dated;
+    const client = clientsByGcLog.get(log.uri);
+    if (log.quoted || (client === undefined && !isFromOtherProgram(log))) return dated;
+    const { host, program } = originOf(log.uri, snapshot);
+    const keepsName = host === '' || host === node || (ensemble && serverNameOf(log, ensemble) !== undefined);
+    // Pauses are grouped by `node`, so a client's GC log must not get the name of a server on its host.
+    if (client !== undefined) return keepsName ? dated : { ...dated, node: client, folderName: node };
+    // With several ensembles, a server's name may begin with that of its ensemble.
+    return { ...dated, program, ...(!keepsName && { node: basename(host), folderName: node }) };
+  });
+}
+
+/** Returns a log's file name without its extensions and rotation suffix. */
+export const stemOf = ({ path = '' }: LogFile): string =>
   rotationStem(withoutArchiveExtension(basename(path))).replace(/\.(?:log|out|txt|jsonl?)$/i, '');
 
 const foldersOf = cachedByText((folder): readonly Folder[] => {

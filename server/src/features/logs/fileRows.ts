@@ -58,9 +58,9 @@ function extent(files: readonly ListedFile[]): (number | undefined)[] {
 
 export const fileCount = (count: number): string => t(count === 1 ? '{0} file' : '{0} files', count);
 
-/** Names the server or client of a file. Empty if it has neither. */
-export function ownerText({ server, client }: ListedFile): string {
-  if (!server) return client === undefined ? '' : t('client');
+/** Names the server, client or host of a file. Empty if none is known. */
+export function ownerText({ server, client, origin }: ListedFile): string {
+  if (!server) return client === undefined ? (origin ?? '') : `${client} · ${t('client')}`;
   const name = String(server.myid ?? server.node);
   return [name, server.ensemble, client && t('client')].filter(Boolean).join(' · ');
 }

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
-import { type LogFile, readingProblem } from '../../files/logFile.ts';
+import { isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
 import type { Clock, TimeDoubt } from '../../log/clock.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { ListedFile } from '../../protocol/files.ts';
@@ -12,6 +12,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { timeDoubts } from '../../workspace/clocks/timeDoubts.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
+import { originLabel, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { hasDates } from '../merge/sources.ts';
 import { listUnreadFiles } from './unread.ts';
@@ -35,6 +36,8 @@ export async function listFiles(
     await yielder.yieldIfDue();
     signal?.throwIfAborted();
     add(dated.log.uri, await describeTimes(dated));
+    const origin = isFromOtherProgram(dated.log) ? originOf(dated.log.uri, snapshot) : undefined;
+    if (origin?.host) add(dated.log.uri, { origin: originLabel(origin) });
   });
   for (const { uri } of [...ensemble.roster.files, ...ensemble.roster.attachments])
     if (!files.has(uri)) add(uri, { use: 'evidence' });

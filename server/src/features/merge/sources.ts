@@ -107,6 +107,14 @@ export function serverLabel(dated: DatedLog, snapshot: Snapshot): string {
   return ensembleName === undefined ? label : `${ensembleName}/${label}`;
 }
 
+/** Returns the label that a log's nearest folder gives it: `postgresql` for `db1/postgresql/main.log`. */
+const folderLabel = (dated: DatedLog, snapshot: Snapshot): string =>
+  serverLabel({ ...dated, node: dated.folderName ?? dated.node }, snapshot);
+
+/** Whether a filter's list has the label of a log's server or host, or of its folder. */
+export const hasLabelIn = (labels: readonly string[], dated: DatedLog, snapshot: Snapshot): boolean =>
+  labels.includes(serverLabel(dated, snapshot)) || labels.includes(folderLabel(dated, snapshot));
+
 /** Finds the logs of a server or host, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
 export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
   const found = logs.filter((dated) => {
@@ -116,7 +124,9 @@ export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: 
       serverLabel(dated, snapshot),
       myid?.toString(),
       dated.node,
+      dated.node && dated.program && `${dated.node} ${dated.program}`,
       folder,
+      folderLabel(dated, snapshot),
       ...aliases,
       ...addresses,
     ].some((known) => known?.toLowerCase() === name.toLowerCase());

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { zoneOfMostServers } from '../../correlation/timeDefaults.ts';
 import type { Server } from '../../facts/cluster.ts';
 import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../facts/history/clusterPeriod.ts';
 import { clusterTimeline, votersAt } from '../../facts/history/clusterTimeline.ts';
@@ -113,12 +114,5 @@ function outOfQuorumText(members: readonly Server[]): string {
 }
 
 /** Returns the time zone in which most servers log. The first server wins a tie. */
-export function mostCommonZone({ members, clocks }: Pick<Ensemble, 'members' | 'clocks'>): string {
-  const counts = new Map<string, number>();
-  for (const { node } of members) {
-    const log = node.logs.find(({ dialect }) => dialect.catalogue);
-    const zone = log && clocks.get(log.uri)?.zone.name;
-    if (zone !== undefined) counts.set(zone, (counts.get(zone) ?? 0) + 1);
-  }
-  return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? 'UTC';
-}
+export const mostCommonZone = (ensemble: Pick<Ensemble, 'members' | 'clocks'>): string =>
+  zoneOfMostServers(ensemble)?.name ?? 'UTC';

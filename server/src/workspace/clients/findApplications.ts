@@ -9,7 +9,7 @@ import { rotationStem } from '../nodes/nodeNames.ts';
 
 /** The logs of one application that is a client of ZooKeeper. */
 export interface ApplicationFiles {
-  /** Its folder, plus its file name if the folder has other logs too. */
+  /** Its folder, plus its file name if the folder has other logs too. `nameClients` adds the host. */
   readonly name: string;
   /** One log with its rotated parts. */
   readonly parts: readonly (ClientLines & { readonly log: LogFile })[];

@@ -10,11 +10,15 @@ import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
-/** A log with its clock, and the name of its server if the folders identify one. */
+/** A log with its clock, and the name of its server or host if that is known. */
 export interface DatedLog {
   readonly log: LogFile;
   readonly clock: Clock;
   readonly node: string | undefined;
+  /** Present for the log of one other program. */
+  readonly program?: string | undefined;
+  /** The name from its nearest folder, if `node` is another. Filters may use either. */
+  readonly folderName?: string | undefined;
 }
 
 /** The clock errors of logs, by URI. */

@@ -9,8 +9,7 @@ import { type LogFile, readingProblem, type Unusable } from '../../files/logFile
 import type { LogReader } from '../../files/logReader.ts';
 import { groupByServer, type GroupingInput, type GroupingResult } from '../../grouping/groupByServer.ts';
 import { type CollectedFile, type Group, idOf, type Reason } from '../../grouping/groups.ts';
-import { withoutDomain } from '../../grouping/hostWords.ts';
-import { listsBy } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -25,7 +24,7 @@ import { nodeNames, rotationStem } from './nodeNames.ts';
 import { howToAssign, reasonText } from './ownerTexts.ts';
 import { quorumAddressesInSockets } from './quorumSockets.ts';
 import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
-import { syslogHostOf } from './syslogHost.ts';
+import { syslogHostsOf } from './syslogHost.ts';
 
 export type { RosterNode };
 
@@ -37,8 +36,8 @@ export interface Roster {
   readonly unassignedLogs: readonly LogFile[];
   /** The server of each log, configuration and attachment, by URI. Nothing else decides whose a file is. */
   readonly owners: ReadonlyMap<string, { readonly node: RosterNode | undefined; readonly reason: Reason }>;
-  /** The host on the lines of each syslog, without its domain, by URI. */
-  readonly statedHosts: ReadonlyMap<string, string | undefined>;
+  /** The hosts on the lines of each syslog, by URI. */
+  readonly statedHosts: ReadonlyMap<string, readonly string[]>;
   /** The original of each log that is a copy, by URI. A copy has an owner, but is not among its `logs`. */
   readonly copies: ReadonlyMap<string, string>;
   /** Guessed joins and contradicted assignments. */
@@ -148,7 +147,11 @@ export async function rosterOf(
     ]),
   );
   const hosts = new Map(
-    await mapConcurrently(otherLogs, CONCURRENCY, async (log) => [log.uri, await syslogHostOf(log)] as const),
+    await mapConcurrently(
+      otherLogs,
+      CONCURRENCY,
+      async (log) => [log.uri, await syslogHostsOf(log)] as const,
+    ),
   );
   const collected: GroupingInput = [
     ...logs.map((log): CollectedFile => ({
@@ -160,7 +163,7 @@ export async function rosterOf(
     ...[...others.values()].map((file): CollectedFile => ({
       ...placeOf(file, folderOwnerOf(file.path ?? sep) || undefined, settings),
       kind: 'other',
-      host: hosts.get(file.uri),
+      host: only(hosts.get(file.uri)),
       facts: file.facts ?? [],
     })),
   ];
@@ -212,7 +215,7 @@ export async function rosterOf(
     nodes: [...nodes.values()].sort(byId),
     unassignedLogs,
     owners: new Map([...owners].map(([uri, { group, reason }]) => [uri, { node: nodes.get(group), reason }])),
-    statedHosts: new Map([...hosts].map(([uri, host]) => [uri, host && withoutDomain(host)])),
+    statedHosts: hosts,
     copies,
     assumptions,
     doubts: new Map(assumptions.flatMap(({ sides, text }) => sides.flat().map((uri) => [uri, text]))),

@@ -1,0 +1,46 @@
+import { withoutDomain } from '../../grouping/hostWords.ts';
+import { isGenericProgram, type Origin, originLabel } from '../../grouping/origins.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
+import { stemOf } from '../origin.ts';
+import type { ApplicationFiles } from './findApplications.ts';
+
+/**
+ * Names each client by its host and program: `db1 patroni`. Clients that would share a name get their file's
+ * name, or else its path. Without a known host, a client keeps its name.
+ */
+export function nameClients(
+  applications: readonly ApplicationFiles[],
+  origins: ReadonlyMap<string, Origin>,
+  nameOf: (uri: string) => string,
+): ApplicationFiles[] {
+  const byHost = listsBy([...origins], ([, { host }]) => host);
+  const namesOf = ({ name, parts, gcLogs }: ApplicationFiles): string[] => {
+    const log = parts[0]?.log;
+    const origin = log?.path === undefined || log.quoted ? undefined : origins.get(log.uri);
+    if (!log || !origin) return [name];
+    const writers = parts.flatMap((part) => part.writers ?? []);
+    const hosts = [...new Set(writers.map(({ host }) => withoutDomain(host)))];
+    const tag = only([...new Set(writers.map((writer) => writer.tag))]);
+    if (hosts.length > 1) return [nameOf(log.uri)];
+    const host = origin.isCentral ? (hosts[0] ?? '') : origin.host;
+    if (host === '') return [name, nameOf(log.uri)];
+    const program = (origin.isCentral ? undefined : origin.program) ?? tag ?? '';
+    const own = new Set([...parts.map((part) => part.log), ...gcLogs].map(({ uri }) => uri));
+    // `broker-1/server.log` is `broker-1`.
+    const isNamedByFolder =
+      name === host &&
+      program !== tag &&
+      (isGenericProgram(program) || byHost.get(host)?.every(([uri]) => own.has(uri)));
+    return [
+      isNamedByFolder ? host : originLabel({ host, program }),
+      `${host} ${stemOf(log)}`,
+      nameOf(log.uri),
+    ];
+  };
+  const choices = applications.map((application) => [...new Set(namesOf(application))]);
+  const uses = listsBy(choices.flat(), (name) => name);
+  return applications.map((application, index) => ({
+    ...application,
+    name: choices[index]?.find((name) => uses.get(name)?.length === 1) ?? application.name,
+  }));
+}
