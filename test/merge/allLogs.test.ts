@@ -55,7 +55,7 @@ describe('All Logs', () => {
     assert.equal(lines[0], '14 of 468 records | times in UTC');
     assert.deepEqual(lines.slice(-6, -1), [
       '... 2 min 8 s',
-      '10:02:10      1  messages  fwreload[900]: replacing firewall rules, 4100 entries',
+      '10:02:10      1  messages  fwreload: replacing firewall rules, 4100 entries',
       '10:02:11.250  -- Incident 1: Cause unknown | server 1 --',
       '10:02:21.250  3  ERROR     Unexpected exception in LearnerHandler | Read timed out (SocketTimeoutException)',
       '10:02:21.375  3  WARN      ******* GOODBYE /10.0.0.1:41000 ********',

@@ -47,6 +47,7 @@ describe("the row of another program's record", () => {
     ['4711 --- [           main] c.s.Cart              : Saved', 'Saved'],
     ['(qtp-17) [   x:books] o.a.s.Cart Saved it', 'Saved it'],
     ['com.shop.Cart      [] - Saved', 'Saved'],
+    ['[ 12 ] {q-7} <Error> Cart: Lost', 'Cart: Lost'],
     ['worker-2 | Cart | Saved | twice', 'twice'],
     ['worker-2 | Cart | Saved it | twice', 'Saved it | twice'],
     ['time= level=INFO logger=shop.Cart msg="Saved it" items=3', 'Saved it items=3'],
@@ -57,6 +58,7 @@ describe("the row of another program's record", () => {
   for (const message of [
     '[Controller id=1] Starting up',
     '[main] java.io.IOException: Disk gone',
+    '10.0.9.1 - - GET /cart',
     'backup.timer: Succeeded.',
     'db.example.org: no route',
     'com.shop.Cart failed to start',

@@ -1,6 +1,7 @@
 import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
-import { logLine, recordText } from '../features/logs/logLine.ts';
+import { locateRecord, logLine, recordText } from '../features/logs/logLine.ts';
 import { allLogs } from '../features/merge/allLogs.ts';
+import { familyTemplate } from '../features/merge/familyTemplate.ts';
 import { newEntries } from '../features/notes/newEntries.ts';
 import { notedLines } from '../features/notes/notedLines.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
@@ -40,7 +41,10 @@ export async function describeLine(
   signal: AbortSignal,
 ): Promise<LogLineAnswer> {
   const snapshot = await editor.workspace.snapshot(sourceUriOf(location.uri), signal);
-  return logLine(snapshot, await lineInLog(editor, snapshot, location, signal), { signal });
+  const line = await lineInLog(editor, snapshot, location, signal);
+  const answer = await logLine(snapshot, line, { signal });
+  const family = await familyTemplate(await locateRecord(snapshot, line, { signal }));
+  return { ...answer, template: family ?? answer.template };
 }
 
 export async function readRecordText(

@@ -10,6 +10,10 @@ export interface TextPattern {
   ignoresCase?: boolean;
 }
 
+/** Compiles a pattern to find all its matches. Use it only on texts on which the filter has tried it in time. */
+export const toRegExp = ({ text, isRegExp, ignoresCase }: TextPattern): RegExp =>
+  new RegExp(isRegExp ? text : text.replace(/\W/g, '\\$&'), ignoresCase ? 'gi' : 'g');
+
 /** The levels that a filter can ask for, lowest first. A record without a level counts as INFO. */
 export const FILTER_LEVELS = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'] as const;
 
@@ -88,6 +92,8 @@ export interface MergedSource {
   name: string;
   /** The myid or name of its server, or ''. */
   server: string;
+  /** The other program that wrote it. Absent for a syslog. */
+  program?: string;
   /** True for a ZooKeeper server log. */
   isServerLog: boolean;
   hasWholeSeconds: boolean;
@@ -136,6 +142,6 @@ export interface LogLineAnswer extends LineLocation {
   /** Absent if it has no date. */
   instant?: number | undefined;
   node?: string | undefined;
-  /** Its message, with `…` in place of numbers, ids and addresses. */
+  /** Its message, with `…` in place of numbers, ids and addresses, and `<*>` for a word with many values. */
   template: string;
 }

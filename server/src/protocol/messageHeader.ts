@@ -10,7 +10,9 @@ const HEADERS = [
   String.raw`(?:${BRACKETS} {1,3}){1,3}${QUALIFIED}[A-Z][\w$]{0,80}${NOT_EXCEPTION} `,
   // `[main] a.b.c - ` or `[main:Class@12] - `.
   String.raw`\[.{0,200}?\] (?:- |${QUALIFIED}[\w$]{1,80}${NOT_EXCEPTION}(?::| -) )`,
-  String.raw`${QUALIFIED}[\w$]{1,80} - `,
+  String.raw`(?!\d)${QUALIFIED}[\w$]{1,80} - `,
+  // `[ 23 ] {query-id} <Error> `.
+  String.raw`\[ \d{1,10} \] (?:\{[^\s}]{0,100}\} )?<[A-Z][a-z]{1,12}> `,
   // `main | Class | `.
   String.raw`(?:[^\s|]{1,120} {1,40}\| {1,3}){2,3}`,
 ];

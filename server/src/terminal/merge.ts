@@ -4,7 +4,7 @@ import type { RecordSource } from '../features/logs/records.ts';
 import { type FoldedRecord, foldFloods } from '../features/merge/floods.ts';
 import { mergedRecords } from '../features/merge/mergedRecords.ts';
 import { withFilter } from '../features/merge/recordFilter.ts';
-import { namesException } from '../features/merge/rowText.ts';
+import { namesException, withoutPrefixes } from '../features/merge/rowText.ts';
 import { hasDates, type MergeSource, originalLogs, toMergeSource } from '../features/merge/sources.ts';
 import { searchUndatedText } from '../features/merge/undatedText.ts';
 import { withDataFilesAround } from '../files/captures/dataFilesAround.ts';
@@ -67,7 +67,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     const isOnScreen = terminalWidth(process.stdout) !== undefined;
     const folds = isOnScreen && zone !== undefined && args.filter?.hidesRoutine === true;
     const shown = folds ? withoutTraces(foldFloods(records, filter, MAX_REPEAT_GAP_MS)) : records;
-    const isComplete = await printMerged(shown, zone, print);
+    const isComplete = await printMerged(shown, zone, isOnScreen, print);
     const undated = isComplete ? await searchUndatedText(snapshot, sources, filter) : undefined;
     for (const { uri, line, text } of undated?.matches ?? [])
       warn(t('{0}: {1}', `${displayPath(uri)}:${line + 1}`, text));
@@ -145,19 +145,20 @@ async function* withoutTraces(
     return [header, ...kept, ...(omitted > 0 ? [t('… {0} more', omitted)] : [])];
   };
   for await (const batch of batches)
-    yield batch.map((folded) => ({ ...folded, lines: shorten(folded.lines) }));
+    yield batch.map((folded) => ({ ...folded, lines: [...shorten(folded.lines), ...(folded.chain ?? [])] }));
 }
 
 /** Prints records as text in a time zone, or else as JSON. Returns false if standard output was closed. */
 async function printMerged(
   batches: AsyncIterable<readonly FoldedRecord[]>,
   zone: string | undefined,
+  isOnScreen: boolean,
   print: Print,
 ): Promise<boolean> {
   const output = new OutputBuffer(print);
   const writerOf = cached((dated: MergeSource) => {
     const source = { ...dated, file: displayPath(dated.log.uri) };
-    return zone === undefined ? jsonWriter(source) : textWriter(source, zone);
+    return zone === undefined ? jsonWriter(source) : textWriter(source, zone, isOnScreen);
   });
   for await (const batch of batches)
     for (const record of batch)
@@ -174,12 +175,13 @@ function jsonWriter(source: RecordSource): RecordWriter {
 
 /**
  * Formats `2023-10-24 10:32:31.666 +08:00  node9  zookeeper.log:48211  WARN   message`, with continuation
- * lines below.
+ * lines below. On a screen, the message drops its prefixes.
  */
-function textWriter({ file, clock, node }: RecordSource, zone: string): RecordWriter {
+function textWriter({ file, clock, node }: RecordSource, zone: string, isOnScreen: boolean): RecordWriter {
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
-  return ({ record, lines, servers: serverCount, flood }) => {
-    const { line, level = '', message, stamp } = record;
+  return ({ record, lines, servers: serverCount, flood, source }) => {
+    const { line, level = '', stamp } = record;
+    const message = isOnScreen ? withoutPrefixes(source, record.message) : record.message;
     const moment = formatMoment(clock.toInstant(stamp), zone);
     const end = flood && formatMoment(instant(flood.until), zone).slice(0, 19);
     const until = end && t('until {0}', end.replace(moment.slice(0, 11), ''));

@@ -70,7 +70,8 @@ function shortName(name: string): string {
   return plain.length <= MAX_NAME_WIDTH ? plain : `${plain.slice(0, 7)}..${plain.slice(9 - MAX_NAME_WIDTH)}`;
 }
 
-const fileName = ({ name }: MergedSource): string => shortName(name.split(/[\\/]/).at(-1) ?? '');
+const logLabel = ({ name, server, program }: MergedSource): string =>
+  shortName((program === server ? undefined : program) ?? name.split(/[\\/]/).at(-1) ?? '');
 
 /** Lays out merged records as a document. `findings` are in time order. */
 export function layOut(
@@ -79,7 +80,7 @@ export function layOut(
   findings: readonly MarkedFinding[],
 ): Layout {
   const servers = sources.map(({ server }) => shortName(server));
-  const names = sources.map((source) => (source.isServerLog ? undefined : fileName(source)));
+  const names = sources.map((source) => (source.isServerLog ? undefined : logLabel(source)));
   const used = [...new Set(rows.map(({ source }) => source))];
   const serverWidth = Math.max(0, ...used.map((index) => servers[index]?.length ?? 0)) + 2;
   const labelWidth = Math.max('ERROR'.length, ...used.map((index) => names[index]?.length ?? 0)) + 2;

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { isError, type TextPattern } from '#protocol';
+import { isError, toRegExp } from '#protocol';
 import { FILTER_LOGS } from '../../commands/ids.ts';
 import { escapeLabel } from '../../labels.ts';
 import { type AllLogs, isAllLogs } from './view.ts';
@@ -20,10 +20,6 @@ const MAX_STATUS_LENGTH = 70;
 
 const style = (colour: string, more: vscode.DecorationRenderOptions = {}): vscode.TextEditorDecorationType =>
   vscode.window.createTextEditorDecorationType({ color: new vscode.ThemeColor(colour), ...more });
-
-/** The server has already tried a pattern on the rows, so it cannot run away here. */
-const toRegExp = ({ text, isRegExp, ignoresCase }: TextPattern): RegExp =>
-  new RegExp(isRegExp ? text : text.replace(/\W/g, '\\$&'), ignoresCase ? 'gi' : 'g');
 
 /** Colours the servers, levels, findings and matches of All Logs, and says in the status bar what is hidden. */
 export function markAllLogs(allLogs: AllLogs): vscode.Disposable {

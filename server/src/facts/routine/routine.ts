@@ -2,6 +2,7 @@ import { isFromOtherProgram } from '../../files/logFile.ts';
 import { ROUTINE_KINDS } from '../../formats/zookeeper/catalogue/kinds.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
+import { hostActivity } from '../../log/hostActivity.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -17,6 +18,15 @@ const PROBE = /\b(?:ruok|srvr|stat|mntr|isro|conf|envi)(?: command|$)/;
 const TROUBLE_WORD = /\b(?:warn|error|fail|fatal|panic|kill|timed out|out of memory)/i;
 /** The classes of ZooKeeper's client, and of Curator. */
 const CLIENT_CLASS = /\b(?:o\w*\.a\w*\.(?:zookeeper|curator|z)\.|ClientCnxn\b|SendThread\b)/;
+/** The steps between a client's attempt to connect and its result. */
+const CONNECTION_STEP =
+  /SASL config status: Will not attempt|Socket connection established\b.{0,300} initiating session/;
+/** Marks a command of sudo that was run from a terminal. */
+const TERMINAL = / TTY=(?:pts|tty)/;
+/** A transaction that takes a znode, or the access to it, away from clients. */
+const REMOVAL = /(?:^|^multi |, )(?:delete|setACL) \//;
+/** A removal is routine if its like comes more often than this. */
+const MAX_RARE_BURSTS = 3;
 
 /** How long before the start of an incident a message counts as near it. Each length is tried. */
 const LEADS_MS = [5_000, 20_000, 60_000];
@@ -35,13 +45,22 @@ export async function routineTest(
   const { dialect } = dated.log;
   if (!dialect.catalogue && isFromOtherProgram(dated.log)) {
     const isSteady = await steadyTest(dated, await incidentStarts());
-    // ZooKeeper's own warnings stay visible, also those of its client.
-    return (record) => isSteady(record) && !(isWarning(record) && isFromClientLibrary(record.message));
+    return (record) => {
+      const { message } = record;
+      // ZooKeeper's own warnings stay visible, also those of its client.
+      if (isWarning(record)) return isSteady(record) && !isFromClientLibrary(message);
+      if (isSteady(record)) return !TERMINAL.test(message);
+      return hostActivity(message) === 'bookkeeping' || CONNECTION_STEP.test(message);
+    };
   }
   let isRoutine: RecordTest = isOrdinaryEvent;
   if (dialect.catalogue) isRoutine = isRoutineMessage;
   // A long pause is a warning. So is a full GC.
   else if (dialect.hasPauses) isRoutine = ({ message }) => !message.includes('Stall');
+  else if (dated.log.recognition.format.id === 'transaction-log') {
+    const messages = await usualMessages(dated);
+    isRoutine = (record) => isOrdinaryEvent(record) && !isRareRemoval(record, messages);
+  }
   return (record) => !isWarning(record) && isRoutine(record);
 }
 
@@ -78,6 +97,9 @@ const isOrdinaryEvent: RecordTest = ({ kind, detail, explanation, fields }) =>
   kind === 'transaction'
     ? explanation === undefined && fields['operation'] !== 'reconfig'
     : kind === 'packet' || detail === true;
+
+const isRareRemoval = (record: LogRecord, messages: LogMessages): boolean =>
+  REMOVAL.test(record.message) && (messages.find(record).message?.bursts ?? 0) <= MAX_RARE_BURSTS;
 
 /**
  * Builds the test for records whose message comes steadily, at any level, with its usual numbers and at its usual

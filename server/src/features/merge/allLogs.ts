@@ -61,7 +61,7 @@ export async function allLogs(
     const origin = at ?? starts.at(-1) ?? 0;
     let [from, to] = [origin, origin];
     let rows: MergedRow[] = [];
-    const builder = new RowBuilder(sources, filter.grep);
+    const builder = new RowBuilder(sources, filter.grep, options.grep);
     const read = (start: number, end: number): Promise<MergedRow[]> => {
       const span = { from: start, to: justBefore(end), leadsIn: true };
       const batches = mergedRecords(sources, span, filter, { signal, onUnreadable });
@@ -94,6 +94,7 @@ export async function allLogs(
         uri: source.log.uri,
         name: asciiPunctuation(snapshot.nameOf(source.log.uri)),
         server: serverLabel(source, snapshot),
+        ...(source.program !== undefined && { program: source.program }),
         hasWholeSeconds: source.log.dialect.resolution >= 1000,
         records: source.timeIndex.recordCounts.reduce((sum, count) => sum + count, 0),
         isServerLog: source.log.dialect.catalogue !== undefined,
@@ -104,7 +105,7 @@ export async function allLogs(
       total: filter.counts.parsed + filter.counts.skipped,
       zoneOffsetMinutes: offsetMinutes(zone, origin),
       notes: [...new Set([...undated.notes, ...notes])].map(asciiPunctuation),
-      messages: Array.from(builder.messages, ([template, count]) => ({ template, count }))
+      messages: Array.from(builder.messages.totals(), ([template, count]) => ({ template, count }))
         .sort((a, b) => b.count - a.count)
         .slice(0, MAX_MESSAGES),
       undated: undated.matches,

@@ -7,11 +7,12 @@ import type { LogRecord } from '../../log/record.ts';
 import { blocksWhere, countRecords } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type Block, bufferSizeOfBlocks, bytesOfBlocks, sectionOf } from '../../reading/records/block.ts';
-import { type LogToRead, type RecordLines, recordsBetween } from '../../reading/records/recordsBetween.ts';
+import { type LogToRead, recordsBetween } from '../../reading/records/recordsBetween.ts';
 import { asLatin1 } from '../../reading/source/printedText.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import type { RecordFilter } from './recordFilter.ts';
 import type { MergeSource } from './sources.ts';
+import type { TracedRecord } from './tracebacks.ts';
 
 /** How much is read at once to search it. */
 const RUN_BYTES = 512 << 10;
@@ -31,7 +32,7 @@ export async function* filteredRecords(
   span: MergeSpan,
   filter: RecordFilter,
   yielder: Yielder,
-): AsyncGenerator<readonly RecordLines[]> {
+): AsyncGenerator<readonly TracedRecord[]> {
   const { log, clock, timeIndex } = source;
   const { dialect } = log;
   const [from, to] = [boundToStamp(clock, span.from), boundToStamp(clock, span.to)];

@@ -1,22 +1,32 @@
-import { messageTemplate } from '../../facts/routine/template.ts';
+import { TemplateCounts } from '../../facts/routine/template.ts';
 import type { Flood } from '../../protocol/merged.ts';
 import type { MergedRecord } from './mergedRecords.ts';
 import { mainQuantity, type Quantity, quantitiesIn } from './quantities.ts';
 import type { RecordFilter } from './recordFilter.ts';
+import { hostPrefix } from './rowText.ts';
 
 /** A record, which stands for its repeats too if it has a `flood`. */
 export interface FoldedRecord extends MergedRecord {
   readonly flood?: Flood;
+  /** What the records of the flood have in common. */
+  readonly template?: string;
 }
 
 /** The records of one log with the same message, the same peers and similar numbers. */
 interface Repeats {
   readonly first: MergedRecord;
+  readonly template: string;
   readonly values: readonly number[];
   readonly firstQuantity: Quantity | undefined;
   largest: Quantity | undefined;
   last: MergedRecord;
   count: number;
+}
+
+/** A record that may become a part of a flood. */
+interface Waiting {
+  readonly record: MergedRecord;
+  repeats: Repeats;
 }
 
 const MIN_FLOOD = 5;
@@ -40,41 +50,62 @@ export async function* foldFloods(
   maxGapMs: number,
 ): AsyncGenerator<readonly FoldedRecord[]> {
   const open = new Map<string, Repeats[]>();
-  let waiting: { readonly record: MergedRecord; readonly repeats?: Repeats }[] = [];
+  let waiting: Waiting[] = [];
+  let counts = new TemplateCounts();
   const endFloods = (): FoldedRecord[] => {
+    // Families are known only now. Their members that are no flood by themselves may be one together.
+    const families = counts.families();
+    for (const item of waiting) {
+      const family = item.repeats.count < MIN_FLOOD && families.get(item.repeats.template);
+      if (family) item.repeats = addTo(open, item.record, family, maxGapMs);
+    }
     const folded = waiting.flatMap(({ record, repeats }): FoldedRecord | [] => {
-      if (!repeats || repeats.count < MIN_FLOOD) return record;
-      return record === repeats.first ? { ...record, flood: floodOf(repeats) } : [];
+      if (repeats.count < MIN_FLOOD) return record;
+      return record === repeats.first
+        ? { ...record, flood: floodOf(repeats), template: repeats.template }
+        : [];
     });
-    waiting = [];
+    [waiting, counts] = [[], new TemplateCounts()];
     open.clear();
     return folded;
   };
   for await (const batch of batches)
-    for (const record of batch) {
-      const repeats = filter.isPinned(record.source, record.record)
-        ? undefined
-        : addTo(open, record, maxGapMs);
-      if (!repeats) waiting.push({ record });
-      else if (repeats.count < MIN_FLOOD) waiting.push({ record, repeats });
-      if (!repeats || waiting.length >= MAX_WAITING) yield endFloods();
-    }
+    for (const record of batch)
+      if (filter.isPinned(record.source, record.record)) yield [...endFloods(), record];
+      else if (!record.isChained) {
+        const repeats = addTo(open, record, counts.add(record.record), maxGapMs);
+        if (repeats.count < MIN_FLOOD) waiting.push({ record, repeats });
+        if (waiting.length >= MAX_WAITING) yield endFloods();
+      }
   yield endFloods();
 }
 
 /** Adds a record to the repeats that it continues, or begins new ones. */
-function addTo(open: Map<string, Repeats[]>, merged: MergedRecord, maxGapMs: number): Repeats {
-  const { record, lines, source, at } = merged;
-  const peers = record.message.match(PEER)?.join() ?? '';
+function addTo(
+  open: Map<string, Repeats[]>,
+  merged: MergedRecord,
+  template: string,
+  maxGapMs: number,
+): Repeats {
+  const { record, lines, chain, source, at } = merged;
+  const peers = hostPrefix(record.message) + (record.message.match(PEER)?.join() ?? '');
   // Other lines below a record may be anything, such as an error of another thread.
-  const key = [source.log.uri, record.level, messageTemplate(record), peers, lines.length].join('\n');
+  const key = [source.log.uri, record.level, template, peers, lines.length, chain].join('\n');
   const quantities = quantitiesIn(record.message);
   const [values, quantity] = [quantities.map(({ value }) => value), mainQuantity(record, quantities)];
   const recent = (open.get(key) ?? []).filter(({ last }) => at - last.at <= maxGapMs).slice(-MAX_SERIES);
   open.set(key, recent);
   let repeats = recent.find((other) => areSimilar(other.values, values));
   if (!repeats) {
-    repeats = { first: merged, values, firstQuantity: quantity, largest: quantity, last: merged, count: 0 };
+    repeats = {
+      first: merged,
+      template,
+      values,
+      firstQuantity: quantity,
+      largest: quantity,
+      last: merged,
+      count: 0,
+    };
     recent.push(repeats);
   }
   repeats.count++;

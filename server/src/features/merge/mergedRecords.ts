@@ -1,13 +1,13 @@
 import { areSame } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
-import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { filteredRecords, type MergeSpan } from './filteredRecords.ts';
 import type { RecordFilter } from './recordFilter.ts';
 import type { MergeSource } from './sources.ts';
+import type { TracedRecord } from './tracebacks.ts';
 
 /** A record among those of all logs. */
-export interface MergedRecord extends RecordLines {
+export interface MergedRecord extends TracedRecord {
   readonly source: MergeSource;
   readonly at: Instant;
   /** The number of servers that store it, if it is a transaction. Otherwise 1. */
@@ -44,14 +44,22 @@ export async function* mergedRecords(
   while (cursors.length > 0) {
     const cursor = cursors.reduce((a, b) => (b.instant < a.instant ? b : a));
     if (!cursor.next) break;
-    const { record, lines } = cursor.next;
+    const { record, lines, chain, isChained } = cursor.next;
     const isShared = record.kind === 'transaction' && !options.keepsCopies;
     const repeats = cursors.filter((other) => other !== cursor && isRepeat(other, cursor, isShared));
     for (const repeat of repeats) await repeat.advance();
     const servers = isShared
       ? new Set([cursor, ...repeats].map(({ source }) => source.node ?? source.log.uri)).size
       : 1;
-    batch.push({ record, lines, source: cursor.source, at: cursor.instant as Instant, servers });
+    batch.push({
+      record,
+      lines,
+      chain,
+      isChained,
+      source: cursor.source,
+      at: cursor.instant as Instant,
+      servers,
+    });
     if (batch.length === BATCH_RECORDS) {
       yield batch;
       batch = [];
@@ -66,15 +74,15 @@ export async function* mergedRecords(
 /** Steps through the records of one log. */
 class RecordCursor {
   readonly source: MergeSource;
-  readonly #batches: AsyncGenerator<readonly RecordLines[]>;
+  readonly #batches: AsyncGenerator<readonly TracedRecord[]>;
   readonly #options: MergeOptions;
-  #batch: readonly RecordLines[] = [];
+  #batch: readonly TracedRecord[] = [];
   #index = -1;
   /** The next record and its instant, which is Infinity at the end. */
-  next: RecordLines | undefined;
+  next: TracedRecord | undefined;
   instant = Infinity;
 
-  constructor(source: MergeSource, batches: AsyncGenerator<readonly RecordLines[]>, options: MergeOptions) {
+  constructor(source: MergeSource, batches: AsyncGenerator<readonly TracedRecord[]>, options: MergeOptions) {
     this.source = source;
     this.#batches = batches;
     this.#options = options;

@@ -1,14 +1,15 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type RecordTest, routineTest } from '../../facts/routine/routine.ts';
-import { messageTemplate } from '../../facts/routine/template.ts';
+import { templateTest } from '../../facts/routine/template.ts';
+import { isFromOtherProgram } from '../../files/logFile.ts';
 import { anyOf, longestMatch, PatternError, TextMatcher } from '../../files/textMatcher.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
-import { cachedAsync } from '../../log/cached.ts';
+import { cached, cachedAsync } from '../../log/cached.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
-import { FILTER_LEVELS, type LogFilter, type TextPattern } from '../../protocol/merged.ts';
+import { FILTER_LEVELS, isSearch, type LogFilter, type TextPattern } from '../../protocol/merged.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -17,7 +18,8 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
-import { logsOfServer, type MergeSource, serverLabel } from './sources.ts';
+import { hasLabelIn, logsOfServer, type MergeSource } from './sources.ts';
+import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 
 /** How much a search parses of the logs in whose bytes it cannot find the text as shown. */
 const MAX_PARSED_BYTES = 32 << 20;
@@ -61,6 +63,9 @@ export class RecordFilter {
   readonly #parsedLogs = new Set<MergeSource>();
   readonly #pinned: ReadonlyMap<string, ReadonlySet<number>>;
   readonly #hide: TextMatcher | undefined;
+  readonly #isLike: RecordTest;
+  readonly #isUnlike: RecordTest;
+  readonly #tracebacksOf = cached(() => new Tracebacks());
   readonly #options: LogFilter;
   readonly #logs: ReadonlySet<DatedLog>;
   readonly #routineTest: (log: DatedLog) => Promise<RecordTest>;
@@ -81,7 +86,7 @@ export class RecordFilter {
         (dated) =>
           (logs.length === 0 || logs.includes(dated.log.uri)) &&
           !notLogs.includes(dated.log.uri) &&
-          (notServers.length === 0 || !notServers.includes(serverLabel(dated, snapshot))),
+          (notServers.length === 0 || !hasLabelIn(notServers, dated, snapshot)),
       ),
     );
     this.#pinned = new Map(
@@ -91,6 +96,8 @@ export class RecordFilter {
       ]),
     );
     this.#options = options;
+    this.#isLike = options.like?.length ? templateTest(options.like) : () => true;
+    this.#isUnlike = templateTest(options.unlike ?? []);
     this.#routineTest = cachedAsync((log: DatedLog) => routineTest(log, () => incidentStarts(snapshot)));
     if (grep.length > 0) this.grep = new TextMatcher(grep);
     if (hide.length > 0) this.#hide = new TextMatcher(hide);
@@ -122,7 +129,8 @@ export class RecordFilter {
   markFor(source: MergeSource): RegExp | undefined {
     const { dialect, recognition } = source.log;
     const { like = [], level } = this.#options;
-    if (this.grep?.mark && !this.parsesWhole(source)) return this.grep.mark;
+    if (this.grep?.mark && !this.parsesWhole(source))
+      return isFromOtherProgram(source.log) ? withoutRowPrefix(this.grep.mark) : this.grep.mark;
     if (isDecodedFormat(recognition.format.id) || dialect.isColoured) return undefined;
     // Another layout may escape punctuation or spell its levels differently.
     const texts = like.map((template) => longestMatch(template, dialect.headerShape ? WORDS : WORD));
@@ -132,21 +140,25 @@ export class RecordFilter {
       : undefined;
   }
 
-  async keep(log: MergeSource, batch: readonly RecordLines[]): Promise<readonly RecordLines[]> {
+  async keep(log: MergeSource, batch: readonly RecordLines[]): Promise<readonly TracedRecord[]> {
     this.counts.parsed += batch.length;
     if (!this.includes(log)) return [];
-    const { hidesRoutine, level = 'TRACE', like = [], unlike = [] } = this.#options;
+    const { hidesRoutine, level = 'TRACE' } = this.#options;
     const isRoutine = hidesRoutine ? await this.#routineTest(log) : undefined;
     const candidates = batch.filter(
       ({ record }) =>
         weightOf(record.level) >= weightOf(level) &&
         (!isRoutine?.(record) || this.isPinned(log, record)) &&
-        (like.length === 0 || like.includes(messageTemplate(record))) &&
-        (unlike.length === 0 || !unlike.includes(messageTemplate(record))),
+        this.#isLike(record) &&
+        !this.#isUnlike(record),
     );
     const texts = (this.grep ?? this.#hide) ? candidates.map((item) => searchedText(log, item)) : [];
     const [matches, hidden] = [await this.grep?.test(texts), await this.#hide?.test(texts)];
-    const kept = candidates.filter((_, index) => matches?.[index] !== false && hidden?.[index] !== true);
+    let kept = candidates.filter((_, index) => matches?.[index] !== false && hidden?.[index] !== true);
+    // A search or a level may keep a line of a traceback without its exception.
+    const foldsTraces = hidesRoutine && !isSearch(this.#options) && weightOf(level) <= weightOf('INFO');
+    if (foldsTraces && isFromOtherProgram(log.log))
+      kept = this.#tracebacksOf(log).fold(batch, kept, (record) => this.isPinned(log, record));
     this.counts.kept += kept.length;
     return kept;
   }
@@ -177,6 +189,16 @@ export function asWrittenNotes({ searchedAsWritten }: RecordFilter, { nameOf }: 
     ? []
     : [t('Too large to search the text as shown, so only the original lines were searched: {0}.', names)];
 }
+
+/** A row has `program: ` or `sudo user: ` next to its message, and the log does not. This keeps the longest part. */
+const withoutRowPrefix = ({ source, flags }: RegExp): RegExp =>
+  new RegExp(
+    source
+      .split('|')
+      .map((text) => longestMatch(text.replaceAll(/: |(?<=sudo) /gi, '\n'), /.+/g))
+      .join('|'),
+    flags,
+  );
 
 /** A regular expression for the start of a row, or for the punctuation that a row adds. */
 const ROW_SYNTAX = /(?<!\[)\^|\\[|()]/;

@@ -1,10 +1,10 @@
 import { messageLine } from '../../facts/routine/template.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { plainText } from '../../log/copiedText.ts';
-import { withoutHeader } from '../../protocol/messageHeader.ts';
+import { shortMessage, splitSyslogMessage } from '../../log/hostActivity.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
-import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import type { MergeSource } from './sources.ts';
+import type { TracedRecord } from './tracebacks.ts';
 
 const MAX_TEXT_LENGTH = 500;
 /** An exception's class and message. The message goes first, so that it is in view. */
@@ -17,17 +17,27 @@ const EXCEPTION_LINE =
 /** Whether a line below a record's first names an exception or its cause. */
 export const namesException = (line: string): boolean => EXCEPTION_LINE.test(line);
 
+/** Returns the host with which a message of a syslog begins, and the space after it. Otherwise ''. */
+export const hostPrefix = (message: string): string =>
+  splitSyslogMessage(message).program === '' ? '' : (/^[\w.-]+ /.exec(message)?.[0] ?? '');
+
+/** Shortens a message of another program. Its host stays, unless the row names that already. */
+export function withoutPrefixes({ log, host }: MergeSource, message: string): string {
+  if (!isFromOtherProgram(log)) return message;
+  if (host !== undefined && message.startsWith(`${host} `))
+    return shortMessage(message.slice(host.length + 1));
+  return hostPrefix(message) + shortMessage(message);
+}
+
 /** Returns a record as All Logs shows it: the message first, and then its exception. */
-export function rowText({ log, host, addresses }: MergeSource, { record, lines }: RecordLines): string {
-  let text = plainText(messageLine(record));
-  if (isFromOtherProgram(log))
-    text = withoutHeader(
-      host !== undefined && text.startsWith(`${host} `) ? text.slice(host.length + 1) : text,
-    );
-  else if (log.dialect.connections?.segment) text = text.replace(PACKET, '$2 | $1');
+export function rowText(source: MergeSource, { record, lines, chain }: TracedRecord): string {
+  const { log, addresses } = source;
+  let text = withoutPrefixes(source, plainText(messageLine(record)));
+  if (log.dialect.connections?.segment) text = text.replace(PACKET, '$2 | $1');
   const exception = lines.length > 1 && !record.fields['exception'] && lines.slice(1).find(namesException);
   if (exception && !text.includes(exception)) text += ` | ${exception}`;
   text = text.replace(EXCEPTION, ' | $2 ($1)');
+  if (chain) text += plainText(` | ${chain.join(' | ')}`);
   return shownText(addresses?.withClientNames(text) ?? text);
 }
 

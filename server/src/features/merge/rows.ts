@@ -1,42 +1,52 @@
 import { t } from '@vscode/l10n';
-import { messageTemplate } from '../../facts/routine/template.ts';
+import { TemplateCounts } from '../../facts/routine/template.ts';
 import type { TextMatcher } from '../../files/textMatcher.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
-import type { MergedRow } from '../../protocol/merged.ts';
+import { type MergedRow, type TextPattern, toRegExp } from '../../protocol/merged.ts';
 import type { FoldedRecord } from './floods.ts';
 import { rowText, shownText } from './rowText.ts';
 import type { MergeSource } from './sources.ts';
 
+/** The columns of a message that are in view in a small window, beside the side bar. */
+const VISIBLE_COLUMNS = 64;
+/** What stays of the text before a later match: its start, and what leads up to the match. */
+const HEAD_COLUMNS = 20;
+const LEAD_COLUMNS = 16;
+
 /** Turns the records of one answer into rows, and counts their messages. */
 export class RowBuilder {
-  /** The number of records, by template. */
-  readonly messages = new Map<string, number>();
+  readonly messages = new TemplateCounts();
   readonly #indexes: ReadonlyMap<MergeSource, number>;
   readonly #grep: TextMatcher | undefined;
+  readonly #patterns: readonly RegExp[];
 
-  constructor(sources: readonly MergeSource[], grep: TextMatcher | undefined) {
+  constructor(
+    sources: readonly MergeSource[],
+    grep: TextMatcher | undefined,
+    patterns: readonly TextPattern[] = [],
+  ) {
     this.#indexes = new Map(sources.map((source, index) => [source, index]));
     this.#grep = grep;
+    this.#patterns = patterns.map(toRegExp);
   }
 
   async rowsOf(batches: AsyncIterable<readonly FoldedRecord[]>): Promise<MergedRow[]> {
     const rows: MergedRow[] = [];
     for await (const batch of batches) {
       const texts = batch.map((merged) => rowText(merged.source, merged));
-      const shown = this.#grep ? await withMatches(batch, texts, this.#grep) : texts;
+      const shown = this.#grep ? await withMatches(batch, texts, this.#grep, this.#patterns) : texts;
       for (const [index, merged] of batch.entries()) rows.push(this.#rowOf(merged, shown[index] ?? ''));
     }
     return rows;
   }
 
   #rowOf(
-    { at, record, lines: [firstLine = ''], servers, source, flood }: FoldedRecord,
+    { at, record, lines: [firstLine = ''], servers, source, flood, template }: FoldedRecord,
     text: string,
   ): MergedRow {
     const { line, endLine, level, landmark } = record;
-    const template = messageTemplate(record);
-    this.messages.set(template, (this.messages.get(template) ?? 0) + (flood?.count ?? 1));
+    this.messages.add(record, flood?.count, template);
     const suffix = servers > 1 ? asciiPunctuation(` (${t('on {0} servers', servers)})`) : '';
     return {
       at,
@@ -55,11 +65,12 @@ export class RowBuilder {
 /** A part of a string keeps the text of its whole block in memory, and a copy does not. */
 const copyOf = (text: string): string => Buffer.from(text).toString();
 
-/** Appends the matching line to each text that has no match itself, such as a line of a stack trace. */
+/** Brings each match into view. A text without one gets the matching line, such as a line of a stack trace. */
 async function withMatches(
   batch: readonly FoldedRecord[],
   texts: readonly string[],
   grep: TextMatcher,
+  patterns: readonly RegExp[],
 ): Promise<string[]> {
   const hasMatch = await grep.test(texts);
   const others = batch.flatMap(({ lines }, index) =>
@@ -71,6 +82,27 @@ async function withMatches(
   );
   return texts.map((text, index) => {
     const line = matches.get(index);
-    return line === undefined ? text : `${text} | ${shownText(line.replace(text, '…').trim())}`;
+    // `grep` has tried the patterns on these texts, so they cannot run away here.
+    const match = firstMatch(line ?? text, patterns);
+    if (!match) return text;
+    if (line === undefined) return inView(text.slice(0, match.index), match[0], text.slice(match.index));
+    const before = line.slice(0, match.index).replace(text, '…').trimStart();
+    return shownText(inView(`${text} | ${before}`, match[0], line.slice(match.index).trimEnd()));
   });
+}
+
+const firstMatch = (text: string, patterns: readonly RegExp[]): RegExpExecArray | undefined =>
+  patterns
+    .map((pattern) => text.matchAll(pattern).next().value)
+    .filter((match) => match !== undefined)
+    .sort((a, b) => a.index - b.index)[0];
+
+/** Joins the text before a match and the rest, without as much of the former as would push the match out of view. */
+function inView(before: string, match: string, rest: string): string {
+  if (before.length + match.length <= VISIBLE_COLUMNS) return before + rest;
+  // A part of a word or of an id would read as another one.
+  const head = before.slice(0, HEAD_COLUMNS + 1).replace(/ \S*$/, ' ');
+  const lead = before.slice(-LEAD_COLUMNS - 1).replace(/^\S* /, ' ');
+  const short = `${head}...${lead}`;
+  return (short.length < before.length ? short : before) + rest;
 }

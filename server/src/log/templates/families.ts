@@ -1,3 +1,4 @@
+import { hostActivity } from '../hostActivity.ts';
 import { addTo } from '../listsBy.ts';
 import { keyOf, Shape, type Words } from './shape.ts';
 
@@ -34,19 +35,30 @@ const CHANGE =
 /** Whether a message seems to report that something was changed. */
 export const reportsChange = (text: string): boolean => CHANGE.test(text);
 
+/** Stands for a word that takes many values, in the text of a family. */
+export const ANY_WORD = '<*>';
+const ANY_SETTING = /<\*> ?=/;
+
+/** Whether a message names a command, a unit or a package. Another one is another message, however many there are. */
+export const isDistinctAction = (text: string): boolean =>
+  ['command', 'job', 'action'].includes(hostActivity(text) ?? '');
+
+const isRare = ({ count, masked }: Variant): boolean => count < MAX_COUNT && masked === 0;
+
 /** Whether a template may become part of a family. */
-export const isOneOfMany = ({ count, masked }: Variant): boolean => count < MAX_COUNT && masked === 0;
+export const isOneOfMany = (template: Variant): boolean =>
+  isRare(template) && !isDistinctAction(template.text);
 
 /**
  * Finds the templates that differ only in words which take many values. `lookalikes` has the others that differ
- * from some in one word, each with the number of such templates. `withFreeText` also joins those that merely begin
- * alike.
+ * from some in one word, each with the number of such templates. `withFreeText` is for a full table. It also joins
+ * commands, settings, and templates that merely begin alike.
  */
 export function findFamilies<Member extends Variant>(
   templates: readonly Member[],
   withFreeText: boolean,
 ): { families: Family<Member>[]; lookalikes: Map<Member, number> } {
-  const left = new Set(templates.filter(isOneOfMany));
+  const left = new Set(templates.filter(withFreeText ? isRare : isOneOfMany));
   const spread = new Map<number, number>();
   for (const { hashes, length } of left)
     for (let at = 0; at < length; at++) spread.set(hashes[at] ?? 0, (spread.get(hashes[at] ?? 0) ?? 0) + 1);
@@ -63,7 +75,9 @@ export function findFamilies<Member extends Variant>(
     for (const members of groups.values()) {
       const first = members[0] as Member;
       const masked = maskOf(first);
-      const isFamily = members.length >= minSize(first, masked);
+      const isFamily =
+        members.length >= minSize(first, masked) &&
+        (withFreeText || !ANY_SETTING.test(withAnyWords(first.text, masked)));
       if (isFamily) families.push({ masked, members });
       for (const member of members)
         if (isFamily) left.delete(member);
@@ -91,13 +105,27 @@ export const isFreeText = (family: Variant): boolean =>
 const shape = new Shape();
 const NUMBER_KEY = keyOf(shape.readText('0'));
 
+const WORD = /[a-z\d](?:[\w-]|\.(?=[\w.-]))*|[\u0080-\uffff]+/gi;
+
+/** Whether a word is a number, an id, or the name of a day or month. */
+export const isVariable = (word: string): boolean => keyOf(shape.readText(word)) === NUMBER_KEY;
+
+const endsMasked = (text: string, masked: number): boolean =>
+  masked !== 0 && ((masked >> (shape.readText(text).length - 1)) & 1) === 1;
+
 /** Returns the first message of a template, with `…` for the words that vary. Those with a digit are kept. */
 export const sharedText = ({ text, masked }: Pick<Variant, 'text' | 'masked'>): string =>
-  text.replaceAll(/[a-z\d][\w.-]*|[\u0080-\uffff]+/gi, (word, at: number) => {
-    const isMasked =
-      masked !== 0 && (masked >> (shape.readText(text.slice(0, at + word.length)).length - 1)) & 1;
-    return !/\d/.test(word) && (isMasked || keyOf(shape.readText(word)) === NUMBER_KEY) ? '…' : word;
-  });
+  text.replaceAll(WORD, (word, at: number) =>
+    !/\d/.test(word) && (endsMasked(text.slice(0, at + word.length), masked) || isVariable(word))
+      ? '…'
+      : word,
+  );
+
+/** Puts {@link ANY_WORD} at the masked positions of a message. */
+export const withAnyWords = (text: string, masked: number): string =>
+  text.replaceAll(WORD, (word, at: number) =>
+    endsMasked(text.slice(0, at + word.length), masked) ? ANY_WORD : word,
+  );
 
 export const sourceOf = ({ hashes }: Words): number => keyOf({ hashes, length: SOURCE_WORDS });
 

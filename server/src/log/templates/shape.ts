@@ -1,4 +1,5 @@
 import type { LogRecord } from '../record.ts';
+import { MIN_PAYLOAD_LENGTH, payloadEnd } from './payload.ts';
 
 /** Later words do not distinguish messages. A set of positions must fit the bits of an integer. */
 const MAX_WORDS = 30;
@@ -20,6 +21,7 @@ const NON_ASCII = 5;
 /** A separator after which a number is an id, such as that of a process. */
 const BEFORE_ID = -1;
 const SLASH = 0x2f;
+const PLUS = 0x2b;
 const COLON = 0x3a;
 const EQUALS = 0x3d;
 /** The hash of a word that varies. */
@@ -52,7 +54,7 @@ const PACKET_HEADER = /^.*? win \d+(?: retransmission)?/;
 
 /**
  * Returns the text that a record is grouped by. For a pause, that is its name, for a packet its TCP header, and for
- * a transaction its operation and parent path.
+ * a transaction its operation and parent path. The deletion of a znode without a number in its name keeps that name.
  */
 export function textToGroup({ kind, title, message, fields }: LogRecord): string {
   if (title !== undefined) return title;
@@ -60,8 +62,11 @@ export function textToGroup({ kind, title, message, fields }: LogRecord): string
   const { exception, path, operation, bytes, collection } = fields;
   // An allocation stall names the thread that waited.
   if (kind === 'other' && typeof collection === 'string') return collection;
-  if (kind === 'transaction' && typeof path === 'string')
-    return `${operation} ${path.slice(0, path.lastIndexOf('/')) || path}, ${bytes} bytes`;
+  if (kind === 'transaction' && typeof path === 'string') {
+    const slash = path.lastIndexOf('/');
+    const keepsName = slash <= 0 || (operation === 'delete' && !/\d/.test(path.slice(slash)));
+    return `${operation} ${keepsName ? path : path.slice(0, slash)}, ${bytes} bytes`;
+  }
   return exception ? `${message} | ${exception}` : message;
 }
 
@@ -102,6 +107,8 @@ export class Shape implements Words {
   readonly offsets = new Int32Array(MAX_NUMBERS);
   numberCount = 0;
   #isAfterVariable = false;
+  /** No payload begins before this offset. */
+  #plainUntil = 0;
 
   readText(text: string): this {
     return this.readBytes(textBytes, 0, encoder.encodeInto(text, textBytes).written);
@@ -109,7 +116,7 @@ export class Shape implements Words {
 
   /** Reads the UTF-8 text `bytes[start, end)`. */
   readBytes(bytes: Uint8Array, start: number, end: number): this {
-    this.length = this.names = this.numberCount = 0;
+    this.length = this.names = this.numberCount = this.#plainUntil = 0;
     this.#isAfterVariable = false;
     const limit = Math.min(end, start + MAX_BYTES);
     const classes = CLASSES;
@@ -145,6 +152,15 @@ export class Shape implements Words {
       } else break;
     }
     if (!hasDigit) hash = (Math.imul(hash, 131) + part) | 0;
+    const mayBePayload = at - start >= MIN_PAYLOAD_LENGTH || bytes[at] === SLASH || bytes[at] === PLUS;
+    if (mayBePayload && start >= this.#plainUntil) {
+      const after = payloadEnd(bytes, start, end);
+      if (after >= at) {
+        this.#add(VARIABLE);
+        return after;
+      }
+      this.#plainUntil = Math.abs(after);
+    }
     if (hash === VARIABLE) this.#readNumber(bytes, start, at, before);
     else if (
       at - start === 3
