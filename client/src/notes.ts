@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { isNotes, NOTES_LANGUAGES, type ServerProcess } from './languageClient.ts';
+import { findTimestamp } from '#protocol';
+import { isNotes, NOTES_LANGUAGES, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 
 /** Notes are checked again after typing has paused for this long. */
@@ -11,25 +12,23 @@ const MAX_TYPED_LENGTH = 20;
  * Starts the server when the text in the active editor quotes logs, and offers Correlate there.
  *
  * The context key `logLens.notes` holds the paths of such texts. A flag for the active editor would be stale
- * just after a change of tabs.
+ * just after a change of tabs. `logLens.datedNotes` holds the texts with any timestamp, which get Correlate
+ * only beside server logs.
  */
 export function watchNotes(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
-  const notes = new Set<vscode.TextDocument>();
-  const mark = (document: vscode.TextDocument, inNotes: boolean): void => {
-    if (inNotes === notes.has(document)) return;
-    if (inNotes) notes.add(document);
-    else notes.delete(document);
-    // VS Code's `resourcePath` is `fsPath` for local files, and `path` for all others.
-    const paths = [...notes].flatMap(({ uri }) => [uri.fsPath, uri.path]);
-    void vscode.commands.executeCommand('setContext', 'logLens.notes', paths);
-  };
+  const notes = new DocumentContext('logLens.notes');
+  const datedNotes = new DocumentContext('logLens.datedNotes');
   const check = (): void => {
     const document = vscode.window.activeTextEditor?.document;
     if (!document) return;
-    mark(document, isNotes(document));
+    notes.mark(document, isNotes(document));
+    datedNotes.mark(document, hasDatedLine(document));
+    // The server would otherwise read an older text from disk.
+    const hasUnsavedDates =
+      server.started && document.isDirty && !document.isUntitled && datedNotes.has(document);
     // A startup error is logged to the output channel. The next check tries again.
-    if (notes.has(document)) enable(server, document).catch(() => undefined);
+    if (notes.has(document) || hasUnsavedDates) enable(server, document).catch(() => undefined);
   };
   const scheduleCheck = (document: vscode.TextDocument, delayMs = 0): void => {
     if (!NOTES_LANGUAGES.has(document.languageId) && !notes.has(document)) return;
@@ -41,13 +40,42 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
     vscode.window.onDidChangeActiveTextEditor(check),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument((document) => scheduleCheck(document)),
-    vscode.workspace.onDidCloseTextDocument((document) => mark(document, false)),
+    vscode.workspace.onDidCloseTextDocument((document) => {
+      notes.mark(document, false);
+      datedNotes.mark(document, false);
+    }),
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       const isPaste = contentChanges.some(({ text }) => text.length > MAX_TYPED_LENGTH);
       scheduleCheck(document, isPaste ? 0 : TYPING_DELAY_MS);
     }),
     { dispose: () => clearTimeout(timer) },
   );
+}
+
+const hasDatedLine = (document: vscode.TextDocument): boolean =>
+  NOTES_LANGUAGES.has(document.languageId) && startAndEndText(document).split('\n').some(findTimestamp);
+
+/** A context key that holds the paths of some documents. */
+class DocumentContext {
+  readonly #key: string;
+  readonly #documents = new Set<vscode.TextDocument>();
+
+  constructor(key: string) {
+    this.#key = key;
+  }
+
+  has(document: vscode.TextDocument): boolean {
+    return this.#documents.has(document);
+  }
+
+  mark(document: vscode.TextDocument, isIncluded: boolean): void {
+    if (isIncluded === this.has(document)) return;
+    if (isIncluded) this.#documents.add(document);
+    else this.#documents.delete(document);
+    // VS Code's `resourcePath` is `fsPath` for local files, and `path` for all others.
+    const paths = [...this.#documents].flatMap(({ uri }) => [uri.fsPath, uri.path]);
+    void vscode.commands.executeCommand('setContext', this.#key, paths);
+  }
 }
 
 async function enable(server: ServerProcess, document: vscode.TextDocument): Promise<void> {

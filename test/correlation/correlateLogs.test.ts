@@ -289,11 +289,11 @@ describe('a correlation with an invalid starting point', () => {
 // zookeeper: a/zookeeper.log
 ${zookeeperLine('10:00:10,000', 'only')}`;
 
-  for (const time of ['10:00:00+08:00', '2023-13-24T10:00:00Z', 'yesterday', '']) {
+  for (const time of ['25:00:00+08:00', '2023-13-24T10:00:00Z', 'yesterday', '']) {
     it(`rejects "${time}" and shows a valid example`, () =>
       assert.rejects(correlateAround(log, { time }), {
         name: 'CannotAnswer',
-        message: `"${time}" is not a valid time. Enter a time with its time zone, such as 2023-10-24T10:32:31.666+08:00.`,
+        message: `"${time}" is not a valid time. Enter one such as 10:32, 2023-10-24 or 2023-10-24 10:32:31 +08:00.`,
       }));
   }
 

@@ -55,7 +55,7 @@ export default async (open) => {
       'the zone of all logs',
     );
     await workbench.screenshot('prompt-time');
-    await workbench.fillInput('2023-10-25 06:00:10.000');
+    await workbench.fillInput('6:00:10.000');
     await workbench.press('Enter');
     await eventually(title, (text) => text.startsWith('Around 06:00:10.000 +08:00'), 'the answer');
   } finally {

@@ -54,6 +54,21 @@ export default async (open) => {
   await page.locator('.quick-input-widget:visible').waitFor();
   await workbench.press('Escape');
 
+  // A selection around the second incident is correlated as a whole, in the time zone of the axis.
+  const box = await timeline.locator('#overlay').boundingBox();
+  await page.mouse.move(box.x + box.width * 0.35, box.y + 60);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width * 0.9, box.y + 60, { steps: 4 });
+  await page.mouse.up();
+  await timeline.locator('#correlate').click();
+  await eventually(
+    () => page.locator('.quick-input-widget').innerText(),
+    (text) => /Around [^\n]*14:\d\d[^\n]*\+08:00[^]*server \d/i.test(text),
+    'the correlation of the selection',
+  );
+  await workbench.screenshot('timeline-correlate');
+  await workbench.press('Escape');
+
   // Jump from a log line to its time on the timeline.
   await workbench.openFile('incident/zk-9-node-143/zookeeper.log');
   await workbench.goToLine(228);

@@ -354,7 +354,7 @@ describe('logLens.correlate', () => {
   });
 
   const invalidArguments: [string, (folder: LogFolder) => unknown, RegExp][] = [
-    ['a time without a zone', () => ({ time: '2023-10-24T10:32:31' }), /needs a time zone/],
+    ['an invalid time', () => ({ time: '2023-10-24T25:32:31' }), /is not a valid time/],
     ['a line past the end', (folder) => ({ uri: folder.uri(PIVOT), line: 9 }), /^Line 10 is past the end/],
     [
       'a file that is gone',

@@ -25,9 +25,10 @@ describe('a time without a time zone', () => {
     assert.deepEqual([pivot.instant, pivot.zone], [Date.parse('2023-10-24T02:32:31.687Z'), zone]);
   });
 
-  it('is rejected if the logs use several time zones', async () => {
+  it('uses the time zone of the answers if the logs use several', async () => {
     const workspace = createWorkspace(new LogFolder({ ...SHANGHAI, ...NEW_YORK }), { zones: [] });
     assert.equal(commonZone(await (await workspace.snapshot()).datedLogs()), undefined);
-    await assert.rejects(correlateIn(workspace, TIME), /needs a time zone, because these logs use several/);
+    const { pivot } = await correlateIn(workspace, TIME);
+    assert.deepEqual([pivot.instant, pivot.zone.name], [Date.parse('2023-10-24T14:32:31.687Z'), '-04:00']);
   });
 });

@@ -2,13 +2,14 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { invalidTimeText, offsetText, parseEnteredSpan, requests, type LogTimeZone } from '#protocol';
 import type { Services } from '../services.ts';
+import { chooseDay } from './chooseDay.ts';
 import { correlateAndPick } from './correlate.ts';
 
 /** Runs "Correlate Around a Time…", for a time from a ticket, a colleague or a packet. */
 export async function correlateAroundTime(services: Services): Promise<void> {
-  const time = await askForTime(services);
-  if (time === undefined) return;
-  await correlateAndPick(services, { time }, undefined);
+  const typed = await askForTime(services);
+  const time = typed && (await chooseDay(services, { time: typed }, t('Correlate Around a Time')));
+  if (time) await correlateAndPick(services, { time }, undefined);
 }
 
 /**
@@ -21,12 +22,12 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
   const { zoneOffsetMinutes } = incidents.answer ?? {};
   box.prompt =
     zoneOffsetMinutes === undefined
-      ? t('Enter a date and time with a time zone.')
+      ? t('Enter a time.')
       : t(
-          'Enter a date and time. The default time zone is {0}, as in the Incidents view.',
+          'Enter a time. The default time zone is {0}, as in the Incidents view.',
           offsetText(zoneOffsetMinutes),
         );
-  box.placeholder = '2023-10-24 10:32:31.666';
+  box.placeholder = t('{0} or {1}', '10:32', '2023-10-24 10:32:31.666');
   box.ignoreFocusOut = true;
   void server
     .client()
@@ -55,5 +56,5 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
 
 const promptForZone = ({ name, assumed }: LogTimeZone): string =>
   assumed
-    ? t('Enter a date and time. The default time zone is {0}, which is also assumed for the logs.', name)
-    : t('Enter a date and time. The default time zone is {0}, which all logs use.', name);
+    ? t('Enter a time. The default time zone is {0}, which is also assumed for the logs.', name)
+    : t('Enter a time. The default time zone is {0}, which all logs use.', name);

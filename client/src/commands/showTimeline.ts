@@ -51,12 +51,7 @@ function openPanel(
   message?: ChartedMessage,
 ): void {
   const actions = {
-    correlate: (from: number, to: number) =>
-      correlateAndPick(
-        services,
-        { time: new Date((from + to) / 2).toISOString(), windowMs: Math.max(1, (to - from) / 2) },
-        undefined,
-      ),
+    correlate: (time: string) => correlateAndPick(services, { time }, undefined),
     merge: (around: number) => showAllLogs(services, { around }),
     report: (from: number, to: number) => saveReportAbout(services, { from, to }),
   };

@@ -25,7 +25,9 @@ export type ToExtension =
   | { readonly type: 'ensemble'; readonly name: string }
   /** Requests the most relevant line at an instant, for the tooltip. */
   | { readonly type: 'requestLine'; readonly serverInstant: ServerInstant }
-  | { readonly type: 'correlate' | 'merge' | 'report'; readonly span: TimeSpan };
+  /** Correlates a range, written as `FROM/TO` in the displayed time zone. */
+  | { readonly type: 'correlate'; readonly interval: string }
+  | { readonly type: 'merge' | 'report'; readonly span: TimeSpan };
 
 /** Messages from the extension to the page. */
 export type ToPage =

@@ -313,7 +313,9 @@ export class TimelinePage {
   }
 
   runRangeAction(type: 'correlate' | 'report'): void {
-    if (this.range) this.#post({ type, span: this.range });
+    const span = this.range;
+    if (span)
+      this.#post(type === 'report' ? { type, span } : { type, interval: this.timeFormatter.interval(span) });
   }
 
   serverInstantAtCursor(): ServerInstant | undefined {

@@ -41,6 +41,12 @@ export class TimeFormatter {
   /** `+08:00`, `UTC` */
   offset = (instant: number): string => offsetText(this.#minutes(instant));
 
+  /** A span in whole seconds, as a user would type it: `2026-11-23 08:15:05 UTC/2026-11-23 08:16:00 UTC`. */
+  interval = ({ from, to }: TimeSpan): string =>
+    [Math.floor(from / SECOND) * SECOND, Math.ceil(to / SECOND) * SECOND]
+      .map((at) => `${this.day(at)} ${formats.seconds(this.#local(at))} ${this.offset(at)}`)
+      .join('/');
+
   /** Returns round times in a span, for an axis of this width in pixels. */
   ticks(span: TimeSpan, width: number): Tick[] {
     const scaleAt = (minutes: number): ScaleTime<number, number> =>

@@ -36,6 +36,12 @@ export function timeDefaults(snapshot: Snapshot, zone?: ZoneSource): TimeDefault
   };
 }
 
+/** Takes the time zone and the days from one log. */
+export const defaultsOfLog = (log: Pick<DatedLog, 'log' | 'clock'>): TimeDefaults => ({
+  zone: () => Promise.resolve(log.clock.zone),
+  span: () => spanOfLogs([log]),
+});
+
 /** Returns the time zone in which most servers log, and answers are printed. The first server wins a tie. */
 export function zoneOfMostServers({
   members,
@@ -50,9 +56,7 @@ export function zoneOfMostServers({
 const CONCURRENCY = 8;
 
 /** Finds the time that some logs cover, from their indexes or their ends. */
-export async function spanOfLogs(
-  logs: readonly Pick<DatedLog, 'log' | 'clock'>[],
-): Promise<Span | undefined> {
+async function spanOfLogs(logs: readonly Pick<DatedLog, 'log' | 'clock'>[]): Promise<Span | undefined> {
   const times = await mapConcurrently(logs, CONCURRENCY, async ({ log, clock }) => {
     if (log.dialect.timeBase === 'uptime') return [];
     const index =

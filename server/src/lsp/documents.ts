@@ -44,7 +44,7 @@ export class Documents implements OpenTexts {
   /** Keeps the text that a request carries for a document that the editor does not synchronise. */
   keepSentText(params: object): void {
     const { uri, text } = params as { readonly uri?: unknown; readonly text?: unknown };
-    if (typeof uri !== 'string' || typeof text !== 'string') return;
+    if (typeof uri !== 'string' || typeof text !== 'string' || this.all.get(uri)) return;
     if (uri === this.#sentText.uri && text === this.#sentText.text) return;
     this.#sentText = { uri, version: this.#sentText.version - 1, text };
   }

@@ -12,6 +12,7 @@ import {
   type BundleReadParams,
   bundleRequests,
   commands,
+  type CorrelateParams,
   type EnsembleChoice,
   type EvidenceParams,
   type LogDisplayInfoParams,
@@ -56,6 +57,7 @@ import {
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 import { describeLine, listNotes, mergeLogs, readRecordText, writeNote } from './mergeRequests.ts';
 import { shareReporter } from './shareRead.ts';
+import { listDays, withNotesText } from './timeRequests.ts';
 
 /**
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
@@ -101,6 +103,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.owners]: request(listServersOfLogs, null),
   [customRequests.members]: request(addServers, null),
   [customRequests.zone]: request(findCommonZone, null),
+  [customRequests.days]: request(listDays),
   [customRequests.logs]: request(listLogs),
   [customRequests.ask]: request(answerAssistant),
   [customRequests.evidence]: request(
@@ -161,7 +164,9 @@ export const requests: Readonly<Record<string, Request>> = {
 
 /** The handlers of `workspace/executeCommand`, by command. */
 export const commandRequests: Readonly<Record<string, Request>> = {
-  [commands.correlate]: request(correlateWithPartialResults),
+  [commands.correlate]: request((context, params: CorrelateParams, signal) =>
+    correlateWithPartialResults(context, withNotesText(context, params), signal),
+  ),
   [commands.records]: request(recordsBetween),
   [commands.session]: request(explainSession),
   [commands.sessions]: request(listSessions),

@@ -1,15 +1,18 @@
+import { t } from '@vscode/l10n';
 import { existsSync, statSync } from 'node:fs';
 import { join, normalize, resolve, sep } from 'node:path';
-import type { CorrelationStart } from '../correlation/correlateLogs.ts';
-import { isArchiveName } from '../files/discover.ts';
+import { type CorrelationStart, spanOfStart, type StartSpan } from '../correlation/correlateLogs.ts';
+import { CannotAnswer } from '../correlation/pivot.ts';
+import { startAtLine } from '../correlation/startAtLine.ts';
+import { isArchiveName, isNote } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
 import { only } from '../log/listsBy.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
-import { parseEnteredSpan } from '../protocol/enteredTime.ts';
+import { looksLikeTime } from '../protocol/enteredTime.ts';
 import { resolveLine } from '../workspace/resolveLine.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { displayPath } from './display.ts';
+import { displayPath, warn } from './display.ts';
 import { uriOfPath } from './expandPaths.ts';
 import type { OpenedPaths } from './openPaths.ts';
 import { parseAtTime } from './timeOptions.ts';
@@ -17,16 +20,39 @@ import { parseAtTime } from './timeOptions.ts';
 /** Returns the paths to open: those named, and the file of `--at FILE:LINE`. */
 export function pathsWithAtFile({ at = '', paths }: Arguments): readonly string[] {
   const fileAndLine = parseFileAndLine(at, paths);
-  return fileAndLine?.isOutsidePaths ? [...paths, fileAndLine.path] : paths;
+  return typeof fileAndLine === 'object' && fileAndLine.isOutsidePaths ? [...paths, fileAndLine.path] : paths;
+}
+
+/** Keeps the file of `--at FILE:LINE` out of the warnings if it is no log: it only gives the time. */
+export function withoutAtText(opened: OpenedPaths, { at = '', paths }: Arguments): OpenedPaths {
+  const fileAndLine = parseFileAndLine(at, paths);
+  const atUri = typeof fileAndLine === 'object' && uriOfPath(fileAndLine.path);
+  const unusable = opened.unusable.filter(({ uri, problem }) => uri !== atUri || problem !== 'foreign');
+  return { ...opened, unusable };
 }
 
 /** Resolves `--at` to a line or a time. Rejects with {@link UsageError} or `CannotAnswer`. */
 export async function resolveAtOption(args: Arguments, opened: OpenedPaths): Promise<CorrelationStart> {
   const { at = '', paths } = args;
   const fileAndLine = parseFileAndLine(at, paths);
+  if (typeof fileAndLine === 'string') throw new UsageError(fileAndLine);
   return fileAndLine
     ? resolveStartLine(fileAndLine, opened)
     : { time: await parseAtTime(at, args, opened.snapshot) };
+}
+
+/** Resolves `--at` for a command that also works without it. A mistake in it is only a warning. */
+export async function optionalAtSpan(args: Arguments, opened: OpenedPaths): Promise<StartSpan | undefined> {
+  if (args.at === undefined) return undefined;
+  try {
+    // Identifying the servers corrects their clocks.
+    await opened.snapshot.ensemble();
+    return await spanOfStart(await resolveAtOption(args, opened), opened.snapshot);
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof CannotAnswer)) throw error;
+    warn(t('--at is ignored. {0}', error.message));
+    return undefined;
+  }
 }
 
 interface PathAndLine {
@@ -43,9 +69,9 @@ interface PathAndLine {
 
 /**
  * Parses `FILE:LINE`, with the file relative to the current folder or to one of the paths. Returns undefined
- * for a time.
+ * for a time, and a message for a mistake.
  */
-function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | undefined {
+function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | string | undefined {
   const match = /^(.+):(\d+)$/.exec(at);
   if (!match) return undefined;
   const [name, line] = [match[1] ?? '', Number(match[2]) - 1];
@@ -55,16 +81,16 @@ function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | u
     ...paths.map((path) => resolve(path)).filter((path) => endsWithPath(path, name)),
   ];
   const onDisk = candidates.find((candidate) => existsSync(candidate) && statSync(candidate).isFile());
-  if (onDisk === undefined && (parseEnteredSpan(at) || /^\d[\d:./T -]*$/.test(at))) return undefined;
+  if (onDisk === undefined && looksLikeTime(at)) return undefined;
   const archivePaths = paths.filter((path) => isArchiveName(path)).map((path) => `${resolve(path)}!/${name}`);
   const inArchives = [...candidates, ...archivePaths].filter((candidate) =>
     parseBundleUri(uriOfPath(candidate)),
   );
   const [path, ...others] = onDisk === undefined ? inArchives : [onDisk];
   if (path === undefined) {
-    throw new UsageError(`--at ${at}: ${name} not found in the current folder or the specified paths`);
+    return `--at ${at}: ${name} not found in the current folder or the specified paths`;
   }
-  if (line < 0) throw new UsageError(`--at ${at}: line numbers start at 1`);
+  if (line < 0) return `--at ${at}: line numbers start at 1`;
   const uri = uriOfPath(path);
   const file = parseBundleUri(uri)?.file ?? uri;
   const isOutsidePaths = !paths
@@ -85,10 +111,12 @@ async function resolveStartLine(
 ): Promise<CorrelationStart> {
   const uris = [path, ...others].map(uriOfPath);
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
-  if (log && isLog(log)) return resolveLine(snapshot, log, line);
-  const uri = uriOfPath(path);
+  const uri = log?.uri ?? uriOfPath(path);
   const compressed = only(snapshot.logs.filter((candidate) => parseBundleUri(candidate.uri)?.file === uri));
-  if (compressed && isArchiveName(path)) return resolveLine(snapshot, compressed, line);
+  if (!log && compressed && isArchiveName(path)) return resolveLine(snapshot, compressed, line);
+  const start = await startAtLine(snapshot, { uri, line });
+  if (start) return start;
+  if (isNote(path)) throw new UsageError(`${displayPath(uri)}:${line + 1} has no date and time`);
   const reason = [...unusable, ...snapshot.nonLogFiles].find((file) => file.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
 }

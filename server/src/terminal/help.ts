@@ -31,12 +31,11 @@ export const COMMANDS = {
 export type Command = keyof typeof COMMANDS;
 
 const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter((command) => command !== 'lsp');
-const TEXT_COMMANDS = ALL_COMMANDS.filter(
-  (command) => !['report', 'merge', 'records', 'mcp'].includes(command),
-);
+const TEXT_COMMANDS = ALL_COMMANDS.filter((command) => !['report', 'records', 'mcp'].includes(command));
 const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
   (command) => command !== 'records' && command !== 'detect',
 );
+const AT_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'correlate'];
 const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'report', 'merge'];
 
 /** Each option with its commands and its description. `docs/reference/options.md` repeats them. */
@@ -47,12 +46,12 @@ export const OPTIONS: readonly (readonly [
 ])[] = [
   [
     '--at TIME',
-    ['correlate'],
-    '2023-10-24T10:32:31.666+08:00 or 10:32:31; the date and time zone default to those of the logs',
+    AT_COMMANDS,
+    '10:32, 2023-10-24, a timestamp from a log, or FROM/TO; the date and time zone default to those of the logs',
   ],
   [
     '--at FILE:LINE',
-    ['correlate'],
+    AT_COMMANDS,
     'a log line, numbered from 1; FILE is relative to the current folder or to a PATH',
   ],
   [
@@ -73,8 +72,8 @@ export const OPTIONS: readonly (readonly [
   ['--incident N', ['unusual'], 'list what led up to one incident or problem, by its number'],
   ['--incident N', ['report'], 'report on one incident, by its number in the output of log-lens incidents'],
   ['--output FILE', ['report'], 'the file to write; must end in .html, .md or .json'],
-  ['--from TIME', TIME_RANGE_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32:00'],
-  ['--to TIME', TIME_RANGE_COMMANDS, 'end time, in the same format as --from'],
+  ['--from TIME', TIME_RANGE_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32'],
+  ['--to TIME', TIME_RANGE_COMMANDS, 'end time; a minute or a day is included in full'],
   ['--hide-routine', ['merge'], 'hide probes, orderly sessions, short GCs and other routine'],
   ['--level warn', ['merge'], 'keep this level and above'],
   ['--server 8', ['merge'], 'keep the logs of this server or host; can be repeated'],

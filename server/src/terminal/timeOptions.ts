@@ -48,3 +48,11 @@ export async function parseTimeRange(args: TimeArguments, snapshot: Snapshot): P
   if (readings.length > 0) warn(t('Using {0}', readings.join(' ')));
   return range;
 }
+
+/** Returns the time zone to print records in: that of --zone, an offset in --from or --to, or that of the logs. */
+export async function outputZone(args: TimeArguments, snapshot: Snapshot): Promise<string> {
+  const offset = [args.from, args.to]
+    .map((text = '') => parseEnteredSpan(text)?.[0].zone)
+    .find((zone = 'UTC') => zone !== 'UTC');
+  return generalZone(args.settings) ?? offset ?? (await timeDefaults(snapshot).zone()).name;
+}

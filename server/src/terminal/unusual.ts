@@ -9,6 +9,7 @@ import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/un
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
+import { optionalAtSpan, pathsWithAtFile } from './atOption.ts';
 import { displayPath, warn } from './display.ts';
 import { asJson } from './json.ts';
 import { openForDiagnosis, warnAboutUnread, withOtherPrograms } from './openPaths.ts';
@@ -23,7 +24,7 @@ import { limitOptimiser } from './v8Flags.ts';
 export async function unusual(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('unusual: specify log files or a folder');
   if (args.format === 'markdown') throw new UsageError('unusual: --format must be text or json');
-  const opened = withOtherPrograms(await openForDiagnosis(args.paths, args.settings));
+  const opened = withOtherPrograms(await openForDiagnosis(pathsWithAtFile(args), args.settings));
   const { snapshot } = opened;
   limitOptimiser(false);
   snapshot.context.reader?.waitsFor(opened.logs);
@@ -37,9 +38,10 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
     throw new UsageError(`unusual: --from ${args.from ?? ''} is after --to ${args.to ?? ''}`);
   const about = findingsToAskAbout(await incidents(snapshot, { ...span, isBrief: true }), args.incident);
   if (!about) throw new UsageError(`--incident ${args.incident}: no such number in these logs`);
+  const at = await optionalAtSpan(args, opened);
   const found = await findUnusual(
     snapshot,
-    { ...span, ...about, maxRows: args.all ? Infinity : MAX_ROWS },
+    { ...span, ...about, ...(at && { at }), maxRows: args.all ? Infinity : MAX_ROWS },
     { progress: reportReadProgress },
   );
   const exitCode = isUnreadable ? 2 : Number(found.rows.length === 0);

@@ -28,7 +28,7 @@ import { timelineHtml } from './html.ts';
 
 /** The actions on a time range that is selected in the timeline. */
 export interface RangeActions {
-  correlate(from: number, to: number): Promise<void>;
+  correlate(interval: string): Promise<void>;
   merge(from: number, to: number): Promise<void>;
   report(from: number, to: number): Promise<void>;
 }
@@ -147,6 +147,8 @@ export class TimelinePanel {
         return this.#services.page.show(message.target).then(() => undefined);
       case 'requestLine':
         return this.#sendLineAt(message.serverInstant);
+      case 'correlate':
+        return this.#actions.correlate(message.interval);
       default:
         return this.#actions[message.type](message.span.from, message.span.to);
     }

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { localClock } from '../../log/clock.ts';
-import { type Instant, stamp } from '../../log/instant.ts';
-import { parseIso, parseLocalIso } from '../../log/zone.ts';
+import { resolveRange, resolveTime } from '../../correlation/resolveTime.ts';
+import { timeDefaults } from '../../correlation/timeDefaults.ts';
+import type { Instant } from '../../log/instant.ts';
+import { looksLikeTime, parseEnteredSpan } from '../../protocol/enteredTime.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
+import { findFileByName, type ToolContext } from './toolContext.ts';
 import type { ArgumentSchema, Tool } from './tools.ts';
 
 /** A tool's arguments, validated against its schema. */
@@ -67,27 +68,22 @@ export async function parseTimeRange(
   snapshot: Snapshot,
 ): Promise<{ readonly from?: Instant; readonly to?: Instant }> {
   const [from, to] = [stringArgument(input, 'from'), stringArgument(input, 'to')];
-  const span = {
-    ...(from === undefined ? {} : { from: await parseTime(from, snapshot) }),
-    ...(to === undefined ? {} : { to: await parseTime(to, snapshot) }),
-  };
+  const span = await resolveRange(from, to, timeDefaults(snapshot));
   if (span.from !== undefined && span.to !== undefined && span.from > span.to)
     throw new CannotAnswer(t('"{0}" must not be after "{1}".', 'from', 'to'));
   return span;
 }
 
-/**
- * Parses a time. The default time zone is that of most servers, as in the answers. Rejects with {@link
- * CannotAnswer}.
- */
-export async function parseTime(text: string, snapshot: Snapshot): Promise<Instant> {
-  const moment = parseIso(text);
-  if (moment !== undefined) return moment;
-  const local = parseLocalIso(text);
-  if (local === undefined)
+/** Parses the `at` argument: a time, or `FILE:LINE`. Throws {@link CannotAnswer}. */
+export function parseAt(context: ToolContext, at: string): { time: string } | { uri: string; line: number } {
+  if (parseEnteredSpan(at)) return { time: at };
+  const [, file, line] = /^(.+):(\d+)$/.exec(at) ?? [];
+  if (file === undefined || looksLikeTime(at))
     throw new CannotAnswer(
-      t('"{0}" is not a valid time. Use ISO 8601, such as 2023-10-24T10:32:31.666+08:00.', text),
+      t('"{0}" is neither a line (FILE:LINE) nor a time (such as 2023-10-24T10:32:31.666+08:00).', at),
     );
-  const zone = { name: mostCommonZone(await snapshot.ensemble()), reason: '', assumed: true };
-  return localClock(zone).toInstant(stamp(local));
+  return { uri: findFileByName(context, file).uri, line: Math.max(0, Number(line) - 1) };
 }
+
+export const parseTime = async (text: string, snapshot: Snapshot): Promise<Instant> =>
+  (await resolveTime(text, timeDefaults(snapshot))).from;

@@ -19,7 +19,7 @@ export interface Tool {
 
 const FILE_HINT = 'A log file, either as named in the results of these tools or as an absolute path.';
 const TIME_HINT =
-  'Use ISO 8601, such as 2023-10-25T14:17:48.213+08:00. A time without a UTC offset is read in the time zone used in the results.';
+  'Such as 2023-10-25T14:17:48.213+08:00, or 14:17 for that whole minute. A time without a UTC offset is read in the time zone used in the results.';
 
 const tool = (
   title: string,
@@ -61,6 +61,7 @@ export const tools = {
     'Unusual in ZooKeeper and other logs',
     'Lists what is unusual in all logs before and during the trouble: new and rare messages, changed rates, outlying numbers and new kinds of transactions. Use it after incidents to find what started a fault, even if its cause is known: a job, a deployment or a changed setting is usually in the log of another program. Rows are facts in time order, and you judge which matter.',
     {
+      at: { type: 'string', description: 'Only what led up to this log line (FILE:LINE) or time.' },
       incident: {
         type: 'integer',
         minimum: 1,

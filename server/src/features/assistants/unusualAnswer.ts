@@ -1,6 +1,8 @@
 import { t } from '@vscode/l10n';
+import { spanOfStart } from '../../correlation/correlateLogs.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
+import { resolveStart } from '../correlate/correlate.ts';
 import { incidents } from '../incidents/incidents.ts';
 import { markedQuote } from '../render/assistant.ts';
 import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
@@ -15,7 +17,7 @@ import {
   unusualTitle,
 } from '../unusual/unusualBlocks.ts';
 import { limitedNotes, untrustedTextNote } from './answerText.ts';
-import { numberArgument, parseTimeRange, type ToolInput } from './input.ts';
+import { numberArgument, parseAt, parseTimeRange, stringArgument, type ToolInput } from './input.ts';
 import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
 
 const MAX_TEXT_LENGTH = 160;
@@ -33,10 +35,13 @@ export async function unusualAnswer(context: ToolContext, input: ToolInput): Pro
     throw new CannotAnswer(
       t('There is no incident {0}. Incidents found: {1}.', number ?? 0, answer.incidents.length),
     );
+  const atText = stringArgument(input, 'at');
+  const start = atText && (await resolveStart(snapshot, parseAt(context, atText), control));
+  const centre = start ? { at: await spanOfStart(start, snapshot, control) } : {};
   const style = outputStyleFor(mostCommonZone(await snapshot.ensemble(control.signal)), (uri) => uri);
   for (let maxRows = MAX_ROWS; ; maxRows -= 5) {
     const text = textOf(
-      await findUnusual(snapshot, { ...span, ...about, maxRows }, { signal: control.signal }),
+      await findUnusual(snapshot, { ...span, ...about, ...centre, maxRows }, { signal: control.signal }),
       context,
       style,
     );

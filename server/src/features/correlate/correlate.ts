@@ -2,15 +2,15 @@ import { t } from '@vscode/l10n';
 import type { CorrelationScope, CorrelationStart } from '../../correlation/correlateLogs.ts';
 import { withMembers } from '../../correlation/members.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { startAtLine } from '../../correlation/startAtLine.ts';
 import type { GetEnsemble } from '../../correlation/window/pivotWindow.ts';
-import { MAX_FILES } from '../../files/discover.ts';
+import { isNote, MAX_FILES } from '../../files/discover.ts';
 import { isLog, type LogFile, type Unusable } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import type { CorrelateParams, Correlation } from '../../protocol/correlation.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
 import { correlateInEnsemble } from './correlateInEnsemble.ts';
@@ -53,16 +53,19 @@ export async function correlate(
   return { ...(await withMembers(answer, snapshot.ensembleIfBuilt)), unread };
 }
 
-async function resolveStart(
+/** Finds the line or the time that a question starts from. Rejects with {@link CannotAnswer}. */
+export async function resolveStart(
   snapshot: Snapshot,
   params: CorrelateParams,
   control: TaskControl,
 ): Promise<CorrelationStart> {
   if ('time' in params) return { time: params.time };
-  const log = snapshot.findAny(params.uri);
-  if (log && isLog(log)) return resolveLine(snapshot, log, params.line, control);
-  const timestamp = params.text === undefined ? undefined : timeOnLine(params.text, params.line);
-  if (timestamp !== undefined) return { time: timestamp };
+  const start = await startAtLine(snapshot, params, control);
+  if (start) return start;
+  const file = snapshot.findAny(params.uri);
+  const log = file && !isLog(file) ? file : undefined;
+  if (log?.problem === 'foreign' && isNote(params.uri))
+    throw new CannotAnswer(t('Put the cursor on a log line, or on a line with a date and a time.'));
   const why =
     log?.problem === 'foreign'
       ? t('not in a supported log format ({0})', log.reason)
@@ -127,20 +130,3 @@ const isPositive = (value: unknown): boolean =>
   value === undefined || (typeof value === 'number' && Number.isFinite(value) && value > 0);
 
 const nameOf = (uri: string): string => decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1));
-
-/** A timestamp anywhere on a line: `2023-10-24 10:32:31,666 +08:00`. */
-const TIMESTAMP =
-  /\d{4}-\d\d-\d\d[T ]\d\d:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?: ?(?:Z\b|UTC\b|[+-]\d\d:?\d\d(?!\d)))?/;
-
-/** Finds the timestamp on a line of any text, or on the nearest line above that has one. */
-function timeOnLine(text: string, line: number): string | undefined {
-  const above = text.split(/\r\n|\n|\r/, line + 1).slice(-MAX_LINES_ABOVE);
-  for (const candidate of above.reverse()) {
-    const match = TIMESTAMP.exec(candidate.slice(0, MAX_LINE_LENGTH));
-    if (match) return match[0];
-  }
-  return undefined;
-}
-
-const MAX_LINES_ABOVE = 200;
-const MAX_LINE_LENGTH = 10_000;

@@ -1,12 +1,13 @@
 import { t } from '@vscode/l10n';
 import { describeLanding } from '../../correlation/landing.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { resolveTime } from '../../correlation/resolveTime.ts';
+import { defaultsOfLog } from '../../correlation/timeDefaults.ts';
 import { isLog, type LogFile, orGenericLog, readingProblem } from '../../files/logFile.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
 import { lineOfHit, readSliceText, sizeOf } from '../../files/slices/sliceText.ts';
-import type { Clock } from '../../log/clock.ts';
+import { type Clock, localClock } from '../../log/clock.ts';
 import { instant, type Instant, stamp } from '../../log/instant.ts';
-import { parseIso, parseLocalIso } from '../../log/zone.ts';
 import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
@@ -111,7 +112,7 @@ async function resolvePosition(
           ),
     );
   }
-  const moment = instantOf(at, clock);
+  const moment = await instantOf(at, dated, clock);
   const around = {
     stamp: clock.toStamp(moment),
     from: clock.toStamp(moment),
@@ -140,20 +141,16 @@ async function resolvePosition(
   };
 }
 
-function instantOf(at: { time: string } | { instant: number }, clock: Clock): Instant {
+async function instantOf(
+  at: { time: string } | { instant: number },
+  log: LogFile,
+  clock: Clock,
+): Promise<Instant> {
   if ('instant' in at) return instant(at.instant);
-  const moment = parseIso(at.time);
-  if (moment !== undefined) return moment;
-  const local = parseLocalIso(at.time);
-  if (local === undefined) {
-    throw new CannotAnswer(
-      t(
-        '"{0}" is not a date and time. Enter one such as 2023-10-24 10:32:31.666, optionally followed by a UTC offset such as +08:00.',
-        at.time,
-      ),
-    );
-  }
-  return clock.toInstant(stamp(local));
+  const { from, zone } = await resolveTime(at.time, defaultsOfLog({ log, clock }));
+  // A time without a time zone is as the log wrote it, before its clock is corrected.
+  if (zone !== clock.zone) return from;
+  return clock.toInstant(log.dialect.timeBase === 'local' ? localClock(zone).toStamp(from) : stamp(from));
 }
 
 /**

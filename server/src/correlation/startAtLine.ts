@@ -1,0 +1,54 @@
+import { isNote } from '../files/discover.ts';
+import { isLog, type LogFile } from '../files/logFile.ts';
+import { readNotes } from '../files/notes.ts';
+import { partAt } from '../files/partAt.ts';
+import type { LogRecord } from '../log/record.ts';
+import { findTimestamp } from '../protocol/enteredTime.ts';
+import { recordAt } from '../reading/records/recordAt.ts';
+import type { TaskControl } from '../reading/yielder.ts';
+import { resolveLine } from '../workspace/resolveLine.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
+import type { CorrelationStart } from './correlateLogs.ts';
+
+/**
+ * Finds where a correlation from a 0-based line starts: at its record, or at its timestamp in any other text.
+ * `text` replaces the content on disk. Undefined if there is neither.
+ */
+export async function startAtLine(
+  snapshot: Snapshot,
+  { uri, line, text }: { readonly uri: string; readonly line: number; readonly text?: string },
+  control?: TaskControl,
+): Promise<CorrelationStart | undefined> {
+  const file = snapshot.findAny(uri);
+  const log = file && isLog(file) ? file : undefined;
+  const start = log && (await resolveLine(snapshot, log, line, control));
+  if (start && !log.quoted && !isNote(uri)) return start;
+  const record = log && (await datedRecordAt(await partAt(log, line, control), line, control));
+  if (record?.line === line) return start;
+  const content = log?.notesText ?? text ?? (await readNotes(uri, snapshot.bundles).catch(() => undefined));
+  const lines = content?.split(/\r\n|\n|\r/, line + 1) ?? [];
+  const time = line < lines.length ? lastTimestamp(lines.slice(start ? -1 : -MAX_LINES_ABOVE)) : undefined;
+  if (time === undefined) return start;
+  // Notes mix layouts, so a line that begins with a date may have been read as part of the record above.
+  return record && (lines[line] ?? '').indexOf(time) > MAX_HEADER_COLUMN ? start : { time };
+}
+
+async function datedRecordAt(
+  log: LogFile,
+  line: number,
+  control?: TaskControl,
+): Promise<LogRecord | undefined> {
+  const timeIndex = await log.timeIndex(control);
+  const record = await log.read((source) => recordAt(source, log.dialect, timeIndex, line));
+  return record && record.line <= line && line <= record.endLine && Number.isFinite(record.stamp)
+    ? record
+    : undefined;
+}
+
+const MAX_HEADER_COLUMN = 16;
+const MAX_LINES_ABOVE = 200;
+/** A timestamp above a fence, or above a time that was not understood, belongs to another record. */
+const RECORD_BOUNDARY = /\d:\d\d:\d\d|```|~~~/;
+
+const lastTimestamp = (lines: readonly string[]): string | undefined =>
+  findTimestamp(lines.findLast((line) => findTimestamp(line) ?? RECORD_BOUNDARY.test(line)) ?? '');
