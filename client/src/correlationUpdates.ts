@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   awaitedUris,
@@ -5,10 +6,11 @@ import {
   LOGS_PER_PARTIAL_RESULT,
   isRoleUnread,
   type SettledParams,
+  type Unusual,
 } from '#protocol';
 import type { Correlations, CurrentCorrelation } from './correlations.ts';
 import type { ServerProcess } from './languageClient.ts';
-import { requestCorrelationSilently, requestMembers } from './serverRequests.ts';
+import { requestCorrelationSilently, requestMembers, requestRowsBefore } from './serverRequests.ts';
 import { UpdateQueue } from './updateQueue.ts';
 
 /**
@@ -27,6 +29,43 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
     ),
     server.onDidLearnMore((news) => queue.add((current) => requestUpdate(server, current, news))),
   );
+}
+
+/**
+ * Adds what came before the line to the current correlation, once its finding is known and whenever that changes.
+ * Disposing cancels the request. `onBusy` says whether one is running.
+ */
+export function keepRowsBeforeUpdated(
+  server: ServerProcess,
+  correlations: Correlations,
+  onBusy: (isBusy: boolean) => void,
+): vscode.Disposable {
+  let asked: string | undefined;
+  let running: vscode.CancellationTokenSource | undefined;
+  const update = async (): Promise<void> => {
+    const { answer, params } = correlations.current ?? {};
+    const question = JSON.stringify([params, answer?.pivot.instant, answer?.incident?.from]);
+    if (answer?.still === undefined || question === asked) return;
+    asked = question;
+    running?.cancel();
+    const { token } = (running = new vscode.CancellationTokenSource());
+    onBusy(true);
+    const before = await requestRowsBefore(server, answer, token).catch(failedRows);
+    if (token.isCancellationRequested) return;
+    onBusy(false);
+    const { current } = correlations;
+    if (current && current.params === params) correlations.replaceAnswer({ ...current.answer, before });
+  };
+  void update();
+  return vscode.Disposable.from(correlations.onDidChange(update), { dispose: () => running?.cancel() });
+}
+
+function failedRows(error: unknown): Unusual {
+  const note = t(
+    'The logs could not be compared: {0}',
+    error instanceof Error ? error.message : String(error),
+  );
+  return { rows: [], omitted: 0, records: 0, troubles: [], notes: [note] };
 }
 
 /**

@@ -98,7 +98,9 @@ export class Correlations implements vscode.Disposable {
   replaceAnswer(answer: Correlation): void {
     if (!this.#current) return;
     const currentUri = this.stops()[this.#stopIndex]?.uri.toString();
-    this.#current = { ...this.#current, answer };
+    // These rows have a request of their own, and stay until it brings new ones.
+    const before = answer.before ?? this.#current.answer.before;
+    this.#current = { ...this.#current, answer: { ...answer, ...(before && { before }) } };
     if (currentUri !== undefined) this.#selectStop(currentUri);
     this.#changed.fire();
   }

@@ -10,6 +10,9 @@ import {
   roleLabel,
   type UnreadFile,
   visibleText,
+  formatSpan,
+  isAboutPeriod,
+  withPrecisionOf,
 } from '#protocol';
 
 /** Formats a time with its offset: `10:32:31.666 +08:00`. */
@@ -31,11 +34,15 @@ export function commonStartDay(
 
 /** Formats `Around 10:32:31.666 +08:00 · server 9 (leader)`. */
 export function correlationTitle({ pivot }: Correlation): string {
-  const time = timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes);
+  const time = withPrecisionOf(pivot, timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes));
   const { myid, name = pivot.node, state, role = state } = pivot.member ?? {};
   const server = myid === undefined ? name : t('server {0}', myid);
   const label = server !== undefined && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
-  return visibleText([t('Around {0}', time), label].filter(Boolean).join(' · '));
+  return visibleText(
+    [t('Around {0}', time), isAboutPeriod(pivot) && formatSpan(pivot.resolutionMs ?? 0), label]
+      .filter(Boolean)
+      .join(' · '),
+  );
 }
 
 /** Adds the correlation's window and its reason to {@link correlationTitle}: `… · ±5 s`. */

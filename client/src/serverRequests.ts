@@ -5,6 +5,7 @@ import {
   type ClocksAnswer,
   commands,
   type CorrelateParams,
+  type BeforeParams,
   type Correlation,
   type IncidentsAnswer,
   type LogHits,
@@ -15,6 +16,7 @@ import {
   type NodesAnswer,
   type NodesParams,
   requests,
+  type Unusual,
 } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
@@ -51,7 +53,10 @@ export async function requestCorrelationSilently(
   const parts: LogHits[][] = [];
   const listener = client.onProgress(LOGS_PROGRESS, partialResultToken, (part) => void parts.push(part));
   try {
-    const request = { command: commands.correlate, arguments: [{ ...params, partialResultToken }] };
+    const request = {
+      command: commands.correlate,
+      arguments: [{ ...params, before: false, partialResultToken }],
+    };
     const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
     return { ...answer, logs: [...parts.flat(), ...answer.logs] };
   } finally {
@@ -102,6 +107,16 @@ export async function requestMembers(
   const client = await server.client();
   const params: MembersParams = { correlation };
   return client.sendRequest<Correlation | null>(requests.members, params);
+}
+
+/** Requests what was unusual before a correlation's line. Rejects with the server's message, or when cancelled. */
+export async function requestRowsBefore(
+  server: ServerProcess,
+  { pivot, incident, keyLines }: Correlation,
+  token: vscode.CancellationToken,
+): Promise<Unusual> {
+  const params: BeforeParams = { pivot, incident, keyLines };
+  return (await server.client()).sendRequest<Unusual>(requests.before, params, token);
 }
 
 /** Requests the rows of All Logs, with progress. Undefined if cancelled. Rejects with the server's message. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { hostActivity, shortMessage } from '../../server/src/log/hostActivity.ts';
+import { shortMessage } from '../../server/src/facts/routine/shortMessage.ts';
+import { hostActivity } from '../../server/src/log/hostActivity.ts';
 
 const SUDO =
   'db1 sudo:      ops : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ip link set eth1 down';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { countLogs, findUnusual } from '../../server/src/features/unusual/unusual.ts';
+import { countLogs } from '../../server/src/features/unusual/countLogs.ts';
+import { findUnusual } from '../../server/src/features/unusual/unusual.ts';
 import { runPass } from '../../server/src/files/passResults.ts';
 import { PERIOD_BUDGET } from '../../server/src/log/templates/table.ts';
 import { snapshotIn } from '../merge/support.ts';

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { type Correlation, pageTargetOf } from '#protocol';
 import { OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
 import type { EditorLocation } from '../correlations.ts';
+import { keepRowsBeforeUpdated } from '../correlationUpdates.ts';
 import { correlationTitle } from '../labels.ts';
 import { openAt } from '../openAt.ts';
 import type { Services } from '../services.ts';
@@ -85,6 +86,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   pick.placeholder = placeholder(answer);
   pick.matchOnDescription = true;
   pick.matchOnDetail = true;
+  pick.keepScrollPosition = true;
   pick.buttons = buttonsOf(answer);
   keepOrder(pick);
   const expandedKeys = new Set<string>();
@@ -117,6 +119,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     if (!hasMoved && first) initialKey = first.key;
     updateRows(hasMoved ? undefined : initialKey);
   });
+  const rowsBefore = keepRowsBeforeUpdated(services.server, correlations, (isBusy) => (pick.busy = isBusy));
 
   let commandRow: PickRow | undefined;
   let buttonCommand: [command: string, argument: object] | undefined;
@@ -162,13 +165,17 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     preview.show(current?.location);
   });
   changeListener.dispose();
+  rowsBefore.dispose();
   pick.dispose();
   const jumps = chosen?.location && !commandRow?.command && !buttonCommand && !rowToSlice?.location;
   const closed = preview.whenIdle().then(() => (jumps ? undefined : restore()));
   previousPickClosed = closed.catch(() => undefined);
   await closed;
   if (commandRow?.command) {
-    await vscode.commands.executeCommand(commandRow.command, vscode.Uri.parse(commandRow.uri));
+    await vscode.commands.executeCommand(
+      commandRow.command,
+      commandRow.argument ?? vscode.Uri.parse(commandRow.uri),
+    );
     return undefined;
   }
   if (buttonCommand) {
@@ -200,8 +207,9 @@ function initialRow(
   if (highlights === undefined) return rows.find(({ remark }) => remark !== undefined);
   const otherUris = new Set(logs.map(({ uri }) => uri));
   return rows.find(
-    ({ location, uri }) =>
+    ({ location, uri, isContext }) =>
       location &&
+      !isContext &&
       (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
   );
 }

@@ -113,13 +113,20 @@ export function distanceText(ms: number): string {
   return `${sign}${absoluteMs < 59_950 ? `${(absoluteMs / 1000).toFixed(1)} s` : formatSpan(absoluteMs)}`;
 }
 
+/** Adds the program to the name of a log's server or host, unless the file's name has it. */
+function sourceNameOf(uri: string, answer: Correlation): string {
+  const { program = '' } = answer.logs.find((log) => log.uri === uri) ?? {};
+  const name = serverNameOf(uri, answer) ?? '';
+  return `${name} ${fileAndLine(uri, undefined)}`.includes(program) ? name : `${name} ${program}`.trim();
+}
+
 /** Formats `−9.2 s  server 4  gc.log:201`. */
 export const lineLabel = (
   uri: string,
   hit: Pick<Hit, 'line' | 'deltaMs'> | undefined,
   answer: Correlation,
 ): string =>
-  [hit && distanceText(hit.deltaMs), serverNameOf(uri, answer), fileAndLine(uri, hit)]
+  [hit && distanceText(hit.deltaMs), sourceNameOf(uri, answer), fileAndLine(uri, hit)]
     .filter(Boolean)
     .join('  ');
 

@@ -3,22 +3,25 @@ import * as vscode from 'vscode';
 import {
   type Correlation,
   type FoldedLogs,
+  isAboutPeriod,
   isDebug,
   isError,
   type KeyLine,
   type Landing,
   type LineLocation,
   type LogHits,
+  neededLabelOf,
 } from '#protocol';
 import { type EditorLocation, fileOf, locationOfHit } from '../correlations.ts';
-import { SHOW_FILES } from '../commands/ids.ts';
-import { escapeLabel, fileAndLine, unlistedUnreadFiles, unreadText } from '../labels.ts';
+import { SHOW_FILES, SHOW_PAGE } from '../commands/ids.ts';
+import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from '../labels.ts';
 import { gcTextFor, serversWithoutGcLog } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
 import { loggedLevel } from './loggedLevel.ts';
 import {
   type CauseLine,
   causeLinesOf,
+  distanceText,
   groupOtherLogs,
   HIDDEN_LOGS,
   lineLabel,
@@ -39,6 +42,10 @@ export type PickRow = vscode.QuickPickItem & {
   readonly folded?: string;
   /** The command that Enter runs on the row's log, instead of opening it. */
   readonly command?: string;
+  /** Replaces the log as the command's argument. */
+  readonly argument?: object;
+  /** Such a row is selected only by the user, so its arrival moves no selection. */
+  readonly isContext?: true;
 };
 
 export const WORKSPACE_ROW: PickRow = {
@@ -69,8 +76,8 @@ export const CORRECT_CLOCK: vscode.QuickInputButton = {
 const NEAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before', 'after']);
 
 /**
- * Builds the rows of a correlation in three sections: cause, key lines and other logs. Folded rows whose keys
- * are in `expandedKeys` are expanded.
+ * Builds the rows of a correlation in sections: cause, ZooKeeper's state, what came before, key lines and other
+ * logs. Folded rows whose keys are in `expandedKeys` are expanded.
  */
 export function rowsOf(
   answer: Correlation,
@@ -81,6 +88,11 @@ export function rowsOf(
   const others = groupOtherLogs(answer, expandedKeys);
   return [
     ...section(t('cause'), causeLinesOf(answer).map(causeRow)),
+    ...section(t('state'), stateRows(answer)),
+    ...section(
+      answer.pivot.uri === undefined ? t('up to this time') : t('before this line'),
+      beforeRows(answer),
+    ),
     ...section(
       t('key lines'),
       keyLines.map((line) => keyLineRow(line, answer, buttons)),
@@ -124,6 +136,57 @@ const causeRow = ({ key, title, effect, at }: CauseLine): PickRow => ({
   uri: at?.uri ?? '',
   remark: effect,
 });
+
+const STATE_ICONS = { yes: 'pass', no: 'error', unknown: 'question' };
+
+/** Builds the row of ZooKeeper's state and, without a cause, the link to the nearest finding. */
+function stateRows({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
+  if (!state) return [];
+  const row: PickRow = {
+    key: 'state',
+    label: `$(${STATE_ICONS[state.writes]})  ${escapeLabel(state.title)}`,
+    description: escapeLabel(state.details),
+    location: state.at && locationOfLine(state.at),
+    uri: state.at?.uri ?? '',
+    isContext: true,
+  };
+  if (incident || !nearestFinding) return [row];
+  const { from, title, page } = nearestFinding;
+  return [row, pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
+}
+
+const pageRow = (label: string, description: string, argument: object): PickRow => ({
+  key: label,
+  label: `$(book)  ${label}`,
+  description: escapeLabel(description),
+  location: undefined,
+  uri: '',
+  command: SHOW_PAGE,
+  argument,
+});
+
+/** Builds the rows of what was unusual before the line. They leave the width to the message. */
+function beforeRows({ before, pivot }: Correlation): PickRow[] {
+  const { rows = [], notes = [] } = before ?? {};
+  const timeOf = (at: number): string =>
+    isAboutPeriod(pivot) && at >= pivot.instant
+      ? timeText(at, pivot.zoneOffsetMinutes).slice(0, 'hh:mm:ss'.length)
+      : distanceText(at - pivot.instant);
+  return [
+    ...rows.flatMap((row) =>
+      row.lines.slice(0, 1).map((line): PickRow => ({
+        key: `before ${line.uri} ${line.line} ${row.kind}`,
+        label: `$(history)  ${escapeLabel(`${timeOf(row.instant)}  ${row.source}`)}`,
+        description: escapeLabel([neededLabelOf(row), shortMessage(row)].filter(Boolean).join(' · ')),
+        // The editor scrolls to the command or the message, and not to the program before it.
+        location: locationOfLine({ ...line, text: row.text.replace(/^(?:sudo )?\S+: /, '') }),
+        uri: line.uri,
+        isContext: true,
+      })),
+    ),
+    ...(notes.length > 0 ? [pageRow(t('Unusual'), notes.join(' '), { is: 'unusual' })] : []),
+  ];
+}
 
 /**
  * Returns a line's icon: that of its level if the log gives it a notable one, or else that of the log's

@@ -1,6 +1,8 @@
 import type { Incident, IncidentLine, LineLocation, PauseOrFreeze, ServerName } from './incidents.ts';
 import type { MemberAt } from './member.ts';
+import type { FindingTarget } from './page.ts';
 import type { UnreadFile } from './unread.ts';
+import type { Unusual } from './unusual.ts';
 
 /**
  * Asks what all logs recorded around a line or a time. `text` is the content of a document that is neither on
@@ -35,6 +37,8 @@ export interface CorrelateOptions {
   provisional?: boolean;
   /** Whether to fill in {@link Hit.kind}, which takes longer than everything else. */
   kinds?: boolean;
+  /** Whether to wait for {@link Correlation.before}. By default, only with `provisional: false`. */
+  before?: boolean;
   /** Which logs to query: those open in the editor, or all in the workspace. Defaults to the setting. */
   scope?: 'open' | 'workspace';
 }
@@ -63,6 +67,12 @@ export interface Correlation {
   packets?: PacketVerdict[];
   /** The finding that the pivot belongs to. A problem has the `kind` `problem`, and no outages. */
   incident?: Incident;
+  /** Without an `incident`: the finding that is nearest in time. */
+  nearestFinding?: NearestFinding;
+  /** Whether ZooKeeper was serving. That does not show whether a client reached it. */
+  state?: EnsembleState;
+  /** Up to eight unusual events before the pivot, or within a typed minute. They are facts, not causes. */
+  before?: Unusual;
   /**
    * Sentences about data that was not analysed, because of a limit or a damaged file. `window.notes` repeats
    * them.
@@ -93,6 +103,38 @@ export interface Correlation {
    */
   membersPending?: true;
 }
+
+/** Asks for the {@link Correlation.before} of an answer. */
+export type BeforeParams = { [Field in 'incident' | 'keyLines']?: Correlation[Field] | undefined } & {
+  pivot: PivotHit;
+};
+
+/** The state of the ensemble in a correlation's window, and in the 30 s before its pivot. */
+export interface EnsembleState {
+  /** `no` if writes were impossible for any of that time. `yes` needs a quorum at the pivot. */
+  writes: 'yes' | 'no' | 'unknown';
+  /** One sentence: `ZooKeeper kept its quorum.` */
+  title: string;
+  /** Sentences with the evidence. May be empty. */
+  details: string;
+  /** A line that shows it. */
+  at?: LineLocation;
+}
+
+export interface NearestFinding {
+  title: string;
+  from: number;
+  /** Identifies it in the list of incidents. */
+  page: FindingTarget;
+}
+
+/** Whether a correlation is about a typed minute, a day or a selection, and not about an instant. */
+export const isAboutPeriod = ({ uri, resolutionMs = 0 }: PivotHit): boolean =>
+  uri === undefined && resolutionMs > 1_000;
+
+/** Drops the empty seconds from the formatted start of a period. */
+export const withPrecisionOf = (pivot: PivotHit, time: string): string =>
+  isAboutPeriod(pivot) ? time.replace(/(?::00)?\.000/, '') : time;
 
 /** A key line around an instant, with our summary: `server 9 timed out waiting for server 8`. */
 export interface Highlight extends LineLocation, Partial<ServerName> {
@@ -228,7 +270,7 @@ export interface PivotHit extends Hit {
   offsetMs?: number;
   /** See {@link LogHits.clockAheadMs}. */
   clockAheadMs?: number;
-  /** Present if its log has no milliseconds: the line was written up to this long after its instant. */
+  /** How long after its instant it extends: a second in a log without milliseconds, or a typed minute. */
   resolutionMs?: number;
   /** The UTC offset of that time zone at the pivot, in minutes. */
   zoneOffsetMinutes: number;
@@ -275,6 +317,8 @@ export interface RotationPosition {
 export interface LogHits {
   uri: string;
   node?: string;
+  /** For another program's log: that program, unless it is a log of the whole host. */
+  program?: string;
   /** The server of this log, and its role at the pivot's instant. Absent if unknown. */
   member?: MemberAt;
   format: string;

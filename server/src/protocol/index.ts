@@ -31,7 +31,8 @@ export type * from './files.ts';
 export type * from './unassignedLogs.ts';
 export type * from './unread.ts';
 export { asciiPunctuation } from './asciiPunctuation.ts';
-export { awaitedUris, LOGS_PER_PARTIAL_RESULT } from './correlation.ts';
+export { awaitedUris, isAboutPeriod, LOGS_PER_PARTIAL_RESULT, withPrecisionOf } from './correlation.ts';
+export { neededLabelOf, type Unusual, type UnusualRow } from './unusual.ts';
 export { bundleRequests } from './bundle.ts';
 export {
   BUNDLE_EXTENSION,

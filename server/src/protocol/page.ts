@@ -52,8 +52,7 @@ export type PageSubject =
   | { answer: IncidentsAnswer; recurrence: number }
   | { incident: Incident }
   | { problem: Problem }
-  /** With `warnings`, the page also has the servers' repeated warnings. */
-  | { unusual: UnusualSubject; warnings?: IncidentsAnswer }
+  | { unusual: UnusualSubject }
   | { files: { rotatedWith?: string } }
   | { lines: ExplainParams }
   /** `decodeOnly` answers immediately with what the id encodes, for display while the logs are read. */

@@ -22,15 +22,21 @@ export interface UnusualRow {
   instant: number;
   /** What is unusual, in a word or two: `new`, `9 → 83,498`. */
   label: string;
-  /** The servers or logs that have it: `servers 1 and 2`. */
+  /** Where it was logged: `servers 1 and 2`, `db1 postgresql`. */
   source: string;
   /** The source, the label and the first line. */
   words: string;
+  /** The first line's message, without host, process id, thread and logger. */
+  text: string;
   /** How many records it stands for. */
   count: number;
-  /** One to three. The first is at `instant`. */
+  /** One to three. The first is the most specific, and is at `instant`. */
   lines: IncidentLine[];
 }
+
+/** Returns the label of a row if its line would be misread without it. */
+export const neededLabelOf = ({ kind, label }: UnusualRow): string | undefined =>
+  kind === 'new' || kind === 'rare' ? undefined : label;
 
 /** What is unusual in the logs. */
 export interface Unusual {
@@ -42,6 +48,8 @@ export interface Unusual {
   records: number;
   /** The trouble that the rows lead up to, in time order. */
   troubles: Trouble[];
+  /** The end of the line or time that was asked about, if any. */
+  until?: number;
   /** What was not compared. */
   notes: string[];
 }

@@ -52,7 +52,7 @@ export function subjectOf(target: PageTarget, answer: IncidentsAnswer | undefine
   if (!answer) return undefined;
   if (target.is === 'summary') return { summary: answer };
   if (target.is === 'unusual') {
-    if (!target.about) return { unusual: { target, findings: findingsOf(answer) }, warnings: answer };
+    if (!target.about) return { unusual: { target, findings: findingsOf(answer) } };
     const findings = findingsOfTarget(target.about, answer);
     return findings.length > 0 ? { unusual: { target, findings } } : undefined;
   }

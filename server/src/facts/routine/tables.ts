@@ -26,9 +26,12 @@ import {
 /** For what is usual in a log: about 1 MB. */
 const MAX_USUAL_BLOCKS = 40;
 /** For the warnings of one server. */
-const [MAX_WARNING_BYTES, MAX_WARNINGS] = [64 << 20, 5_000];
+const MAX_WARNING_BYTES = 64 << 20;
+const MAX_WARNINGS = 5_000;
 /** For the messages before some times: of one log, and of all. */
-const [MAX_LOG_BYTES, MAX_BYTES, MAX_LOGS] = [6 << 20, 24 << 20, 100];
+const MAX_LOG_BYTES = 6 << 20;
+const MAX_BYTES = 24 << 20;
+const MAX_LOGS = 100;
 
 /** Counts every record of a log, once. Rejects with an I/O error or the signal's reason. */
 export const countWholeLog = async (dated: DatedLog, control: TaskControl): Promise<CountedLog> => ({
@@ -77,6 +80,33 @@ export async function usualMessages(dated: DatedLog): Promise<LogMessages> {
   const messages = known.get(dated.clock) ?? new LogMessages([{ dated, table, share }]);
   known.set(dated.clock, messages);
   return messages;
+}
+
+/**
+ * Counts the last `maxBytes` that the files of one log have before an instant. `cutMs` says how far back something is
+ * missing, and is infinite if nothing is. Rejects with the signal's reason.
+ */
+export async function tablesBefore(
+  files: readonly DatedLog[],
+  end: number,
+  maxBytes: number,
+  counting: Counting,
+): Promise<{ tables: CountedLog[]; cutMs: number }> {
+  const startOf = ({ log, clock }: DatedLog): number =>
+    log.compressed?.firstStamp === undefined ? -Infinity : clock.toInstant(log.compressed.firstStamp);
+  const begun = files.filter((file) => startOf(file) <= end).sort((a, b) => startOf(b) - startOf(a) || 0);
+  // Of the compressed files, only the latest is extracted for this.
+  const ready = begun.filter(({ log }, index) => index === 0 || (log.compressed?.isUnpacked() ?? true));
+  const logs = (
+    await mapConcurrently(ready, 1, async (file) => (await indexed(file, counting)) ?? [])
+  ).flat();
+  const { blocks, cutMs } = partBefore(logs, [end], [Infinity], maxBytes);
+  const counted = await countPart({ blocks }, counting);
+  const unreadMs = ready.length < begun.length ? (blocks.at(-1)?.backMs ?? 0) : Infinity;
+  return {
+    tables: counted.tables.map((table) => ({ ...table, share: 1 })),
+    cutMs: Math.min(cutMs, counted.cutMs, unreadMs),
+  };
 }
 
 /** The tables of a server's warnings and errors. Some before `unreadUntil` may be missing. */

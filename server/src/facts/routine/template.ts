@@ -1,6 +1,6 @@
 // The templates of `log/templates/` as text, which a filter can show and store.
 import { cachedByText } from '../../log/cached.ts';
-import { shortMessage } from '../../log/hostActivity.ts';
+import { shortMessage } from './shortMessage.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import {

@@ -12,7 +12,7 @@ import type { Cluster } from '../cluster.ts';
 const MAX_WRITERS = 5;
 const MAX_PATHS = 3;
 /** The maximum number of transactions that are counted for one answer. */
-const MAX_TRANSACTIONS = 100_000;
+export const MAX_TRANSACTIONS = 100_000;
 /** A lower rate of transactions is normal load. */
 const MIN_PER_SECOND = 100;
 

@@ -1,3 +1,4 @@
+import { sentences } from '../../advice/step.ts';
 import {
   correlateLogs,
   type CorrelationScope,
@@ -5,6 +6,7 @@ import {
 } from '../../correlation/correlateLogs.ts';
 import { withoutOtherEnsembles, withRolesFrom } from '../../correlation/members.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
+import { only } from '../../log/listsBy.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
@@ -77,7 +79,9 @@ export async function withWhatHappenedAround(
       await snapshot.ensemble(),
     );
     const result = await withWhatHappened(filtered, incidents, ensembleSnapshot, control);
-    const { incident } = result;
+    const { incident, state } = result;
+    if (state)
+      result.state = { ...state, title: withEnsembleName(ensembleSnapshot.ensembleName, state.title) };
     if (incident) {
       const words = withEnsembleName(ensembleSnapshot.ensembleName, incident.words);
       withIncident = { ...result, scope: answer.scope, incident: { ...incident, words } };
@@ -94,5 +98,13 @@ export async function withWhatHappenedAround(
   const omissions = ensembles.flatMap(({ ensembleName }, index) =>
     (answers[index]?.omissions ?? []).map((note) => withEnsembleName(ensembleName, note)),
   );
-  return withOmissions({ ...withRoles, still: pauses }, omissions);
+  return withOmissions({ ...withRoles, still: pauses, ...joinStates(answers) }, omissions);
+}
+
+/** Gives the states of several ensembles as one, without their details. */
+function joinStates(answers: readonly Correlation[]): Pick<Correlation, 'state'> {
+  const states = answers.flatMap(({ state }) => state ?? []);
+  const writes = only([...new Set(states.map((state) => state.writes))]) ?? 'unknown';
+  const title = sentences(...states.map((state) => state.title));
+  return states.length === 0 ? {} : { state: { writes, title, details: '' } };
 }

@@ -1,5 +1,11 @@
 import { t } from '@vscode/l10n';
-import type { Correlation, Hit, LogHits } from '../../protocol/correlation.ts';
+import {
+  type Correlation,
+  type Hit,
+  isAboutPeriod,
+  type LogHits,
+  withPrecisionOf,
+} from '../../protocol/correlation.ts';
 import { hasNothingToShow } from '../../protocol/foldLogs.ts';
 import { type MemberAt, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
@@ -13,10 +19,10 @@ import { asMarkdown } from '../render/markdown.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { asText } from '../render/text.ts';
 import { escapeMarkdown } from '../text/markdown.ts';
-import { type EvidenceFormat, summaryBlocks, whatHappenedBlocks, describeZone } from './summary.ts';
+import { type EvidenceFormat, summaryBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
 
-/** With more matching lines than this, only the summary is shown, if there is one. */
+/** With more matching lines or logs than this, only the summary is shown, if there is one. */
 const MAX_LINES = 10;
 /** The maximum number of listed logs that have nothing near the pivot. The others are only counted. */
 const MAX_SILENT = 5;
@@ -70,16 +76,20 @@ function correlationPage(
   const { pivot, window, gc = [] } = answer;
   const notes = [describeZone(pivot), pivot.reason ?? [], window.notes ?? []].flat();
   const summary = summaryBlocks(answer, format, style);
-  const headerBlocks = [{ list: notes }, { code: lineText(format, pivot) }, ...summary];
+  const headerBlocks = [
+    { list: notes },
+    ...(isAboutPeriod(pivot) ? [] : [{ code: lineText(format, pivot) }]),
+    ...summary,
+  ];
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
-  if (summary.length > 0 && !all && lines > MAX_LINES) return { title, blocks: headerBlocks };
+  if (summary.length > 0 && !all && Math.max(lines, answer.logs.length) > MAX_LINES)
+    return { title, blocks: headerBlocks };
   const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
   const shownServers = new Set<string>();
   const pauses = gc.map(({ node, logs, words }) => [node ?? style.nameOf(logs[0] ?? ''), words]);
   const blocks = [
     ...headerBlocks,
-    ...(summary.length === 0 && folded.size > 0 ? whatHappenedBlocks(answer, style) : []),
     ...(pauses.length === 0
       ? []
       : [{ heading: t('GC pauses by server') }, { columns: [t('Server'), 'GC'], rows: pauses }]),
@@ -109,7 +119,8 @@ const logHeading = (log: LogHits, { nameOf }: OutputStyle): string =>
   `${logTitle(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
 
 function correlationTitle({ pivot, window }: Correlation, { dateTime, nameOf }: OutputStyle): string {
-  if (pivot.uri === undefined) return t('Around {0} ({1})', dateTime(pivot.instant), window.reason);
+  if (pivot.uri === undefined)
+    return t('Around {0} ({1})', withPrecisionOf(pivot, dateTime(pivot.instant)), window.reason);
   const location = `${logTitle(pivot, nameOf(pivot.uri))}${lineSuffix(pivot)}`;
   return t('Around {0} on {1} ({2})', dateTime(pivot.instant), location, window.reason);
 }

@@ -7,7 +7,6 @@ import { isHeavyWriter, writerHighlight } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Correlation, KeyLine } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { isDebug, isError, LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
@@ -15,12 +14,9 @@ import { formatSpan } from '../../protocol/spans.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { rankHighlights } from './highlights.ts';
-import type { LoggedError } from './nearestErrors.ts';
-import type { Trigger } from './triggers.ts';
 
 const MAX_KEY_LINES = 5;
 const MAX_HIGHLIGHTS = 9;
-const MAX_TRIGGERS = 2;
 
 /** The importance of each type of line, on the same scale as `WEIGHTS` in highlights.ts. */
 const WEIGHTS = {
@@ -29,11 +25,7 @@ const WEIGHTS = {
   packets: 110,
   writer: 105,
   longPause: 96,
-  /** The most striking rare message before the trouble, while no cause is proven. */
-  trigger: 75,
   incidentWarning: 48,
-  error: 41,
-  otherTrigger: 28,
   incidentStep: 25,
   /** A line with a lower weight is not a key line. */
   minimum: 20,
@@ -46,8 +38,6 @@ export interface KeyLineContext extends Pick<ClusterIncidents, 'cluster'> {
   /** The window, widened to the incident. */
   readonly span: Interval;
   readonly pauses: readonly ServerPause[];
-  readonly triggers: readonly Trigger[];
-  readonly errors: readonly LoggedError[];
 }
 
 interface KeyLineCandidate {
@@ -79,8 +69,6 @@ export async function chooseKeyLines(
     ...rankHighlights(cluster, span, { instant: at, at: pivotLine }, notablePauses(context)),
     ...longPauseCandidates(answer, context),
     ...incidentCandidates(answer, context),
-    ...errorCandidates(context),
-    ...triggerCandidates(answer, context),
   ].filter(
     ({ highlight }) =>
       !isSameLine(highlight, pivotLine) && (scope.name !== 'open' || queriedUris.has(highlight.uri)),
@@ -217,46 +205,6 @@ function incidentCandidates(
     // A line such as "FOLLOWING" does not explain itself.
     const brief = isWarning || title === '' ? {} : { brief: title };
     return [{ weight, highlight: { ...line, title, ...brief, deltaMs: line.instant - at, count: 1 } }];
-  });
-}
-
-function errorCandidates(context: KeyLineContext): KeyLineCandidate[] {
-  const seen = new Set<string>();
-  return context.errors.flatMap(({ uri, node, hit }) => {
-    if (hit.line === undefined) return [];
-    const line = {
-      ...(node === undefined ? {} : { node }),
-      ...keyLineFields({ uri, line: hit.line }, hit.instant, context),
-    };
-    if (line.instant < context.span.from || line.instant > context.span.to) return [];
-    // A server may write the same lines to two logs.
-    const key = `${line.myid ?? line.node} ${hit.instant} ${hit.text}`;
-    if (seen.has(key)) return [];
-    seen.add(key);
-    const server = loggingServerOf(line);
-    const title = server === undefined ? t('an error was logged') : t('{0} logged an error', server);
-    return [
-      { weight: WEIGHTS.error, highlight: { ...line, title, level: hit.level ?? 'ERROR', text: hit.text } },
-    ];
-  });
-}
-
-function triggerCandidates({ incident }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
-  const isExplained = incident?.cause.certainty === 'proven' && !isUnknownCause(incident.cause);
-  return context.triggers.slice(0, MAX_TRIGGERS).map(({ dated: { log, clock, node }, record, at }, rank) => {
-    const { text, level } = hitOf(record, clock, instant(at));
-    const myid = context.cluster.ensemble.members.find((member) => member.node.name === node)?.node.myid;
-    return {
-      weight: rank === 0 && !isExplained ? WEIGHTS.trigger : WEIGHTS.otherTrigger,
-      highlight: {
-        ...(node !== undefined && { node }),
-        ...(myid !== undefined && { myid }),
-        ...keyLineFields({ uri: log.uri, line: record.line }, at, context),
-        ...(level !== undefined && { level }),
-        title: t('a rare message near the start of the trouble'),
-        text,
-      },
-    };
   });
 }
 

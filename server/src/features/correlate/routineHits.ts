@@ -3,7 +3,8 @@ import { recordOnLine } from '../../files/blockCache.ts';
 import type { LogHits } from '../../protocol/correlation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { MAX_LOGS, readyIndex } from './triggers.ts';
+
+const MAX_LOGS = 40;
 
 /** Fills in {@link LogHits.routine} for the server logs whose nearest record is routine, such as `ruok`. */
 export async function withRoutineMarked(
@@ -25,7 +26,9 @@ export async function withRoutineMarked(
 
 /** Goes from the nearest record to the first that is not routine. Rejects with an I/O error. */
 async function skipRoutine({ nearest, hits }: LogHits, dated: DatedLog): Promise<LogHits['routine']> {
-  if (!nearest || !(await readyIndex(dated.log))) return undefined;
+  const isIndexed =
+    dated.log.compressed?.isUnpacked() === true || dated.log.timeIndexIfBuilt?.() !== undefined;
+  if (!nearest || !isIndexed) return undefined;
   const isRoutine = await routineTest(dated, () => Promise.resolve([]));
   for (const hit of [nearest, ...hits.toSorted((a, b) => Math.abs(a.deltaMs) - Math.abs(b.deltaMs))]) {
     const record = await recordOnLine(dated.log, hit.line ?? -1);

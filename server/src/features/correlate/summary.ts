@@ -1,70 +1,115 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
 import type { Instant } from '../../log/instant.ts';
 import { formatTime } from '../../log/zone.ts';
-import type { Correlation, KeyLine, LogHits } from '../../protocol/correlation.ts';
-import type { PauseOrFreeze } from '../../protocol/incidents.ts';
+import { type Correlation, isAboutPeriod, type KeyLine, type LogHits } from '../../protocol/correlation.ts';
+import type { IncidentLine, PauseOrFreeze } from '../../protocol/incidents.ts';
 import { displayText } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { neededLabelOf } from '../../protocol/unusual.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import {
+  adviceFields,
   evidenceQuote,
   incidentEntry,
+  locationText,
   type OutputStyle,
   recordingScriptBlocks,
   quoteSection,
 } from '../render/incidentBlocks.ts';
+import { shortText } from '../unusual/unusualBlocks.ts';
 
 export type EvidenceFormat = 'text' | 'markdown';
 
-/** Lays out the incident, the pauses and freezes, and the key lines. Returns nothing if there are none. */
+const MAX_ROW_LENGTH = 140;
+
+/** Lays out the answer, and then the advice. Returns nothing if the incidents are not known yet. */
 export function summaryBlocks(
   answer: Correlation,
   format: EvidenceFormat,
   style: OutputStyle,
 ): OutputBlock[] {
-  const { incident, still: pauses = [], keyLines = [] } = answer;
-  if (!incident && pauses.length + keyLines.length === 0) return [];
+  const { incident, state, pivot, still: pauses = [], keyLines = [] } = answer;
+  if (!incident && !state && pauses.length + keyLines.length === 0) return [];
+  const finding = incident && { ...incident, lines: [] };
   return [
-    ...whatHappenedBlocks({ ...answer, ...(incident && { incident: { ...incident, lines: [] } }) }, style),
-    ...listSection(t('Pauses and freezes'), pauseRows(answer)),
+    ...whatHappenedBlocks({ ...answer, ...(finding && { incident: finding }) }, style),
+    ...beforeBlocks(answer, style),
     ...keyLineBlocks(
       format === 'text' ? keyLines.map((line) => ({ ...line, text: displayText(line) })) : keyLines,
       style,
     ),
-    ...listSection(t('Other logs'), otherLogRows(answer)),
+    ...listSection(
+      t('Pauses and freezes'),
+      pauses.map((pause) => pauseRow(pause, pivot.zone.name)),
+    ),
+    ...adviceBlocks(answer),
+    ...listSection(t('Other logs'), otherLogRows(answer, format)),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
     ...recordingScriptBlocks(incident ? [incident] : []),
   ];
 }
 
-/** Lays out the incident, and any pause that explains a reported duration. */
-export function whatHappenedBlocks(
-  { incident, omissions, overlappingPauses = [] }: Correlation,
-  style: OutputStyle,
-): OutputBlock[] {
-  const list = overlappingPauses
+/** Lays out any pause that explains a reported duration, the finding without its advice, and ZooKeeper's state. */
+export function whatHappenedBlocks(answer: Correlation, style: OutputStyle): OutputBlock[] {
+  const { incident, overlappingPauses = [] } = answer;
+  const pauses = overlappingPauses
     .filter(({ isCause }) => isCause)
     .map(({ words, text }) => t('A pause on this server {0}: {1}.', words, text));
-  if (!incident)
-    list.push(
-      omissions
-        ? t('No outage found around this time, but the analysis is incomplete.')
-        : t('No outage found around this time.'),
-    );
+  const state = stateRows(answer, style);
   return [
     { heading: t('What happened') },
-    ...(list.length > 0 ? [{ list }] : []),
-    ...(incident ? [{ entry: incidentEntry(incident, style) }] : []),
+    ...(pauses.length > 0 ? [{ list: pauses }] : []),
+    ...(incident ? [{ entry: incidentEntry(incident, style, '', false) }] : []),
+    ...(state.length > 0 ? [{ list: state }] : []),
   ];
 }
 
-function pauseRows({ still: pauses = [], gc = [], pivot }: Correlation): string[] {
-  // A GC log may have pauses that are too short for this list.
-  const isAllClear = pauses.length === 0 && !gc.some(({ verdict }) => verdict === 'paused');
-  return isAllClear
-    ? [t('None found in these logs.')]
-    : pauses.map((pause) => pauseRow(pause, pivot.zone.name));
+/** States whether ZooKeeper was serving and, without a finding at this time, where the nearest one is. */
+export function stateRows(
+  { state, incident, nearestFinding: nearest, omissions }: Correlation,
+  style: OutputStyle,
+): string[] {
+  return [
+    state && sentences(state.title, state.details),
+    !incident && omissions && t('The analysis is incomplete.'),
+    !incident && nearest && t('Nearest finding: {0}, from {1}.', nearest.title, style.dateTime(nearest.from)),
+  ].filter((row) => typeof row === 'string');
+}
+
+export function adviceBlocks({ incident }: Correlation): OutputBlock[] {
+  const fields = incident ? adviceFields(incident) : [];
+  return fields.length > 0 ? [{ fields }] : [];
+}
+
+/** Lays out the rows before the pivot. Those of a period have their time, and others their distance. */
+export function beforeBlocks({ before, pivot }: Correlation, style: OutputStyle): OutputBlock[] {
+  if (!before || before.rows.length + before.notes.length === 0) return [];
+  const rows = before.rows.map((row) => {
+    const line = row.lines[0] as IncidentLine;
+    const label = neededLabelOf(row);
+    const isOnSameDay =
+      style.dateTime(row.instant).slice(0, 10) === style.dateTime(pivot.instant).slice(0, 10);
+    return [
+      {
+        time:
+          isAboutPeriod(pivot) && isOnSameDay
+            ? style.time(row.instant).slice(0, 8)
+            : formatDelta(row.instant - pivot.instant),
+      },
+      row.source,
+      { code: shortText(line, MAX_ROW_LENGTH) },
+      `(${[label, locationText(line, style)].filter(Boolean).join(' · ')})`,
+    ];
+  });
+  return [
+    { heading: pivot.uri === undefined ? t('Unusual up to this time') : t('Before this line') },
+    ...(rows.length > 0
+      ? [{ columns: [t('Time'), t('Where'), t('Log text'), ''], rows, isDense: true as const }]
+      : []),
+    ...(before.notes.length > 0 ? [{ list: before.notes }] : []),
+  ];
 }
 
 export const pauseRow = ({ words, from, to }: PauseOrFreeze, zone: string): string =>
@@ -79,22 +124,18 @@ export const keyLineBlocks = (keyLines: readonly KeyLine[], style: OutputStyle):
     })),
   );
 
-/** Summarises the other logs, with one row for each kind of result. */
-function otherLogRows({ logs }: Correlation): string[] {
+/** Counts the other logs, and names those that could not be searched. */
+function otherLogRows({ logs }: Correlation, format: EvidenceFormat): string[] {
   const near = logs.filter(({ hits }) => hits.length > 0);
   const lines = near.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   const silent = logs.filter(({ hits, landing }) => hits.length === 0 && !isUnusable(landing));
-  return [
-    ...(near.length === 0
-      ? []
-      : [
-          lines === 1
-            ? t('1 log with 1 line in the window')
-            : t('{0} with {1} lines in the window', logCountText(near), lines),
-        ]),
-    ...(silent.length === 0 ? [] : [t('{0} with nothing near this time', logCountText(silent))]),
-    ...unusableLogRows(logs),
-  ];
+  const counts = [
+    lines === 1 && t('1 log with 1 line in the window'),
+    lines > 1 && t('{0} with {1} lines in the window', logCountText(near), lines),
+    silent.length > 0 && t('{0} with nothing near this time', logCountText(silent)),
+  ].filter(Boolean);
+  const hint = format === 'text' ? [t('--all lists them')] : [];
+  return [...(counts.length > 0 ? [[...counts, ...hint].join(' · ')] : []), ...unusableLogRows(logs)];
 }
 
 /**

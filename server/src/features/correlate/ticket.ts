@@ -9,7 +9,7 @@ import {
   recordingScriptBlocks,
   type OutputStyle,
 } from '../render/incidentBlocks.ts';
-import { clockRows, unusableLogRows, describeZone } from './summary.ts';
+import { beforeBlocks, clockRows, stateRows, unusableLogRows, describeZone } from './summary.ts';
 
 /**
  * Lays out a correlation for a ticket: the incident, the evidence from all servers in time order, and notes
@@ -25,6 +25,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
       (zone.name !== pivot.zone.name || zone.assumed || (offsetMs !== 0 && clockAheadMs !== 0)),
   );
   const notes = [
+    ...stateRows(answer, style),
     describeZone(pivot),
     ...logsNeedingZoneNote.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
     ...(answer.window.notes ?? []),
@@ -41,6 +42,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
         ? { entry: incidentEntry({ ...incident, lines }, style) }
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
+      ...beforeBlocks(answer, style),
       ...recordingScriptBlocks(incident ? [incident] : []),
     ],
   };

@@ -13,12 +13,12 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
+import { ensembleStateAt } from './ensembleState.ts';
 import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
-import { nearestErrors } from './nearestErrors.ts';
+import { nearestFinding } from './nearestFinding.ts';
 import { withRoutineMarked } from './routineHits.ts';
-import { findTriggers } from './triggers.ts';
 
 /**
  * The furthest that an answer looks back into an incident. An incident can last for weeks if a server stays
@@ -27,8 +27,8 @@ import { findTriggers } from './triggers.ts';
 const LOOK_BACK_MS = 300_000;
 
 /**
- * Adds to a correlation the finding that its line belongs to, pauses and freezes, the key lines and the
- * final roles. Rejects with the signal's reason.
+ * Adds to a correlation the finding that its line belongs to, ZooKeeper's state, pauses and freezes, the key
+ * lines and the final roles. Rejects with the signal's reason.
  */
 export async function withWhatHappened(
   answer: Correlation,
@@ -66,22 +66,20 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  const starts = nearbyIncidents.serverIncidents.map(({ from }) => from);
-  const logs = [...(await snapshot.dateOtherLogs()), ...cluster.logs];
-  const { triggers, notes } = await findTriggers(isProblem ? answer : extended, logs, starts);
-  const errors = await nearestErrors(answer, logs, starts);
+  const state = ensembleStateAt(extended, nearbyIncidents.history);
+  const nearest = incident ? undefined : await nearestFinding(at, incidents, snapshot, control);
   const lines = await chooseKeyLines(
     extended,
-    { cluster, at, window: windowSpan, span, pauses: loggedPauses, triggers, errors },
+    { cluster, at, window: windowSpan, span, pauses: loggedPauses },
     control,
   );
   const marked = await withRoutineMarked(extended.logs, cluster.logs);
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
-  return withOmissions({ ...extended, ...lines, logs: marked }, [
-    ...omissionNotes(nearbyIncidents, span),
-    ...notes,
-  ]);
+  return withOmissions(
+    { ...extended, state, ...(nearest && { nearestFinding: nearest }), ...lines, logs: marked },
+    omissionNotes(nearbyIncidents, span),
+  );
 }
 
 /** Returns the servers whose own logs have no lines in the window. */

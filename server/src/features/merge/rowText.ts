@@ -1,7 +1,8 @@
 import { messageLine } from '../../facts/routine/template.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { plainText } from '../../log/copiedText.ts';
-import { shortMessage, splitSyslogMessage } from '../../log/hostActivity.ts';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { splitSyslogMessage } from '../../log/hostActivity.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
 import type { MergeSource } from './sources.ts';
 import type { TracedRecord } from './tracebacks.ts';

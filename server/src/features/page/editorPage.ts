@@ -29,7 +29,7 @@ import { filesPage } from './filesPage.ts';
 import { findingPage } from './findingPage.ts';
 import { withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
-import { recurrencePage, repeatedWarnings, summaryPage } from './summaryPage.ts';
+import { recurrencePage, summaryPage } from './summaryPage.ts';
 import { unusualPage, unusualPlaceholder, unusualSection } from './unusualPage.ts';
 
 /**
@@ -60,14 +60,7 @@ export async function editorPage(
   const zonedStyle = outputStyleFor(zone, nameOf);
   // Times omit the time zone, because the date under the page's title already shows it.
   const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
-  if ('unusual' in about) {
-    const page = await unusualPage(about.unusual, snapshot, style, control);
-    const warnings = about.warnings && (await prepareForDisplay(about.warnings, snapshot)).shown;
-    return renderPage(
-      { ...page, blocks: [...page.blocks, ...(warnings ? repeatedWarnings(warnings, style) : [])] },
-      uris,
-    );
-  }
+  if ('unusual' in about) return renderPage(await unusualPage(about.unusual, snapshot, style, control), uris);
   const sectionOn = (
     findings: readonly (Incident | Problem)[],
     target: FindingTarget,

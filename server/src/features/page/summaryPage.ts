@@ -34,7 +34,7 @@ export function summaryPage(
 }
 
 /** Lays out the servers' repeated warnings. They are collapsed, unless nothing else was found. */
-export function repeatedWarnings(answer: IncidentsAnswer, style: OutputStyle): OutputBlock[] {
+function repeatedWarnings(answer: IncidentsAnswer, style: OutputStyle): OutputBlock[] {
   const patterns = patternBlocks(answer, withWholeSeconds(style));
   return answer.summary.length > 0 && patterns.length > 0
     ? [{ appendix: t('What repeats'), blocks: patterns.slice(1) }]

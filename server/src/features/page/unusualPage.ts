@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { reportsChange } from '../../log/templates/families.ts';
 import type { Incident, IncidentLine, Problem } from '../../protocol/incidents.ts';
 import {
   type FindingTarget,
@@ -14,14 +13,9 @@ import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/
 import type { OutputStyle } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { commandLink } from '../text/markdown.ts';
-import { findUnusual, isQuickToFind } from '../unusual/unusual.ts';
-import {
-  rowsAndTroubles,
-  shortText,
-  unusualScope,
-  unusualTable,
-  unusualTitle,
-} from '../unusual/unusualBlocks.ts';
+import { isQuickToFind } from '../unusual/countLogs.ts';
+import { findUnusual } from '../unusual/unusual.ts';
+import { rowsAndTroubles, unusualScope, unusualTable, unusualTitle } from '../unusual/unusualBlocks.ts';
 
 /** How many rows the page of a finding has, and the page that goes further back. */
 const [SECTION_ROWS, MAX_FURTHER_ROWS] = [5, 500];
@@ -40,7 +34,7 @@ export const linkToUnusual = (about: FindingTarget | undefined, isFurtherBack = 
 const linkToLine = ({ uri, line, instant }: IncidentLine): string =>
   commandLink(PAGE_COMMANDS.allLogs, { around: instant, uri, line });
 
-/** Builds the page of what is unusual. `appendix` follows the rows. Rejects with the signal's reason. */
+/** Builds the page of what is unusual. Rejects with the signal's reason. */
 export async function unusualPage(
   { findings, target: { about, isFurtherBack } }: UnusualSubject,
   snapshot: Snapshot,
@@ -65,7 +59,7 @@ export async function unusualPage(
     label: t('Unusual'),
     blocks: [
       { text: scope },
-      unusualTable(withoutRepeats(shown), style, linkToLine),
+      unusualTable(shown, { ...style, isFull: isFurtherBack === true }, linkToLine),
       ...(shown.omitted > 0 ? [linkedText(more)] : []),
       ...[...shown.notes, ...notes].map((text) => ({ text })),
     ],
@@ -108,7 +102,7 @@ export async function unusualSection(
   const more = t('Show {0} more, which are more common or further back', shown.omitted);
   return [
     heading,
-    unusualTable(withoutRepeats(shown), style, linkToLine),
+    unusualTable(shown, style, linkToLine),
     ...(shown.omitted > 0 ? [linkedText({ text: more, link })] : []),
     ...shown.notes.map((text) => ({ text })),
   ];
@@ -116,18 +110,6 @@ export async function unusualSection(
 
 /** Estimates how many lines of a table do not fit on the screen. A long text takes two. */
 const excessLines = (unusual: Unusual): number =>
-  rowsAndTroubles(withoutRepeats(unusual))
-    .flatMap((entry) => ('lines' in entry ? entry.lines.map((line) => shortText(line)) : ''))
+  rowsAndTroubles(unusual)
+    .map((entry) => ('lines' in entry ? entry.text : ''))
     .reduce((sum, { length }) => sum + (length > SCREEN_COLUMNS ? 2 : 1), -SCREEN_LINES);
-
-/** Keeps of each row one line for each program, and each change once. All Logs has the others. */
-const withoutRepeats = (unusual: Unusual): Unusual => ({
-  ...unusual,
-  rows: unusual.rows.map((row) => {
-    const keys = row.lines.map((line) => {
-      const text = shortText(line).replaceAll(/\d+/g, '');
-      return reportsChange(text) ? text : (/^\S+: /.exec(text)?.[0] ?? text);
-    });
-    return { ...row, lines: row.lines.filter((_, index) => keys.indexOf(keys[index] ?? '') === index) };
-  }),
-});

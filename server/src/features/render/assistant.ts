@@ -1,7 +1,16 @@
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { type OutputBlock, type Entry, splitAtException, locationAndCount, type Quote } from './blocks.ts';
+import {
+  type Cell,
+  cellText,
+  isCodeCell,
+  type OutputBlock,
+  type Entry,
+  splitAtException,
+  locationAndCount,
+  type Quote,
+} from './blocks.ts';
 
 /** Precedes log text, which continues to the end of its line. */
 export const LOG_TEXT_MARK = '│';
@@ -57,6 +66,8 @@ export function toAssistantRows(blocks: readonly OutputBlock[]): string[] {
 
 function rowsOf(block: OutputBlock): string[][] {
   if ('entry' in block) return [entryLines(block.entry)];
+  if ('fields' in block) return [fieldLines(block.fields)];
+  if ('rows' in block && block.isDense) return block.rows.map((row) => [`  ${denseLine(row)}`]);
   if ('summary' in block) return [block.summary.flatMap((field) => ('text' in field ? field.text : []))];
   if ('step' in block) return [[`  ${stepLine(block.step)}`]];
   if ('quotes' in block) return block.quotes.map((quote) => [`  ${quoteLine(quote)}`]);
@@ -65,7 +76,11 @@ function rowsOf(block: OutputBlock): string[][] {
 
 const entryLines = ({ prefix, title, text, fields }: Entry): string[] => [
   `${prefix}  ${text || title}`,
-  ...fields.flatMap((field) => {
+  ...fieldLines(fields),
+];
+
+const fieldLines = (fields: Entry['fields']): string[] =>
+  fields.flatMap((field) => {
     if ('quotes' in field)
       return [`  ${field.label}:`, ...field.quotes.map((quote) => `   ${quoteLine(quote)}`)];
     if (field.list) return field.list.map((item) => `  ${field.label}: ${item}`);
@@ -73,8 +88,14 @@ const entryLines = ({ prefix, title, text, fields }: Entry): string[] => [
     return steps.length === 1
       ? [`  ${field.label}: ${steps.join('')}`]
       : [`  ${field.label}:`, ...steps.map((step, index) => `   ${index + 1}. ${step}`)];
-  }),
-];
+  });
+
+/** Puts the log text of a row last, because its mark holds to the end of the line. */
+const denseLine = (row: readonly Cell[]): string =>
+  [
+    ...row.filter((cell) => !isCodeCell(cell)).map(cellText),
+    ...row.filter(isCodeCell).map(({ code }) => markedQuote(code)),
+  ].join('  ');
 
 const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);

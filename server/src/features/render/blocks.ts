@@ -28,6 +28,11 @@ export type CodeCell = { readonly code: string } & Pick<Phrase, 'link' | 'toolti
 /** A table cell. `time` stays on one line. */
 export type Cell = string | LinkedText | CodeCell | { readonly time: string };
 
+export const isCodeCell = (cell: Cell): cell is CodeCell => typeof cell !== 'string' && 'code' in cell;
+
+export const cellText = (cell: Cell): string =>
+  typeof cell === 'string' ? cell : 'time' in cell ? cell.time : 'text' in cell ? cell.text : cell.code;
+
 /** A quoted log line. */
 export interface Quote {
   /** For example `zk-1/zookeeper.log:428`. */
@@ -123,6 +128,8 @@ export type OutputBlock =
     }
   | { readonly quotes: readonly Quote[] }
   | { readonly entry: Entry }
+  /** Fields of an entry that come apart from it. */
+  | { readonly fields: readonly LabelledField[] }
   | { readonly step: Step }
   /** The few lines at the top of a page. Plain text leaves out the labels. */
   | { readonly summary: readonly LabelledField[] }

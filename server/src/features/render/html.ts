@@ -89,6 +89,7 @@ function renderBlock(block: OutputBlock, links: Links | undefined): string {
   if ('text' in block) return `<p>${renderText(block)}</p>`;
   if ('code' in block) return `<p>${code(block.code)}</p>`;
   if ('list' in block) return `<ul>${block.list.map((text) => `<li>${sentence(text)}</li>`).join('\n')}</ul>`;
+  if ('fields' in block) return renderFields(block.fields, 'entry', links);
   if ('summary' in block) return renderFields(block.summary, 'entry summary', links);
   if ('appendix' in block)
     return `<details><summary>${sentence(block.appendix)}</summary>\n${block.blocks.map((part) => renderBlock(part, links)).join('\n')}</details>`;

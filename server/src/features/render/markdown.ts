@@ -36,6 +36,7 @@ function renderBlock(block: OutputBlock, level: number): string[] {
     return [block.overview.map((row) => renderOverviewRow(row, block.areHeadlines ? ' ' : ' · ')).join('\n')];
   if ('entry' in block)
     return renderEntry(block.entry.prefix === '' ? block.entry : withSentenceAsTitle(block.entry), level + 1);
+  if ('fields' in block) return block.fields.map((field) => renderField(field));
   if ('step' in block) return [renderStep(block.step)];
   if ('text' in block) return [sentence(block.text)];
   if ('code' in block) return [inlineCode(block.code)];

@@ -7,13 +7,15 @@ import { paragraph } from '../findings/sentences.ts';
 import {
   type OutputBlock,
   type Cell,
+  cellText,
+  isCodeCell,
   type Entry,
   type LabelledField,
   locationAndCount,
   type OverviewRow,
   type Quote,
 } from './blocks.ts';
-import { wrapText } from './wrap.ts';
+import { notACommand, wrapLogText, wrapText } from './wrap.ts';
 
 const DEFAULT_WIDTH = 120;
 /** The width of a time difference, such as `−10.0 s`. */
@@ -22,10 +24,12 @@ const MIN_COLUMN_WIDTH = 30;
 const MIN_SENTENCE_WIDTH = 45;
 
 let lineWidth = DEFAULT_WIDTH;
+let terminalWidth = Infinity;
 
-/** Sets the column at which our sentences wrap. Log lines do not wrap here. */
-export function useLineWidth(columns = DEFAULT_WIDTH): void {
-  lineWidth = columns;
+/** Sets the column at which our sentences wrap. Without one, log text does not wrap. */
+export function useLineWidth(columns?: number): void {
+  lineWidth = columns ?? DEFAULT_WIDTH;
+  terminalWidth = columns ?? Infinity;
 }
 
 const wrap = (firstPrefix: string, text: string, indent: string): string[] =>
@@ -37,6 +41,7 @@ export function asText(blocks: readonly OutputBlock[]): string {
     const needsBlankLine =
       'heading' in block ||
       'summary' in block ||
+      'fields' in block ||
       'overview' in block ||
       ('entry' in block && block.entry.prefix !== '' && !('heading' in (blocks[index - 1] ?? {})));
     return [...(needsBlankLine && index > 0 ? [''] : []), ...linesOf(block)];
@@ -51,6 +56,8 @@ function linesOf(block: OutputBlock): string[] {
   if ('overview' in block) return overviewLines(block.overview, block.areHeadlines);
   if ('heading' in block) return [block.heading];
   if ('entry' in block) return entryLines(block.entry);
+  if ('fields' in block) return fieldLines(block.fields, '');
+  if ('rows' in block && block.isDense) return denseLines(block.rows);
   if ('step' in block) return stepLines([block.step], '  ', '  ');
   if ('text' in block) return [block.text];
   if ('code' in block) return [`  ${block.code}`];
@@ -125,20 +132,32 @@ function quoteLines(quotes: readonly Quote[]): string[] {
   });
 }
 
+/** Wraps the log text of each row at one indent: in its own column or, if space is short, below the short cells. */
+function denseLines(rows: readonly (readonly Cell[])[]): string[] {
+  const textColumn = rows.find((row) => row.some(isCodeCell))?.findIndex(isCodeCell);
+  return tableLines(rows.map((row) => row.slice(0, textColumn))).flatMap((cells, index) => {
+    const prefix = `  ${cells}  `;
+    const text = visibleText(rows[index]?.slice(textColumn).map(cellText).join('  ') ?? '');
+    return terminalWidth - textWidth(prefix) >= MIN_SENTENCE_WIDTH
+      ? wrapLogText(prefix, text, ' '.repeat(textWidth(prefix)), terminalWidth)
+      : [prefix, ...wrapLogText('    ', text, '    ', terminalWidth).map(notACommand)];
+  });
+}
+
 /** Aligns times to the right and other cells to the left. */
 function tableLines(rows: readonly (readonly Cell[])[]): string[] {
-  const textOf = (cell: Cell): string =>
-    typeof cell === 'string' ? cell : 'time' in cell ? cell.time : 'text' in cell ? cell.text : cell.code;
   const widths: number[] = [];
   for (const row of rows)
-    row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, textWidth(textOf(cell)))));
+    row.forEach(
+      (cell, column) => (widths[column] = Math.max(widths[column] ?? 0, textWidth(cellText(cell)))),
+    );
   return rows.map((row) =>
     row
       .map((cell, column) => {
         const width = widths[column] ?? 0;
         return typeof cell !== 'string' && 'time' in cell
           ? cell.time.padStart(width)
-          : padToWidth(textOf(cell), width);
+          : padToWidth(cellText(cell), width);
       })
       .join('  '),
   );

@@ -22,14 +22,20 @@ export const fitToWidth = (text: string, width: number): string =>
 /** Continues a line under the last of its columns that begins in the left third. */
 function wrapLine(line: string, width: number): string[] {
   const columns = /^.* {2}(?=\S)/.exec(line.slice(0, width / 3))?.[0] ?? '';
-  const indent = ' '.repeat(textWidth(columns) + 2);
+  return wrapLogText(columns, line.slice(columns.length), ' '.repeat(textWidth(columns) + 2), width);
+}
+
+/** Wrapped log text must not pass for a command. */
+export const notACommand = (row: string): string => row.replace(/^( +) (?=\$ )/, '$1…');
+
+/** Wraps any text, and splits the words that are too wide. */
+export function wrapLogText(firstPrefix: string, text: string, indent: string, width: number): string[] {
   const room = width - indent.length;
-  const words = (line.slice(columns.length).match(UNBREAKABLE) ?? [])
+  const words = (text.match(UNBREAKABLE) ?? [])
     .flatMap((part) => (textWidth(part) > room ? (part.match(WORD) ?? []) : part))
     .flatMap((word) => (textWidth(word.trimEnd()) > room ? splitWord(word, room) : word));
-  return fillLines(columns, words, indent, width).map((row, index) =>
-    // Wrapped log text must not pass for a command.
-    index > 0 ? row.replace(/^( +) (?=\$ )/, '$1…') : row,
+  return fillLines(firstPrefix, words, indent, width).map((row, index) =>
+    index > 0 ? notACommand(row) : row,
   );
 }
 

@@ -34,7 +34,8 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
-import { countLogs, findUnusual, isQuickToFind } from '../unusual/unusual.ts';
+import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
+import { findUnusual } from '../unusual/unusual.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
 

@@ -1,6 +1,7 @@
-import { reportsTrouble } from '../../facts/routine/routine.ts';
+import { countBelow } from '../../log/bisect.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { reportsChange } from '../../log/templates/families.ts';
+import type { Focus } from './focus.ts';
+import { traitsOf } from './messageTraits.ts';
 import { isAppearance, type LocatedObservation, maxBy, type Observation } from './observations.ts';
 
 /** The same observation in one or more logs. It cites the one with the greatest weight. */
@@ -10,50 +11,114 @@ export interface SharedObservation extends LocatedObservation {
 
 /** What becomes one row. */
 export interface UnusualEvent {
-  /** The one to three with the greatest weight, in time order. */
-  readonly shown: readonly [SharedObservation, ...SharedObservation[]];
-  /** The records of all its observations, also of those that are not shown. */
-  readonly count: number;
+  /** The most specific first. */
+  readonly members: readonly [SharedObservation, ...SharedObservation[]];
   readonly weight: number;
 }
 
-export const MAX_LINES = 3;
-/** The lines of one event follow each other within this time, and it lasts at most this long. */
-const [MAX_EVENT_GAP_MS, MAX_EVENT_MS] = [2_000, 20_000];
-/** An event gets more rows only for changes or warnings that came just once, and no more than this. */
-const MAX_ROWS_PER_EVENT = 3;
-/** The same message in two logs is one event if it comes within this time. */
-const MAX_ROLLOUT_MS = 1_800_000;
+interface RunLimits {
+  readonly maxGapMs: number;
+  readonly maxMs: number;
+}
+
+/** Lines that were written together. */
+const BURST: RunLimits = { maxGapMs: 2_000, maxMs: 20_000 };
+/** What one program writes about one thing. */
+const EPISODE: RunLimits = { maxGapMs: 30_000, maxMs: 60_000 };
+/** The same message in several logs. */
+const ROLLOUT: RunLimits = { maxGapMs: 1_800_000, maxMs: Infinity };
+/** Before one moment, the time of a row must hold for all of its hosts. */
+const SAME_TIME: RunLimits = { maxGapMs: 10_000, maxMs: 20_000 };
 /** What was done once on each of several hosts weighs this much more than a stray line on one. */
 const ROLLOUT_FACTOR = 1.5;
+/** A job that more hosts run is likely to be housekeeping. */
+const MAX_JOB_HOSTS = 3;
+/** A burst with this many other new messages is a start, and its settings are no changes. */
+const MIN_START_LINES = 6;
+/** A log in whole seconds may show an effect just before its command. */
+const WHOLE_SECOND_MS = 1_000;
 
 const timeOf = ({ citations }: Observation): number => citations[0].at;
-const byTime = (a: Observation, b: Observation): number => timeOf(a) - timeOf(b);
+const byTime = (a: Observation, b: Observation): number =>
+  timeOf(a) - timeOf(b) || a.citations[0].line - b.citations[0].line;
 
-/** Joins the same observation in several logs, and then the lines that one log wrote together. Best first. */
-export function findEvents(observations: readonly LocatedObservation[]): UnusualEvent[] {
-  const sorted = observations.toSorted(byTime);
-  const shared = [...listsBy(sorted, ({ key }) => key).values()]
-    .flatMap((same) => runsOf(same, MAX_ROLLOUT_MS, Infinity))
+/** Joins the same observation in several logs, and then what belongs together on one host. Best first. */
+export function findEvents(observations: readonly LocatedObservation[], focus: Focus): UnusualEvent[] {
+  const shared = [...listsBy(observations.toSorted(byTime), ({ key }) => key).values()]
+    .flatMap((same) => runsOf(same, focus.moment ? SAME_TIME : ROLLOUT))
     .filter((same) => same.some(({ standsAlone }) => standsAlone))
     .map(share)
     .sort(byTime);
-  return [...listsBy(shared, ({ log }) => log).values()]
-    .flatMap((ofLog) => [...listsBy(ofLog, (found) => isAppearance(found) || found.kind).values()])
-    .flatMap((alike) =>
-      alike[0]?.kind === 'number'
-        ? alike.map((found) => [found])
-        : runsOf(alike, MAX_EVENT_GAP_MS, MAX_EVENT_MS),
+  return [...listsBy(shared, ({ origin, log }) => origin.host || log).values()]
+    .flatMap((ofHost) =>
+      joinToActions([...listsBy(ofHost, (found) => episodeKeyOf(found, focus)).values()].flatMap(episodesOf)),
     )
-    .flatMap(splitIntoRows)
+    .map(toEvent)
     .sort((a, b) => b.weight - a.weight);
 }
 
-function runsOf<Item extends Observation>(
-  sorted: readonly Item[],
-  maxGapMs: number,
-  maxMs: number,
-): Item[][] {
+const programOf = ({ message, origin }: LocatedObservation): string =>
+  traitsOf(message).program || (origin.program ?? '');
+
+/** An episode does not cross the start of trouble, so that no effect hides what came before it. */
+function episodeKeyOf(found: SharedObservation, { starts }: Focus): string {
+  const { kind, message } = found;
+  const isTransaction = message.template.kind === 'transaction';
+  const phase = countBelow(starts, timeOf(found) + 1);
+  return [programOf(found), isAppearance(found) || kind, isTransaction, phase].join();
+}
+
+/** Splits the lines of one program. A command, a number and a change are never part of a longer episode. */
+function episodesOf(lines: readonly SharedObservation[]): SharedObservation[][] {
+  const isAlone = ({ kind, message }: Observation): boolean => kind === 'number' || traitsOf(message).isRun;
+  const isChange = ({ message }: Observation): boolean => traitsOf(message).isChange;
+  const apart = lines.filter(isAlone).map((found) => [found]);
+  const rest: SharedObservation[] = [];
+  for (const burst of runsOf(
+    lines.filter((found) => !isAlone(found)),
+    BURST,
+  )) {
+    const isDeed = ({ message }: Observation): boolean =>
+      message.template.kind === 'transaction' || traitsOf(message).activity === 'action';
+    const isStart = burst.filter((found) => !isChange(found)).length >= MIN_START_LINES;
+    if (burst.some(isDeed) || (!isStart && burst.some(isChange))) apart.push(burst);
+    else
+      rest.push(...burst.map((found, index) => (isChange(found) && index > 0 ? asOrdinary(found) : found)));
+  }
+  return [...apart, ...runsOf(rest, EPISODE)];
+}
+
+function asOrdinary(found: SharedObservation): SharedObservation {
+  const { factor } = traitsOf(found.message);
+  return { ...found, weight: found.weight / factor, ownWeight: found.ownWeight / factor };
+}
+
+/** Joins to a command, a job or the start of a unit what the program that it names logs at once. */
+function joinToActions(episodes: SharedObservation[][]): SharedObservation[][] {
+  const startOf = ([first]: readonly Observation[]): number =>
+    first ? timeOf(first) - (traitsOf(first.message).isRun ? WHOLE_SECOND_MS : 0) : NaN;
+  const joined: SharedObservation[][] = [];
+  let open: SharedObservation[][] = [];
+  for (const episode of episodes.sort((a, b) => startOf(a) - startOf(b))) {
+    const first = episode[0] as SharedObservation;
+    open = open.filter(([action]) => action && timeOf(first) - timeOf(action) <= BURST.maxGapMs);
+    const owner = open.findLast(([action]) => action && leadsTo(action, first));
+    if (owner) owner.push(...episode);
+    else joined.push(episode);
+    if (!owner && traitsOf(first.message).activity) open.push(episode);
+  }
+  return joined;
+}
+
+function leadsTo({ message }: Observation, next: LocatedObservation): boolean {
+  const [action, effect] = [traitsOf(message), traitsOf(next.message)];
+  if (action.activity === 'login') return effect.activity === 'command';
+  if (effect.isRun || !isAppearance(next)) return false;
+  const name = /([\w.-]+)\.service\b/.exec(effect.text)?.[1] ?? programOf(next);
+  return name !== '' && action.text.split(/[^\w-]+/).includes(name);
+}
+
+function runsOf<Item extends Observation>(sorted: readonly Item[], { maxGapMs, maxMs }: RunLimits): Item[][] {
   const runs: Item[][] = [];
   for (const item of sorted) {
     const run = runs.at(-1) ?? [];
@@ -76,31 +141,30 @@ function share(same: readonly LocatedObservation[]): SharedObservation {
   const counts = all.map(({ count }) => count);
   // Every server has a copy of each transaction.
   const isCopied = cited.message.template.kind === 'transaction';
-  const isRollout =
-    !isCopied && all.length > 1 && all.every(({ kind, message }) => kind === 'new' && message.bursts === 1);
   return {
     ...cited,
     all,
-    weight: weight * (isRollout ? ROLLOUT_FACTOR : 1),
+    weight: weight * (isCopied ? 1 : spreadFactor(cited, all)),
     count: isCopied ? Math.max(...counts) : counts.reduce((a, b) => a + b),
   };
 }
 
-function splitIntoRows(event: readonly SharedObservation[]): UnusualEvent[] {
-  const ranked = event.toSorted((a, b) => b.weight - a.weight);
-  const lastNotable = ranked.findLastIndex(
-    ({ message }) =>
-      message.bursts === 1 && (reportsChange(message.template.text) || reportsTrouble(message)),
-  );
-  const rowCount = Math.min(MAX_ROWS_PER_EVENT, 1 + Math.floor(Math.max(0, lastNotable) / MAX_LINES));
-  return Array.from({ length: rowCount }, (_, row) => {
-    const members = ranked.slice(row * MAX_LINES, row === rowCount - 1 ? undefined : (row + 1) * MAX_LINES);
-    const shown = members.slice(0, MAX_LINES) as [SharedObservation, ...SharedObservation[]];
-    const [{ weight }] = shown;
-    return {
-      shown: shown.sort((a, b) => byTime(a, b) || a.citations[0].line - b.citations[0].line),
-      count: members.reduce((sum, { count }) => sum + count, 0),
-      weight: weight / (row + 1),
-    };
-  });
+function spreadFactor({ message: cited }: Observation, all: readonly Observation[]): number {
+  const { activity } = traitsOf(cited);
+  if (activity === 'job' || activity === 'action') return Math.min(1, MAX_JOB_HOSTS / all.length);
+  const isRollout =
+    all.length > 1 && all.every(({ kind, message }) => kind === 'new' && message.bursts === 1);
+  return isRollout ? ROLLOUT_FACTOR : 1;
+}
+
+/** Puts first the command, or else the most notable line. Of several changes, that is the one that names most. */
+function toEvent(episode: readonly SharedObservation[]): UnusualEvent {
+  const isCommand = ({ message }: Observation): number => Number(traitsOf(message).activity === 'command');
+  const namesIn = ({ message }: Observation): number =>
+    traitsOf(message).isChange ? message.template.names.toString(2).replaceAll('0', '').length : 0;
+  const members = episode.toSorted(
+    (a, b) =>
+      isCommand(b) - isCommand(a) || b.ownWeight - a.ownWeight || namesIn(b) - namesIn(a) || byTime(a, b),
+  ) as [SharedObservation, ...SharedObservation[]];
+  return { members, weight: members.reduce((most, { weight }) => Math.max(most, weight), 0) };
 }

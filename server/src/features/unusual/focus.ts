@@ -4,8 +4,24 @@ import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import type { Trouble } from '../../protocol/unusual.ts';
 
+/** How long what a line reports may go on to have effects. Only an `event` may be an effect itself. */
+export type Reach = 'event' | 'action' | 'setting';
+
 /** A line this long before trouble counts half as much as one just before it. */
 const HALF_NEAR_MS = 300_000;
+/** The same for a question about one moment. */
+const HALF_NEAR_MOMENT_MS: Readonly<Record<Reach, number>> = {
+  event: 45_000,
+  action: 90_000,
+  setting: 180_000,
+};
+/** A changed setting counts at least this much, however long before the moment it was made. */
+const LASTING = 0.2;
+/** A line is recent for this long. */
+const RECENT_MS = 120_000;
+/** Ordinary lines are listed from this long before trouble, and for this long around its start and end. */
+const LEAD_MS = 600_000;
+const EDGE_MS = 60_000;
 /** What comes during trouble is more often its effect, and the first trouble may have led to the others. */
 const DURING = 0.5;
 const LATER_TROUBLE = 0.8;
@@ -30,37 +46,84 @@ export function troublesOf(findings: readonly (Incident | Problem)[]): Trouble[]
 
 export type TroubleTime = Pick<Trouble, 'from' | 'to' | 'open'>;
 
+/** The line or time that the user asks about. */
+export interface Moment extends Span {
+  readonly uri?: string | undefined;
+  readonly line?: number | undefined;
+  readonly text?: string | undefined;
+}
+
 /** The time of interest, and how near each moment in it is to trouble. */
 export class Focus {
+  /** Of the troubles and of the user's moment, in order. */
   readonly starts: readonly number[];
   readonly #span: Span;
-  /** For each trouble, the latest end of any so far. */
+  readonly moment: Span | undefined;
+  /** For each start, the latest end of any trouble so far. */
   readonly #ends: readonly number[];
 
-  /** Without a requested span, the time of interest ends with the last trouble. */
-  constructor(troubles: readonly TroubleTime[], { from, to }: Partial<Span> = {}) {
+  /** Without a requested span, the time of interest ends with the user's moment, or else with the last trouble. */
+  constructor(troubles: readonly TroubleTime[], { from, to }: Partial<Span> = {}, moment?: Span) {
+    const all: TroubleTime[] = [...troubles, ...(moment ? [{ from: moment.from, to: -Infinity }] : [])];
+    all.sort((a, b) => a.from - b.from);
     let reached = -Infinity;
-    this.#ends = troubles.map(
+    this.#ends = all.map(
       ({ to: end, open }) => (reached = Math.max(reached, open ? Infinity : end + INCIDENT_TOLERANCE_MS)),
     );
-    this.starts = troubles.map((trouble) => trouble.from);
+    this.starts = all.map((trouble) => trouble.from);
+    this.moment = moment;
     const endsWithTrouble = from === undefined && troubles.length > 0;
-    this.#span = { from: from ?? -Infinity, to: to ?? (endsWithTrouble ? reached : Infinity) };
+    this.#span = { from: from ?? -Infinity, to: to ?? moment?.to ?? (endsWithTrouble ? reached : Infinity) };
   }
 
   isDuringTrouble(at: number): boolean {
     return at <= (this.#ends[countBelow(this.starts, at + INCIDENT_TOLERANCE_MS) - 1] ?? -Infinity);
   }
 
-  /** Returns 1 just before the first trouble, less elsewhere, and 0 outside the time of interest. */
-  nearness(at: number): number {
-    const { starts } = this;
+  /** Returns how long after a time the next trouble starts. In a typed minute, that may be at its end. */
+  leadMs(at: number): number {
+    const next = this.starts[this.#nextStart(at)] ?? Infinity;
+    const { from, to = -Infinity } = this.moment ?? {};
+    const isMomentNext = from !== undefined && at <= to && (next === from || next > to);
+    return Math.max(0, isMomentNext ? to - Math.min(at, from) : next - at);
+  }
+
+  /** Whether a time is in the user's moment, or close to it or to the start of trouble. */
+  isRecent(at: number): boolean {
+    return (
+      at >= (this.moment?.from ?? Infinity) || this.starts.some((start) => Math.abs(start - at) <= RECENT_MS)
+    );
+  }
+
+  /** Whether a time is shortly before trouble, or around its start or end. */
+  isAtTrouble(at: number): boolean {
+    const next = countBelow(this.starts, at - EDGE_MS);
+    return (
+      this.starts.length === 0 ||
+      (this.starts[next] ?? Infinity) - at <= LEAD_MS ||
+      Math.abs((this.#ends[next - 1] ?? Infinity) - at) <= EDGE_MS
+    );
+  }
+
+  /** Returns 1 just before the first trouble or the user's moment, less elsewhere, and 0 outside the time of interest. */
+  nearness(at: number, reach: Reach = 'event'): number {
+    const { starts, moment } = this;
     if (at < this.#span.from || at > this.#span.to) return 0;
     if (starts.length === 0) return 1;
-    // A log in whole seconds may show a trigger just after the start.
-    const next = countBelow(starts, at - 1_000);
+    const next = this.#nextStart(at);
+    const halfMs = moment ? HALF_NEAR_MOMENT_MS[reach] : HALF_NEAR_MS;
     const near = (index: number): number =>
-      (index === 0 ? 1 : LATER_TROUBLE) / (1 + Math.abs((starts[index] ?? Infinity) - at) / HALF_NEAR_MS);
-    return Math.max(near(next), near(next - 1) * (this.isDuringTrouble(at) ? DURING : AFTER_TROUBLE));
+      (index === 0 || moment ? 1 : LATER_TROUBLE) / (1 + Math.abs((starts[index] ?? Infinity) - at) / halfMs);
+    const isDuring = this.isDuringTrouble(at);
+    if (!moment) return Math.max(near(next), near(next - 1) * (isDuring ? DURING : AFTER_TROUBLE));
+    // The start of trouble is only the last sign of health, so its trigger may come a little later.
+    const fade = at >= moment.from ? 1 : Math.max(near(next), reach === 'event' ? 0 : near(next - 1));
+    if (reach === 'setting') return LASTING + (1 - LASTING) * fade;
+    return fade * (reach === 'event' && isDuring && next > 0 ? DURING : 1);
+  }
+
+  /** A log in whole seconds may show a trigger just after the start. */
+  #nextStart(at: number): number {
+    return countBelow(this.starts, at - 1_000);
   }
 }

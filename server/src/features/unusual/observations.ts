@@ -8,15 +8,17 @@ import {
 import {
   comesWithIncidents,
   isFromClientLibrary,
-  isJob,
   precedesIncident,
   reportsTrouble,
 } from '../../facts/routine/routine.ts';
-import { reportsChange } from '../../log/templates/families.ts';
 import { RATE } from '../../log/templates/periods.ts';
+import { Shape } from '../../log/templates/shape.ts';
+import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
+import type { Origin } from '../../workspace/origin.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { identityOf, wordingOf } from '../../facts/routine/acrossLogs.ts';
-import type { Focus } from './focus.ts';
+import type { Focus, Reach } from './focus.ts';
+import { traitsOf } from './messageTraits.ts';
 
 /** A record, by its first line. */
 export interface Citation {
@@ -34,15 +36,15 @@ export interface Observation {
   readonly count: number;
   /** For a number: its position in the message from 1, its usual value, and the one furthest from that. */
   readonly number?: { readonly measure: number; readonly usual: number; readonly extreme: number };
+  /** Replaces that of its message. */
+  readonly reach?: Reach;
   /** Decides which rows fit. It is no measure of how likely a cause is. */
   readonly weight: number;
 }
 
 /** How much each property multiplies the weight of an observation. */
 const FACTORS = {
-  change: 2.5,
   lastingDeviation: 1.5,
-  trouble: 1.3,
   stop: 0.8,
   job: 0.7,
   notFirst: 0.3,
@@ -59,9 +61,19 @@ const MAX_DECADES = 3;
 const MIN_ROUTINE_CHANGES = 5;
 const LOG_START_MS = 3_000;
 const MIN_PRECURSOR_BURSTS = 3;
-/** A job that runs this seldom is listed if trouble follows it. */
-const RARE_JOB_INTERVAL_MS = 600_000;
-const RARE_JOB_LEAD_MS = 60_000;
+const PRECURSOR_LEAD_MS = 60_000;
+/** A message that recurs this seldom is listed if it came so shortly before trouble that chance is unlikely. */
+const MIN_JOB_INTERVAL_MS = 100_000;
+const MAX_CHANCE = 0.1;
+/** How many runs of one command can be rows. */
+const MAX_RUNS = 5;
+/** A number must end up this many times away from its last usual value. A counter passes its limit gently. */
+const MIN_DEPARTURE = 5;
+/** Fewer records show no usual level, unless the number leaves it by {@link MAX_DECADES}. */
+const MIN_LEVEL_COUNT = 10;
+/** The words before a number that identifies something, and measures nothing. */
+const BEFORE_IDENTIFIER =
+  /(?:\b[a-z]{0,2}id|_id|offset|epoch|generation|version|seq(?:uence)?|index|partition|segment|port|line|number|code|timestamp)\W{1,3}$/i;
 /** A message has a usual rate once it has come for this long. */
 const MIN_RATE_BASELINE_MS = 30_000;
 const MIN_STOP_MS = 20_000;
@@ -73,7 +85,9 @@ const MIN_WRITES_EACH = 10;
 /** What a message is compared with. */
 export interface Surroundings {
   readonly log: LogMessages;
+  readonly origin: Origin;
   readonly focus: Focus;
+  readonly relatednessOf: (message: LoggedMessage, origin: Origin) => number;
   /** Returns how often a message comes, in its own log or in others. */
   readonly burstsOf: (message: LoggedMessage) => number;
   /** Returns the name of the application that has a session, if its log was collected. */
@@ -83,6 +97,9 @@ export interface Surroundings {
 /** An observation in the time of interest. */
 export interface LocatedObservation extends Observation {
   readonly log: LogMessages;
+  readonly origin: Origin;
+  /** Its weight without its nearness to the trouble. */
+  readonly ownWeight: number;
   /** Equal for the same observation in other logs. */
   readonly key: string;
   /** False if it is too common to be listed, unless it is unusual in another log. */
@@ -91,23 +108,56 @@ export interface LocatedObservation extends Observation {
 
 /** Finds what is unusual about a message in the time of interest. Its nearness to trouble is part of its weight. */
 export function observe(message: LoggedMessage, surroundings: Surroundings): LocatedObservation[] {
-  const { log, focus, burstsOf } = surroundings;
-  return [
-    appearance(message, surroundings),
-    stop(message, log),
-    newWriter(message, surroundings),
-    ...deviationsOf(message).map((deviation) => departure(message, deviation, focus)),
-  ].flatMap((found) => {
+  const { log, origin, focus, relatednessOf } = surroundings;
+  const { factor, activity, reach } = traitsOf(message);
+  if (factor === 0) return [];
+  const observed =
+    activity === 'command' && !isScripted(message)
+      ? runsOfCommand(message, focus)
+      : [
+          appearance(message, surroundings),
+          stop(message, log),
+          newWriter(message, surroundings),
+          ...deviationsOf(message).map((deviation) => departure(message, deviation, focus)),
+        ];
+  return observed.flatMap((found) => {
     const at = found?.citations[0].at ?? NaN;
-    if (!found || focus.nearness(at) === 0) return [];
+    const nearness = found ? focus.nearness(at, found.reach ?? reach) : 0;
+    if (!found || nearness === 0) return [];
     const isExpected = focus.isDuringTrouble(at) || !(found.kind === 'rate' || reportsTrouble(message));
     const weight =
       found.weight * (isExpected && isFromClientLibrary(message.template.text) ? FACTORS.clientLibrary : 1);
-    const key = isAppearance(found)
-      ? `${burstsOf(message) < MIN_ROUTINE_CHANGES ? wordingOf(message) : identityOf(message)}`
-      : `${found.kind} ${identityOf(message)}`;
-    return { ...found, log, key, standsAlone: weight >= MIN_WEIGHT, weight: weight * focus.nearness(at) };
+    const ownWeight = weight * relatednessOf(message, origin);
+    const key = keyAcrossLogs(found, surroundings);
+    const standsAlone = weight >= MIN_WEIGHT;
+    return { ...found, log, origin, key, standsAlone, ownWeight, weight: ownWeight * nearness };
   });
+}
+
+function keyAcrossLogs(found: Observation, { burstsOf }: Surroundings): string {
+  const { kind, message, citations } = found;
+  if (!isAppearance(found)) return `${kind} ${identityOf(message)}`;
+  const { activity, text } = traitsOf(message);
+  const [{ dated, line }] = citations;
+  // The table has the text of a command's first run. Later ones may differ in a port or a value.
+  if (activity === 'command') return kind === 'new' ? text : `${dated.log.uri} ${line}`;
+  return `${burstsOf(message) < MIN_ROUTINE_CHANGES ? wordingOf(message) : identityOf(message)}`;
+}
+
+const isScripted = ({ isSteady, bursts }: LoggedMessage): boolean => isSteady && bursts > 2 * MAX_RUNS;
+
+/** Observes each time that a user ran a command. It matters even if it was run before. */
+function runsOfCommand(message: LoggedMessage, focus: Focus): Observation[] {
+  return message.occurrences
+    .toSorted((a, b) => focus.nearness(b.from) - focus.nearness(a.from))
+    .slice(0, MAX_RUNS)
+    .map((occurrence) => ({
+      kind: occurrence === message.occurrences[0] ? 'new' : 'rare',
+      message,
+      citations: [firstLineOf(occurrence)],
+      count: occurrence.period.count,
+      weight: traitsOf(message).factor * message.bursts ** -0.25,
+    }));
 }
 
 export const isAppearance = ({ kind }: Observation): boolean => kind === 'new' || kind === 'rare';
@@ -135,29 +185,30 @@ export const maxBy = <Item>(items: readonly Item[], valueOf: (item: Item) => num
 
 /** Observes a message that is new or rare, or a steady one that keeps coming just before trouble. */
 function appearance(message: LoggedMessage, { log, focus, burstsOf }: Surroundings): Observation | undefined {
-  const { occurrences, template, bursts, lookalikes, isSteady } = message;
+  const { occurrences, bursts, lookalikes, isSteady } = message;
   const [first] = occurrences;
   const isPrecursor = bursts >= MIN_PRECURSOR_BURSTS && comesWithIncidents(message, focus.starts);
-  if (!first || (isSteady && !isPrecursor && !isJob(message, log, RARE_JOB_INTERVAL_MS))) return undefined;
+  if (!first) return undefined;
+  const intervalMs = log.intervalMs(message);
+  const isJustBefore = ({ from }: Occurrence): boolean =>
+    isPrecursor
+      ? precedesIncident(from, focus.starts, PRECURSOR_LEAD_MS)
+      : intervalMs >= MIN_JOB_INTERVAL_MS &&
+        !(isSteady && reportsTrouble(message)) &&
+        focus.leadMs(from) + INCIDENT_TOLERANCE_MS <= MAX_CHANCE * intervalMs;
   const wanted = occurrences.filter(
-    ({ from }) =>
-      focus.nearness(from) > 0 && (!isSteady || precedesIncident(from, focus.starts, RARE_JOB_LEAD_MS)),
+    (occurrence) => focus.nearness(occurrence.from) > 0 && (!isSteady || isJustBefore(occurrence)),
   );
   const { activeTime } = log;
   const leadMs = ({ from }: Occurrence): number => activeTime.shareAt(from) * activeTime.totalMs;
   const atLogStart = (occurrence: Occurrence): boolean => leadMs(occurrence) < LOG_START_MS;
-  const isChange = reportsChange(template.text);
+  const { isChange, factor } = traitsOf(message);
   // A message that begins late and then keeps coming matters as much as a single line.
   const hasBegun = bursts >= MIN_PRECURSOR_BURSTS && leadMs(first) > GAPS * longestGapMs(occurrences);
   const times = isChange ? Math.sqrt(burstsOf(message)) : burstsOf(message);
   const rarity = (occurrence: Occurrence): number => {
     if (isSteady) return isPrecursor ? 1 : FACTORS.job;
-    if (occurrence !== first) {
-      const isJustBefore = precedesIncident(occurrence.from, focus.starts, RARE_JOB_LEAD_MS);
-      return isJustBefore && (isPrecursor || log.intervalMs(message) >= RARE_JOB_INTERVAL_MS)
-        ? FACTORS.job
-        : FACTORS.notFirst / times;
-    }
+    if (occurrence !== first) return isJustBefore(occurrence) ? FACTORS.job : FACTORS.notFirst / times;
     return (hasBegun || isPrecursor ? 1 : 1 / times) * (atLogStart(occurrence) ? FACTORS.atLogStart : 1);
   };
   const cited = maxBy(wanted, (occurrence) => rarity(occurrence) * focus.nearness(occurrence.from));
@@ -175,10 +226,7 @@ function appearance(message: LoggedMessage, { log, focus, burstsOf }: Surroundin
         .map(firstLineOf),
     ],
     count: sumOfCounts(wanted.filter(({ from }) => from >= cited.from)),
-    weight:
-      rarity(cited) *
-      (isChange ? FACTORS.change : lookalikes ** -0.25) *
-      (reportsTrouble(message) ? FACTORS.trouble : 1),
+    weight: rarity(cited) * factor * (isChange ? 1 : lookalikes ** -0.25),
   };
 }
 
@@ -202,15 +250,29 @@ function departure(
       ? { kind: 'rate', message, citations: [firstLineOf(cited.occurrence)], count, weight }
       : undefined;
   }
+  const hasLevel = message.count >= MIN_LEVEL_COUNT || decades >= MAX_DECADES;
+  if (
+    !hasLevel ||
+    10 ** decades < MIN_DEPARTURE ||
+    BEFORE_IDENTIFIER.test(splitWords(textBefore(measure, message.template.text)))
+  )
+    return undefined;
   return {
     kind: 'number',
     message,
     citations: [lineOfReading(cited), ...(extreme === cited ? [] : [lineOfReading(extreme)])],
+    reach: isLasting ? 'action' : 'event',
     count: 1,
     number: { measure, usual: usual.value, extreme: extreme.value },
     weight,
   };
 }
+
+/** Returns the part of a message before one of its numbers, which count from 1. */
+export const textBefore = (measure: number, text: string): string =>
+  Buffer.from(text).toString('utf8', 0, new Shape().readText(text).offsets[measure - 1]);
+
+const splitWords = (camelCase: string): string => camelCase.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ');
 
 /**
  * Observes a client that makes a transaction which only others made before. After an expiry, the same client has a

@@ -1,28 +1,30 @@
 import { t } from '@vscode/l10n';
-import { formatServerList } from '../../facts/names.ts';
+import { formatNameList, formatServerList } from '../../facts/names.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
-import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { only } from '../../log/listsBy.ts';
-import { Shape } from '../../log/templates/shape.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { originLabel } from '../../workspace/origin.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { serverOf } from '../merge/sources.ts';
 import { wordingOf } from '../../facts/routine/acrossLogs.ts';
-import { MAX_LINES, type SharedObservation, type UnusualEvent } from './events.ts';
-import type { Citation } from './observations.ts';
+import type { SharedObservation, UnusualEvent } from './events.ts';
+import { type Citation, type LocatedObservation, textBefore } from './observations.ts';
+import { shortText } from './unusualBlocks.ts';
 
 const MAX_TEXT_LENGTH = 400;
 const MAX_NAMED_SERVERS = 5;
+const MAX_NAMED_HOSTS = 2;
+const MAX_LINES = 3;
 
 /** Reads the lines of an event, and words it. */
-export async function rowOf({ shown, count }: UnusualEvent, snapshot: Snapshot): Promise<UnusualRow> {
-  const [first] = shown;
+export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Promise<UnusualRow> {
+  const [first] = members;
+  const shown = members.slice(0, MAX_LINES);
   const cited = [
     ...shown.map((found) => ({ found, citation: found.citations[0], count: found.count })),
     ...shown.flatMap((found) => furtherCitations(found).map((citation) => ({ found, citation, count: 1 }))),
@@ -42,17 +44,16 @@ export async function rowOf({ shown, count }: UnusualEvent, snapshot: Snapshot):
     },
   );
   const label = labelOf(first, lines[0]?.text ?? '');
-  const source = sourceOf(
-    first.all.map(({ citations }) => citations[0].dated),
-    snapshot,
-  );
+  // In a syslog of several hosts, each message begins with its host.
+  const source = (first.origin.isCentral && lines[0]?.text.split(' ', 1)[0]) || sourceOf(first.all, snapshot);
   return {
     kind: first.kind === 'writer' || first.message.template.kind === 'transaction' ? 'znode' : first.kind,
     instant: first.citations[0].at,
     label,
     source,
     words: `${source} · ${label} · ${quoteLog(lines[0]?.text ?? '')}`,
-    count,
+    text: shortText(lines[0] as IncidentLine),
+    count: members.reduce((sum, { count }) => sum + count, 0),
     lines,
   };
 }
@@ -88,8 +89,7 @@ const FIELD_NAME = /(?<![\w.-])([a-z][\w.-]{0,30})["']?[=:] ?$/i;
 
 function labelOf({ kind, number }: SharedObservation, text: string): string {
   if (number) {
-    const offset = new Shape().readText(text).offsets[number.measure - 1];
-    const name = FIELD_NAME.exec(Buffer.from(text).toString('utf8', 0, offset))?.[1];
+    const name = FIELD_NAME.exec(textBefore(number.measure, text))?.[1];
     return [name, formatNumber(number.usual), '→', formatNumber(number.extreme)].filter(Boolean).join(' ');
   }
   if (kind === 'rate') return t('more often');
@@ -98,8 +98,11 @@ function labelOf({ kind, number }: SharedObservation, text: string): string {
   return kind === 'new' ? t('new') : t('rare');
 }
 
-/** Names the servers on whose hosts some logs were written, and the other logs by their folder or file. */
-function sourceOf(logs: readonly DatedLog[], snapshot: Snapshot): string {
+/** Names the servers on whose hosts something was logged, and other logs by their host and program. */
+function sourceOf(all: readonly LocatedObservation[], snapshot: Snapshot): string {
+  const logs = all.map(({ citations }) => citations[0].dated);
+  // Every server has each transaction, whichever copy was collected.
+  if (all[0]?.message.template.kind === 'transaction') return t('transaction');
   const nodes = [...new Set(logs.flatMap((dated) => serverOf(dated, snapshot) ?? []))];
   const hasPeers = logs.some(({ log }) =>
     snapshot.forLog(log.uri).ensembleIfBuilt?.roster.nodes.some(({ myid = 0 }) => myid > 0),
@@ -111,9 +114,12 @@ function sourceOf(logs: readonly DatedLog[], snapshot: Snapshot): string {
   }));
   const serverList =
     servers.length > MAX_NAMED_SERVERS ? t('{0} servers', servers.length) : formatServerList(servers);
-  const others = logs
-    .filter((dated) => !serverOf(dated, snapshot))
-    .map(({ log }) => [log.path && folderOwnerOf(log.path), nameOf(log)].filter(Boolean).join('/'));
-  const names = [...(servers.length > 0 ? [serverList] : []), ...new Set(others)];
-  return only(names) ?? t('{0} logs', logs.length);
+  const others = all.flatMap(({ origin, citations: [{ dated }] }) => {
+    const isOfServer = serverOf(dated, snapshot) && (origin.program ?? 'zookeeper') === 'zookeeper';
+    return isOfServer ? [] : originLabel(origin) || nameOf(dated.log);
+  });
+  const names = [...(others.length < all.length ? [serverList] : []), ...new Set(others)];
+  const hosts = [...new Set(all.map(({ origin }) => origin.host))].sort();
+  if (names.length === 1 || hosts.includes('')) return only(names) ?? t('{0} logs', logs.length);
+  return hosts.length > MAX_NAMED_HOSTS ? t('{0} hosts', hosts.length) : formatNameList(hosts);
 }

@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { Cell, OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
-import { withoutSource } from '../../facts/routine/withoutSource.ts';
 
 /** More troubles than this are not marked between the rows. */
 const MAX_MARKS = 3;
@@ -19,6 +19,7 @@ export function unusualScope(unusual: Unusual, style: OutputStyle): string {
   return [
     t('{0} records compared', unusual.records.toLocaleString('en')),
     isOneDay(unusual, style) && day,
+    unusual.until !== undefined && t('until {0}', style.time(unusual.until).slice(0, 'hh:mm:ss'.length)),
     first && t('times in {0}', zone.join(' ')),
   ]
     .filter(Boolean)
@@ -41,7 +42,18 @@ const isOneDay = (unusual: Unusual, style: OutputStyle): boolean =>
 export const labelOfLine = ({ label, lines }: UnusualRow, line: IncidentLine): string =>
   [line === lines[0] && label, line.count && `${line.count}×`].filter(Boolean).join(' · ');
 
-/** Lays out the rows as a table. `linkOf` gives the link of a line, for an editor's page. */
+/** Formats `new · 14 lines` for a row that shows only its first line. */
+function labelOfRow(row: UnusualRow): string {
+  const first = row.lines[0] as IncidentLine;
+  return row.count > (first.count ?? 1) && row.kind !== 'number'
+    ? `${row.label} · ${t('{0} lines', row.count)}`
+    : labelOfLine(row, first);
+}
+
+/**
+ * Lays out the rows as a table, with one line each unless the style is full. `linkOf` gives the link of a line, for
+ * an editor's page.
+ */
 export function unusualTable(
   unusual: Unusual,
   style: OutputStyle,
@@ -57,18 +69,20 @@ export function unusualTable(
     isDense: true,
     rows: rowsAndTroubles(unusual).flatMap((entry): Cell[][] =>
       'lines' in entry
-        ? entry.lines.map((line, index) => [
-            index === 0 ? time(entry.instant) : '',
-            index === 0 ? entry.source : '',
-            labelOfLine(entry, line),
-            { code: shortText(line), link: linkOf?.(line), tooltip: locationText(line, style) },
-          ])
+        ? entry.lines
+            .slice(0, style.isFull ? undefined : 1)
+            .map((line, index) => [
+              index === 0 ? time(entry.instant) : '',
+              index === 0 ? entry.source : '',
+              style.isFull ? labelOfLine(entry, line) : labelOfRow(entry),
+              { code: shortText(line), link: linkOf?.(line), tooltip: locationText(line, style) },
+            ])
         : [[time(entry.from), '', '', `── ${entry.title} ──`]],
     ),
   };
 }
 
 export function shortText({ text, named = text }: IncidentLine, maxLength = MAX_TEXT_LENGTH): string {
-  const message = withoutSource(named);
+  const message = shortMessage(named);
   return message.length > maxLength ? `${message.slice(0, maxLength)}…` : message;
 }

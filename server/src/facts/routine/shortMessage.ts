@@ -1,0 +1,20 @@
+import { commandIn, splitSyslogMessage } from '../../log/hostActivity.ts';
+import { withoutHeader } from '../../protocol/messageHeader.ts';
+
+/** The timestamp and level of a program whose output went to a syslog. */
+const OWN_HEADER =
+  /^\[?\d{4}[-/.]\d\d[-/.]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z| UTC| ?[+-]\d\d:?\d\d)?\]? +(?:(?:DEBUG|INFO|WARN|WARNING|ERROR):? +)?/;
+/** The kernel's uptime, or the process id with which a database begins its lines. */
+const BRACKETED_NUMBER = /^\[ {0,8}[\d.]{1,20}\] (?=.)/;
+
+/**
+ * Shortens another program's message for a row that shows its time and host: `patroni: demoting self`, or
+ * `sudo ops: systemctl stop zookeeper`.
+ */
+export function shortMessage(message: string): string {
+  const { program, text } = splitSyslogMessage(message);
+  const { user, command } = commandIn(program, text);
+  const short = command ?? withoutHeader(text.replace(OWN_HEADER, '')).replace(BRACKETED_NUMBER, '');
+  if (program === '') return short || text;
+  return user === undefined ? `${program}: ${short}` : `${program} ${user}: ${short}`;
+}

@@ -1,0 +1,138 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
+import { votersAt } from '../../facts/history/clusterTimeline.ts';
+import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
+import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
+import { MAX_TRANSACTIONS } from '../../facts/storage/writes.ts';
+import type { Span } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
+import type { FileLocation } from '../../log/server.ts';
+import type { Correlation, EnsembleState } from '../../protocol/correlation.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+
+/** An application may take this long to complain about an outage. */
+const LOOK_BACK_MS = 30_000;
+
+/** Says whether ZooKeeper accepted writes at a pivot, and in the time that leads up to it. */
+export function ensembleStateAt(answer: Correlation, history: History): EnsembleState {
+  const { pivot, window } = answer;
+  const moment = { from: pivot.instant, to: pivot.instant + (pivot.resolutionMs ?? 1) };
+  const span = {
+    from: Math.min(window.from, moment.from - LOOK_BACK_MS),
+    to: Math.max(window.to, moment.to),
+  };
+  const [phases, atMoment] = [history.phasesIn(span), history.phasesIn(moment)];
+  const distanceOf = ({ from, to }: Span): number => Math.max(0, from - moment.to, moment.from - to);
+  const [stop] = runsWhere(
+    phases,
+    ({ writes, isPresumedStopped }) => writes === 'no' || isPresumedStopped,
+  ).sort((a, b) => distanceOf(a) - distanceOf(b));
+  if (stop) return stoppedState(stop, moment);
+  if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
+  if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
+  const title = atMoment.some(({ writes }) => writes === 'yes')
+    ? t('ZooKeeper had a quorum for at least a part of this time.')
+    : t("ZooKeeper's state is unknown.");
+  return stateOf(
+    'unknown',
+    title,
+    [whyUnknown(moment, history), transactionsText(answer)],
+    answer.writers?.[0]?.first,
+  );
+}
+
+const isServingThroughout = (phases: readonly Phase[], { from, to }: Span): boolean =>
+  phases[0]?.from === from && phases.at(-1)?.to === to && phases.every(({ writes }) => writes === 'yes');
+
+const stateOf = (
+  writes: EnsembleState['writes'],
+  title: string,
+  details: readonly (string | false | undefined)[],
+  at: Pick<FileLocation, 'uri' | 'line'> | undefined,
+): EnsembleState => ({
+  writes,
+  title,
+  details: sentences(...details),
+  ...(at?.line !== undefined && { at: { uri: at.uri, line: at.line } }),
+});
+
+function stoppedState({ from, to, phases }: Span & { phases: Phase[] }, moment: Span): EnsembleState {
+  const { states, writes } = (phases.find((phase) => phase.to > moment.from) ?? phases.at(-1)) as Phase;
+  const text = stopText({ from, to }, moment);
+  const down = states.filter(({ process }) => process === 'down').map(({ server }) => server);
+  const names = capitalised(formatServerList(down));
+  const [latest] = states
+    .flatMap(({ period, serving }) => (serving === 'no' && period?.location ? period : []))
+    .sort((a, b) => b.from - a.from);
+  return stateOf(
+    writes,
+    writes === 'no' ? t('{0}.', text) : t('{0} (probably).', text),
+    down.length === 0 ? [] : [down.length === 1 ? t('{0} was down.', names) : t('{0} were down.', names)],
+    latest?.location,
+  );
+}
+
+function stopText({ from, to }: Span, moment: Span): string {
+  if (to <= moment.from)
+    return t('A period without writes ended {0} earlier', formatDuration(moment.from - to));
+  if (from >= moment.to)
+    return t('ZooKeeper stopped accepting writes {0} later', formatDuration(from - moment.to));
+  return from <= moment.from && moment.to <= to
+    ? t('ZooKeeper accepted no writes at this time')
+    : t('ZooKeeper accepted no writes for a part of this time');
+}
+
+/** Without `isKept`, the phases are only those of the pivot itself. */
+function servingState(
+  phases: readonly Phase[],
+  isKept: boolean,
+  answer: Correlation,
+  { cluster }: History,
+): EnsembleState {
+  const { witness, states, from } = phases.at(-1) as Phase;
+  const [written, at] = [transactionsText(answer), answer.writers?.[0]?.first ?? witness?.period?.location];
+  if (witness?.period?.role === 'standalone')
+    return stateOf('yes', t('The standalone ZooKeeper server was running.'), [written], at);
+  const voters = votersAt(from, cluster);
+  const servings = states.flatMap(({ server }, index) =>
+    voters.includes(server)
+      ? { server, all: new Set(phases.map((phase) => phase.states[index]?.serving)) }
+      : [],
+  );
+  const out = servings.filter(({ all }) => all.has('no')).map(({ server }) => server);
+  const unknown = servings
+    .filter(({ all }) => !all.has('no') && all.has('unknown'))
+    .map(({ server }) => server);
+  const leader =
+    only([...new Set(phases.map((phase) => phase.witness?.period))])?.role === 'leading' && witness;
+  const isComplete = servings.length > 1 && out.length + unknown.length === 0;
+  return stateOf(
+    'yes',
+    isKept ? t('ZooKeeper kept its quorum.') : t('ZooKeeper had a quorum at this time.'),
+    [
+      isComplete && t('{0} servers were available.', servings.length),
+      out.length > 0 && t('Out around this time: {0}.', formatServerList(out)),
+      unknown.length > 0 && t('State unknown: {0}.', formatServerList(unknown)),
+      written,
+      leader && t('The leader was {0}.', serverName(leader.server)),
+    ],
+    at,
+  );
+}
+
+/** A quorum alone does not show that writes went on. A transaction log does. */
+const transactionsText = ({ writers: [writer] = [], window }: Correlation): string | undefined =>
+  writer &&
+  t(
+    'Transactions: {0} in {1}.',
+    `${writer.ofAll >= MAX_TRANSACTIONS ? '≥ ' : ''}${writer.ofAll.toLocaleString('en')}`,
+    formatDuration(window.to - window.from),
+  );
+
+function whyUnknown({ from, to }: Span, { cluster: { span } }: History): string {
+  if (!span) return t('No server log covers this time.');
+  if (span.to < from) return t('The server logs end {0} earlier.', formatDuration(from - span.to));
+  if (span.from > to) return t('The server logs begin {0} later.', formatDuration(span.from - to));
+  if (from < span.from || span.to < to) return t('The server logs do not cover all of it.');
+  return t('The server logs neither show an outage nor rule one out.');
+}
