@@ -46,10 +46,11 @@ export function messageGroupOf(all: readonly Message[], isSample = false): Messa
 export const problemFields = (
   { all, first, last, servers, isSample }: MessageGroup,
   title: string,
-): Pick<ProblemFinding, 'from' | 'to' | 'count' | 'atLeast' | 'servers' | 'evidence'> => ({
+): Pick<ProblemFinding, 'from' | 'to' | 'count' | 'atLeast' | 'servers' | 'evidence' | 'occurrences'> => ({
   from: first.at,
   to: last.at,
   count: all.length,
+  occurrences: all,
   ...(isSample && { atLeast: true }),
   servers,
   evidence: [asEvidence(first, title, all.length)],

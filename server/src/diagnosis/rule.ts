@@ -5,7 +5,7 @@ import type { ServerOutage } from '../facts/outages/outages.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import type { Instant, Interval } from '../log/instant.ts';
-import type { CauseCategory, Certainty, IncidentCause } from '../protocol/incidents.ts';
+import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
 
 /** What holds for every finding of a rule. A trait that is not set does not hold. `traits.ts` reads them. */
 export interface RuleTraits {
@@ -157,6 +157,12 @@ export interface ProblemFinding extends BaseFinding, Interval {
   readonly atLeast?: true;
   /** Who is affected, if not one of `servers`: for example, the address of a client. */
   readonly subject?: string;
+  /** The lines that `count` counts, in time order. Correlate shows those around its own line. */
+  readonly occurrences?: readonly (LineLocation & { readonly at: Instant; readonly text?: string })[];
+  /** True if every occurrence is an event for other clients, as when a lock is released. */
+  readonly affectsOthers?: true;
+  /** Describes one of `occurrences`, if they differ in more than their time. */
+  readonly describeOccurrence?: (index: number) => Promise<Pick<ProblemFinding, 'text' | 'fix' | 'evidence'>>;
 }
 
 /** A finding with the rule that made it. */

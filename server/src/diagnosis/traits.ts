@@ -69,3 +69,6 @@ export const mayDamageData = ({ kind }: Cause): boolean => kind === 'crashed' ||
 export const losesData = (cause: Cause): boolean => traitsOf(cause).losesData === true;
 
 export const harmsClients = (cause: Cause): boolean => traitsOf(cause).harmsClients === true;
+
+/** Whether a cause lies with some clients, and leaves the servers and the other clients working. */
+export const isOfClients = ({ kind }: Cause): boolean => kind === 'clients';

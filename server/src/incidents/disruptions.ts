@@ -8,7 +8,7 @@ import { isOrderlyClose } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../facts/evidence.ts';
 import { capitalised } from '../facts/names.ts';
-import { type ClientEvent, hasServerLogs } from '../facts/sessions/clientLogs.ts';
+import { type ClientEvent, hasServerLogs, isUnnamedClient } from '../facts/sessions/clientLogs.ts';
 import {
   clientEvidence,
   type Disruption,
@@ -19,10 +19,11 @@ import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.
 import { FAILURES } from '../facts/sessions/episodes.ts';
 import { findDisruptions, type SessionRecords } from '../facts/sessions/findDisruptions.ts';
 import { cached } from '../log/cached.ts';
+import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { overlapText } from './ephemeralOverlap.ts';
+import { hadNoticed, overlapText } from './ephemeralOverlap.ts';
 import type { ClusterIncidents } from './incidents.ts';
 
 export interface DiagnosedDisruption extends Disruption {
@@ -35,17 +36,37 @@ export interface DisruptionDescription {
   readonly sentences: readonly string[];
   /** What the expiry deleted, and which session took over. */
   readonly impact: readonly string[];
+  /** The same in fewer sentences. The first names the client and what it lost. */
+  readonly brief: readonly string[];
   readonly fix: Advice;
   readonly ephemerals: readonly string[];
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
 const outagesOf = cached(({ serverIncidents }: ClusterIncidents): KnownOutage[] =>
-  serverIncidents.flatMap(({ primary, outages, noWritesMs }) => {
-    const { verbPhrase, pause, evidence } = primary.cause;
-    const origin = { server: primary.server, verbPhrase, pause, evidence: evidence[0] };
-    return outages.map(({ server, from, to }) => ({ server, from, to, origin, noWritesMs }));
-  }),
+  serverIncidents.flatMap((incident) =>
+    (incident.restarts ?? [incident]).flatMap(({ kind, primary, outages, stillOut }) => {
+      const noWritesMs = incident.restarts && kind === 'follower-lost' ? 0 : incident.noWritesMs;
+      const faults = [
+        ...stillOut,
+        ...outages.filter(({ server, isOwnFault }) => isOwnFault && server !== primary.server),
+      ];
+      let first = primary;
+      return outages.map((outage) => {
+        const { server, from, to } = outage;
+        // Each dropout of a flapping server has its own cause.
+        if (kind === 'flapping' && server === primary.server && outage.isOwnFault) first = outage;
+        const { verbPhrase, pause, evidence } = first.cause;
+        const others = faults.filter(
+          (other) =>
+            other.server !== first.server && other.from <= from + CLOCK_TOLERANCE_MS && other.to > from,
+        );
+        const alsoOut = [...new Set(others.map((other) => other.server))];
+        const origin = { server: first.server, verbPhrase, pause, evidence: evidence[0], alsoOut };
+        return { server, from, to, origin, noWritesMs };
+      });
+    }),
+  ),
 );
 
 /** Finds all disruptions of a session, in time order. */
@@ -71,7 +92,8 @@ export async function describeDisruption(
   const deleted = outcome === 'expired' ? await deletedZnodes(disruption, cluster) : undefined;
   const leadershipLoss =
     outcome === 'survived' ? events.find(({ kind }) => kind === 'leadership-lost') : undefined;
-  const clientSideExpiry = events.find(({ kind }) => kind === 'expiry-injected');
+  const clientSideExpiry =
+    outcome === 'expired' ? events.find(({ kind }) => kind === 'expiry-injected') : undefined;
   const expired = events.find(({ kind }) => kind === 'expired');
   const wasTimeoutCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
   // The disruption lasts from the client's last contact to its return. Any timeout longer than that would
@@ -105,9 +127,20 @@ export async function describeDisruption(
         "To keep leadership while the connection is suspended, use Curator's SessionConnectionStateErrorPolicy.",
       ),
   ];
+  const impact = deleted ? lossSentences(deleted, disruption, cluster) : [];
+  const headline = namedOutcome(disruption, deleted);
   return {
     sentences: sentences.filter(isText),
-    impact: deleted ? lossSentences(deleted, disruption, cluster) : [],
+    impact,
+    brief: (headline
+      ? [
+          headline,
+          ...sentences.slice(deleted && !cause.isEffect && cause.certainty !== 'possible' ? 2 : 1),
+          impact[1],
+          overlapText(deleted?.successor, disruption),
+        ]
+      : [...sentences, ...impact]
+    ).filter(isText),
     fix,
     ephemerals: deleted?.paths ?? [],
     evidence: [
@@ -133,12 +166,41 @@ function givingUpSentence({ library, reason, ms }: ClientEvent): string {
     : t('The client gave the session up by itself after one timeout without a connection.');
 }
 
-function outcomeSentence(
-  { outcome, cause, id, events, from, to, end, client }: DiagnosedDisruption,
-  cluster: Cluster,
-): string {
+const isFirstConnection = ({ id, events: [loss] }: Disruption): boolean =>
+  !loss?.wasConnected && (id === undefined || loss?.isSessionless === true);
+
+/** Says in one sentence which client lost what, and why. Undefined if the client has no name. */
+function namedOutcome(
+  disruption: DiagnosedDisruption,
+  deleted: DeletedZnodes | undefined,
+): string | undefined {
+  const { client, cause, outcome } = disruption;
+  if (!client || isUnnamedClient(client) || client.log.quoted || outcome === 'closed') return undefined;
+  const loss = lossPhrase(disruption, deleted);
+  const subject = `${t('the client')} `;
+  return cause.text.startsWith(subject)
+    ? t('{0} {1}, and {2}.', client.name, cause.text.slice(subject.length), loss)
+    : t('{0} {1}: {2}.', client.name, loss, cause.text);
+}
+
+function lossPhrase(disruption: Disruption, deleted: DeletedZnodes | undefined): string {
+  const { outcome } = disruption;
+  if (deleted) {
+    const path = quoteLog(deleted.successor?.path ?? deleted.paths[0] ?? '');
+    return deleted.count === 1
+      ? t('lost its session, which held {0}', path)
+      : t('lost its session, which held {0} and {1} more', path, deleted.count - 1);
+  }
+  if (outcome === 'expired') return t('lost its session');
+  if (isFirstConnection(disruption))
+    return outcome === 'survived' ? t('connected only after failed attempts') : t('could not connect');
+  return outcome === 'survived' ? t('lost its connection, but kept its session') : t('lost its connection');
+}
+
+function outcomeSentence(disruption: DiagnosedDisruption, cluster: Cluster): string {
+  const { outcome, cause, events, from, to, end, client } = disruption;
   const [loss] = events;
-  const isFirstAttempt = !loss?.wasConnected && (id === undefined || loss?.isSessionless === true);
+  const isFirstAttempt = isFirstConnection(disruption);
   if (outcome === 'expired') {
     // The output shows this sentence after the start time of the disruption, so the expiry is given relative
     // to that.
@@ -158,7 +220,7 @@ function outcomeSentence(
     return t('Attempts of the client to connect failed: {0}.', cause.text);
   if (isFirstAttempt) return t('The client could not connect: {0}.', cause.text);
   // A client's log may end before the client reconnects.
-  return hasServerLogs(cluster) && !cause.isSymptom
+  return hasServerLogs(cluster) && !cause.isSymptom && !mayHaveConnected
     ? t('The client lost its connection and did not get it back: {0}.', cause.text)
     : t('The client lost its connection: {0}.', cause.text);
 }
@@ -188,5 +250,8 @@ function lossSentences(
     quoteLog(path),
     formatDuration(Math.max(0, at - disruption.end.at)),
   );
-  return [deleted, created, overlapText(successor, disruption)].filter(isText);
+  const noticed =
+    hadNoticed(successor, disruption) &&
+    t('The first client had noticed its lost connection by then, in time to stop acting as the owner.');
+  return [deleted, created, noticed, overlapText(successor, disruption)].filter(isText);
 }

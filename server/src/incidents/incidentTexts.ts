@@ -247,7 +247,10 @@ function plannedWorkTexts(
   const brief = [...(incident.work ?? []), t('This looks planned.'), ...impact];
   return {
     brief,
-    words: joinSentences([...brief, ...restarts.map((step) => joinFailureText({ ...incident, ...step }))]),
+    words: joinSentences([
+      ...brief,
+      ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step }))),
+    ]),
     impact,
     title: labelWithServers(
       incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)'),

@@ -48,6 +48,8 @@ export interface SessionTable {
   firstStamp(position: number): Stamp;
   /** Returns the timestamp of the line on which the session is created, if there is one. */
   createdStamp(position: number): Stamp | undefined;
+  /** Lists the steps of one kind, of all sessions. */
+  stepsOf(kind: SessionStepKind): { readonly id: bigint; readonly stamp: Stamp }[];
 }
 
 /** The numeric code of each kind of step in {@link StepColumns}. */
@@ -141,6 +143,21 @@ class ColumnarSessionTable implements SessionTable {
       last: lineAt(this.#last, index),
       steps,
     };
+  }
+
+  stepsOf(kind: SessionStepKind): ReturnType<SessionTable['stepsOf']> {
+    const { starts, kind: kinds, stamp: stamps } = this.#steps;
+    const found: ReturnType<SessionTable['stepsOf']> = [];
+    let position = 0;
+    for (
+      let at = kinds.indexOf(STEP_NUMBERS[kind]);
+      at >= 0;
+      at = kinds.indexOf(STEP_NUMBERS[kind], at + 1)
+    ) {
+      while ((starts[position + 1] ?? Infinity) <= at) position++;
+      found.push({ id: this.ids.all[position] ?? 0n, stamp: stamp(stamps[at] ?? NaN) });
+    }
+    return found;
   }
 
   firstStamp(position: number): Stamp {

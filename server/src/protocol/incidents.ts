@@ -168,6 +168,10 @@ export interface Incident {
   clientImpact?: string[];
   /** The applications whose own logs show that it cost them their connection, or their session too. */
   affectedClients?: { name: string; lostSession: boolean }[];
+  /** In a correlation: the row of the list that this is one occurrence or one effect of. */
+  listedAs?:
+    | { is: 'incident'; began: number; ensemble: string }
+    | { is: 'problem'; began: number; title: string };
   /** For a restart that is recorded in notes: the line that records it. */
   planned?: LineLocation;
   /** A short label, cause first: `Full GC 15.7 s · server 4`. */

@@ -39,9 +39,11 @@ export interface UnusualSubject {
 }
 
 export const pageTargetOf = (subject: Incident | Problem): FindingTarget =>
-  'kind' in subject && subject.kind !== 'problem'
-    ? { is: 'incident', began: subject.from, ensemble: subject.ensemble }
-    : { is: 'problem', began: subject.from, title: subject.title };
+  'listedAs' in subject
+    ? subject.listedAs
+    : 'kind' in subject && subject.kind !== 'problem'
+      ? { is: 'incident', began: subject.from, ensemble: subject.ensemble }
+      : { is: 'problem', began: subject.from, title: subject.title };
 
 /**
  * The subject of a page. The client sends its own data, so that the page agrees with the list that it shows.

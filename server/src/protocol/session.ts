@@ -27,6 +27,10 @@ export interface SessionAnswer {
   client?: { name?: string; address?: string; log?: string; library?: string };
   /** The name that is shown beside the id. Unlike `client.name`, it is absent for pasted text. */
   clientName?: string;
+  /** The only other program whose log has the id. Set if no line of a client library shows the owner. */
+  namedBy?: string;
+  /** The znodes of others that it deleted in the newest transactions: their number, and the last ten. */
+  deleted?: { count: number; latest: (LineLocation & { path: string; instant: number })[] };
   timeout?: { requestedMs?: number; negotiatedMs: number };
   /**
    * The session's disruptions, in time order. Absent if the logs were not analysed, because there are none or

@@ -16,6 +16,8 @@ export interface KnownOutage extends Interval {
     readonly verbPhrase: string;
     readonly pause: ServerPause | undefined;
     readonly evidence: Evidence | undefined;
+    /** The other servers that were out for reasons of their own. */
+    readonly alsoOut: readonly Server[];
   };
   /** How long the ensemble accepted no writes in that incident, in ms. */
   readonly noWritesMs: number;

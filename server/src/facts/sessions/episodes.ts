@@ -25,28 +25,61 @@ export const FAILURES: ReadonlySet<ClientEventKind> = new Set([
 /** If a new connection fails within this time, the previous episode continues. In ms. */
 const RELAPSE_MS = 3_000;
 
-/** Splits the lines of a session into the periods without a connection. */
+/** Failures that are further apart than this belong to different occurrences. */
+export const MAX_FAILURE_GAP_MS = 60_000;
+/** A client that backs off waits at most this many times as long as before. */
+const MAX_BACKOFF_FACTOR = 4;
+
+interface GrowingEpisode {
+  readonly events: ClientEvent[];
+  recovery?: ClientEvent | undefined;
+  lastFailure: ClientEvent;
+  longestGapMs: number;
+}
+
+/**
+ * Splits the lines of a session into the periods without a connection. One ends when its failures stop, because
+ * a client may log no recovery.
+ */
 export function episodesOf({ events, negotiatedMs = 0 }: ClientSession): Episode[] {
-  const episodes: { events: ClientEvent[]; recovery: ClientEvent | undefined }[] = [];
+  const episodes: GrowingEpisode[] = [];
   for (const event of events) {
     const last = episodes.at(-1);
-    if (last && !last.recovery) {
+    if (last && continues(last, event, negotiatedMs)) {
       last.events.push(event);
-      if (event.kind === 'established') last.recovery = event;
-    } else if (FAILURES.has(event.kind)) {
-      if (last?.recovery && event.kind !== 'read-timeout' && event.at - last.recovery.at < RELAPSE_MS) {
-        last.events.push(event);
-        last.recovery = undefined;
-      } else episodes.push({ events: [event], recovery: undefined });
-    } else if (event.kind === 'closed') break;
+      last.recovery = event.kind === 'established' ? event : undefined;
+      if (!FAILURES.has(event.kind)) continue;
+      last.longestGapMs = Math.max(last.longestGapMs, event.at - last.lastFailure.at);
+      last.lastFailure = event;
+    } else if (FAILURES.has(event.kind))
+      episodes.push({ events: [event], lastFailure: event, longestGapMs: 0 });
+    else if (event.kind === 'closed') break;
   }
+  const lastConnected = events.findLast(
+    ({ kind, wasConnected, session }) => session && (wasConnected || kind === 'established'),
+  );
   return episodes.map(({ events: episodeEvents, recovery }) => {
     const [loss] = episodeEvents as [ClientEvent];
     const end =
       recovery ?? episodeEvents.find(({ kind }) => kind === 'expired') ?? episodeEvents.at(-1) ?? loss;
     const from = instant(loss.at - silenceBefore(loss, negotiatedMs));
-    return { from, to: end.at, events: episodeEvents, isOver: recovery !== undefined };
+    const isOver = recovery !== undefined || (lastConnected?.at ?? -Infinity) > end.at;
+    return { from, to: end.at, events: episodeEvents, isOver };
   });
+}
+
+function continues(
+  { events, recovery, lastFailure, longestGapMs }: GrowingEpisode,
+  { kind, at, ms = 0, wasConnected }: ClientEvent,
+  timeoutMs: number,
+): boolean {
+  if (recovery) return FAILURES.has(kind) && kind !== 'read-timeout' && at - recovery.at < RELAPSE_MS;
+  // A client that was frozen learns late how its attempt ended.
+  if (kind === 'established' || (kind.startsWith('expir') && !wasConnected)) return true;
+  if (FAILURES.has(kind) && /^(?:connecting|socket-established)$/.test(events.at(-1)?.kind ?? ''))
+    return true;
+  const maxGapMs = Math.max(MAX_FAILURE_GAP_MS + timeoutMs, MAX_BACKOFF_FACTOR * longestGapMs);
+  return at - ms - lastFailure.at <= maxGapMs;
 }
 
 /** How long the client had received nothing when it closed its connection, in ms. */

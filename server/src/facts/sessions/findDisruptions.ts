@@ -67,7 +67,13 @@ export async function findDisruptions(
   const close = isOnlyClosed ? life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt) : undefined;
   const episodes = session ? episodesOf(session) : [];
   const openEpisode = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
-  const disruptions = episodes.map((episode) => disruptionOf(episode, 'survived', episode.events));
+  const disruptions = episodes.map((episode) =>
+    disruptionOf(
+      episode,
+      episode.isOver ? 'survived' : (outcomeOf(episode, timeoutMs, tickMs) ?? 'refused'),
+      episode.events,
+    ),
+  );
   const drops = client || id === undefined ? undefined : await oversizedRequests(id, cluster);
   if (drops && life.some((step) => step.at > drops.from && (step.kind === 'moved' || step === close)))
     disruptions.push(disruptionOf(drops, 'survived', []));
@@ -104,7 +110,9 @@ function outcomeOf(
 ): SessionOutcome | undefined {
   const has = (...kinds: ClientEvent['kind'][]): boolean => events.some(({ kind }) => kinds.includes(kind));
   const [loss] = events as [ClientEvent];
-  if (has('expired', 'expiry-injected')) return 'expired';
+  // Curator also resets a client that never had a session.
+  const hadSession = !loss.isSessionless || loss.session !== undefined;
+  if (has('expired') || (has('expiry-injected') && hadSession)) return 'expired';
   if (timeoutMs && silenceBefore(loss, timeoutMs) > 2 * timeoutMs + tickMs) return 'expired';
   if (loss.kind === 'connection-closed' && events.every((event) => event === loss || event.kind === 'closed'))
     return undefined;

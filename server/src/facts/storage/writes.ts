@@ -131,6 +131,10 @@ export async function isBurst({ bytes }: Writer, at: Instant, cluster: Cluster):
 /** The maximum size of the server logs that are searched for the address of a client. */
 const MAX_SEARCH_BYTES = 64 << 20;
 
+/** From 3.6 on, this exception is often the only line with both a session and its address. */
+const ADDRESS_IN_EXCEPTION =
+  /closed the socket: address = [^\s/]{0,255}\/(\S{1,60}):\d{1,5}, session = (0x\w+)/;
+
 export type SessionOfClient = Pick<Writer, 'session' | 'client' | 'clientName'>;
 
 function withClientName<Item extends SessionOfClient>(item: Item, { addresses }: Cluster['ensemble']): Item {
@@ -155,6 +159,8 @@ export async function withClientAddresses<Item extends SessionOfClient>(
   for (const log of logs)
     await searchLog(log, needles, (lines) => {
       for (const { bytes, offset, line } of lines) {
+        const [, host, session] = ADDRESS_IN_EXCEPTION.exec(Buffer.from(bytes ?? []).toString()) ?? [];
+        if (host) clients.set(session, host);
         const record = bytes && parseHeaderLine(bytes, log.dialect, offset, line);
         const { sessionId, address } = record?.fields ?? {};
         // Accept only an address in the message itself. An address in the thread name belongs to a server.

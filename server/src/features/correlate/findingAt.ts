@@ -1,15 +1,31 @@
-import { USUAL_TIMING } from '../../facts/cluster.ts';
+import { formatSessionId } from '../../zookeeper/ids.ts';
+import { categoryOf, isOfClients, isOrdinaryForClients } from '../../diagnosis/traits.ts';
+import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
+import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
+import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
+import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import type { Span } from '../../log/instant.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
-import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
+import type { Incident } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
-import { problemsAround } from '../incidents/problems.ts';
+import { distanceTo, isPivot, listedAs, type Occurrence, occurrencesAt } from '../incidents/occurrences.ts';
+import { type FoundProblems, problemsAround } from '../incidents/problems.ts';
+import { isInconclusive } from '../sessions/expiredSessions.ts';
+import {
+  type ClientEpisode,
+  diagnoseEpisodes,
+  disruptionToIncident,
+  episodesAt,
+  isLogOf,
+} from '../sessions/lineDisruption.ts';
 
 /** The effects of an incident are still logged for this long after it. */
 export const INCIDENT_EFFECTS_MS = 10_000;
@@ -17,12 +33,17 @@ export const INCIDENT_EFFECTS_MS = 10_000;
 const INCIDENT_EDGE_MS = 500;
 /** After this long, an incident that goes on says less about a line than a finding that is about to begin. */
 const FRESH_MS = 60_000;
+/** Other programs react to a client's trouble for this long after it began, or ended its session. */
+const ONSET_MS = 30_000;
+/** The same for programs on the client's host. */
+const HOST_ONSET_MS = 300_000;
 
 type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
 
 /**
- * Finds the incident or problem of the list that a pivot belongs to: the one that cites its line, or else the
- * nearest in time. Others that apply are added to its `alsoSeen`. Rejects with the signal's reason.
+ * Finds the occurrence of an incident or problem that a pivot belongs to: the one that cites its line, that of
+ * its client or host, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
+ * the signal's reason.
  */
 export async function findingAt(
   pivot: PivotHit,
@@ -59,39 +80,133 @@ export async function findingAt(
     ),
   ]);
   const window = { from: at - INCIDENT_EDGE_MS, to: to + timeoutMs };
-  const problems = (await problemsAround(window, all, snapshot, control)).map(asIncident);
-  const isNear = (from: number, until = from): boolean =>
-    from - timeoutMs <= to && at <= until + INCIDENT_EFFECTS_MS;
-  const distance = (from: number, until = from): number => Math.max(from - at, at - until);
+  const listed = await problemsAround(window, all, snapshot, control);
+  const occurrences = await occurrencesAt(pivot, listed, cluster, control);
+  const clients = clientsOfPivot(pivot, cluster, snapshot);
+  const disruption = await diagnoseEpisodes(episodesOfPivot(pivot, clients), at, all, snapshot);
+  const own = disruption && {
+    ...(await disruptionToIncident(disruption, cluster)),
+    ...rowOf(disruption, listed, serverIncidents, cluster),
+  };
+  const isNear = (span: Span): boolean => span.from - timeoutMs <= to && at <= span.to + INCIDENT_EFFECTS_MS;
   const near = [
-    ...neighbours
-      .filter((found) => isNear(found.from, found.to))
-      .map((found) => ({ found, ms: distance(found.from, found.to) })),
-    // A problem may span weeks, and is known to be present only at these times.
-    ...problems.flatMap((found) =>
-      [found.from, found.to, ...found.lines.map((line) => line.instant)]
-        .filter((time) => isNear(time))
-        .map((time) => ({ found, ms: distance(time) })),
-    ),
-  ].sort((a, b) => a.ms - b.ms);
+    ...neighbours.map((incident): Occurrence => ({ incident, present: [incident], onsets: [incident.from] })),
+    ...occurrences,
+  ]
+    .flatMap((found) =>
+      found.present.filter(isNear).map((span) => ({ ...found, ms: distanceTo(pivot, span) })),
+    )
+    .sort((a, b) => Number(isMinor(a)) - Number(isMinor(b)) || a.ms - b.ms);
+  const incidentsOf = (found: readonly Occurrence[]): Incident[] => found.map(({ incident }) => incident);
+  const citing = [
+    ...[...ongoing, ...neighbours, ...incidentsOf(occurrences)].filter((found) => cites(found, pivot)),
+    ...incidentsOf(occurrences.filter(({ incident, hasPivot }) => hasPivot ?? isRepeatOf(incident, pivot))),
+  ];
+  const fresh = ongoing.filter(({ from }) => at - from < FRESH_MS);
+  // A fault of the servers says more than a guess from the client's side.
+  const faults =
+    disruption && isInconclusive(disruption)
+      ? [
+          ...fresh,
+          ...incidentsOf(near.filter(({ client }) => !client)).filter(
+            ({ cause }) => !isOfClients(cause) || categoryOf(cause) === categoryOf(disruption.cause),
+          ),
+        ]
+      : [];
   const [best, ...others] = [
-    ...[...ongoing, ...neighbours, ...problems].filter((found) => cites(found, pivot)),
-    ...problems.filter((problem) => isRepeatOf(problem, pivot)),
-    ...ongoing.filter(({ from }) => at - from < FRESH_MS),
-    ...near.map(({ found }) => found),
+    ...citing.filter(({ kind, cause }) => kind !== own?.kind && cause.id !== own?.cause.id),
+    ...faults,
+    ...(own ? [own] : []),
+    ...incidentsOf(near.filter((found) => concerns(found, pivot, clients) && !isMinor(found))),
+    ...fresh,
+    ...incidentsOf(near.filter((found) => !isBackground(found, pivot, clients))),
     ...ongoing,
   ];
   return best && withOthers(best, others);
 }
 
+/** Returns the clients in a pivot's log and on its host. On a server's host, the other logs are the server's. */
+function clientsOfPivot({ uri }: PivotHit, cluster: Cluster, snapshot: Snapshot): ClientLog[] {
+  if (uri === undefined || clientsOf(cluster).length === 0) return [];
+  const { host } = originOf(uri, snapshot);
+  const isClientHost = host !== '' && !cluster.servers.some(({ node }) => node === host);
+  return clientsOf(cluster).filter(
+    (client) => isLogOf(client, uri) || (isClientHost && originOf(client.log.uri, snapshot).host === host),
+  );
+}
+
+/** Finds the episodes at a pivot in its own log, or else the recent ones on its host. */
+function episodesOfPivot(
+  { uri = '', line = -1, instant: at }: PivotHit,
+  clients: readonly ClientLog[],
+): ClientEpisode[] {
+  const ofLog = clients.filter((client) => isLogOf(client, uri));
+  // A program with a client of its own does not depend on its neighbour's.
+  return ofLog.length > 0
+    ? episodesAt({ uri, line, at }, ofLog)
+    : episodesAt({ uri, line, at }, clients).filter(({ episode }) => at - episode.from <= HOST_ONSET_MS);
+}
+
+/** Whether an occurrence is in the pivot's log, recent on its host, or of a session that its line names. */
+function concerns(
+  { client, session, onsets }: Occurrence,
+  { uri, text, instant }: PivotHit,
+  clients: readonly ClientLog[],
+): boolean {
+  if (session !== undefined && text.includes(formatSessionId(session))) return true;
+  if (!client || !clients.includes(client)) return false;
+  return isLogOf(client, uri) || onsets.some((onset) => instant - onset <= HOST_ONSET_MS);
+}
+
+const isMinor = ({ incident, onsets }: Occurrence): boolean =>
+  onsets.length === 0 && isOrdinaryForClients(incident.cause);
+
+/** Whether some client's trouble merely goes on while a line is logged. A question about a time excludes nothing. */
+function isBackground(
+  found: Occurrence & { readonly ms: number },
+  pivot: PivotHit,
+  clients: readonly ClientLog[],
+): boolean {
+  const { incident, client, onsets, ms } = found;
+  const isOfClient = client !== undefined || (incident.kind === 'problem' && isOfClients(incident.cause));
+  if (pivot.uri === undefined || !isOfClient) return false;
+  // An application reacts at once to its own failed request.
+  if (concerns(found, pivot, clients) && ms <= INCIDENT_EDGE_MS) return false;
+  return !onsets.some(
+    (onset) => onset - INCIDENT_EFFECTS_MS <= pivot.instant && pivot.instant - onset <= ONSET_MS,
+  );
+}
+
+/** Finds the row of the list that has a disruption, or else the outage that caused it. */
+function rowOf(
+  disruption: DiagnosedDisruption,
+  { disruptions, problems }: FoundProblems,
+  incidents: readonly DiagnosedIncident[],
+  cluster: Cluster,
+): Pick<Incident, 'listedAs'> {
+  const { events, cause, from, to } = disruption;
+  const problem = problems.find(
+    (row) =>
+      disruptions.get(row)?.some((member) => member.events[0] === events[0]) ??
+      (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from),
+  );
+  if (problem) return listedAs(problem);
+  const causes = findCausingOutages(disruption, cluster);
+  const incident = incidents.findLast(({ outages }) =>
+    outages.some((outage) =>
+      causes.some((known) => known.server === outage.server && known.from === outage.from),
+    ),
+  );
+  return incident
+    ? { listedAs: { is: 'incident', began: incident.from, ensemble: cluster.ensemble.name } }
+    : {};
+}
+
 const startOf = (found: IncidentOrBurst): number =>
   'cause' in found ? (found.cause.since ?? found.from) : found.from;
 
-const isPivot = (location: LineLocation | undefined, { uri, line = -1, endLine = line }: PivotHit): boolean =>
-  location !== undefined && location.uri === uri && line <= location.line && location.line <= endLine;
-
 /** Whether the evidence of a finding has the pivot's record. */
-export const cites = ({ cause, lines }: Incident, pivot: PivotHit): boolean =>
+const cites = ({ cause, lines }: Incident, pivot: PivotHit): boolean =>
   [cause.at, ...lines].some((line) => isPivot(line, pivot));
 
 /** Whether the pivot is one of the similar lines that a line of evidence stands for. */
@@ -114,32 +229,3 @@ function withOthers(main: Incident, others: readonly Incident[]): Incident {
   byTitle.delete(main.title);
   return { ...main, alsoSeen: [...main.alsoSeen, ...[...byTitle.values()].slice(0, MAX_OTHERS)] };
 }
-
-/** Gives a problem the form of an incident, in which every view of a correlation shows it. */
-const asIncident = ({
-  ensemble,
-  from,
-  to,
-  count,
-  atLeast,
-  cause,
-  words,
-  title,
-  lines,
-}: Problem): Incident => ({
-  ensemble,
-  from,
-  to,
-  cause,
-  words,
-  title,
-  lines,
-  kind: 'problem',
-  first: cause.servers[0] ?? { node: lines[0]?.node ?? '' },
-  alsoSeen: [],
-  outages: [],
-  noWritesMs: 0,
-  quorumUnknown: true,
-  sessionsExpired: 0,
-  effect: count > 1 ? `${atLeast ? '≥ ' : ''}${count}×` : '',
-});

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
+import { capitalised } from '../../facts/names.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
-import { endingStepOf, outcomeLine } from '../sessions/sessionOutcome.ts';
+import { deletedText, endingStepOf, outcomeLine } from '../sessions/sessionOutcome.ts';
 import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import { shortened } from '../text/shortened.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
@@ -44,8 +45,17 @@ export function explainSession(id: bigint, position: IdPosition, context: Sessio
   const isDated = stamp !== undefined && Number.isFinite(stamp);
   const hoveredAt = isDated ? clock?.toInstant(stamp) : undefined;
   const outcome = outcomeLine(answer, zone, hoveredAt);
+  const address = answer.client?.address;
+  const activity = [
+    answer.namedBy && t('logged by {0}', answer.namedBy),
+    address && t('connected from {0}', address),
+    deletedText(answer),
+  ]
+    .filter(Boolean)
+    .join(' · ');
   const summary = [
     outcome && shortened(outcome, MAX_OUTCOME_WIDTH),
+    shortened(capitalised(activity), MAX_OUTCOME_WIDTH / 2),
     hashWarning(answer),
     readingStatus(sessions),
   ];

@@ -20,6 +20,7 @@ import {
   hasServerLogs,
   isUnnamedClient,
 } from '../../facts/sessions/clientLogs.ts';
+import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
@@ -35,8 +36,11 @@ import { isSmallEnoughToAnalyse } from '../sessions/disruptions.ts';
 import { disruptionProblems } from '../sessions/expiredSessions.ts';
 import { toProtocolCause } from './protocolCause.ts';
 
-interface FoundProblems {
+export interface FoundProblems {
   readonly problems: Problem[];
+  /** What each problem was made from. A group of warnings has no entry. */
+  readonly findings: ReadonlyMap<Problem, Diagnosed<ProblemFinding>>;
+  readonly disruptions: ReadonlyMap<Problem, readonly DiagnosedDisruption[]>;
   readonly omissions: readonly Omission[];
   /** What the incidents and these problems account for in the servers' logs. */
   readonly explained: readonly ExplainedSpan[];
@@ -81,16 +85,14 @@ export async function problemsAround(
   incidents: ClusterIncidents,
   snapshot: Snapshot,
   control: TaskControl,
-): Promise<Problem[]> {
+): Promise<FoundProblems> {
   const { cluster } = incidents;
   // A copy of the servers keeps the list's warnings in the cache.
   const { groups } = await groupWarnings([...cluster.servers], window, control);
   const hasFault = (await diagnoseWarnings(cluster, [], groups)).length > 0;
-  return (
-    await (hasFault
-      ? findProblems(incidents, snapshot, ALL_TIME, control)
-      : prepareProblems(incidents, snapshot))
-  ).problems;
+  return hasFault
+    ? findProblems(incidents, snapshot, ALL_TIME, control)
+    : prepareProblems(incidents, snapshot);
 }
 
 /** Returns every cause of every incident, with its time and servers. */
@@ -171,9 +173,8 @@ async function readProblems(
     ...(await diagnoseExcerpts(cluster, [...mainCauses, ...explaining])),
     ...(await diagnoseStalls(cluster, explained, span)),
   ].filter((problem) => isRequested(problem) && !isPartOfIncident(problem));
-  const problems = await mapConcurrently(remaining, 1, (problem) =>
-    toProtocolProblem(problem, cluster, control),
-  );
+  const findings = new Map<Problem, Diagnosed<ProblemFinding>>();
+  for (const finding of remaining) findings.set(await toProtocolProblem(finding, cluster, control), finding);
   const ofSessions = await disruptionProblems(
     snapshot,
     incidents,
@@ -181,14 +182,19 @@ async function readProblems(
     [...mainCauses, ...remaining],
     control,
   );
-  return { ...ofSessions, problems: [...problems, ...ofSessions.problems], explained };
+  return {
+    ...ofSessions,
+    problems: [...findings.keys(), ...ofSessions.disruptions.keys()],
+    findings,
+    explained,
+  };
 }
 
 /** Returns the client whose log alone shows a problem. */
-const clientOf = ({ servers, subject }: ProblemFinding, cluster: Cluster): ClientLog | undefined =>
+export const clientOf = ({ servers, subject }: ProblemFinding, cluster: Cluster): ClientLog | undefined =>
   servers.length > 0 ? undefined : clientsOf(cluster).find(({ name }) => name === subject);
 
-async function toProtocolProblem(
+export async function toProtocolProblem(
   problem: Diagnosed<ProblemFinding>,
   cluster: Cluster,
   control: TaskControl,

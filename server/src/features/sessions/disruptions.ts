@@ -19,6 +19,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes } from '../incidents/omissions.ts';
+import { sessionActivity } from './sessionActivity.ts';
 
 /** The maximum size of the logs that are analysed for an editor's request about a session. */
 export const MAX_ANALYSED_BYTES = 64 << 20;
@@ -100,6 +101,7 @@ export async function withDisruptions(
   ];
   return {
     ...withClient,
+    ...(await sessionActivity(withClient, incidents.cluster, snapshot)),
     ...(logs && {
       logs: {
         ...logs,
@@ -151,11 +153,14 @@ function clientAndTimeout(records: SessionRecords): Pick<SessionAnswer, 'client'
 export async function toProtocolDisruption(
   disruption: DiagnosedDisruption,
   cluster: Cluster,
-  extent?: string,
+  { extent, isBrief }: { readonly extent?: string | undefined; readonly isBrief?: boolean } = {},
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client } = disruption;
   const { id, kind, certainty, text, label, servers, knownBug, since = from } = cause;
-  const { sentences, impact, fix, ephemerals, evidence } = await describeDisruption(disruption, cluster);
+  const { sentences, brief, impact, fix, ephemerals, evidence } = await describeDisruption(
+    disruption,
+    cluster,
+  );
   const decidingLine = cause.evidence.find((line) => line !== undefined);
   return {
     from: Math.round(since),
@@ -172,7 +177,9 @@ export async function toProtocolDisruption(
       ...(knownBug && { knownBug }),
     },
     title: client ? t('{0} · {1}', label, client.name) : label,
-    words: joinSentences(...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact),
+    words: isBrief
+      ? joinSentences(...brief)
+      : joinSentences(...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact),
     ...(impact.length > 0 && { impact: [...impact], ephemerals: [...ephemerals] }),
     lines: await readEvidence(evidence, cluster, {}),
   };

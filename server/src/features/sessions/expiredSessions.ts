@@ -76,7 +76,7 @@ export async function disruptionProblems(
   { from = -Infinity, to = Infinity }: IncidentsParams,
   reported: readonly (ExplainedSpan & { readonly subject?: string })[],
   control: TaskControl,
-): Promise<{ problems: Problem[]; omissions: Omission[] }> {
+): Promise<{ disruptions: Map<Problem, DiagnosedDisruption[]>; omissions: Omission[] }> {
   const { cluster } = incidents;
   const isExplained = (disruption: DiagnosedDisruption): boolean =>
     (disruption.cause.isEffect === true && disruption.outages.length > 0) ||
@@ -124,18 +124,18 @@ export async function disruptionProblems(
     fatalPauses.some(
       (pause) => pause.client === loss.client && pause.from <= loss.to && pause.to >= loss.from,
     );
-  const groups = listsBy(
-    expiries.filter((expiry) => !isSideEffect(expiry)),
-    ({ cause, client, outcome }) => `${cause.id} ${client?.log.uri} ${outcome === 'expired'}`,
-  );
-  const problems = await mapConcurrently([...groups.values()], 1, async (group): Promise<Problem> => {
+  const groups = [
+    ...listsBy(
+      expiries.filter((expiry) => !isSideEffect(expiry)),
+      ({ cause, client, outcome }) => `${cause.id} ${client?.log.uri} ${outcome === 'expired'}`,
+    ).values(),
+  ];
+  const problems = await mapConcurrently(groups, 1, async (group): Promise<Problem> => {
     const last = group.at(-1) as DiagnosedDisruption;
     const isTruncated = truncatedClients.has(last.client);
-    const { title, words, cause, lines, ...span } = await toProtocolDisruption(
-      last,
-      cluster,
-      countSentence(last, group.length, isTruncated, cluster),
-    );
+    const { title, words, cause, lines, ...span } = await toProtocolDisruption(last, cluster, {
+      extent: countSentence(last, group.length, isTruncated, cluster),
+    });
     const heldTwice = await ephemeralOverlapText(last, cluster);
     return {
       ensemble: cluster.ensemble.name,
@@ -163,7 +163,7 @@ export async function disruptionProblems(
         MAX_EXPIRIES,
       );
   return {
-    problems,
+    disruptions: new Map(problems.map((problem, index) => [problem, groups[index] ?? []])),
     omissions: [
       ...partlyReadClients.flatMap(droppedLineOmissions),
       ...(older.length > 0 ? [{ note, span: enclosingSpan(older) }] : []),
@@ -177,7 +177,7 @@ export async function disruptionProblems(
 }
 
 /** Whether the cause of a disruption is at most a guess, so that a fault of the servers explains it better. */
-const isInconclusive = ({ cause, outcome }: DiagnosedDisruption): boolean =>
+export const isInconclusive = ({ cause, outcome }: DiagnosedDisruption): boolean =>
   cause.isSymptom === true || (cause.certainty === 'possible' && outcome !== 'expired');
 
 /** Whether a client lost its session, or failed again and again. */

@@ -1,17 +1,22 @@
 import { t } from '@vscode/l10n';
 import type { CorrelationStart } from '../../correlation/correlateLogs.ts';
 import type { LookBack } from '../../correlation/window/pivotWindow.ts';
+import type { Cluster } from '../../facts/cluster.ts';
 import { isSameLine } from '../../facts/evidence.ts';
-import { clientLogsOf } from '../../facts/sessions/clientLogs.ts';
-import { episodesOf } from '../../facts/sessions/episodes.ts';
-import { disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
+import { type ClientLog, clientLogsOf, type ClientSession } from '../../facts/sessions/clientLogs.ts';
+import type { Disruption } from '../../facts/sessions/disruption.ts';
+import { type Episode, episodesOf, FAILURES, MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
+import { deletedZnodes } from '../../facts/sessions/ephemerals.ts';
+import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
+import { recordOnLine } from '../../files/blockCache.ts';
+import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
+import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
-import type { Incident } from '../../protocol/incidents.ts';
+import type { Incident, LineLocation } from '../../protocol/incidents.ts';
 import type { SessionOutcome } from '../../protocol/session.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { cites } from '../correlate/findingAt.ts';
 import {
   toProtocolDisruption,
   incidentsAround,
@@ -27,6 +32,10 @@ const DISRUPTION_KIND = 'session-disrupted';
  * reaction.
  */
 const NEAR_LINES = 12;
+/** An application may notice a disruption this long before its client logs it, or this long after its end. */
+const NEAR_MS = 10_000;
+/** How many simultaneous sessions of a process are compared. */
+const MAX_SESSIONS = 4;
 const MAX_KEY_LINES = 5;
 
 /** The session disruption that a line in a client's log belongs to: when it began, and its diagnosis. */
@@ -43,55 +52,137 @@ export async function disruptionOfLine(
   if (!('log' in start) || !snapshot.otherLogs.includes(start.log)) return undefined;
   // Identifying the clients among large logs would delay the first answer.
   if (!snapshot.ensembleIfBuilt && !isSmallEnoughToAnalyse(snapshot)) return undefined;
-  const { uri } = start.log;
-  const candidates = (await clientLogsOf(snapshot)).flatMap((client) =>
-    client.parts.some(({ log }) => log.uri === uri)
-      ? client.sessions.flatMap((session) =>
-          episodesOf(session).map((episode) => ({ client, session, episode })),
-        )
-      : [],
-  );
-  const distanceTo = ({ episode }: (typeof candidates)[number]): number => {
-    const logEvents = episode.events.filter((event) => event.uri === uri);
-    return Math.max(
-      0,
-      (logEvents[0]?.line ?? Infinity) - start.line,
-      start.line - (logEvents.at(-1)?.line ?? -Infinity),
-    );
-  };
-  const [nearest] = candidates
-    .filter((candidate) => distanceTo(candidate) <= NEAR_LINES)
-    .sort((a, b) => distanceTo(a) - distanceTo(b));
-  if (!nearest) return undefined;
-  const { episode, ...owner } = nearest;
+  const { log, line } = start;
+  const { uri } = log;
+  const clients = (await clientLogsOf(snapshot)).filter((client) => isLogOf(client, uri));
+  const clock = clients[0]?.parts.find((part) => part.log.uri === uri)?.clock;
+  const record = clock && (await recordOnLine(log, line).catch(() => undefined));
+  if (!clock || !record || !Number.isFinite(record.stamp)) return undefined;
+  const at = clock.toInstant(record.stamp);
+  const episodes = episodesAt({ uri, line, at }, clients);
+  if (!episodes[0]) return undefined;
   const reason = t('back to when the client last heard from a server');
   const incidents = await incidentsAround(uri, snapshot, MAX_ANALYSED_BYTES);
-  if (!incidents) return { from: episode.from, reason };
+  if (!incidents) return { from: episodes[0].episode.from, reason };
+  const diagnosed = await diagnoseEpisodes(episodes, at, incidents, snapshot);
+  if (!diagnosed) return undefined;
+  return {
+    from: instant(Math.min(Math.round(diagnosed.cause.since ?? Infinity), diagnosed.from)),
+    reason,
+    ...(!diagnosed.cause.isSymptom && { incident: await disruptionToIncident(diagnosed, incidents.cluster) }),
+  };
+}
+
+export const isLogOf = ({ parts }: ClientLog, uri: string | undefined): boolean =>
+  parts.some(({ log }) => log.uri === uri);
+
+export interface ClientEpisode {
+  readonly client: ClientLog;
+  readonly session: ClientSession;
+  readonly episode: Episode;
+}
+
+/**
+ * Finds the episode that a line belongs to. If it is not a line of one session, those of other sessions at the
+ * same time follow.
+ */
+export function episodesAt(
+  { uri, line, at }: LineLocation & { readonly at: number },
+  clients: readonly ClientLog[],
+): ClientEpisode[] {
+  const candidates = clients
+    .flatMap((client) =>
+      client.sessions.flatMap((session) =>
+        episodesOf(session).flatMap((episode) => {
+          const inLog = episode.events.filter((event) => event.uri === uri);
+          const lines = Math.max(
+            0,
+            (inLog[0]?.line ?? Infinity) - line,
+            line - (inLog.at(-1)?.line ?? Infinity),
+          );
+          const [earlyMs, lateMs] = [episode.from - at, at - episode.to];
+          const isNear =
+            lines <= NEAR_LINES
+              ? earlyMs <= NEAR_MS && lateMs <= MAX_FAILURE_GAP_MS
+              : earlyMs <= 0 && lateMs <= NEAR_MS;
+          const isOwn = inLog.some((event) => event.line === line);
+          return isOwn || isNear
+            ? { client, session, episode, isOwn, lines, ms: Math.max(0, earlyMs, lateMs) }
+            : [];
+        }),
+      ),
+    )
+    .sort((a, b) => a.ms - b.ms || a.lines - b.lines);
+  const own = candidates.find(({ isOwn }) => isOwn);
+  const { from = 0, to = 0 } = candidates[0]?.episode ?? {};
+  return own
+    ? [own]
+    : candidates.filter(({ episode }) => episode.from <= to && episode.to >= from).slice(0, MAX_SESSIONS);
+}
+
+/** Diagnoses the costliest of some episodes, with the cause that holds at an instant. */
+export async function diagnoseEpisodes(
+  episodes: readonly ClientEpisode[],
+  at: number,
+  incidents: ClusterIncidents,
+  snapshot: Snapshot,
+): Promise<DiagnosedDisruption | undefined> {
+  if (episodes.length === 0) return undefined;
+  const { cluster } = incidents;
   const catalogue = await (isSmallEnoughToAnalyse(snapshot)
     ? snapshot.sessions.all()
     : snapshot.sessions.knownSoFar({ waits: false }));
-  const records = sessionRecordsOf(owner.session.id, catalogue, owner);
-  const sessionDisruptions = (await disruptionsOf(records, incidents)).filter(
-    ({ events }) => events[0] === episode.events[0],
-  );
-  const [diagnosed] = await withCauses(sessionDisruptions, incidents.cluster);
-  if (!diagnosed) return undefined;
-  const { outcome, ephemerals: _, ...disruption } = await toProtocolDisruption(diagnosed, incidents.cluster);
-  const incident: Incident = {
+  const disruptions: Disruption[] = [];
+  for (const { episode, client, session } of episodes) {
+    const all = await disruptionsOf(sessionRecordsOf(session.id, catalogue, { client, session }), incidents);
+    disruptions.push(...all.filter(({ events }) => events[0] === episode.events[0]));
+  }
+  const chosen = await costliest(disruptions, cluster);
+  return chosen && (await withCauses([withoutPastOutages(chosen, at, cluster)], cluster))[0];
+}
+
+/** Picks among simultaneous disruptions the one that lost a znode, or else a session, or else the first. */
+export async function costliest<Found extends Disruption>(
+  disruptions: readonly Found[],
+  cluster: Cluster,
+): Promise<Found | undefined> {
+  const expiries = disruptions.filter(({ outcome }) => outcome === 'expired').slice(0, MAX_SESSIONS);
+  for (const expiry of expiries.length > 1 ? expiries : [])
+    if (await deletedZnodes(expiry, cluster)) return expiry;
+  return expiries[0] ?? disruptions[0];
+}
+
+/** Drops the start of a disruption if the client still fails at `at`, although the outages that began it are over. */
+function withoutPastOutages(disruption: Disruption, at: number, cluster: Cluster): Disruption {
+  const causes = findCausingOutages(disruption, cluster);
+  const over = Math.max(...causes.map(({ to }) => to)) + NEAR_MS;
+  const start = disruption.events.findIndex((event) => event.at > over && FAILURES.has(event.kind));
+  const first = disruption.events[start];
+  if (causes.length === 0 || !first || first.at > at || first.kind.startsWith('expir')) return disruption;
+  const outages = disruption.outages.filter(({ to }) => to > over);
+  return { ...disruption, from: first.at, events: disruption.events.slice(start), outages };
+}
+
+/** Gives a disruption the form of an incident, in which every view of a correlation shows it. */
+export async function disruptionToIncident(
+  diagnosed: DiagnosedDisruption,
+  cluster: Cluster,
+): Promise<Incident> {
+  const {
+    outcome,
+    ephemerals: _,
+    ...disruption
+  } = await toProtocolDisruption(diagnosed, cluster, { isBrief: true });
+  return {
     ...disruption,
     kind: DISRUPTION_KIND,
-    first: { node: owner.client.name },
-    ensemble: incidents.cluster.ensemble.name,
+    first: { node: diagnosed.client?.name ?? '' },
+    ensemble: cluster.ensemble.name,
     alsoSeen: [],
     outages: [],
     noWritesMs: 0,
     sessionsExpired: outcome === 'expired' ? 1 : 0,
     effect: effectOf(outcome, diagnosed.to - (diagnosed.end?.at ?? diagnosed.to)),
-  };
-  return {
-    from: instant(Math.min(disruption.from, diagnosed.from)),
-    reason,
-    ...(!diagnosed.cause.isSymptom && { incident }),
   };
 }
 
@@ -104,13 +195,12 @@ function effectOf(outcome: SessionOutcome, unnoticedMs: number): string {
 }
 
 /**
- * Shows a session's disruption as the correlation's incident, with its evidence as the key lines. Other kinds
- * of incident are ignored, and so is a disruption near a line that another finding cites.
+ * Shows the disruption of a client's own line as the correlation's incident, with its evidence as the key
+ * lines. A finding that was chosen from all incidents since then takes its place.
  */
-export function withDisruption(answer: Correlation, incident: Incident | undefined): Correlation {
+export function withDisruption(answer: Correlation, ofLine: Incident | undefined): Correlation {
+  const incident = ofLine && (answer.incident ?? ofLine);
   if (incident?.kind !== DISRUPTION_KIND) return answer;
-  const listed = answer.incident;
-  if (listed && listed.cause.id !== incident.cause.id && cites(listed, answer.pivot)) return answer;
   const lines = incident.lines.map(({ title = '', count = 1, ...line }) => ({
     ...line,
     title,

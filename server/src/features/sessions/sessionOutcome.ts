@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { capitalised } from '../../facts/names.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { SessionAnswer, SessionInLogs, SessionStep } from '../../protocol/session.ts';
 
 const CREATIONS: ReadonlySet<string> = new Set(['created', 'creation-committed']);
@@ -68,6 +69,33 @@ export function outcomeLine(
     parts.push(t('last seen {0}', time(seen.last.instant)));
   if (!end && life.some((step) => isExpiry(step))) parts.push(t('its logged expiry was never committed'));
   return capitalised(parts.join(' · '));
+}
+
+/** Says what a session deleted: `deleted “/a”`. Undefined if it deleted no znode of another session. */
+export function deletedText({ deleted }: SessionAnswer): string | undefined {
+  if (!deleted) return undefined;
+  const path = quoteLog(deleted.latest.at(-1)?.path ?? '');
+  return deleted.count === 1
+    ? t('deleted {0}', path)
+    : t('deleted {0} and at least {1} more', path, deleted.count - 1);
+}
+
+type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'instant' | 'words' | 'kind' | 'times' | 'doubt'>;
+
+/** Returns the steps of a session's life, with its latest deletions among them. */
+export function historyOf({ logs, deleted }: SessionAnswer): HistoryStep[] {
+  const steps: HistoryStep[] = [...(logs?.life ?? [])];
+  for (const { path, ...line } of deleted?.latest ?? []) {
+    const position =
+      steps.findLastIndex((step) => step.instant <= line.instant || CREATIONS.has(step.kind)) + 1;
+    steps.splice(position, 0, {
+      ...line,
+      kind: 'deleted',
+      words: t('deleted {0}', quoteLog(path)),
+      times: 1,
+    });
+  }
+  return steps;
 }
 
 /** Describes the last disruption of a session whose end is not in the server logs. */

@@ -152,6 +152,11 @@ const CLICKHOUSE: readonly ClientMessage[] = [
     'request-failed',
   ],
   [
+    'Coordination::Exception: ',
+    /^\S+ Transaction failed \((?<code>No node|Node exists|Bad version)\): Op #\d+, path: (?<path>\/[^\s,]*[^\s,.])/,
+    'request-failed',
+  ],
+  [
     'DB::Exception: ',
     /^\S+ (?<code>Connection loss|Session expired|Operation timeout)(?! \((?:no response|deadline)).{0,300}KEEPER_EXCEPTION/,
     'request-failed',

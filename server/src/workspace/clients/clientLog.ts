@@ -5,7 +5,7 @@ import type { ClientEvent, ClientSession } from './clientSessions.ts';
 
 /** The log of an application that is a ZooKeeper client. For a rotated log, this is the newest part. */
 export interface ClientLog extends DatedLog {
-  /** Its folder, plus its file name if the folder has other logs too: `broker-1`. */
+  /** Its host and program, such as `db1 patroni`, or its own folder: `broker-1`. */
   readonly name: string;
   /** All parts of the log, oldest first. */
   readonly parts: readonly DatedLog[];

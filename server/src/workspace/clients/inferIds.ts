@@ -1,9 +1,9 @@
 import { countBelow } from '../../log/bisect.ts';
-import { only } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { type Interval, shift } from '../../log/instant.ts';
-import type { AddressBook } from '../nodes/addressBook.ts';
+import type { Ensemble } from '../nodes/ensemble.ts';
 import type { DatedTable } from '../sessions/creatorRoles.ts';
-import type { ClientSession } from './clientSessions.ts';
+import type { ClientEvent, ClientSession } from './clientSessions.ts';
 import { creationsWithin } from './creations.ts';
 
 /** How far the clock of a client that logs no ids may be off, in ms. The smaller tolerance is tried first. */
@@ -11,12 +11,12 @@ const TOLERANCES_MS = [20, 2_000];
 
 /**
  * Infers the ids of sessions whose client library logs none. An id is accepted if it is the only one that the
- * client's server created at that time and that no other client has logged.
+ * client's server created, or refused as expired, at that time and that no other client has logged.
  */
 export function inferIds(
   sessions: readonly ClientSession[],
   tables: readonly DatedTable[],
-  addresses: AddressBook,
+  ensemble: Ensemble,
 ): Map<ClientSession, bigint> {
   const usedIds = new Set(sessions.map(({ id }) => id));
   const withoutId = sessions
@@ -33,7 +33,7 @@ export function inferIds(
     const times = creations.map(({ at }) => at);
     for (const candidate of unmatched) {
       const { from, to } = spanOf(candidate);
-      const myid = addresses.serverAt(candidate.established.server ?? '')?.myid;
+      const myid = ensemble.addresses.serverAt(candidate.established.server ?? '')?.myid;
       const belongsToServer = (id: bigint): boolean =>
         myid === undefined || Number(id >> 56n) === (myid & 0xff);
       const match = only(
@@ -45,6 +45,48 @@ export function inferIds(
       ids.set(candidate.session, match.id);
       usedIds.add(match.id);
     }
+    const remaining = sessions.filter((session) => !session.id && !ids.has(session));
+    for (const [id, claimants] of matchRefusals(remaining, tables, ensemble, { toleranceMs, usedIds })) {
+      const session = only(claimants);
+      if (!session || id === undefined) continue;
+      ids.set(session, id);
+      usedIds.add(id);
+    }
   }
   return ids;
 }
+
+/** Groups sessions by the id that their server refused at the moment when they learned of their expiry. */
+function matchRefusals(
+  sessions: readonly ClientSession[],
+  tables: readonly DatedTable[],
+  ensemble: Ensemble,
+  {
+    toleranceMs,
+    usedIds,
+  }: { readonly toleranceMs: number; readonly usedIds: ReadonlySet<bigint | undefined> },
+): ReadonlyMap<bigint | undefined, ClientSession[]> {
+  const expired = sessions.filter(expiryOf);
+  const refusals = (expired.length > 0 ? tables : [])
+    .flatMap(({ table, clock, log }) => {
+      const myid = ensemble.memberOf(log.uri)?.node.myid;
+      return table
+        .stepsOf('refused')
+        .filter(({ id, stamp }) => Number.isFinite(stamp) && !usedIds.has(id))
+        .map(({ id, stamp }) => ({ id, myid, at: clock.toInstant(stamp) }));
+    })
+    .sort((a, b) => a.at - b.at);
+  const times = refusals.map(({ at }) => at);
+  return listsBy(expired, (session) => {
+    const { at, resolutionMs, server = '' } = expiryOf(session) as ClientEvent;
+    const myid = ensemble.addresses.serverAt(server)?.myid;
+    const matches = refusals
+      .slice(countBelow(times, at - toleranceMs), countBelow(times, at + resolutionMs + toleranceMs))
+      .filter((refusal) => myid === undefined || refusal.myid === myid);
+    return only([...new Set(matches.map(({ id }) => id))]);
+  });
+}
+
+/** Only a library logs an expiry at once. */
+const expiryOf = ({ events }: ClientSession): ClientEvent | undefined =>
+  events.find(({ kind, library }) => kind === 'expired' && library);

@@ -3,7 +3,7 @@ import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { MAX_FAILED_REQUESTS } from '../../../log/clientEvent.ts';
 import type { ProblemFinding } from '../../rule.ts';
 
-type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
+export type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
 
 /**
  * Reports similar lines of a client's log as one problem, if there are any. The first line is quoted as
@@ -27,6 +27,7 @@ export function clientProblem(
       from: first.at,
       to: last.at,
       count: lines.length,
+      occurrences: lines,
       ...(isTruncated && { atLeast: true as const }),
       evidence: [evidence && { ...evidence, count: lines.length }],
       ...describe(first),

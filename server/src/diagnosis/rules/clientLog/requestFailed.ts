@@ -5,17 +5,21 @@ import { SECURITY_FAILURES } from '../../../zookeeper/exceptions/securityFailure
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { clientsOf, type ClientNotice } from '../../../facts/sessions/clientLogs.ts';
+import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
-import { clientProblem } from './clientProblem.ts';
+import { type DescribedChange, requestProblem } from './requestProblem.ts';
 import { isBrokerIdTaken } from './znodeOwned.ts';
 
 /** The codes that other rules report. */
 const OTHER_CODES = new Set(['NoAuth', 'ConnectionLoss', 'SessionExpired', 'OperationTimeout']);
 
 /** Says what a code means, and what to check. */
-function textsOf({ code, path }: ClientNotice): readonly [text: string, fix: string] | undefined {
+function textsOf(
+  { code, path }: ClientNotice,
+  change?: DescribedChange,
+): readonly [text: string, fix: string] | undefined {
   const { noKeytab } = SECURITY_FAILURES;
   if (code === 'LoginFailed') return [t(noKeytab.meaning), t(noKeytab.check)];
   const error = errorCodeOf(code);
@@ -23,7 +27,18 @@ function textsOf({ code, path }: ClientNotice): readonly [text: string, fix: str
   const summary = path
     ? t('A request for {0} failed with {1}.', quoteLog(path), error.name)
     : t('A request failed with {0}.', error.name);
-  return [sentences(summary, t(error.meaning)), t(error.check)];
+  if (!change || code !== 'NoNode')
+    return [sentences(summary, change?.text, t(error.meaning)), t(error.check)];
+  return [
+    sentences(summary, change.text),
+    change.isTransient
+      ? t(
+          'Ephemeral and sequential znodes come and go. Check that the application expects this one to be gone.',
+        )
+      : t(
+          'Find out whether the deletion was intended. If not, restore the znode as its application documents it.',
+        ),
+  ];
 }
 
 const missingSaslTexts = (): readonly [text: string, fix: string] => [
@@ -53,24 +68,35 @@ export const clientRequestFailed: Rule = {
   doc: {
     title: 'A request of the client failed',
     evidence:
-      "`KeeperErrorCode = ` with a code such as `NoNode`, `Unimplemented` or `Quota has exceeded` in the client's log, or `Could not login` with Kerberos.",
+      "`KeeperErrorCode = ` with a code such as `NoNode`, `Unimplemented` or `Quota has exceeded` in the client's log, or `Could not login` with Kerberos. A transaction log shows which session last changed the znode or its parent.",
     fix: 'Check the path, the versions or the credentials, depending on the code.',
   },
   async problems(cluster) {
     const ttlStep = await ttlAdvice(cluster);
-    return clientsOf(cluster).flatMap((client) =>
-      [...listsBy(client.notices, ({ code = '' }) => code)].flatMap(([code, lines]) => {
-        const texts = lines[0] && textsOf(lines[0]);
-        if (!texts || lines.some(isBrokerIdTaken)) return [];
+    const changes = await changesBeforeFailures(cluster);
+    // Routine tests for a znode must not hide the failures that follow a deletion.
+    const keyOf = (line: ClientNotice): string => {
+      const change = changes.get(line);
+      return `${line.code} ${change?.kind === 'delete' && !change.isTransient}`;
+    };
+    const groups = clientsOf(cluster).flatMap((client) =>
+      [...listsBy(client.notices, keyOf).values()]
+        .filter((lines) => lines[0] && textsOf(lines[0]) && !lines.some(isBrokerIdTaken))
+        .map((lines) => ({ client, lines, title: t('a request failed') })),
+    );
+    const problems = groups.map((group) =>
+      requestProblem(group, cluster, (line, change) => {
+        const { code = '' } = line;
         const lacksSasl =
-          code === 'AuthFailed' && client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-        const [text, fix] = lacksSasl ? missingSaslTexts() : texts;
-        return clientProblem(client, lines, t('a request failed'), () => ({
+          code === 'AuthFailed' && group.client.notices.some(({ kind }) => kind === 'sasl-not-configured');
+        const [text = '', fix] = (lacksSasl ? missingSaslTexts() : textsOf(line, change)) ?? [];
+        return {
           label: t('Request failed ({0})', code),
           text,
           fix: () => [fix, code === 'Unimplemented' && ttlStep],
-        }));
+        };
       }),
     );
+    return (await Promise.all(problems)).flat();
   },
 };

@@ -72,6 +72,9 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
     from: first.deletion.at,
     to: last.deletion.at,
     count: deletes.length,
+    occurrences: deletes.map(({ deletion }) => deletion),
+    affectsOthers: true,
+    describeOccurrence: (index) => describeDeletes(deletes.slice(index, index + 1), cluster),
     label: t('Ephemeral znode deleted'),
     text:
       deletes.length === 1

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Cluster } from '../../../facts/cluster.ts';
-import { capitalised, serverName } from '../../../facts/names.ts';
+import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
 import { addressesOf, countEndpoints } from '../../../facts/sessions/attempts.ts';
 import {
   clientEvidence,
@@ -27,12 +27,20 @@ export const quorumLost: Rule = {
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
     const outages = findCausingOutages(disruption, cluster);
-    const outage = outages.find(({ noWritesMs }) => noWritesMs > 0) ?? outages[0];
-    if (!outage) return findAllRefusing(disruption, cluster);
+    if (!outages[0]) return findAllRefusing(disruption, cluster);
+    const outage =
+      outages.find(({ noWritesMs }) => noWritesMs > 0) ??
+      // The client's own server may have been down before another one cost the quorum.
+      disruption.outages.find(
+        ({ from, noWritesMs }) =>
+          noWritesMs > 0 && from < disruption.to && disruption.from < from + noWritesMs,
+      ) ??
+      outages[0];
     if (await findCausingServerPause(disruption, cluster)) return undefined;
     const { origin, noWritesMs, server } = outage;
     const isStandalone = cluster.voters <= 1 && server.periods.some(({ role }) => role === 'standalone');
     const name = serverName(origin.server);
+    const alsoOut = noWritesMs > 0 ? origin.alsoOut : [];
     return {
       certainty:
         disruption.client?.isAligned &&
@@ -41,7 +49,7 @@ export const quorumLost: Rule = {
           ? 'proven'
           : 'likely',
       isEffect: true,
-      servers: [origin.server],
+      servers: [origin.server, ...alsoOut],
       label: isStandalone
         ? t('Server unavailable')
         : noWritesMs > 0
@@ -52,13 +60,19 @@ export const quorumLost: Rule = {
         : noWritesMs > 0
           ? t('the ensemble had no quorum')
           : t('{0} was down or out of the quorum', serverName(server)),
-      detail: capitalised(t('{0} {1}.', name, origin.verbPhrase)),
+      detail: capitalised(
+        alsoOut.length > 0
+          ? t('{0} {1}, and the quorum also lacked {2}.', name, origin.verbPhrase, formatServerList(alsoOut))
+          : t('{0} {1}.', name, origin.verbPhrase),
+      ),
       fix: () =>
         isStandalone
           ? t(
               'Clients of a standalone server have no other server to move to. An ensemble of three avoids that.',
             )
-          : t('List all servers in the connect string, so that the client can move.'),
+          : noWritesMs > 0
+            ? t('Fix the cause of that outage. Without a quorum, the client has no server to move to.')
+            : t('List all servers in the connect string, so that the client can move.'),
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },

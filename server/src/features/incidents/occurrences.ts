@@ -1,0 +1,183 @@
+import type { Diagnosed, ProblemFinding } from '../../diagnosis/rule.ts';
+import { isOrdinaryForClients } from '../../diagnosis/traits.ts';
+import type { Cluster } from '../../facts/cluster.ts';
+import { isSameLine } from '../../facts/evidence.ts';
+import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
+import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
+import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
+import type { Span } from '../../log/instant.ts';
+import type { PivotHit } from '../../protocol/correlation.ts';
+import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import { costliest, disruptionToIncident } from '../sessions/lineDisruption.ts';
+import { clientOf, type FoundProblems, toProtocolProblem } from './problems.ts';
+
+/** One occurrence of a problem of the list, which may have many over weeks. */
+export interface Occurrence {
+  readonly incident: Incident;
+  /** When the logs show it to be present. */
+  readonly present: readonly Span[];
+  /** When it began, or ended a session. Empty if it is routine by now. */
+  readonly onsets: readonly number[];
+  /** Whether the pivot is one of its lines. */
+  readonly hasPivot?: boolean;
+  readonly client?: ClientLog | undefined;
+  readonly session?: bigint | undefined;
+}
+
+/** What happened this often in the hour before is routine. */
+const MIN_ROUTINE_COUNT = 3;
+const ROUTINE_MS = 3_600_000;
+
+export const isPivot = (
+  location: LineLocation | undefined,
+  { uri, line = -1, endLine = line }: PivotHit,
+): boolean =>
+  location !== undefined && location.uri === uri && line <= location.line && location.line <= endLine;
+
+const moment = (at: number): Span => ({ from: at, to: at });
+
+/** The time between a pivot and a span. 0 if they overlap. */
+export const distanceTo = ({ instant, resolutionMs = 0 }: PivotHit, { from, to }: Span): number =>
+  Math.max(0, from - instant - resolutionMs, instant - to);
+
+export const listedAs = ({ from, title }: Problem): Required<Pick<Incident, 'listedAs'>> => ({
+  listedAs: { is: 'problem', began: from, title },
+});
+
+/** Finds each problem's occurrence that is nearest to a pivot. Rejects with the signal's reason. */
+export function occurrencesAt(
+  pivot: PivotHit,
+  { problems, findings, disruptions }: FoundProblems,
+  cluster: Cluster,
+  control: TaskControl,
+): Promise<Occurrence[]> {
+  return mapConcurrently(problems, 1, async (problem) => {
+    const [finding, group] = [findings.get(problem), disruptions.get(problem)];
+    const nearest = group
+      ? await nearestDisruption(group, pivot, cluster)
+      : finding && (await nearestRun(finding, pivot, cluster, control));
+    const times = [problem.from, problem.to, ...problem.lines.map(({ instant }) => instant)];
+    const occurrence = nearest ?? {
+      incident: asIncident(problem),
+      present: (group ?? finding?.occurrences) ? [] : times.map(moment),
+      onsets: [problem.from],
+    };
+    return { ...occurrence, incident: { ...occurrence.incident, ...listedAs(problem) } };
+  });
+}
+
+/** Returns the index of the nearest span, or -1 if all are far away. Of two similar ones, the earlier wins. */
+function indexOfNearest(spans: readonly Span[], pivot: PivotHit): number {
+  const costs = spans.map((span) => distanceTo(pivot, span) * (span.from > pivot.instant ? 2 : 1));
+  return costs.indexOf(costs.reduce((least, cost) => Math.min(least, cost), MAX_FAILURE_GAP_MS));
+}
+
+const isRoutine = (all: readonly Span[], { from }: Span): boolean =>
+  all.filter(({ to }) => from - ROUTINE_MS <= to && to < from).length >= MIN_ROUTINE_COUNT;
+
+async function nearestDisruption(
+  group: readonly DiagnosedDisruption[],
+  pivot: PivotHit,
+  cluster: Cluster,
+): Promise<Occurrence | undefined> {
+  const nearest = group[indexOfNearest(group, pivot)];
+  const simultaneous = nearest
+    ? group.filter(({ from, to }) => from <= nearest.to && to >= nearest.from)
+    : [];
+  const found =
+    group.find(({ cause }) => cause.evidence.some((line) => isPivot(line, pivot))) ??
+    (await costliest(simultaneous, cluster));
+  if (!found) return undefined;
+  const start = isRoutine(group, found) ? [] : [found.events[0]?.at ?? found.from];
+  return {
+    incident: await disruptionToIncident(found, cluster),
+    present: [found],
+    onsets: found.end ? [...start, found.end.at] : start,
+    client: found.client,
+    session: found.id,
+  };
+}
+
+/** Narrows a problem to the lines that follow each other closely around a pivot. */
+async function nearestRun(
+  finding: Diagnosed<ProblemFinding>,
+  pivot: PivotHit,
+  cluster: Cluster,
+  control: TaskControl,
+): Promise<Occurrence | undefined> {
+  const { occurrences: all = [] } = finding;
+  const moments = all.map(({ at }) => moment(at));
+  const own = all.findIndex((line) => isPivot(line, pivot));
+  const index = own < 0 ? indexOfNearest(moments, pivot) : own;
+  const starts = all.flatMap(({ at }, position) =>
+    at - (all[position - 1]?.at ?? -Infinity) > MAX_FAILURE_GAP_MS ? position : [],
+  );
+  const start = starts.findLast((position) => position <= index) ?? all.length;
+  const run = all.slice(
+    start,
+    starts.find((position) => position > index),
+  );
+  const [first, last, nearest] = [run[0], run.at(-1), all[index]];
+  if (!first || !last || !nearest) return undefined;
+  const { text, fix, evidence } = (await finding.describeOccurrence?.(index)) ?? {
+    ...finding,
+    evidence: finding.evidence.map((line) => {
+      if (!line || start === 0 || !isSameLine(line, all[0])) return line;
+      const quote = line.quote && { ...line.quote, text: first.text ?? '', instant: first.at };
+      return { ...line, uri: first.uri, line: first.line, count: run.length, ...(quote && { quote }) };
+    }),
+  };
+  const span = { from: first.at, to: last.at };
+  const narrowed = {
+    ...finding,
+    text,
+    fix,
+    evidence,
+    ...(starts.length > 1 && { ...span, count: run.length }),
+  };
+  // An ordinary failure says something to others only together with the change that caused it.
+  const isOrdinary = isOrdinaryForClients(finding) && evidence.length === 1;
+  const isSteady = isRoutine(
+    starts.flatMap((position) => moments[position] ?? []),
+    span,
+  );
+  return {
+    incident: asIncident(await toProtocolProblem(narrowed, cluster, control)),
+    present: [moment(nearest.at)],
+    onsets: finding.affectsOthers ? [nearest.at] : isOrdinary || isSteady ? [] : [first.at],
+    // Only a part of the lines may have been counted.
+    ...((own >= 0 || !finding.atLeast) && { hasPivot: own >= 0 }),
+    client: clientOf(finding, cluster),
+  };
+}
+
+/** Gives a problem the form of an incident, in which every view of a correlation shows it. */
+const asIncident = ({
+  ensemble,
+  from,
+  to,
+  count,
+  atLeast,
+  cause,
+  words,
+  title,
+  lines,
+}: Problem): Incident => ({
+  ensemble,
+  from,
+  to,
+  cause,
+  words,
+  title,
+  lines,
+  kind: 'problem',
+  first: cause.servers[0] ?? { node: lines[0]?.node ?? '' },
+  alsoSeen: [],
+  outages: [],
+  noWritesMs: 0,
+  quorumUnknown: true,
+  sessionsExpired: 0,
+  effect: count > 1 ? `${atLeast ? '≥ ' : ''}${count}×` : '',
+});
