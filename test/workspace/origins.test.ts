@@ -76,8 +76,8 @@ describe('the host and program of a log', () => {
       'mysql/blue/main.log': 'blue|mysql',
       'kafka/mq1/server.log': 'mq1|kafka',
       'solr/mq1/server.log': 'mq1|solr',
-      'apps/checkout-1/app.log': 'checkout-1|app',
-      'apps/cart/app.log': 'cart|app',
+      'apps/checkout-1/app.log': 'checkout-1|app.log',
+      'apps/cart/app.log': 'cart|app.log',
       'nginx/www1.log': 'www1|nginx',
       'nginx/www2.log': 'www2|nginx',
     }));
@@ -131,10 +131,19 @@ describe('the name of a client', () => {
         'mq1/kafka/server.log': kafkaLog(connects(1)),
         'mq2/kafka/server.log': kafkaLog(connects(2)),
         'zk-1/mirror.log': kafkaLog(connects(3)),
+        'zk-2/server.log': kafkaLog(connects(5)),
         'apps/checkout-1/app.log': kafkaLog(connects(4)),
       },
-      ['checkout-1', 'mq1 kafka', 'mq2 kafka', 'zk-1 mirror'],
+      ['checkout-1', 'mq1 kafka', 'mq2 kafka', 'zk-1 mirror', 'zk-2/server.log'],
     ));
+
+  it('is only its program if all logs have one host', async () => {
+    const { snapshot } = await open({
+      'zookeeper.log': SERVERS['zk-1/zookeeper.log'] ?? '',
+      'mirror.log': kafkaLog(connects(1)),
+    });
+    assert.equal(snapshot.ensembleIfBuilt?.clients?.[0]?.name, 'mirror');
+  });
 
   it('has its file if two share a program', () =>
     checkClients(

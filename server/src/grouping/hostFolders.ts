@@ -10,7 +10,9 @@ export interface Folder {
 export interface PlacedLog {
   /** Outermost first, without generic ones such as `logs`. */
   readonly folders: readonly Folder[];
-  /** The file name without its extension and rotation suffix. */
+  /** Without its rotation suffix. */
+  readonly fileName: string;
+  /** That name without its extension. */
   readonly stem: string;
   readonly isServerLog: boolean;
   /** The name of the server on its host, if that is known. */

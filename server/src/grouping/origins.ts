@@ -9,21 +9,24 @@ export interface Origin {
   readonly program?: string;
   /** Set for a syslog whose lines name several hosts. */
   readonly isCentral?: true;
+  /** Set if all logs have this host, whose name may then be only that of the collection. */
+  readonly isOnlyHost?: true;
 }
 
-/** Formats an origin as `db1 postgresql`. */
-export const originLabel = ({ host, program }: Origin): string => [host, program].filter(Boolean).join(' ');
+/** Formats an origin as `db1 postgresql`, or as `postgresql` if there is no other host. */
+export const originLabel = ({ host, program, isOnlyHost }: Origin): string =>
+  isOnlyHost ? (program ?? host) : [host, program].filter(Boolean).join(' ');
 
 /** Logs that all programs of a host write to. */
 const HOST_LOG = /^(?:syslog|messages|journal(?:ctl|d)?|auth|secure|kern(?:el)?|dmesg|daemon)$/i;
 /** File names that any program may use. */
 const ANY_PROGRAM =
-  /^(?:app(?:lication)?|server|client|main|error|access|console|std(?:out|err)|gc|log|\d*)$/i;
+  /^(?:app(?:lication)?|server|client|main|error|access|console|std(?:out|err)|gc|log|\d*)(?:\.(?:log|out|txt))?$/i;
 /** Folders that hold several hosts or programs, or older files, and name none. */
 const COLLECTION =
   /^(?:(?:app|application|client|service|server|host|node|pod|container|other)s|remote|old|rotated|[\d_T:-]+)$/i;
 
-/** Whether a name from a file, such as `app` or `server`, identifies no program. */
+/** Whether a name from a file, such as `app` or `server.log`, identifies no program. */
 export const isGenericProgram = (name: string): boolean => ANY_PROGRAM.test(name);
 
 /** Finds the host and program of each log. */
@@ -52,7 +55,9 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
       const below = log.folders.slice(at + 1).at(-1);
       const above = folder && log.folders[named === undefined ? at - 1 : at];
       const isAboveProgram = above && serverFolders.size > 0 && !serverFolders.has(above.path);
-      const program = below?.name ?? (isAboveProgram && ANY_PROGRAM.test(stem) ? above.name : stem);
+      // A broker that was called `zk1 server` would read like the ZooKeeper server.
+      const fallback = isAboveProgram ? above.name : stem && log.fileName;
+      const program = below?.name ?? (isGenericProgram(stem) ? fallback : stem);
       const isOfHost = HOST_LOG.test(program) || HOST_LOG.test(stem) || program === '';
       return [log.original, { host: host ?? '', ...(!isOfHost && { program }) }];
     }),

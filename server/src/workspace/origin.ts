@@ -41,6 +41,7 @@ const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemb
     return {
       log,
       folders: log.path === undefined ? [] : foldersOf(dirname(log.path)),
+      fileName: fileNameOf(log),
       stem: stemOf(log),
       isServerLog: log.dialect.catalogue !== undefined,
       server: ensemble && serverNameOf(log, ensemble),
@@ -49,13 +50,18 @@ const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemb
     };
   });
   const origins = findOrigins(placed.filter(({ log }) => log.path !== undefined && !log.quoted));
+  const isOnlyHost = new Set(Array.from(origins.values(), ({ host }) => host)).size === 1;
   return new Map(
     placed.map((entry): [string, Origin] => {
       const { log, server, statedHost, isCentral } = entry;
-      const origin = origins.get(entry) ?? { host: server ?? statedHost ?? '' };
+      const found = origins.get(entry);
+      const origin = found
+        ? { ...found, ...(isOnlyHost && { isOnlyHost }) }
+        : { host: server ?? statedHost ?? '' };
       if (isCentral) return [log.uri, { ...origin, isCentral }];
       if (isFromOtherProgram(log) || (ensemble && server === undefined)) return [log.uri, origin];
-      return [log.uri, { host: origin.host, ...(isFromZooKeeper(log) && { program: 'zookeeper' }) }];
+      const { program: _fromPath, ...ofHost } = origin;
+      return [log.uri, { ...ofHost, ...(isFromZooKeeper(log) && { program: 'zookeeper' }) }];
     }),
   );
 });
@@ -92,9 +98,10 @@ export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): read
   });
 }
 
+const fileNameOf = ({ path = '' }: LogFile): string => rotationStem(withoutArchiveExtension(basename(path)));
+
 /** Returns a log's file name without its extensions and rotation suffix. */
-export const stemOf = ({ path = '' }: LogFile): string =>
-  rotationStem(withoutArchiveExtension(basename(path))).replace(/\.(?:log|out|txt|jsonl?)$/i, '');
+export const stemOf = (log: LogFile): string => fileNameOf(log).replace(/\.(?:log|out|txt|jsonl?)$/i, '');
 
 const foldersOf = cachedByText((folder): readonly Folder[] => {
   const folders: Folder[] = [];

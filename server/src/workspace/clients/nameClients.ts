@@ -25,6 +25,7 @@ export function nameClients(
     const host = origin.isCentral ? (hosts[0] ?? '') : origin.host;
     if (host === '') return [name, nameOf(log.uri)];
     const program = (origin.isCentral ? undefined : origin.program) ?? tag ?? '';
+    if (name === `${host}/${program}` && isGenericProgram(program)) return [name, nameOf(log.uri)];
     const own = new Set([...parts.map((part) => part.log), ...gcLogs].map(({ uri }) => uri));
     // `broker-1/server.log` is `broker-1`.
     const isNamedByFolder =
@@ -32,7 +33,7 @@ export function nameClients(
       program !== tag &&
       (isGenericProgram(program) || byHost.get(host)?.every(([uri]) => own.has(uri)));
     return [
-      isNamedByFolder ? host : originLabel({ host, program }),
+      isNamedByFolder ? host : originLabel(program === tag ? { host, program } : origin),
       `${host} ${stemOf(log)}`,
       nameOf(log.uri),
     ];
