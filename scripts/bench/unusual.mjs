@@ -5,9 +5,11 @@ import { join } from 'node:path';
 import { isInstalled, measure, shellQuote } from './commands.mjs';
 import { figure, MAX_PEAK, median, ratioFigure, runFigure } from './figures.mjs';
 import { otherProgramsFolder } from './folders.mjs';
-import { PLANTED } from './otherPrograms.mjs';
+import { PLANTED, START } from './otherPrograms.mjs';
 
-/** Times `unusual` on the logs of other programs, against the time that lnav needs to load them. */
+const isPlanted = ({ words }) => words.includes(PLANTED);
+
+/** Times `unusual` on the logs of other programs against the time that lnav needs to load them, and `correlate` against it. */
 export async function unusual({ size, dir, rounds, cli }) {
   const figures = [];
   for (const [name, isEveryLineDifferent] of [
@@ -16,19 +18,24 @@ export async function unusual({ size, dir, rounds, cli }) {
   ]) {
     const { folder, logs } = otherProgramsFolder(size / 2, isEveryLineDifferent, dir);
     const command = [cli, 'unusual', folder, '--zone', 'UTC'];
-    const [own, lnav] = [[], []];
+    const answerTo = (words) =>
+      JSON.parse(execFileSync(process.execPath, [...words, '--json', '--no-cache']).toString());
+    const { rows } = answerTo(command);
+    const change = rows.find(isPlanted);
+    const at = new Date((change?.instant ?? START) + 90_000).toISOString();
+    const correlate = [cli, 'correlate', folder, '--zone', 'UTC', '--at', at];
+    const [own, lnav, around] = [[], [], []];
     for (let round = 0; round < rounds; round++) {
       own.push(await measureAfresh([process.execPath, ...command]));
+      around.push(await measureAfresh([process.execPath, ...correlate]));
       // Without a query, lnav would also print every line.
       if (isInstalled('lnav')) lnav.push(await measureAfresh(['lnav', '-n', '-c', ';select 1', ...logs]));
     }
-    if ([...own, ...lnav].some(({ code }) => code !== 0)) throw new Error(`${name}: a command failed`);
+    if ([...own, ...lnav, ...around].some(({ code }) => code !== 0))
+      throw new Error(`${name}: a command failed`);
     const medianOf = (runs, field) => median(runs.map((run) => run[field]));
     const [label, seconds, peak] = [`${name}: \`unusual\``, medianOf(own, 'wall'), medianOf(own, 'peak')];
-    const { rows } = JSON.parse(
-      execFileSync(process.execPath, [...command, '--json', '--no-cache']).toString(),
-    );
-    const isListed = rows.some(({ words }) => words.includes(PLANTED));
+    const { before } = answerTo(correlate);
     figures.push(
       lnav.length === 0
         ? runFigure(label, seconds, peak)
@@ -38,7 +45,25 @@ export async function unusual({ size, dir, rounds, cli }) {
             peak,
             maxPeak: MAX_PEAK,
           }),
-      figure(`${name}: rows`, `${rows.length}`, 'has the one change', isListed),
+      figure(`${name}: rows`, `${rows.length}`, 'has the one change', change !== undefined),
+      ratioFigure(
+        `${name}: \`correlate\` with its rows`,
+        medianOf(around, 'wall') / seconds,
+        '`unusual`',
+        0.5,
+        {
+          seconds: medianOf(around, 'wall'),
+          cpuRatio: medianOf(around, 'cpu') / medianOf(own, 'cpu'),
+          peak: medianOf(around, 'peak'),
+          maxPeak: MAX_PEAK,
+        },
+      ),
+      figure(
+        `${name}: rows before`,
+        `${before.rows.length}`,
+        'has the one change',
+        before.rows.some(isPlanted),
+      ),
     );
   }
   return figures;

@@ -122,8 +122,12 @@ describe('the ranking of correlated lines', () => {
       'zk-3/zookeeper.log': zookeeperLine('10:00:10,500', 'business as usual'),
       'zk-4/zookeeper.log': zookeeperLine('10:00:13,000', 'an unknown failure', 'ERROR'),
     });
-    assert.deepEqual(answer.keyLines?.map(shortMessage), ['an unknown failure']);
-    assert.deepEqual(otherLogNames(answer), ['zk-3/zookeeper.log', 'zk-2/zookeeper.log']);
+    assert.deepEqual(answer.keyLines, []);
+    assert.deepEqual(otherLogNames(answer), [
+      'zk-4/zookeeper.log',
+      'zk-3/zookeeper.log',
+      'zk-2/zookeeper.log',
+    ]);
     const { keyLines: _unknownYet, ...first } = answer;
     assert.deepEqual(otherLogNames(first), [
       'zk-4/zookeeper.log',
@@ -132,7 +136,7 @@ describe('the ranking of correlated lines', () => {
     ]);
   });
 
-  it('skips routine lines, unless there is no key line', async () => {
+  it('skips routine lines, unless there is no key line or error', async () => {
     const probe = (time: string): string =>
       zookeeperLine(time, 'Processing ruok command from /10.0.0.9:4100').replace(
         'QuorumPeer',
@@ -153,8 +157,8 @@ describe('the ranking of correlated lines', () => {
       'zk-5/zookeeper.log': zookeeperLine('10:00:13,000', 'an unknown failure', 'ERROR'),
     });
     const probes = ['+2 ms  zk-3  zookeeper.log:1', '+3 ms  zk-4  zookeeper.log:1'];
-    assert.deepEqual(rows(answer), ['+2.0 s  zk-2  zookeeper.log:2']);
-    assert.deepEqual(rows(answer, [HIDDEN_LOGS]).slice(1), probes);
+    assert.deepEqual(rows(answer), ['+3.0 s  zk-5  zookeeper.log:1', '+2.0 s  zk-2  zookeeper.log:2']);
+    assert.deepEqual(rows(answer, [HIDDEN_LOGS]).slice(2), probes);
     assert.deepEqual(rows(await correlateFiles(probed)), ['+1 ms  zk-2  zookeeper.log:1', ...probes]);
   });
 

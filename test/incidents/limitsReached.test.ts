@@ -211,7 +211,7 @@ describe('limits of the analysis', () => {
     assert.match(await omitted({ ...short, 'zk-1/messages': varied }), /too many different messages/);
   });
 
-  it('Correlate finds rare messages in a compressed log, and says if a log is too dense', async () => {
+  it('Correlate finds rare messages in a compressed log, also in a dense one', async () => {
     const around = async (count: number): Promise<Correlation> => {
       const log = syslog([
         ...times(count, (index) => [(index * 300) / count, `app[1]: ${'ok '.repeat(300)}`] as const),
@@ -229,10 +229,14 @@ describe('limits of the analysis', () => {
       ]);
       return JSON.parse(out) as Correlation;
     };
-    const sparse = await around(100);
-    assert.match(JSON.stringify(sparse.keyLines), /freezing the volume/);
-    assert.equal(textOf(sparse), '');
-    assert.match(textOf(await around(4_000)), /too dense to search 30 s back for rare messages: 1/);
+    for (const count of [100, 4_000]) {
+      const answer = await around(count);
+      assert.deepEqual(
+        answer.before?.rows.map(({ text }) => text),
+        ['backup: freezing the volume'],
+      );
+      assert.deepEqual([textOf(answer), answer.before?.notes], ['', []]);
+    }
   });
 
   it('compares every slow fsync with the GC log', async () => {

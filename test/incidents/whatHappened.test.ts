@@ -38,7 +38,7 @@ describe('a correlation during an incident', () => {
     );
     assert.match(
       sections.get('What happened') ?? '',
-      /^ {2}Server 3 \(leader\) probably froze for 15 s\.\n {2}Impact {6}Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\. No writes were possible for 17\.3 s\./,
+      /^ {2}Server 3 \(leader\) probably froze for 15 s\.\n {2}Impact {2}Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\. No writes were possible for 17\.3 s\./,
     );
     assert.equal(sections.get('Clock skew'), undefined);
   });
@@ -85,7 +85,6 @@ describe('a correlation during an incident', () => {
       'Exception when following the leader',
     );
     assert.deepEqual(sections.get('Key lines')?.match(/^ {4}\+.*/gm), [
-      '    +2.017 s  server 2 logged an error',
       '    +2.021 s  server 2 lost the connection to the leader',
       '    +7.005 s  server 2 rejoined',
     ]);
@@ -116,7 +115,10 @@ describe('a correlation far from any incident', () => {
       'GC pauses by server',
       '7 logs have nothing near this time',
     ]);
-    assert.equal(sections.get('What happened'), '  No outage found around this time.');
+    assert.equal(
+      sections.get('What happened'),
+      "  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.",
+    );
     const rows = sections.get('7 logs have nothing near this time')?.split('\n') ?? [];
     assert.match(
       rows[0] ?? '',

@@ -44,7 +44,7 @@ export default async (open) => {
 /** @param {import('./quickInput.mjs').PickItem[]} rows */
 function assertSections(rows) {
   const headings = rows.map(({ separator }) => separator);
-  assert.deepEqual(headings.filter(Boolean), ['cause', 'key lines', 'other logs']);
+  assert.deepEqual(headings.filter(Boolean), ['cause', 'state', 'key lines', 'other logs']);
   const keyLines = rows.slice(headings.indexOf('key lines'), headings.indexOf('other logs'));
   assert.ok(keyLines.length <= 5, 'five key lines at most');
   const distances = keyLines.map(({ label, description }) => {

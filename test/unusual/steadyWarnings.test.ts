@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { withWhatHappenedAround } from '../../server/src/features/correlate/correlateInEnsemble.ts';
+import { rowsBefore } from '../../server/src/features/correlate/rowsBefore.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { findUnusual } from '../../server/src/features/unusual/unusual.ts';
 import type { Span } from '../../server/src/log/instant.ts';
@@ -34,14 +35,17 @@ function steadyWarnings({ from, to }: Span, seed: number): string {
   return lines.sort().join('');
 }
 
-/** Returns the rows, and the key lines at the start of the first findings and at a time without any. */
+/** Returns the rows, and Correlate's lines at the start of the first findings and at a time without any. */
 async function answersOf(snapshot: Snapshot): Promise<{ span: Span; rows: string[]; keyLines: string[][] }> {
   const findings = await incidents(snapshot);
   const { span = { from: 0, to: 0 } } = findings;
   const keyLines: string[][] = [];
   for (const at of [...findings.incidents.slice(0, 2).map(({ from }) => from), span.from + 1_000]) {
     const around = await correlate(snapshot, { time: new Date(at).toISOString(), provisional: false });
-    keyLines.push((await withWhatHappenedAround(around, snapshot)).keyLines?.map(({ text }) => text) ?? []);
+    const answer = await withWhatHappenedAround(around, snapshot);
+    keyLines.push(
+      [...(answer.keyLines ?? []), ...(await rowsBefore(answer, snapshot)).rows].map(({ text }) => text),
+    );
   }
   const { rows, omitted } = await findUnusual(snapshot, {
     findings: [...findings.incidents, ...findings.problems],
@@ -84,10 +88,10 @@ describe('steady warnings change no key line and add no row', () => {
       [304, 'ERROR [main] com.example.Ledger - The journal is corrupt'],
     ]);
     const snapshot = await snapshotIn(new LogFolder({ ...unknownCauseLogs([]), 'shop/app.log': log }));
-    const around = await correlate(snapshot, { time: '2026-03-02T10:05:00Z', provisional: false });
-    const { keyLines = [] } = await withWhatHappenedAround(around, snapshot);
+    const around = await correlate(snapshot, { time: '2026-03-02T10:05:08Z', provisional: false });
+    const { rows } = await rowsBefore(await withWhatHappenedAround(around, snapshot), snapshot);
     assert.deepEqual(
-      keyLines.map(({ text }) => text.replace(/.* - /, '')),
+      rows.map(({ text }) => text),
       ['The journal is corrupt'],
     );
   });

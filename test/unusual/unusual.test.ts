@@ -176,7 +176,7 @@ describe('a row', () => {
     });
     assert.deepEqual(
       rows.map(({ source, count, lines }) => [source, count, lines.length]),
-      [['2 logs', 4, 2]],
+      [['alpha and beta', 4, 2]],
     );
   });
 
@@ -188,7 +188,7 @@ describe('a row', () => {
       'b/messages': noisySyslog('beta', 2, [tuning]),
     });
     const { rows, omitted } = await findUnusual(await snapshotIn(folder), { ...NO_FINDINGS, maxRows: 1 });
-    assert.deepEqual([rows.map(({ source }) => source), omitted], [['2 logs'], 1]);
+    assert.deepEqual([rows.map(({ source }) => source), omitted], [['alpha and beta'], 1]);
   });
 
   it('is judged against all rotated files', async () => {
@@ -300,14 +300,13 @@ describe('log-lens unusual', () => {
       out.split('\n').map((line) => line.trim().replaceAll(/ {2,}/g, ' | ')),
       [
         'Unusual before and during the trouble · 3,837 records compared · 2026-03-02 · times in UTC',
-        '10:03:20 | servers 1, 2 and 3 | new · 3× | updater[2210]: installed tzdata 2026a',
-        '10:04:50 | server 2 | new | sudo: ops : COMMAND=/usr/bin/df -h',
-        '10:05:10 | shop/app.log | new | Flag gift.wrap set to true',
-        `10:05:44 | server 1 | new | netpolicy[812]: ${ROOT}`,
-        '10:05:52 | server 1 | queued 4 → 8,248 | linkstat[301]: bond0 queued=7168 carrier=1',
-        'linkstat[301]: bond0 queued=8248 carrier=1',
+        '10:03:20 | servers 1, 2 and 3 | new · 3× | updater: installed tzdata 2026a',
+        '10:04:50 | server 2 | new | sudo ops: df -h',
+        '10:05:10 | shop app | new | Flag gift.wrap set to true',
+        `10:05:44 | server 1 | new | netpolicy: ${ROOT}`,
+        '10:05:52 | server 1 | queued 4 → 8,248 | linkstat: bond0 queued=7168 carrier=1',
         '10:06:10 | ── Dropped out · server 1 ──',
-        '10:06:32 | shop/app.log | new | Lock on the catalogue is late',
+        '10:06:32 | shop app | new | Lock on the catalogue is late',
         '10:07:40 | ── Dropped out · server 1 ──',
         '',
       ],

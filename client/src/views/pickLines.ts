@@ -7,6 +7,7 @@ import {
   formatSpan,
   type Hit,
   hasNothingToShow,
+  isError,
   type KeyLine,
   type LogHits,
   rankLogs,
@@ -36,9 +37,11 @@ export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<st
   const isKeyLine = ({ uri, format, nearest, clockNote }: LogHits): boolean =>
     clockNote === undefined &&
     (keyLines ?? []).some((key) => key.uri === uri && (format === 'gc' || key.line === nearest?.line));
-  // Without key lines, the routine rows are what the user came for.
+  // Without key lines or errors, the routine rows are what the user came for.
+  const hasBetterRows =
+    Boolean(keyLines?.length) || answer.logs.some(({ nearest }) => isError(nearest?.level));
   const skipsRoutine = ({ uri, routine, remark, clockNote }: LogHits): boolean =>
-    Boolean(routine && keyLines?.length) && uri !== answer.pivot.uri && !(remark ?? clockNote);
+    routine !== undefined && hasBetterRows && uri !== answer.pivot.uri && !(remark ?? clockNote);
   const logs = rankLogs(answer)
     .map((log) =>
       log.routine?.nearestOther && skipsRoutine(log) ? { ...log, nearest: log.routine.nearestOther } : log,

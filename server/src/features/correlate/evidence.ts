@@ -19,7 +19,7 @@ import { asMarkdown } from '../render/markdown.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { asText } from '../render/text.ts';
 import { escapeMarkdown } from '../text/markdown.ts';
-import { type EvidenceFormat, summaryBlocks, describeZone } from './summary.ts';
+import { type EvidenceFormat, otherLogRows, summaryBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
 
 /** With more matching lines or logs than this, only the summary is shown, if there is one. */
@@ -83,7 +83,10 @@ function correlationPage(
   ];
   const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   if (summary.length > 0 && !all && Math.max(lines, answer.logs.length) > MAX_LINES)
-    return { title, blocks: headerBlocks };
+    return {
+      title,
+      blocks: [...headerBlocks, ...listSection(t('Other logs'), otherLogRows(answer, format))],
+    };
   const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
   const shownServers = new Set<string>();

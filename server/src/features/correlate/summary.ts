@@ -45,7 +45,6 @@ export function summaryBlocks(
       pauses.map((pause) => pauseRow(pause, pivot.zone.name)),
     ),
     ...adviceBlocks(answer),
-    ...listSection(t('Other logs'), otherLogRows(answer, format)),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
     ...recordingScriptBlocks(incident ? [incident] : []),
   ];
@@ -125,7 +124,7 @@ export const keyLineBlocks = (keyLines: readonly KeyLine[], style: OutputStyle):
   );
 
 /** Counts the other logs, and names those that could not be searched. */
-function otherLogRows({ logs }: Correlation, format: EvidenceFormat): string[] {
+export function otherLogRows({ logs }: Correlation, format: EvidenceFormat): string[] {
   const near = logs.filter(({ hits }) => hits.length > 0);
   const lines = near.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
   const silent = logs.filter(({ hits, landing }) => hits.length === 0 && !isUnusable(landing));

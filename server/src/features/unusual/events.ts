@@ -44,17 +44,35 @@ const byTime = (a: Observation, b: Observation): number =>
 
 /** Joins the same observation in several logs, and then what belongs together on one host. Best first. */
 export function findEvents(observations: readonly LocatedObservation[], focus: Focus): UnusualEvent[] {
-  const shared = [...listsBy(observations.toSorted(byTime), ({ key }) => key).values()]
+  const shared = [
+    ...listsBy(withoutLoginsOfCommands(observations.toSorted(byTime)), ({ key }) => key).values(),
+  ]
     .flatMap((same) => runsOf(same, focus.moment ? SAME_TIME : ROLLOUT))
     .filter((same) => same.some(({ standsAlone }) => standsAlone))
     .map(share)
     .sort(byTime);
-  return [...listsBy(shared, ({ origin, log }) => origin.host || log).values()]
+  return [...listsBy(shared, hostOf).values()]
     .flatMap((ofHost) =>
       joinToActions([...listsBy(ofHost, (found) => episodeKeyOf(found, focus)).values()].flatMap(episodesOf)),
     )
     .map(toEvent)
     .sort((a, b) => b.weight - a.weight);
+}
+
+/** A log whose host is unknown stands for a host of its own. */
+const hostOf = ({ origin, log }: LocatedObservation): unknown => origin.host || log;
+
+/** A login is shown by its commands, if it has any. */
+function withoutLoginsOfCommands(sorted: readonly LocatedObservation[]): LocatedObservation[] {
+  const commands = listsBy(
+    sorted.filter(({ message }) => traitsOf(message).activity === 'command'),
+    hostOf,
+  );
+  const hasCommand = (login: LocatedObservation): boolean =>
+    (commands.get(hostOf(login)) ?? []).some(
+      (run) => timeOf(login) <= timeOf(run) && timeOf(run) <= timeOf(login) + EPISODE.maxMs,
+    );
+  return sorted.filter((found) => traitsOf(found.message).activity !== 'login' || !hasCommand(found));
 }
 
 const programOf = ({ message, origin }: LocatedObservation): string =>
@@ -93,7 +111,7 @@ function asOrdinary(found: SharedObservation): SharedObservation {
   return { ...found, weight: found.weight / factor, ownWeight: found.ownWeight / factor };
 }
 
-/** Joins to a command, a job or the start of a unit what the program that it names logs at once. */
+/** Joins to a line of a syslog, such as a command, what the program or unit that it names logs at once. */
 function joinToActions(episodes: SharedObservation[][]): SharedObservation[][] {
   const startOf = ([first]: readonly Observation[]): number =>
     first ? timeOf(first) - (traitsOf(first.message).isRun ? WHOLE_SECOND_MS : 0) : NaN;
@@ -105,15 +123,15 @@ function joinToActions(episodes: SharedObservation[][]): SharedObservation[][] {
     const owner = open.findLast(([action]) => action && leadsTo(action, first));
     if (owner) owner.push(...episode);
     else joined.push(episode);
-    if (!owner && traitsOf(first.message).activity) open.push(episode);
+    if (!owner && traitsOf(first.message).program !== '') open.push(episode);
   }
   return joined;
 }
 
 function leadsTo({ message }: Observation, next: LocatedObservation): boolean {
   const [action, effect] = [traitsOf(message), traitsOf(next.message)];
-  if (action.activity === 'login') return effect.activity === 'command';
   if (effect.isRun || !isAppearance(next)) return false;
+  if (!action.activity && (effect.program === '' || effect.program === action.program)) return false;
   const name = /([\w.-]+)\.service\b/.exec(effect.text)?.[1] ?? programOf(next);
   return name !== '' && action.text.split(/[^\w-]+/).includes(name);
 }
