@@ -10,7 +10,7 @@ import { createWorkspace } from '../support/workspace.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-const SERVERS = serversWithSessions() as Files;
+const SERVERS = serversWithSessions();
 const plainLog = (text: string): string => `2026-03-02 10:01:00 opened ${text}\n2026-03-02 10:01:05 closed\n`;
 const syslog = (writer: string, lines = '10:01:00 opened\n10:01:05 closed'): string =>
   logWriter((time, ms, text) => `2026-03-02T${time}.${ms}+00:00 ${writer}[7]: ${text}`)(lines);
@@ -106,6 +106,9 @@ describe('the host and program of a log', () => {
         'vm2/syslog': syslog('ubuntu sshd'),
       },
     ));
+
+  it('take a folder for the program if nothing shows that it is a host', () =>
+    checkOrigins({ 'mysql/mysql-slow.log': '|mysql', 'dpkg.log': '|dpkg' }, {}));
 
   it('do not take a level for a host', () =>
     checkOrigins({ 'cart/web.log': 'cart|web' }, { ...SERVERS, 'cart/web.log': syslog('INFO main') }));

@@ -25,6 +25,11 @@ export interface PlacedLog {
 export const isNumbered = (name: string): boolean =>
   /^(?:[^.]*(?:\d|-[a-z])(?:$|\.[a-z])|\d+\.\d+\.\d+\.\d+$)/i.test(name);
 
+/** Counts the folders that hold all logs. */
+export const countCommonFolders = (logs: readonly PlacedLog[]): number =>
+  (logs[0]?.folders ?? []).filter(({ path }, at) => logs.every(({ folders }) => folders[at]?.path === path))
+    .length;
+
 /**
  * Finds the folder of each log's host. `marksHost` says which logs show that their folder is a host's. A folder
  * that holds all logs counts only if the lines name it, or if it has a `var/log`.
@@ -33,9 +38,7 @@ export function findHostFolders<Log extends PlacedLog>(
   logs: readonly Log[],
   marksHost: (log: Log) => boolean,
 ): Map<Log, Folder> {
-  const commonDepth = (logs[0]?.folders ?? []).filter(({ path }, at) =>
-    logs.every(({ folders }) => folders[at]?.path === path),
-  ).length;
+  const commonDepth = countCommonFolders(logs);
   const stated = new Set(logs.map(({ statedHost }) => statedHost));
   const namesByPattern = new Map<string, Set<string>>();
   for (const log of logs)
@@ -58,7 +61,7 @@ export function findHostFolders<Log extends PlacedLog>(
       own.findLast(({ path }) => syslogFolders.has(path) && !hostParents.has(path)) ??
       candidates.findLast((folder) => (namesByPattern.get(patternOf(log, folder))?.size ?? 0) > 1) ??
       candidates.findLast((folder) => hostParents.has(parentOf(log, folder))) ??
-      candidates.at(-1)
+      (marksHost(log) ? candidates : numbered).at(-1)
     );
   };
   const foldersOf = (some: readonly Log[]): (readonly [Log, Folder])[] =>

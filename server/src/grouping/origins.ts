@@ -1,5 +1,11 @@
 import { listsBy, only } from '../log/listsBy.ts';
-import { type Folder, findHostFolders, isNumbered, type PlacedLog } from './hostFolders.ts';
+import {
+  countCommonFolders,
+  type Folder,
+  findHostFolders,
+  isNumbered,
+  type PlacedLog,
+} from './hostFolders.ts';
 
 /** Where a log was written. Both names are untrusted text. */
 export interface Origin {
@@ -37,6 +43,7 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
     folders: log.folders.filter(({ name }) => !COLLECTION.test(name) || /^\d{1,3}$/.test(name)),
   }));
   const folders = findHostFolders(logs, ({ isServerLog, stem }) => isServerLog || HOST_LOG.test(stem));
+  const commonDepth = countCommonFolders(logs);
   const hosts = nameHostFolders(folders);
   const hostInName = hostsInNames(logs, [...hosts.values()]);
   const serverFolders = new Set(
@@ -51,7 +58,7 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
       const named = isOwnFolder ? undefined : hostInName(log);
       const host = log.server ?? (ofFolder ? (named ?? ofFolder) : (log.statedHost ?? named ?? folder?.name));
       const stem = withoutName(log.stem, named ?? log.statedHost ?? host ?? '');
-      const at = folder ? log.folders.indexOf(folder) : log.folders.length;
+      const at = folder ? log.folders.indexOf(folder) : commonDepth - 1;
       const below = log.folders.slice(at + 1).at(-1);
       const above = folder && log.folders[named === undefined ? at - 1 : at];
       const isAboveProgram = above && serverFolders.size > 0 && !serverFolders.has(above.path);
@@ -94,7 +101,7 @@ function hostsInNames(
   hosts: readonly string[],
 ): (log: PlacedLog) => string | undefined {
   const known = new Set([...hosts, ...logs.flatMap(({ server, statedHost }) => [server, statedHost])]);
-  const seriesOf = (stem: string, word: string): string => stem.replace(word, word.replace(/\d+$/, '/'));
+  const seriesOf = (stem: string, word: string): string => stem.replace(word, word.replace(/\d{1,3}$/, '/'));
   const series = listsBy(
     [...new Set(logs.map(({ stem }) => stem))].flatMap((stem) =>
       (stem.match(NUMBERED_WORD) ?? []).map((word) => seriesOf(stem, word)),
