@@ -167,7 +167,7 @@ describe('a slice of a large log', () => {
     const at = { line: 0 };
     await assert.rejects(
       requestSlice(client, { source, at: { time: 'noon' } }),
-      refusedWith(/"noon" is not a date and time/),
+      refusedWith(/"noon" is not a valid time/),
     );
     await assert.rejects(
       requestSlice(client, { source: folder.uri('lonely/gc.log'), at: { time: '2023-10-24 10:20:00' } }),

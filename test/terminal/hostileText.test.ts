@@ -143,6 +143,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.owners,
     ourRequests.members,
     ourRequests.zone,
+    ourRequests.days,
     ourRequests.logs,
     ourRequests.line,
     ourRequests.notes,

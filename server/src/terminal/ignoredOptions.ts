@@ -3,6 +3,8 @@ import type { Arguments } from './arguments.ts';
 import { warn } from './display.ts';
 import { type Command, OPTIONS } from './help.ts';
 
+const REFUSES_MARKDOWN: ReadonlySet<Command> = new Set<Command>(['merge', 'unusual']);
+
 /** Names the options that a command does not use. They are no error, because scripts may pass them. */
 export function warnAboutIgnored(
   command: Command,
@@ -14,7 +16,7 @@ export function warnAboutIgnored(
   const hasFormat =
     command === 'records'
       ? format === 'json'
-      : format !== 'markdown' && commandsWith('--json').includes(command);
+      : (format !== 'markdown' || REFUSES_MARKDOWN.has(command)) && commandsWith('--json').includes(command);
   const ignored = [...given].filter((name) => {
     const commands = commandsWith(name);
     const isObeyed = commands.includes(command) || (hasFormat && ['--json', '--format'].includes(name));
