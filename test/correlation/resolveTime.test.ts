@@ -12,7 +12,7 @@ function read(text: string, logs: string): Promise<string> {
   }).then(
     (time) =>
       `${formatIso(time.from, time.zone.name).slice(8).replace('.000', '')} ${time.lengthMs / 60_000} min`,
-    (error: Error) => error.message,
+    (error: unknown) => (error as Error).message,
   );
 }
 

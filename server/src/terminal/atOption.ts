@@ -27,8 +27,9 @@ export function pathsWithAtFile({ at = '', paths }: Arguments): readonly string[
 export function withoutAtText(opened: OpenedPaths, { at = '', paths }: Arguments): OpenedPaths {
   const fileAndLine = parseFileAndLine(at, paths);
   const atUri = typeof fileAndLine === 'object' && uriOfPath(fileAndLine.path);
-  const unusable = opened.unusable.filter(({ uri, problem }) => uri !== atUri || problem !== 'foreign');
-  return { ...opened, unusable };
+  if (!opened.snapshot.nonLogFiles.some(({ uri }) => uri === atUri)) return opened;
+  const isOther = ({ uri }: { readonly uri: string }): boolean => uri !== atUri;
+  return { ...opened, unusable: opened.unusable.filter(isOther), unread: opened.unread.filter(isOther) };
 }
 
 /** Resolves `--at` to a line or a time. Rejects with {@link UsageError} or `CannotAnswer`. */

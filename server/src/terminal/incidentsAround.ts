@@ -31,5 +31,5 @@ export async function aroundTexts(
     .sort((a, b) => distance(a) - distance(b));
   if (!nearest) return [scope];
   const { shown } = await prepareForDisplay(nearest, snapshot);
-  return [scope, t('Nearest finding: {0}, from {1}', shown.title, moment(nearest.from))];
+  return [scope, t('Nearest finding: {0}, from {1}.', shown.title, moment(nearest.from))];
 }

@@ -9,7 +9,7 @@ import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/un
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
-import { optionalAtSpan, pathsWithAtFile } from './atOption.ts';
+import { optionalAtSpan, pathsWithAtFile, withoutAtText } from './atOption.ts';
 import { displayPath, warn } from './display.ts';
 import { asJson } from './json.ts';
 import { openForDiagnosis, warnAboutUnread, withOtherPrograms } from './openPaths.ts';
@@ -24,7 +24,9 @@ import { limitOptimiser } from './v8Flags.ts';
 export async function unusual(args: Arguments, print: (text: string) => void): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('unusual: specify log files or a folder');
   if (args.format === 'markdown') throw new UsageError('unusual: --format must be text or json');
-  const opened = withOtherPrograms(await openForDiagnosis(pathsWithAtFile(args), args.settings));
+  const opened = withOtherPrograms(
+    withoutAtText(await openForDiagnosis(pathsWithAtFile(args), args.settings), args),
+  );
   const { snapshot } = opened;
   limitOptimiser(false);
   snapshot.context.reader?.waitsFor(opened.logs);
@@ -60,7 +62,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
     print(
       asText([
         { text: `${unusualTitle(shown)} · ${unusualScope(shown, style)}` },
-        unusualTable(shown, style),
+        unusualTable(shown, { ...style, isFull: args.all }),
         ...(shown.omitted > 0 ? [{ text: more }] : []),
       ]),
     );

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { resolveRange, resolveTime } from '../../correlation/resolveTime.ts';
+import { resolveRange } from '../../correlation/resolveTime.ts';
 import { timeDefaults } from '../../correlation/timeDefaults.ts';
 import type { Instant } from '../../log/instant.ts';
 import { looksLikeTime, parseEnteredSpan } from '../../protocol/enteredTime.ts';
@@ -84,6 +84,3 @@ export function parseAt(context: ToolContext, at: string): { time: string } | { 
     );
   return { uri: findFileByName(context, file).uri, line: Math.max(0, Number(line) - 1) };
 }
-
-export const parseTime = async (text: string, snapshot: Snapshot): Promise<Instant> =>
-  (await resolveTime(text, timeDefaults(snapshot))).from;
