@@ -25,11 +25,7 @@ export default async (open) => {
     });
     const { page } = workbench;
     await page.setViewportSize({ width: 1366, height: 768 });
-    await eventually(
-      workbench.statusBarText,
-      (status) => /No incident|\d+ logs/.test(status),
-      'the extension',
-    );
+    await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the extension');
     await workbench.press('Control+Alt+k');
     const isRoot = ({ description }) => description.includes(COMMAND);
     const rows = await eventually(workbench.pickItems, (items) => items.some(isRoot), 'the command');

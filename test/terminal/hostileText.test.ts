@@ -208,7 +208,7 @@ describe('hostile log text stays harmless in an editor', () => {
     const subjects: PageSubject[] = [
       { session: '0x2001776d0d90000' },
       { summary: answer },
-      { unusual: { target: { is: 'unusual' }, findings: [] }, warnings: answer },
+      { unusual: { target: { is: 'unusual' }, findings: [] } },
       ...answer.incidents.map((incident) => ({ incident })),
       ...answer.problems.map((problem) => ({ problem })),
     ];

@@ -78,7 +78,7 @@ interface MarkRanges {
 function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlations): MarkRanges {
   const marks: MarkRanges = { records: [], labels: [], others: [] };
   if (!current || !isMarked) return marks;
-  const { pivot, logs, incident, keyLines = [] } = current.answer;
+  const { pivot, logs, incident, before, keyLines = [] } = current.answer;
   const isThisLog = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
   const firstLine = parseSliceUri(document.uri.toString())?.fromLine ?? 0;
@@ -107,6 +107,13 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
     const nearest = logs.find((log) => log.uri === uri && log.nearest?.line === line)?.nearest;
     add(line, nearest?.endLine ?? line, visibleText(`${formatDelta(deltaMs)} · ${title}`));
   }
+  for (const {
+    lines: [first],
+    instant,
+    label,
+  } of before?.rows ?? [])
+    if (first && isThisLog(first.uri))
+      add(first.line, first.line, visibleText(`${formatDelta(instant - pivot.instant)} · ${label}`));
   for (const log of logs) {
     if (!isThisLog(log.uri)) continue;
     for (const nearest of [log.nearest, log.routine?.nearestOther]) {

@@ -242,11 +242,12 @@ function createPreviewer(
       latest = key;
       if (!location) return;
       timer = setTimeout(() => {
-        opening = opening.then(() => open(location)).catch(() => undefined);
+        opening = opening.then(() => key === latest && open(location)).catch(() => undefined);
       }, PREVIEW_DELAY_MS);
     },
     async whenIdle() {
       clearTimeout(timer);
+      latest = '';
       await opening;
     },
   };

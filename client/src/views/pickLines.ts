@@ -123,13 +123,20 @@ function sourceNameOf(uri: string, answer: Correlation): string {
   return `${name} ${fileAndLine(uri, undefined)}`.includes(program) ? name : `${name} ${program}`.trim();
 }
 
+/** A file's name that would leave no room for the message, and the two ends to keep of it. */
+const LONG_NAME = /^(.{10}).{12,}(.{22})$/u;
+
 /** Formats `−9.2 s  server 4  gc.log:201`. */
 export const lineLabel = (
   uri: string,
   hit: Pick<Hit, 'line' | 'deltaMs'> | undefined,
   answer: Correlation,
 ): string =>
-  [hit && distanceText(hit.deltaMs), sourceNameOf(uri, answer), fileAndLine(uri, hit)]
+  [
+    hit && distanceText(hit.deltaMs),
+    sourceNameOf(uri, answer),
+    fileAndLine(uri, hit).replace(LONG_NAME, '$1…$2'),
+  ]
     .filter(Boolean)
     .join('  ');
 

@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import type { IncidentLine } from './incidents.ts';
 
 /** A time in which something was wrong, and the names of the servers that it involved. */
@@ -35,8 +36,8 @@ export interface UnusualRow {
 }
 
 /** Returns the label of a row if its line would be misread without it. */
-export const neededLabelOf = ({ kind, label }: UnusualRow): string | undefined =>
-  kind === 'new' || kind === 'rare' ? undefined : label;
+export const neededLabelOf = ({ label }: UnusualRow): string | undefined =>
+  label === t('new') || label === t('rare') ? undefined : label;
 
 /** What is unusual in the logs. */
 export interface Unusual {

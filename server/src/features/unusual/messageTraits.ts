@@ -47,6 +47,7 @@ const SETTING = /\w=|[-=]>|→| to | is now |\b(?:sed|tee|cp|mv|vim?|nano|sudoed
 const SHUTDOWN = /\b(?:shut(?:ting)? ?down|terminating|halting|exiting|aborting|SIGTERM)\b/i;
 /** A syslog has each line of a stack trace as a record. */
 const STACK_FRAME = /^(?:\s|#011|$)|Traceback \(most recent|^(?:During handling of t|T)he above exception/;
+const OVERWRITE = /^(?:multi )?(?:delete|setData) /;
 const EXCEPTION = /^[\w.$]+(?:Error|Exception)(?::|$)/;
 
 export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
@@ -56,6 +57,7 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
   const sortOf = (): keyof typeof FACTORS => {
     if (activity) return activity === 'command' && INSPECTION.test(text) ? 'inspection' : activity;
     if (program !== '' && program !== 'sudo' && STACK_FRAME.test(text)) return 'bookkeeping';
+    if (template.kind === 'transaction' && OVERWRITE.test(text)) return 'action';
     if (EXCEPTION.test(text)) return 'exception';
     if (SHUTDOWN.test(text)) return 'shutdown';
     if (isError(template.level)) return 'error';

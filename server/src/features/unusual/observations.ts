@@ -44,6 +44,7 @@ export interface Observation {
 
 /** How much each property multiplies the weight of an observation. */
 const FACTORS = {
+  otherWriter: 2,
   lastingDeviation: 1.5,
   stop: 0.8,
   job: 0.7,
@@ -305,7 +306,8 @@ function newWriter(message: LoggedMessage, { focus, clientOf }: Surroundings): O
       message,
       citations: [firstLineOf(cited)],
       count: sumOfCounts(writers.filter(({ session }) => session === cited.session)),
-      weight: 1 / newcomers.length,
+      reach: 'setting',
+      weight: FACTORS.otherWriter / newcomers.length,
     }
   );
 }

@@ -24,15 +24,16 @@ export function relatednessTo(
   snapshot: Snapshot,
 ): (message: LoggedMessage, origin: Origin) => number {
   const hostOf = ({ uri = '' }: { uri?: string | undefined }): string => originOf(uri, snapshot).host;
-  const hostsOf = (finding: Incident | Problem): string[] =>
-    'outages' in finding && finding.outages.length > 0
-      ? [finding.first, ...finding.outages].map(({ node }) => node)
-      : finding.lines.map(hostOf);
+  const servers = new Set(snapshot.ensembleIfBuilt?.members.map(({ node }) => node.name));
+  // A server that only logged a client's trouble had none itself.
+  const hostsOf = (finding: Incident | Problem): string[] => [
+    ...[...finding.cause.servers, ...('outages' in finding ? finding.outages : [])].map(({ node }) => node),
+    ...finding.lines.map(hostOf).filter((host) => !servers.has(host)),
+  ];
   const hosts = new Set([hostOf(at ?? {}), ...findings.flatMap(hostsOf)].filter(Boolean));
   const named = [at?.text, ...findings.map(({ words }) => words)].join(' ').match(SESSION_OR_ZNODE) ?? [];
   // The table has the parent of a transaction's znode.
   const subjects = [...new Set(named.map((name) => name.replace(/(?<=\/.+\/.+)\/[^/]+$/, '')))];
-  const servers = new Set(snapshot.ensembleIfBuilt?.members.map(({ node }) => node.name));
   const program =
     at && (splitSyslogMessage(at.text ?? '').program || originOf(at.uri ?? '', snapshot).program);
   return (message, { host }) => {
@@ -40,6 +41,8 @@ export function relatednessTo(
     if (activity && (ZOOKEEPER.test(text) || (program && text.includes(program)))) return SAME_SUBJECT_FACTOR;
     if (subjects.length <= MAX_SUBJECTS && subjects.some((subject) => text.includes(subject)))
       return SAME_SUBJECT_FACTOR;
+    // Every server has each transaction.
+    if (message.template.kind === 'transaction' && hosts.size > 0) return OTHER_SERVER_FACTOR;
     const isRelated =
       hosts.size === 0 || host === '' || [host, ...text.split(/[^\w-]+/)].some((word) => hosts.has(word));
     return isRelated ? 1 : servers.has(host) ? OTHER_SERVER_FACTOR : OTHER_HOST_FACTOR;

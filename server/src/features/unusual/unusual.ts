@@ -3,6 +3,7 @@ import { isSameLine } from '../../facts/evidence.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
+import { BURST_MS } from '../../log/templates/table.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
@@ -125,10 +126,11 @@ const isAskedAbout = (finding: Incident | Problem, at: Span | undefined): boolea
 const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>
   found.kind === 'stopped' ? [] : { ...found, kind: found.kind === 'new' ? 'rare' : found.kind };
 
-/** Whether other lines already stand for an event. An action is shown only by its own line. */
+/** Whether the first line of an event is shown already or, unless it is an action, one that was written with it. */
 function isShownBy(lines: readonly LineLocation[], { members }: UnusualEvent): boolean {
-  return members
-    .slice(0, traitsOf(members[0].message).reach === 'event' ? undefined : 1)
+  const [first] = members;
+  return (traitsOf(first.message).reach === 'event' ? members : [first])
+    .filter(({ citations }) => Math.abs(citations[0].at - first.citations[0].at) < BURST_MS)
     .some(({ citations: [{ dated, line }] }) =>
       lines.some((shown) => isSameLine(shown, { uri: dated.log.uri, line })),
     );
