@@ -89,6 +89,20 @@ describe("a client's failures", () => {
     assert.match((await findingAt(files, '2026-03-02 10:02'))?.words ?? '', /^shop /);
   });
 
+  it('do not explain an expiry that comes much later', async () => {
+    const wordsAt = async (time: string): Promise<string> => {
+      const files = {
+        ...serversWithSessions({
+          3: [`10:02:55 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
+        }),
+        'shop/app.log': kafkaLog(javaConnects('10:01:00'), refused(time).replace('0x0', FIRST_SESSION)),
+      };
+      return (await findingAt(files, 'shop/app.log:5'))?.words ?? '';
+    };
+    assert.match(await wordsAt('10:01:10'), /kept its session/);
+    assert.match(await wordsAt('10:02:50'), /lost its session/);
+  });
+
   it('end no session if Curator resets a client that had none', async () => {
     const log = kafkaLog(
       javaConnects('10:01:00'),

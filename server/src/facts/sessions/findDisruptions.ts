@@ -7,7 +7,7 @@ import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { type ClientEvent, type ClientLog, type ClientSession } from './clientLogs.ts';
 import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_MS } from './disruption.ts';
-import { type Episode, episodesOf, silenceBefore } from './episodes.ts';
+import { type Episode, episodesOf, MAX_FAILURE_GAP_MS, silenceBefore } from './episodes.ts';
 import { oversizedRequests } from './serverLines.ts';
 
 /** Everything that the logs record about one session. */
@@ -65,7 +65,15 @@ export async function findDisruptions(
   // can have caused it.
   const isOnlyClosed = !life.some(({ kind, doubt }) => /expir|by-server/.test(kind) && !doubt?.isCertain);
   const close = isOnlyClosed ? life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt) : undefined;
-  const episodes = session ? episodesOf(session) : [];
+  // The servers must have heard from a client again if they kept its session long after its last failure.
+  const isOutlived = (episode: Episode): boolean =>
+    expiry !== undefined &&
+    expiry.at - (timeoutMs ?? Infinity) - episode.to > MAX_FAILURE_GAP_MS &&
+    outcomeOf(episode, timeoutMs, tickMs) !== 'expired' &&
+    !outages.some(({ from, to }) => from <= expiry.at && to >= episode.to + MAX_FAILURE_GAP_MS);
+  const episodes = (session ? episodesOf(session) : []).map((episode) =>
+    !episode.isOver && isOutlived(episode) ? { ...episode, isOver: true } : episode,
+  );
   const openEpisode = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
   const disruptions = episodes.map((episode) =>
     disruptionOf(
