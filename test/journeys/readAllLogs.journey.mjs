@@ -61,7 +61,7 @@ async function searchAndHover(workbench) {
   await enter(workbench, SESSION, 'Enter searches');
   await waitForStatus(workbench, new RegExp(`records · "${SESSION}"`));
   // A transaction's row is no copy of its line, and an application's log has hovers only on demand.
-  for (const row of [/ log\.100000001 +createSession/, / backup-a\.log +connection: SyncConnected/])
+  for (const row of [/ log\.100000001 +createSession/, / backup-a +connection: SyncConnected/])
     assert.match(await workbench.hoverText(await lineWith(workbench, row), SESSION, /myid/), /counter/);
   const creation = await lineWith(workbench, /create \/progress\/backup-a/);
   assert.match(await workbench.hoverText(creation, '/progress/backup-a', /Created/), /by 0x400021d7c6d0000/);

@@ -185,7 +185,7 @@ describe('a shortened row', () => {
       for (const input of ['needle', '/ne+dle/']) {
         const message = `shop[9]: request failed ${'and so '.repeat(words)}at needle, needle`;
         const [row = ''] = await rowsOf([message], { grep: [parsePattern(input)] });
-        assert.equal(row, 'shop: request failed ... so and so at needle, needle');
+        assert.match(row, /^\[and so at needle\] shop: request failed (?:and so ){20}/);
         assert.equal(
           originalPosition(row, row.indexOf('needle'), [message])?.character,
           message.indexOf('needle'),

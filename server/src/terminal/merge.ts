@@ -19,12 +19,12 @@ import { zoneLabel } from '../protocol/zoneTexts.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { unextractedNotes } from '../workspace/skippedFiles.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { type Arguments, generalZone, UsageError } from './arguments.ts';
+import { type Arguments, UsageError } from './arguments.ts';
 import { displayPath, terminalWidth, warn } from './display.ts';
 import { logsWithClocks, openPaths, withOtherPrograms } from './openPaths.ts';
 import { OutputBuffer, type Print } from './outputBuffer.ts';
 import { createRecordSerialiser } from './recordJson.ts';
-import { parseTimeRange } from './timeOptions.ts';
+import { outputZone, parseTimeRange } from './timeOptions.ts';
 
 /** The maximum size of the logs that are decompressed only to measure clocks. */
 const MAX_DECOMPRESSED_BYTES = 128 << 20;
@@ -60,7 +60,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     snapshot,
     onUnreadable,
   );
-  const zone = args.format === 'json' ? undefined : outputZone(args, sources);
+  const zone = args.format === 'json' ? undefined : await outputZone(args, snapshot);
   return withFilter(args.filter ?? {}, sources, snapshot, async (filter) => {
     const options = { onUnreadable, keepsCopies: zone === undefined };
     const records = mergedRecords(sources, { from, to }, filter, options);
@@ -117,18 +117,6 @@ async function indexLogs(
     }
   }
   return sources;
-}
-
-/** Returns the time zone for text output: that of --zone, of --from as written, or of the first log. */
-function outputZone({ settings, from = '', to = '' }: Arguments, sources: readonly MergeSource[]): string {
-  const offsetMatch = /([+-]\d\d)(?::?(\d\d))?$/.exec(
-    (from.includes('T') ? from : to).replace(/^[^T ]*[T ]/, ''),
-  );
-  return (
-    generalZone(settings) ??
-    (offsetMatch ? `${offsetMatch[1]}:${offsetMatch[2] ?? '00'}` : sources[0]?.clock.zone.name) ??
-    'UTC'
-  );
 }
 
 const STACK_FRAME = /\sat [\w$.<>/@-]{1,500}\(|\s\.\.\. \d{1,9} (?:more|common frames)|^\s*$/;

@@ -9,10 +9,9 @@ import { rowText, shownText } from './rowText.ts';
 import type { MergeSource } from './sources.ts';
 
 /** The columns of a message that are in view in a small window, beside the side bar. */
-const VISIBLE_COLUMNS = 64;
-/** What stays of the text before a later match: its start, and what leads up to the match. */
-const HEAD_COLUMNS = 20;
-const LEAD_COLUMNS = 16;
+const VISIBLE_COLUMNS = 70;
+/** An excerpt has at most this much on either side of its match. */
+const CONTEXT_COLUMNS = 12;
 
 /** Turns the records of one answer into rows, and counts their messages. */
 export class RowBuilder {
@@ -65,7 +64,10 @@ export class RowBuilder {
 /** A part of a string keeps the text of its whole block in memory, and a copy does not. */
 const copyOf = (text: string): string => Buffer.from(text).toString();
 
-/** Brings each match into view. A text without one gets the matching line, such as a line of a stack trace. */
+/**
+ * Appends the matching line to each text that has no match itself, such as a line of a stack trace. A match that is
+ * out of view is repeated in front.
+ */
 async function withMatches(
   batch: readonly FoldedRecord[],
   texts: readonly string[],
@@ -84,10 +86,9 @@ async function withMatches(
     const line = matches.get(index);
     // `grep` has tried the patterns on these texts, so they cannot run away here.
     const match = firstMatch(line ?? text, patterns);
-    if (!match) return text;
-    if (line === undefined) return inView(text.slice(0, match.index), match[0], text.slice(match.index));
-    const before = line.slice(0, match.index).replace(text, '…').trimStart();
-    return shownText(inView(`${text} | ${before}`, match[0], line.slice(match.index).trimEnd()));
+    const row = line === undefined ? text : `${text} | ${shownText(line.replace(text, '…').trim())}`;
+    if (!match || row.slice(0, VISIBLE_COLUMNS).includes(match[0].slice(0, 2 * CONTEXT_COLUMNS))) return row;
+    return `[${shownText(excerptOf(match))}] ${row}`;
   });
 }
 
@@ -97,12 +98,9 @@ const firstMatch = (text: string, patterns: readonly RegExp[]): RegExpExecArray 
     .filter((match) => match !== undefined)
     .sort((a, b) => a.index - b.index)[0];
 
-/** Joins the text before a match and the rest, without as much of the former as would push the match out of view. */
-function inView(before: string, match: string, rest: string): string {
-  if (before.length + match.length <= VISIBLE_COLUMNS) return before + rest;
-  // A part of a word or of an id would read as another one.
-  const head = before.slice(0, HEAD_COLUMNS + 1).replace(/ \S*$/, ' ');
-  const lead = before.slice(-LEAD_COLUMNS - 1).replace(/^\S* /, ' ');
-  const short = `${head}...${lead}`;
-  return (short.length < before.length ? short : before) + rest;
+/** Returns a match with the words that lead up to it, and the rest of its last word. */
+function excerptOf({ input, index, 0: found }: RegExpExecArray): string {
+  const before = input.slice(Math.max(0, index - CONTEXT_COLUMNS), index).replace(/^\w*\W*/, '');
+  const after = /^\w*/.exec(input.slice(index + found.length))?.[0] ?? '';
+  return before + found + (after.length > CONTEXT_COLUMNS ? '…' : after);
 }
