@@ -189,22 +189,20 @@ describe('a correlation', () => {
   const files = unknownCauseLogs([130]);
   const at = `zk-3/zookeeper.log:${lineWith(files['zk-3/zookeeper.log'], 'ERROR') + 1}`;
 
-  it('has a rare message before the trouble as a key line, and no usual one', async () => {
+  it('has a rare message before the trouble, and no usual one', async () => {
     const { out } = await cli(files, 'correlate', '--at', at);
-    assert.match(out, /Key lines\n.*a rare message.*\n.*fwreload/);
-    assert.equal(out.match(/a rare message/g)?.length, 1);
+    assert.match(out, /Before this line\n.*fwreload.*\n\nKey lines/);
   });
 
-  it('says if it searched only some logs for rare messages', async () => {
+  it('finds it among many other logs', async () => {
     const others = Object.fromEntries(
       Array.from({ length: 45 }, (_, index) => [
         `app-${index}/messages`,
         syslog(every(10, `job${index}: ok`)),
       ]),
     );
-    const { out, err } = await cli({ ...files, ...others }, 'correlate', '--at', at);
-    assert.match(out + err, /Only 40 of \d+ logs were searched for rare messages\./);
-    assert.match(out, /a rare message.*\n.*fwreload/);
+    const { out } = await cli({ ...files, ...others }, 'correlate', '--at', at);
+    assert.match(out, /Before this line\n.*fwreload.*\n\nKey lines/);
   });
 
   it('ignores what a server logs as it starts again', async () => {
@@ -213,15 +211,13 @@ describe('a correlation', () => {
     const line = lineWith(logs['zk-1/zookeeper.log'], 'Warming up') + 2;
     const { out } = await cli(logs, 'correlate', '--at', `zk-1/zookeeper.log:${line}`);
     assert.match(out, /restarted/);
-    assert.doesNotMatch(out, /rare/);
+    assert.doesNotMatch(out, /Before this line/);
   });
 
-  it('ignores a rare message long before the trouble, or after it', async () => {
+  it('has a change from a minute before the trouble, but nothing after the line', async () => {
     const messages = syslog([...every(10, 'sshd: login'), [60, 'yum: update'], [143, 'monit: alert']]);
-    assert.doesNotMatch(
-      (await cli({ ...files, 'zk-1/messages': messages }, 'correlate', '--at', at)).out,
-      /rare/,
-    );
+    const { out } = await cli({ ...files, 'zk-1/messages': messages }, 'correlate', '--at', at);
+    assert.match(out, /Before this line\n.*yum: update.*\n\nKey lines/);
   });
 });
 

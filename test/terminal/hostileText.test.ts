@@ -142,6 +142,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.inventory,
     ourRequests.owners,
     ourRequests.members,
+    ourRequests.before,
     ourRequests.zone,
     ourRequests.days,
     ourRequests.logs,

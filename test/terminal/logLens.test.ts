@@ -146,6 +146,9 @@ describe('log-lens correlate', { concurrency: 2 }, () => {
   time zone +08:00 from the nearby JVM GC log (gc.log)
   Exception when following the leader · java.net.SocketTimeoutException: Read timed out
 
+What happened
+  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.
+
 GC pauses by server
   node8  no GC log covers this time: gc.log ends 32 min 32 s earlier
   node9  no GC log covers this time: gc.log ends 32 min 32 s earlier

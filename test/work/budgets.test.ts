@@ -36,7 +36,7 @@ describe('the budget of work', () => {
   });
 
   it('holds for a correlation', async () => {
-    const run = await countedRun(weeks, 'correlate', '--at', 'zk-2/zookeeper.log.5:5000');
+    const run = await countedRun(weeks, 'correlate', '--at', 'zk-2/zookeeper.log.5:5000', '--all');
     assert.match(run.out, /zk-4\/zookeeper\.log\.5/);
     assertWithin(run, { bytes: 175e6, records: 42_000, commits: 50_000, ...FEW });
   });

@@ -83,13 +83,14 @@ export async function usualMessages(dated: DatedLog): Promise<LogMessages> {
 }
 
 /**
- * Counts the last `maxBytes` that the files of one log have before an instant. `cutMs` says how far back something is
+ * Counts what the files of one log have in `lengthMs` before an instant, up to `maxBytes`.
+ * `cutMs` says how far back something is
  * missing, and is infinite if nothing is. Rejects with the signal's reason.
  */
 export async function tablesBefore(
   files: readonly DatedLog[],
   end: number,
-  maxBytes: number,
+  { lengthMs, maxBytes }: { readonly lengthMs: number; readonly maxBytes: number },
   counting: Counting,
 ): Promise<{ tables: CountedLog[]; cutMs: number }> {
   const startOf = ({ log, clock }: DatedLog): number =>
@@ -100,9 +101,10 @@ export async function tablesBefore(
   const logs = (
     await mapConcurrently(ready, 1, async (file) => (await indexed(file, counting)) ?? [])
   ).flat();
-  const { blocks, cutMs } = partBefore(logs, [end], [Infinity], maxBytes);
+  const { blocks, cutMs } = partBefore(logs, [end], [lengthMs], maxBytes);
   const counted = await countPart({ blocks }, counting);
-  const unreadMs = ready.length < begun.length ? (blocks.at(-1)?.backMs ?? 0) : Infinity;
+  const readMs = end - Math.min(end, ...logs.map((log) => spanOf(log).from));
+  const unreadMs = ready.length < begun.length && readMs < lengthMs ? readMs : Infinity;
   return {
     tables: counted.tables.map((table) => ({ ...table, share: 1 })),
     cutMs: Math.min(cutMs, counted.cutMs, unreadMs),

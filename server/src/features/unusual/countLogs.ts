@@ -25,7 +25,8 @@ const RAW_SAMPLES_RATIO = 100;
 /** Opening a file takes as long as counting this much text. */
 const BYTES_PER_FILE = 32 << 10;
 /** How much of a server's own log is compared for one moment. The rules have read all of it. */
-const MAX_SERVER_BYTES = 512 << 10;
+const SERVER_PART = { lengthMs: 600_000, maxBytes: 512 << 10 };
+const OTHER_PART = { lengthMs: Infinity, maxBytes: Infinity };
 
 /** `quick` leaves out large GC logs, captures and tcpmon data, for rows that only add to another answer. */
 export type Scope = 'all' | 'quick';
@@ -130,7 +131,7 @@ export async function countLogsBefore(
     async (files) => {
       const sizes = await mapConcurrently(files, 1, ({ log }) => bytesToCount(log));
       const bytes = sizes.reduce((sum, size) => sum + (size && Math.max(size, BYTES_PER_FILE)), 0);
-      return { files, bytes, maxBytes: files[0]?.log.dialect.catalogue ? MAX_SERVER_BYTES : Infinity };
+      return { files, bytes, ...(files[0]?.log.dialect.catalogue ? SERVER_PART : OTHER_PART) };
     },
   );
   let wholeBytes = 0;
@@ -147,8 +148,13 @@ export async function countLogsBefore(
   );
   const onUnreadable = (error: unknown, { log }: DatedLog): void =>
     void notes.push(t('{0} was skipped: {1}.', snapshot.nameOf(log.uri), readingProblem(error)));
-  const parts = await mapConcurrently(large, 1, ({ files, maxBytes }) =>
-    tablesBefore(files, end, Math.min(maxBytes, MAX_QUICK_BYTES / large.length), { onUnreadable, signal }),
+  const parts = await mapConcurrently(large, 1, ({ files, lengthMs, maxBytes }) =>
+    tablesBefore(
+      files,
+      end,
+      { lengthMs, maxBytes: Math.min(maxBytes, MAX_QUICK_BYTES / large.length) },
+      { onUnreadable, signal },
+    ),
   );
   const cuts = parts.map(({ cutMs }) => cutMs).filter(Number.isFinite);
   if (cuts.length > 0)

@@ -1,9 +1,7 @@
 import { mayBePlanned } from '../../diagnosis/traits.ts';
-import { isSameLine } from '../../facts/evidence.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
-import { BURST_MS } from '../../log/templates/table.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
@@ -13,23 +11,15 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
-import { findEvents, type UnusualEvent } from './events.ts';
+import { findEvents } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
-import { traitsOf } from './messageTraits.ts';
 import { type LocatedObservation, observe } from './observations.ts';
 import { relatednessTo } from './relatedness.ts';
 import { rowOf } from './rows.ts';
 import { addsToFindings } from './serverMessages.ts';
+import { isShownBy, nearMoment, nearTrouble } from './worthListing.ts';
 
 export const MAX_ROWS = 30;
-/** Beyond this many rows, each needs this share of the weight that the best ones have. */
-const SHORT_LIST_ROWS = 15;
-const MIN_SHARE = 0.5;
-/** Before one moment, a row needs this weight, and twice as much if enough others have that. */
-const MIN_WEIGHT = 0.25;
-const ENOUGH_ROWS = 3;
-/** How many of those rows may be from longer before. */
-const MAX_EARLIER_ROWS = 3;
 
 export interface UnusualQuestion extends Partial<Span> {
   /** What the rows lead up to. Without any, all time counts alike. */
@@ -125,36 +115,6 @@ const isAskedAbout = (finding: Incident | Problem, at: Span | undefined): boolea
 /** A part of a log shows neither the first time of a message nor its last. */
 const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>
   found.kind === 'stopped' ? [] : { ...found, kind: found.kind === 'new' ? 'rare' : found.kind };
-
-/** Whether the first line of an event is shown already or, unless it is an action, one that was written with it. */
-function isShownBy(lines: readonly LineLocation[], { members }: UnusualEvent): boolean {
-  const [first] = members;
-  return (traitsOf(first.message).reach === 'event' ? members : [first])
-    .filter(({ citations }) => Math.abs(citations[0].at - first.citations[0].at) < BURST_MS)
-    .some(({ citations: [{ dated, line }] }) =>
-      lines.some((shown) => isSameLine(shown, { uri: dated.log.uri, line })),
-    );
-}
-
-function nearMoment(bestFirst: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
-  const minWeight = (bestFirst[ENOUGH_ROWS - 1]?.weight ?? 0) >= 2 * MIN_WEIGHT ? 2 * MIN_WEIGHT : MIN_WEIGHT;
-  let earlier = 0;
-  return bestFirst.filter(
-    ({ weight, members: [{ citations }] }) =>
-      weight >= minWeight && (focus.isRecent(citations[0].at) || earlier++ < MAX_EARLIER_ROWS),
-  );
-}
-
-/** Errors and changes count at any distance. Rows far weaker than the best ones do not make a list long. */
-function nearTrouble(bestFirst: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
-  const minWeight = MIN_SHARE * (bestFirst[ENOUGH_ROWS - 1]?.weight ?? 0);
-  return bestFirst
-    .filter(({ members: [{ message, citations }] }) => {
-      const { isError, isChange } = traitsOf(message);
-      return isError || isChange || focus.isAtTrouble(citations[0].at);
-    })
-    .filter(({ weight }, rank) => rank < SHORT_LIST_ROWS || weight >= minWeight);
-}
 
 /** Returns the times of all incidents, in order. */
 async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<TroubleTime[]> {

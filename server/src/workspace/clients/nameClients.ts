@@ -1,3 +1,4 @@
+import type { LogFile } from '../../files/logFile.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
 import { isGenericProgram, type Origin, originLabel } from '../../grouping/origins.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
@@ -39,9 +40,15 @@ export function nameClients(
     ];
   };
   const choices = applications.map((application) => [...new Set(namesOf(application))]);
+  const fileNameOf = (log: LogFile): string => `${origins.get(log.uri)?.host} ${stemOf(log)}`;
+  const byFileName = listsBy(applications, ({ parts: [part] }) => part && fileNameOf(part.log));
   const uses = listsBy(choices.flat(), (name) => name);
+  // Of `store.log` and `store.err.log`, the first keeps the program's name.
+  const isUnique = (name: string, { parts: [part] }: ApplicationFiles): boolean =>
+    uses.get(name)?.length === 1 ||
+    (part !== undefined && fileNameOf(part.log) === name && only(byFileName.get(name)) !== undefined);
   return applications.map((application, index) => ({
     ...application,
-    name: choices[index]?.find((name) => uses.get(name)?.length === 1) ?? application.name,
+    name: choices[index]?.find((name) => isUnique(name, application)) ?? application.name,
   }));
 }
