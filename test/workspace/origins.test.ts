@@ -154,6 +154,12 @@ describe('the name of a client', () => {
       ['h1 master', 'h1 region'],
     ));
 
+  it('keeps its program beside a log of its errors', () =>
+    checkClients(
+      { 'h1/store/store.log': kafkaLog(connects(1)), 'h1/store/store.err.log': kafkaLog(connects(2)) },
+      ['h1 store', 'h1 store.err'],
+    ));
+
   it('has its tag in a syslog, unless several programs are clients', () =>
     checkClients(
       {

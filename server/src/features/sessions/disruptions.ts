@@ -180,7 +180,10 @@ export async function toProtocolDisruption(
     words: isBrief
       ? joinSentences(...brief)
       : joinSentences(...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact),
-    ...(impact.length > 0 && { impact: [...impact], ephemerals: [...ephemerals] }),
+    ...(impact.length > 0 && {
+      impact: impact.filter((text) => !isBrief || brief.includes(text)),
+      ephemerals: [...ephemerals],
+    }),
     lines: await readEvidence(evidence, cluster, {}),
   };
 }

@@ -5,7 +5,7 @@ import { hasMeasurements } from '../../log/format.ts';
 import type { Focus } from './focus.ts';
 import type { Observation } from './observations.ts';
 
-const START_KINDS = new Set(['banner', 'environment', 'configuration-read']);
+const START_KINDS = new Set(['process-started', 'banner', 'environment', 'configuration-read']);
 /** A process logs its start from this long before one of those messages until this long after it. */
 const [BEFORE_START_MS, AFTER_START_MS] = [10_000, 20_000];
 
