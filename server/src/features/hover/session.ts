@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { capitalised } from '../../facts/names.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
@@ -47,15 +46,15 @@ export function explainSession(id: bigint, position: IdPosition, context: Sessio
   const outcome = outcomeLine(answer, zone, hoveredAt);
   const address = answer.client?.address;
   const activity = [
-    answer.namedBy && t('logged by {0}', answer.namedBy),
-    address && t('connected from {0}', address),
+    answer.namedBy && t('Logged by {0}', answer.namedBy),
+    address && t('Connected from {0}', address),
     deletedText(answer),
   ]
     .filter(Boolean)
     .join(' · ');
   const summary = [
     outcome && shortened(outcome, MAX_OUTCOME_WIDTH),
-    shortened(capitalised(activity), MAX_OUTCOME_WIDTH / 2),
+    shortened(activity, MAX_OUTCOME_WIDTH / 2),
     hashWarning(answer),
     readingStatus(sessions),
   ];

@@ -71,13 +71,13 @@ export function outcomeLine(
   return capitalised(parts.join(' · '));
 }
 
-/** Says what a session deleted: `deleted “/a”`. Undefined if it deleted no znode of another session. */
+/** Says what a session deleted: `Deleted “/a”`. Undefined if it deleted no znode of another session. */
 export function deletedText({ deleted }: SessionAnswer): string | undefined {
   if (!deleted) return undefined;
   const path = quoteLog(deleted.latest.at(-1)?.path ?? '');
   return deleted.count === 1
-    ? t('deleted {0}', path)
-    : t('deleted {0} and at least {1} more', path, deleted.count - 1);
+    ? t('Deleted {0}', path)
+    : t('Deleted {0} and at least {1} more', path, deleted.count - 1);
 }
 
 type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'instant' | 'words' | 'kind' | 'times' | 'doubt'>;
