@@ -235,7 +235,7 @@ describe('limits of the analysis', () => {
         answer.before?.rows.map(({ text }) => text),
         ['backup: freezing the volume'],
       );
-      assert.deepEqual([textOf(answer), answer.before?.notes], ['', []]);
+      assert.deepEqual([textOf(answer), answer.before.notes], ['', []]);
     }
   });
 

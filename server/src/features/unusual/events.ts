@@ -132,7 +132,7 @@ function leadsTo({ message }: Observation, next: LocatedObservation): boolean {
   const [action, effect] = [traitsOf(message), traitsOf(next.message)];
   if (effect.isRun || !isAppearance(next)) return false;
   if (!action.activity && (effect.program === '' || effect.program === action.program)) return false;
-  const name = /([\w.-]+)\.service\b/.exec(effect.text)?.[1] ?? programOf(next);
+  const name = /(?:^| )([\w.-]+)\.service\b/.exec(effect.text)?.[1] ?? programOf(next);
   return name !== '' && action.text.split(/[^\w-]+/).includes(name);
 }
 

@@ -41,7 +41,7 @@ const FACTORS = {
 };
 
 const INSPECTION =
-  /COMMAND=(?:\S*\/)?(?:cat|less|more|head|tail|grep|ls|df|du|free|ps|journalctl|dmesg|\S+ status)(?: |$)| (?:list|show|status)$/;
+  /COMMAND=(?:\S*\/)?(?:cat|less|more|head|tail|grep|ls|df|du|free|ps|journalctl|dmesg|\w+ status)(?: |$)| (?:list|show|status)$/;
 /** A message or command that names a new value, or a command that edits the configuration. */
 const SETTING = /\w=|[-=]>|→| to | is now |\b(?:sed|tee|cp|mv|vim?|nano|sudoedit) .{0,200}\/etc\//;
 const SHUTDOWN = /\b(?:shut(?:ting)? ?down|terminating|halting|exiting|aborting|SIGTERM)\b/i;

@@ -17,6 +17,10 @@ const MAX_SUBJECTS = 50;
 const ZOOKEEPER = /zookeeper|\bzk(?:Cli|Server)|\b(?:2181|2888|3888)\b/i;
 const SESSION_OR_ZNODE = /\b0x[\da-f]{13,16}\b|(?<![\w/.:])\/[a-z][\w-]*(?:\/[\w-]+)+/gi;
 
+/** The table has the parent of a transaction's znode. A parent at the top level would match too much. */
+const parentIfDeep = (name: string): string =>
+  name.split('/').length > 3 ? name.slice(0, name.lastIndexOf('/')) : name;
+
 /** Builds the factor that prefers the hosts, sessions and znodes of the user's line and of the findings. */
 export function relatednessTo(
   findings: readonly (Incident | Problem)[],
@@ -32,8 +36,7 @@ export function relatednessTo(
   ];
   const hosts = new Set([hostOf(at ?? {}), ...findings.flatMap(hostsOf)].filter(Boolean));
   const named = [at?.text, ...findings.map(({ words }) => words)].join(' ').match(SESSION_OR_ZNODE) ?? [];
-  // The table has the parent of a transaction's znode.
-  const subjects = [...new Set(named.map((name) => name.replace(/(?<=\/.+\/.+)\/[^/]+$/, '')))];
+  const subjects = [...new Set(named.map(parentIfDeep))];
   const program =
     at && (splitSyslogMessage(at.text ?? '').program || originOf(at.uri ?? '', snapshot).program);
   return (message, { host }) => {
