@@ -25,6 +25,9 @@ const restarts = (second: number, start = starts): string[] => [
 const losesLeader = (second: number): string =>
   `${at(second)}.050 WARN Follower: Exception when following the leader\njava.io.EOFException\n${at(second)}.100 INFO QuorumPeer: LOOKING`;
 
+const closed = (myid: number, second: number): string =>
+  `${at(second)}.500 WARN QuorumCnxManager$RecvWorker: Connection broken for id ${myid}, my id = 3\njava.io.EOFException`;
+
 /** Servers 1, 2 and 3 restart in turn, the leader last. */
 const rolling = (gap: number): Record<1 | 2 | 3, string[]> => ({
   1: [...restarts(30), losesLeader(30 + 2 * gap), follows(at(31 + 2 * gap))],
@@ -78,12 +81,14 @@ describe('planned work', () => {
       ensemble({
         1: [runs(at(30)), starts(at(60)), follows(at(61))],
         2: [runs(at(second)), starts(at(60)), follows(at(61))],
-        3: [...last, starts(at(60)), leads(at(61), 2)],
+        3: [...(second > 30 ? [closed(1, 30), closed(2, second)] : []), ...last, starts(at(60)), leads(at(61), 2)],
       });
     assert.match(
       await summaryOf(stop([`${at(34)} INFO QuorumPeer: LOOKING`, runs(at(36))], 33)),
       /^The whole ensemble was stopped and started again\. This looks planned\./,
     );
+    const { summary } = await diagnose(stop([`${at(34)} INFO QuorumPeer: LOOKING`, runs(at(36))], 33));
+    assert.equal(summary[0]?.harm, 'writes');
     assert.doesNotMatch(await summaryOf(stop([runs(at(30))], 30)), /planned/);
   });
 

@@ -44,12 +44,19 @@ export function harmOfIncident(incident: Incident): Harm {
   if ([cause, ...alsoSeen].some(losesData)) return 'data';
   if (open) return 'down';
   if (isUnnoticedStop(incident)) return 'restart';
-  if (isOrderlyRestart(incident))
-    return isLongWriteStop(incident) && !isPlannedWork(incident) ? 'writes' : 'restart';
+  if (isOrderlyRestart(incident)) {
+    if (isLongWriteStop(incident)) return 'writes';
+    if (incident.affectedClients?.some(({ lostSession }) => lostSession)) return 'clients';
+    return kind === 'flapping' ? 'recurring' : 'restart';
+  }
   if (writeStopMs(incident) >= MIN_NO_WRITES_MS) return 'writes';
   if (sessionsExpired > 0) return 'clients';
   return kind === 'flapping' ? 'recurring' : 'other';
 }
+
+/** Whether an incident is planned work that did no harm. Only that ranks below every fault. */
+export const isHarmlessWork = (incident: Incident): boolean =>
+  isPlannedWork(incident) && harmOfIncident(incident) === 'restart';
 
 /** Like {@link writeStopMs}, but without a wide upper bound, such as a quiet night before a restart. */
 function provenWriteStopMs(incident: Incident): number {
@@ -108,7 +115,7 @@ export const mostHarmful = <Item extends Incident>(incidents: readonly Item[]): 
  */
 export function repeatKey(incident: Incident): string {
   const { ensemble, cause } = incident;
-  if (isPlannedWork(incident) && harmOfIncident(incident) === 'restart') return `${ensemble}\nplanned`;
+  if (isPlannedWork(incident) && !incident.open) return `${ensemble}\nplanned`;
   const id = isUnknownCause(cause) ? 'unknown' : cause.id;
   // Whichever server leads expires the sessions, so a new leader does not make it another fault.
   const blamesNoServer = incident.kind === 'sessions-expired' && cause.servers.length === 0;
