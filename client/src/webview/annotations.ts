@@ -1,15 +1,22 @@
 import { t } from '@vscode/l10n';
-import type { Change, Incident } from '#protocol';
+import type { Change, Incident, Timeline } from '#protocol';
 import { type Brush, paintLabel, paintTextOnBackground, truncateToFit, useFont } from './brush.ts';
 import { AXIS_HEIGHT, extentOf, plotLeft, xOf } from './layout.ts';
 import type { PictureRow } from './rows.ts';
-import type { Theme } from './theme.ts';
 
-/** Whether an incident affects the whole ensemble. */
-export const isSevere = ({ kind }: Incident): boolean => kind === 'leader-lost' || kind === 'quorum-lost';
-
-export const incidentColour = (incident: Incident, theme: Theme): string =>
-  isSevere(incident) ? theme.red : theme.orange;
+/** Paints in red the times in which writes stopped. */
+export function paintWriteStops(
+  { context, theme, viewport }: Pick<Brush, 'context' | 'theme' | 'viewport'>,
+  { noWrites = [] }: Pick<Timeline, 'noWrites'>,
+  y: number,
+  height: number,
+): void {
+  context.fillStyle = theme.red;
+  for (const stop of noWrites) {
+    const extent = extentOf(viewport, stop);
+    if (extent) context.fillRect(extent.x, y, extent.width, height);
+  }
+}
 
 /** Paints the marks that span all rows: a band for each incident, and a line for each change. */
 export function paintBands(
@@ -22,7 +29,7 @@ export function paintBands(
     const extent = extentOf(viewport, incident);
     if (!extent) return;
     const { x, width } = extent;
-    context.fillStyle = incidentColour(incident, theme);
+    context.fillStyle = theme.orange;
     context.globalAlpha = index === selectedIndex ? 0.16 : 0.09;
     context.fillRect(x, AXIS_HEIGHT, width, height - AXIS_HEIGHT);
     context.globalAlpha = 1;
@@ -43,23 +50,21 @@ export function paintBands(
  */
 export function paintIncidents(
   brush: Brush,
-  incidents: readonly Incident[],
+  model: Pick<Timeline, 'incidents' | 'noWrites'>,
   { y, height }: PictureRow,
 ): void {
   const { context, theme, viewport } = brush;
   useFont(brush, 'strong');
   paintLabel(brush, t('Incidents'), y + 10);
-  const visible = incidents.flatMap((incident, index) => {
+  const visible = model.incidents.flatMap((incident, index) => {
     const extent = extentOf(viewport, incident);
     return extent ? [{ incident, number: index + 1, ...extent }] : [];
   });
   let nextFreeX = plotLeft(viewport);
   let lastLabelled = -1;
   for (const [index, { incident, number, x: start, width }] of visible.entries()) {
-    // Thickness shows the severity without colour.
-    const thickness = isSevere(incident) ? 5 : 2;
-    context.fillStyle = incidentColour(incident, theme);
-    context.fillRect(start, y + height - 2 - thickness, width, thickness);
+    context.fillStyle = theme.orange;
+    context.fillRect(start, y + height - 4, width, 2);
     if (index <= lastLabelled) continue;
     useFont(brush, 'strong');
     const label = (): string =>
@@ -70,9 +75,6 @@ export function paintIncidents(
     while (nextX() < start + badgeWidth() + 1) lastLabelled++;
     const x = Math.max(nextFreeX, Math.min(start, viewport.width - badgeWidth()));
     const end = x + badgeWidth();
-    context.fillStyle = visible.slice(index, lastLabelled + 1).some((other) => isSevere(other.incident))
-      ? theme.red
-      : theme.orange;
     context.fillRect(x, y + 2, end - x, 14);
     context.fillStyle = theme.background;
     context.fillText(label(), x + 4, y + 9.5);
@@ -83,6 +85,8 @@ export function paintIncidents(
     nextFreeX =
       end + (lastLabelled === index ? paintTitle(brush, incident.title, [x, end], room, y + 10) : 0);
   }
+  // Thickness shows the difference without colour.
+  paintWriteStops(brush, model, y + height - 7, 5);
 }
 
 /**

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { isSevere } from './annotations.ts';
 import { type Brush, type LaneState, paintState } from './brush.ts';
 import { paintCross, paintDisruption } from './clients.ts';
 import { createElement, elementById, resize } from './elements.ts';
@@ -11,7 +10,7 @@ type LegendEntry = readonly [isUsed: boolean, label: string, paint: (brush: Brus
 /** Lists the swatches of everything that this timeline draws. */
 export function fillLegend(
   brush: Brush,
-  { lanes, incidents, problems, changes, clients = [] }: TimelineModel,
+  { lanes, incidents, problems, changes, clients = [], noWrites = [] }: TimelineModel,
 ): void {
   const { theme } = brush;
   const used = new Set(
@@ -43,8 +42,8 @@ export function fillLegend(
     [lanes.some(({ pauses }) => pauses.all.length > 0), t('GC pauses'), box(theme.purple, 10, 10)],
     [lanes.some(({ errors }) => errors.length > 0), t('Errors'), box(theme.red, 4, 10)],
     [lanes.some(({ warnings }) => warnings.length > 0), t('Warnings'), box(theme.yellow, 4, 10)],
-    [incidents.some(isSevere), t('Leader or quorum lost'), box(theme.red, 18, 6)],
-    [!incidents.every(isSevere), t('Incidents'), box(theme.orange, 18, 2)],
+    [noWrites.length > 0, t('No writes'), box(theme.red, 18, 6)],
+    [incidents.length > 0, t('Incidents'), box(theme.orange, 18, 2)],
     [problems.length > 0, t('Problems'), paintProblemSwatch],
     [
       !disruptions.every(isSessionLost),

@@ -3,7 +3,7 @@ import { type Brush, paintLabel, useFont } from './brush.ts';
 import { countPerPixel } from './counts.ts';
 import { extentOf, plotLeft, plotWidth, type Viewport } from './layout.ts';
 import type { TimelineModel } from './model.ts';
-import { incidentColour } from './annotations.ts';
+import { paintWriteStops } from './annotations.ts';
 
 export const OVERVIEW_HEIGHT = 28;
 
@@ -43,9 +43,10 @@ export function paintOverview(brush: Brush, model: TimelineModel, density: Float
   });
   for (const incident of model.incidents) {
     const extent = extentOf(fullRange, incident);
-    context.fillStyle = incidentColour(incident, theme);
+    context.fillStyle = theme.orange;
     if (extent) context.fillRect(extent.x, 2, extent.width, 4);
   }
+  paintWriteStops({ context, theme, viewport: fullRange }, model, 2, 4);
   const visibleExtent = extentOf(fullRange, view);
   if (!visibleExtent) return;
   context.strokeStyle = theme.focus;

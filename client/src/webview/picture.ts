@@ -48,7 +48,7 @@ export function paintPicture(brush: Brush, axis: CanvasRenderingContext2D, scene
       context.fillRect(0, y, kind === 'chart' && index > 0 ? plotLeft(viewport) - 8 : viewport.width, 1);
     const [lane, laneMarks] = [model.lanes[index], marks[index]];
     const [client, events, chart] = [clients[index], model.counted[index], model.charts[index]];
-    if (kind === 'incidents') paintIncidents(brush, model.incidents, row);
+    if (kind === 'incidents') paintIncidents(brush, model, row);
     else if (kind === 'problem') paintProblems(brush, model, row);
     else if (kind === 'changes') paintFlags(brush, model.changes, row);
     else if (kind === 'notes') paintFlags(brush, model.noted, row);

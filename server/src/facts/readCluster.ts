@@ -97,7 +97,7 @@ export async function readCluster(
       isTimeoutAssumed: !tickTime || !syncLimit,
       omissions,
     };
-    return withRunTimeouts(await withQuietRuns(server), { tickTime, syncLimit });
+    return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
   const withLogs = await mapConcurrently(logged, 1, (server) => withLastSightings(server, logged, ensemble));
   const complete = withLogs.filter((server) => !isPartlyLogged(server));

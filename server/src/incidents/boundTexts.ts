@@ -30,7 +30,7 @@ export function formatBounds({ atLeastMs, atMostMs, start }: Bounds): string {
     (spreadMs >= MIN_NOTICEABLE_MS && atLeastMs < STATE_TOLERANCE_MS)
   )
     return t('at most {0}', most());
-  if (spreadMs > STATE_TOLERANCE_MS)
+  if (spreadMs > STATE_TOLERANCE_MS && formatRounded(atLeastMs) !== formatRounded(atMostMs))
     return t('{0} to {1}', formatRounded(atLeastMs), formatRounded(atMostMs));
   return start === 'estimate' || spreadMs >= MIN_NOTICEABLE_MS
     ? t('about {0}', formatRounded(atMostMs))

@@ -8,6 +8,8 @@ export interface Timeline {
   to: number;
   zone: DisplayTimeZone;
   incidents: Incident[];
+  /** The parts of the incidents in which writes were certainly impossible, in time order. */
+  noWrites?: { from: number; to: number }[];
   /** Faults that caused no incident. */
   problems: Problem[];
   /** The changes that operators made. */

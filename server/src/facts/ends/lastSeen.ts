@@ -12,8 +12,9 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Server, troublesBetween } from '../cluster.ts';
 import { failuresIn } from '../outages/outages.ts';
 import { isLoopback } from '../peers/addresses.ts';
-import { lastPeriod } from '../roles/periods.ts';
+import { lastPeriod, periodsInRole } from '../roles/periods.ts';
 import { endInGcLog, STARTUP_MS } from './processEnd.ts';
+import { withUnloggedRuns } from './unloggedRuns.ts';
 
 /** When a process was last seen alive, and first seen dead. */
 interface Sightings {
@@ -25,29 +26,39 @@ interface Sightings {
 /** A client tries each of its servers again within this time after it lost a connection, in ms. */
 const CLIENT_RETRY_MS = 10_000;
 
-/** Narrows each unlogged end of a process that no peer saw, using its GC log and its clients. */
+const isStop = ({ role, isFailure }: RolePeriod): boolean => role === 'down' && !isFailure;
+
+/** Narrows each time in which a server's log shows no process, using its GC logs and its clients. */
 export async function withLastSightings(
   server: Server,
   servers: readonly Server[],
   ensemble: Ensemble,
 ): Promise<Server> {
   const member = ensemble.memberOf(server.logs[0]?.log.uri ?? '');
-  if (!member || !server.periods.some(({ startsAtLastRecord }) => startsAtLastRecord)) return server;
+  if (!member || !server.periods.some(isStop)) return server;
   const events = (ensemble.clients ?? [])
     .flatMap((client) => contactsOf(client, member, ensemble))
     .sort((a, b) => a.at - b.at);
   const times = events.map(({ at }) => at);
-  const periods = [...server.periods];
-  for (const [index, down] of server.periods.entries()) {
-    const before = periods[index - 1];
-    if (!before || !down.startsAtLastRecord || mayHaveHung(down, before, server, servers)) continue;
-    const byJvm = await seenByJvm(down, before, server);
-    const { alive, dead, note } = seenByClients(
-      events.slice(countBelow(times, byJvm.alive), countBelow(times, byJvm.dead)),
-      byJvm,
-    );
-    periods[index - 1] = { ...before, to: alive };
-    periods[index] = { ...down, from: alive, downBy: dead, silentSince: down.from, ...(note && { note }) };
+  const eventsIn = (from: Instant, to: Instant): ClientEvent[] =>
+    events.slice(countBelow(times, from), countBelow(times, to));
+  const lives = await jvmLivesOf(server.gcLogs);
+  const isStandalone = server.myid === undefined && periodsInRole(server, 'standalone').length > 0;
+  const periods: RolePeriod[] = [];
+  for (let period of server.periods) {
+    const before = periods.at(-1);
+    if (!before || !isStop(period)) {
+      periods.push(period);
+      continue;
+    }
+    if (period.startsAtLastRecord && !mayHaveHung(period, before, server, servers)) {
+      const byJvm = await seenByJvm(period, before, server);
+      const { alive, dead, note } = seenByClients(eventsIn(byJvm.alive, byJvm.dead), byJvm);
+      periods[periods.length - 1] = { ...before, to: alive };
+      period = { ...period, from: alive, downBy: dead, silentSince: period.from, ...(note && { note }) };
+    }
+    const sessions = eventsIn(period.from, period.to).flatMap(({ kind, at }) => (kind === 'established' ? at : []));
+    periods.push(...withUnloggedRuns(period, lives, sessions, isStandalone));
   }
   return { ...server, periods };
 }

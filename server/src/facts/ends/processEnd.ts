@@ -97,7 +97,9 @@ async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise
 /** Whether the log reports the end of its process. Otherwise only the next start shows it. */
 export const logsItsEnd = ({ server, nextRole }: ServerOutage): boolean =>
   nextRole.role === 'down' &&
-  !periodsBegunIn(server, 'starting', nextRole).some(({ location }) => location === nextRole.location);
+  ![...periodsBegunIn(server, 'starting', nextRole), nextPeriod(server, 'starting', nextRole.to)].some(
+    (start) => start && start.location === nextRole.location,
+  );
 
 /**
  * Finds the heap summary that a JVM prints on exit. Returns `abrupt` if there is none, and undefined if no GC

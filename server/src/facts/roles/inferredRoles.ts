@@ -12,6 +12,9 @@ import {
 import { type Peer, type PeerObservation } from './peerObservations.ts';
 import { periodsEndingAfter } from './periods.ts';
 
+/** In a long search for a leader, a server waits a minute before it repeats its vote. In ms, less some jitter. */
+const SLOWEST_VOTES_MS = 59_000;
+
 type InferredPeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] } & { knownUntil: number };
 
 /**
@@ -213,7 +216,9 @@ class RoleInference {
     // A server that served has newer data. One that keeps looking doubles the time between its votes, and one
     // that fails to sync votes again after its timeout.
     const dueMs = Math.min(MAX_VOTE_GAP_MS, Math.max(3 * this.#voteGapMs, 2.5 * reporter.timeoutMs));
-    return vote.zxid === last.zxid && ms < dueMs;
+    // The round alone proves nothing, because a server that joins takes its leader's round again.
+    const isRepeat = vote.round === last.round && SLOWEST_VOTES_MS <= ms && ms < MAX_VOTE_GAP_MS;
+    return vote.zxid === last.zxid && (ms < dueMs || isRepeat);
   }
 
   /** Begins the outage at the first election whose epoch the sender of a vote has never been in. */

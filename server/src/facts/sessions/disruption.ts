@@ -60,6 +60,12 @@ export const expiryOf = ({ outcome, end }: Disruption): LifeStep | undefined =>
 export const refusalOf = ({ life, end }: Pick<Disruption, 'life' | 'end'>): LifeStep | undefined =>
   end && life.find(({ kind, at }) => kind === 'refused' && at >= end.at);
 
+/** Whether the client connected to another server, so that its connect string has several. */
+export const hasMoved = ({ events }: Disruption): boolean => {
+  const lost = events[0]?.server;
+  return lost !== undefined && events.some(({ kind, server = lost }) => kind === 'established' && server !== lost);
+};
+
 /** Creates evidence from a line of the client's log. */
 export const clientEvidence = (
   event: Pick<ClientEvent, 'uri' | 'line' | 'text' | 'at'> | undefined,

@@ -59,7 +59,10 @@ export async function coverageNotes(
   if (unproven.length > 0)
     return [
       ...notes,
-      t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
+      // A server without a known role may have had sessions all along.
+      unproven.some(({ periods }) => !periods.some(hasRole))
+        ? t('The role of {0} is unknown, so this is no all-clear.', formatServerList(unproven))
+        : t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
     ];
   return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
 }

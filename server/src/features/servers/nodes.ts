@@ -5,7 +5,7 @@ import { serverName } from '../../facts/names.ts';
 import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts';
 import { isAnonymous } from '../../facts/cluster.ts';
 import { clusterOfRoles } from '../../facts/readCluster.ts';
-import { lastPeriod } from '../../facts/roles/periods.ts';
+import { isGap, lastPeriod, periodBegunBy } from '../../facts/roles/periods.ts';
 import { isAlwaysStandalone } from '../../facts/roles/quietStandalone.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { valuesOf } from '../../grouping/groups.ts';
@@ -103,7 +103,8 @@ function withInferredRoles(member: Member, cluster: Cluster): Member {
 /** Dates the unlogged ends of a server's processes as the history does. */
 function withDatedEnds(member: Member, history: History): Member {
   const server = history.cluster.servers.find(({ node }) => node === member.node.name);
-  const dated = (server && isAlwaysStandalone(server) ? server : member).periods.map((period): RolePeriod => {
+  const hasUnloggedRun = server?.periods.some((period) => isGap(period) && periodBegunBy(member, period.from)?.role === 'down');
+  const dated = (server && (hasUnloggedRun || isAlwaysStandalone(server)) ? server : member).periods.map((period): RolePeriod => {
     const down = server && period.startsAtLastRecord && lastPeriod(server, 'down', period.to);
     if (!down || down.to !== period.to) return period;
     const { absence } = history.stateAt(server, down.to - 1) ?? {};

@@ -1,12 +1,14 @@
 import { t } from '@vscode/l10n';
 import { queryLog } from '../../correlation/queryLog.ts';
 import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
+import { runsWhere } from '../../facts/history/history.ts';
+import { withStalledWrites } from '../../facts/history/stalledWrites.ts';
 import { Omissions } from '../../facts/omissions.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { readOnce } from '../../files/passResults.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
-import { instant, type Interval, stamp } from '../../log/instant.ts';
+import { instant, type Interval, type Span, stamp } from '../../log/instant.ts';
 import { weightOf, type Level } from '../../log/record.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { Hit } from '../../protocol/correlation.ts';
@@ -64,6 +66,7 @@ export async function timeline(
     to: span.to,
     zone: offsetsInSpan(mostCommonZone(cluster.ensemble), span),
     incidents,
+    noWrites: writeStops(incidents, clusterIncidents),
     problems: problems.filter(({ undated }) => !undated),
     changes: changes.filter(({ instant: at }) => at <= span.to),
     lanes: lanes.map(({ lane }) => lane),
@@ -73,6 +76,18 @@ export async function timeline(
     ...(omissions.length > 0 && { omissions }),
     notes: [...new Set([...omissions, ...answer.notes])],
   };
+}
+
+/** Finds when writes were certainly impossible during incidents, which are in time order and may overlap. */
+function writeStops(incidents: readonly Span[], { cluster, history }: ClusterIncidents): Span[] {
+  let end = -Infinity;
+  return incidents.flatMap((incident) => {
+    const rest = { from: Math.max(end, incident.from), to: incident.to };
+    if (rest.from >= rest.to) return [];
+    end = rest.to;
+    const phases = withStalledWrites(history.phasesIn(rest), cluster);
+    return runsWhere(phases, ({ writes }) => writes === 'no').map(({ from, to }) => ({ from, to }));
+  });
 }
 
 interface LaneResult {

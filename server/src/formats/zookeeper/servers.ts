@@ -88,6 +88,9 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
         ...(impliedChange?.kind === 'shows' && { shows: impliedChange.role }),
       };
   }
+  // In an ensemble, the commit processor answers requests, and not the thread that writes them.
+  if (kind === 'session-established' && fields['thread'] === 'SyncThread:0' && !fields['myid'])
+    return { kind: 'shows', role: 'standalone' };
   return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleImpliedBy(fields);
 }
 

@@ -6,6 +6,7 @@ import {
   clientEvidence,
   type Disruption,
   expiryEvidence,
+  hasMoved,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
@@ -72,7 +73,7 @@ export const quorumLost: Rule = {
             )
           : noWritesMs > 0
             ? t('Fix the cause of that outage. Without a quorum, the client has no server to move to.')
-            : t('List all servers in the connect string, so that the client can move.'),
+            : hasMoved(disruption) ? t('Fix the cause of that outage.') : t('List all servers in the connect string, so that the client can move.'),
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },

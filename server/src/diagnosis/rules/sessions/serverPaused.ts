@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import {
   clientEvidence,
   type Disruption,
   expiryEvidence,
+  hasMoved,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
@@ -45,10 +47,8 @@ export const serverPaused: Rule = {
       label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
       text,
       fix: () =>
-        t(
-          'Fix the pause of {0}: check its GC log and its host. List all servers in the connect string, so that the client can move.',
-          name,
-        ),
+        sentences(t('Fix the pause of {0}: check its GC log and its host.', name),
+        !hasMoved(disruption) && t('List all servers in the connect string, so that the client can move.')),
       evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },

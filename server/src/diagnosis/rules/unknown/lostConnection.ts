@@ -15,6 +15,7 @@ import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { loggingClassOf } from '../../../facts/messages/stackTrace.ts';
 import { serverName, capitalised } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import { periodsBegunIn } from '../../../facts/roles/periods.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Finding, Rule } from '../../rule.ts';
@@ -74,7 +75,11 @@ export const lostConnection: Rule = {
           asEvidence(line, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
       ],
     };
-    if (leaderId === undefined || !keptLeading)
+    // A leader that outlasts the loss of this server may still step down before it is back.
+    const hasSteppedDown = peers.some(
+      (peer) => peer.myid === leaderId && periodsBegunIn(peer, 'looking', outage).length > 0,
+    );
+    if (leaderId === undefined || !keptLeading || hasSteppedDown)
       return { ...finding, isEffect: true, ...(reason !== undefined && { label: t('Disconnected') }) };
     return {
       ...finding,
