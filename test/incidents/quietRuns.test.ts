@@ -61,6 +61,56 @@ async function rolesOf(files: Texts): Promise<string> {
     .join(', ');
 }
 
+describe('a run whose log is missing', () => {
+  const stopped = {
+    'server.log.2024-03-05-02': start('02:00'),
+    'server.log': start('20:00'),
+    'zookeeper-gc.log.0': gcLog('02:00', '03:00', true),
+  };
+  const run = { 'zookeeper-gc.log.1': gcLog('08:00', '15:00', true) };
+  const session = { 'app.log': clientLines(2181) };
+  for (const [name, files, roles] of [
+    ['is shown by its GC log', run, '03:00 unknown'],
+    ['is shown by a session', session, '03:00 unknown'],
+    ['served if both show it', { ...run, ...session }, '03:00 unknown, 08:01 standalone, 15:00 unknown'],
+  ] as const)
+    it(`${name}, and the stop before it has no length`, async () => {
+      assert.equal(
+        await rolesOf({ ...stopped, ...files }),
+        `02:00 standalone, 03:00 down, ${roles}, 20:00 standalone`,
+      );
+      assert.match(
+        await ask({ ...stopped, ...files }, 'incidents'),
+        /^1 incident .*was stopped\. Impact The duration is unknown/,
+      );
+    });
+
+  it('is not shown by a JVM that exits at once, or by the client of another server', async () => {
+    const files = { 'zookeeper-gc.log.1': gcLog('08:00', '08:00', true), 'app.log': clientLines(2182) };
+    assert.match(await ask({ ...stopped, ...files }, 'incidents'), /over after 17 h/);
+  });
+});
+
+describe('a server that logs no start', () => {
+  const run = (minute: string, thread: string): string =>
+    [
+      '00,000 INFO  [main] server.NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181',
+      `30,000 INFO  [${thread}] server.ZooKeeperServer: Established session 0x100000a00010000 with negotiated timeout 9000 for client /127.0.0.1:40000`,
+    ]
+      .map((text) => `2024-03-05 ${minute}:${text}\n`)
+      .join('');
+  for (const [name, log, roles] of [
+    ['is standalone if its sync thread creates a session', run('08:00', 'SyncThread:0'), '08:00 standalone'],
+    ['may be in an ensemble otherwise', run('08:00', 'CommitProcessor:0'), '08:00 unknown'],
+    [
+      'does not serve through a restart',
+      run('08:00', 'SyncThread:0') + run('20:00', 'SyncThread:0'),
+      '08:00 unknown, 20:00 standalone',
+    ],
+  ] as const)
+    it(name, async () => assert.equal(await rolesOf({ 'master.log': log }), roles));
+});
+
 describe('the end of a quiet process', () => {
   const unseen = '08:00 unknown, 20:00 down';
   const lost = (port: number): string => clientLines(port, ['15:00:00', RESET], ['15:00:02', REFUSED]);

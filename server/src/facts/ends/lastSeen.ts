@@ -57,7 +57,9 @@ export async function withLastSightings(
       periods[periods.length - 1] = { ...before, to: alive };
       period = { ...period, from: alive, downBy: dead, silentSince: period.from, ...(note && { note }) };
     }
-    const sessions = eventsIn(period.from, period.to).flatMap(({ kind, at }) => (kind === 'established' ? at : []));
+    const sessions = eventsIn(period.from, period.to).flatMap(({ kind, at }) =>
+      kind === 'established' ? at : [],
+    );
     periods.push(...withUnloggedRuns(period, lives, sessions, isStandalone));
   }
   return { ...server, periods };

@@ -19,10 +19,14 @@ export function withUnloggedRuns(
 ): RolePeriod[] {
   let from = down.downBy ?? down.from;
   const runs = jvmLives
-    .filter((life) => life.from > down.from && Math.min(life.to, down.to) - Math.max(life.from, from) > MIN_RUN_MS)
+    .filter(
+      (life) => life.from > down.from && Math.min(life.to, down.to) - Math.max(life.from, from) > MIN_RUN_MS,
+    )
     .map((life) => ({ from: life.from, to: instant(Math.min(life.to, down.to)) }))
     .sort((a, b) => a.from - b.from);
-  const granted = sessions.filter((at) => from + STATE_TOLERANCE_MS < at && at < down.to - STATE_TOLERANCE_MS);
+  const granted = sessions.filter(
+    (at) => from + STATE_TOLERANCE_MS < at && at < down.to - STATE_TOLERANCE_MS,
+  );
   if (runs.length + granted.length === 0) return [down];
   const periods: RolePeriod[] = [{ ...down, to: from }];
   const gap = { role: 'unknown', note: t('no log covers this time') } as const;

@@ -52,7 +52,13 @@ async function sinceLastBind(periods: RolePeriod[], server: Server): Promise<Rol
   const binds = await messagesOf(server, ['client-port-bound'], ALL_TIME);
   return periods.flatMap((period): RolePeriod[] => {
     const { beganBefore, ...run } = period;
-    const bind = beganBefore && !run.hasSecondStart && binds.findLast(({ at }) => run.from < at && at < run.to);
-    return bind ? [{ role: 'unknown', from: run.from, to: bind.at }, { ...run, from: bind.at }] : [period];
+    const bind =
+      beganBefore && !run.hasSecondStart && binds.findLast(({ at }) => run.from < at && at < run.to);
+    return bind
+      ? [
+          { role: 'unknown', from: run.from, to: bind.at },
+          { ...run, from: bind.at },
+        ]
+      : [period];
   });
 }

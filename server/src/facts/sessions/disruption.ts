@@ -63,7 +63,9 @@ export const refusalOf = ({ life, end }: Pick<Disruption, 'life' | 'end'>): Life
 /** Whether the client connected to another server, so that its connect string has several. */
 export const hasMoved = ({ events }: Disruption): boolean => {
   const lost = events[0]?.server;
-  return lost !== undefined && events.some(({ kind, server = lost }) => kind === 'established' && server !== lost);
+  return (
+    lost !== undefined && events.some(({ kind, server = lost }) => kind === 'established' && server !== lost)
+  );
 };
 
 /** Creates evidence from a line of the client's log. */

@@ -103,15 +103,19 @@ function withInferredRoles(member: Member, cluster: Cluster): Member {
 /** Dates the unlogged ends of a server's processes as the history does. */
 function withDatedEnds(member: Member, history: History): Member {
   const server = history.cluster.servers.find(({ node }) => node === member.node.name);
-  const hasUnloggedRun = server?.periods.some((period) => isGap(period) && periodBegunBy(member, period.from)?.role === 'down');
-  const dated = (server && (hasUnloggedRun || isAlwaysStandalone(server)) ? server : member).periods.map((period): RolePeriod => {
-    const down = server && period.startsAtLastRecord && lastPeriod(server, 'down', period.to);
-    if (!down || down.to !== period.to) return period;
-    const { absence } = history.stateAt(server, down.to - 1) ?? {};
-    if (absence?.outage.nextRole !== down) return down;
-    const from = instant(Math.max(down.from, absence.from));
-    return { ...down, from, downBy: instant(Math.max(from, absence.certain.from)) };
-  });
+  const hasUnloggedRun = server?.periods.some(
+    (period) => isGap(period) && periodBegunBy(member, period.from)?.role === 'down',
+  );
+  const dated = (server && (hasUnloggedRun || isAlwaysStandalone(server)) ? server : member).periods.map(
+    (period): RolePeriod => {
+      const down = server && period.startsAtLastRecord && lastPeriod(server, 'down', period.to);
+      if (!down || down.to !== period.to) return period;
+      const { absence } = history.stateAt(server, down.to - 1) ?? {};
+      if (absence?.outage.nextRole !== down) return down;
+      const from = instant(Math.max(down.from, absence.from));
+      return { ...down, from, downBy: instant(Math.max(from, absence.certain.from)) };
+    },
+  );
   const periods = dated.map((period, index) => {
     const next = dated[index + 1];
     return next?.startsAtLastRecord ? { ...period, to: next.from } : period;

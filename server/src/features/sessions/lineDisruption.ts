@@ -106,7 +106,12 @@ export function episodesAt(
               ? earlyMs <= NEAR_MS && lateMs <= MAX_FAILURE_GAP_MS
               : earlyMs <= 0 && lateMs <= NEAR_MS;
           const isOwn = inLog.some((event) => event.line === line);
-          return isOwn || isNear
+          // A silence is dated back from its end, which may put its start before the connection that it ended.
+          const isConnectedSince = (event: Episode['events'][number]): boolean =>
+            event.kind === 'established' &&
+            at < event.at &&
+            event.at + NEAR_MS < (episode.events[0]?.at ?? at);
+          return isOwn || (isNear && !session.events.some(isConnectedSince))
             ? { client, session, episode, isOwn, lines, ms: Math.max(0, earlyMs, lateMs) }
             : [];
         }),

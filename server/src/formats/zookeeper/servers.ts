@@ -89,7 +89,7 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
       };
   }
   // In an ensemble, the commit processor answers requests, and not the thread that writes them.
-  if (kind === 'session-established' && fields['thread'] === 'SyncThread:0' && !fields['myid'])
+  if (fields['thread'] === 'SyncThread:0' && !fields['myid'] && message.startsWith('Established session'))
     return { kind: 'shows', role: 'standalone' };
   return ROLE_CHANGES.get(kind) ?? roleInElection(message) ?? roleImpliedBy(fields);
 }

@@ -81,7 +81,9 @@ export async function endEvidence(
     ...(nextRole.startsAtLastRecord &&
       silentSince === undefined &&
       (nextRole.downBy ?? nextRole.to) - from > MISLEADING_SILENCE_MS && {
-        detail: t('The incident is dated by the last sign of life, but the process may have ended much later.'),
+        detail: t(
+          'The incident is dated by the last sign of life, but the process may have ended much later.',
+        ),
       }),
     ...(!jvmEnd && !logsItsEnd(outage) && { moreEvidence }),
   };

@@ -73,7 +73,9 @@ export const quorumLost: Rule = {
             )
           : noWritesMs > 0
             ? t('Fix the cause of that outage. Without a quorum, the client has no server to move to.')
-            : hasMoved(disruption) ? t('Fix the cause of that outage.') : t('List all servers in the connect string, so that the client can move.'),
+            : hasMoved(disruption)
+              ? t('Fix the cause of that outage.')
+              : t('List all servers in the connect string, so that the client can move.'),
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },

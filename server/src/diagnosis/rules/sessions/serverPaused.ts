@@ -47,8 +47,10 @@ export const serverPaused: Rule = {
       label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
       text,
       fix: () =>
-        sentences(t('Fix the pause of {0}: check its GC log and its host.', name),
-        !hasMoved(disruption) && t('List all servers in the connect string, so that the client can move.')),
+        sentences(
+          t('Fix the pause of {0}: check its GC log and its host.', name),
+          !hasMoved(disruption) && t('List all servers in the connect string, so that the client can move.'),
+        ),
       evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
