@@ -4,6 +4,7 @@ import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { namedLines, withServerNames } from '../../facts/links/capturedSilence.ts';
 import { serverName } from '../../facts/names.ts';
 import { isHeavyWriter, writerHighlight } from '../../facts/storage/writes.ts';
+import { fileOf } from '../../files/partAt.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -14,6 +15,7 @@ import { formatSpan } from '../../protocol/spans.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { rankHighlights } from './highlights.ts';
+import { findQuotedPacket } from './quotedPackets.ts';
 
 const MAX_KEY_LINES = 5;
 const MAX_HIGHLIGHTS = 9;
@@ -73,6 +75,9 @@ export async function chooseKeyLines(
     ({ highlight }) =>
       !isSameLine(highlight, pivotLine) && (scope.name !== 'open' || queriedUris.has(highlight.uri)),
   );
+  const packet = findQuotedPacket(pivot, context.window, cluster);
+  if (packet && (scope.name !== 'open' || [...queriedUris].some((uri) => uri && fileOf(uri) === packet.uri)))
+    candidates.push({ weight: WEIGHTS.packets, highlight: packet });
   const ranked = deduplicate(candidates)
     .filter(({ weight, highlight }) => weight >= WEIGHTS.minimum && !isDebug(highlight.level))
     .sort((a, b) => b.weight - a.weight || Math.abs(a.highlight.deltaMs) - Math.abs(b.highlight.deltaMs))

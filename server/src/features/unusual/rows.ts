@@ -58,6 +58,15 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
   };
 }
 
+/** Words a warning from an excerpt, which has nothing to be compared with. */
+export function rowOfQuote(line: IncidentLine, snapshot: Snapshot): UnusualRow {
+  const { node, myid, uri, instant, text } = line;
+  const source = node === undefined ? snapshot.nameOf(uri) : formatServerList([{ node, myid }]);
+  const label = t('quoted');
+  const words = `${source} · ${label} · ${quoteLog(text)}`;
+  return { kind: 'rare', instant, label, source, words, text: shortText(line), count: 1, lines: [line] };
+}
+
 /** The extreme value of a number, and the other values of a setting, also in other logs. */
 const furtherCitations = (found: SharedObservation): Citation[] => [
   ...found.citations.slice(1),

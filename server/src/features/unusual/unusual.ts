@@ -5,17 +5,18 @@ import type { Span } from '../../log/instant.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
-import type { Unusual } from '../../protocol/unusual.ts';
+import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { unusualInExcerpts } from '../incidents/unusualInExcerpts.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
 import { relatednessTo } from './relatedness.ts';
-import { rowOf } from './rows.ts';
+import { rowOf, rowOfQuote } from './rows.ts';
 import { addsToFindings } from './serverMessages.ts';
 import { isShownBy, nearMoment, nearTrouble } from './worthListing.ts';
 
@@ -96,14 +97,31 @@ export async function findUnusual(
     control.signal?.throwIfAborted();
     return rowOf(event, snapshot);
   });
+  const cited = [...except, ...rows.flatMap(({ lines }) => lines)];
+  const quoted = (isChosen || at ? [] : await quotedRows(snapshot, question, control)).filter(
+    ({ lines: [line] }) => !cited.some((other) => isSameLine(other, line)),
+  );
+  const shown = [...rows, ...quoted].slice(0, maxRows);
   return {
-    rows: rows.sort((a, b) => a.instant - b.instant),
-    omitted: events.length - rows.length,
+    rows: shown.sort((a, b) => a.instant - b.instant),
+    omitted: events.length + quoted.length - shown.length,
     records: logs.flatMap(({ messages }) => messages).reduce((sum, { count }) => sum + count, 0),
     troubles,
     ...(at && { until: at.to }),
     notes,
   };
+}
+
+/** Lists the warnings in excerpts that the summary calls unusual. */
+async function quotedRows(
+  snapshot: Snapshot,
+  { findings, from = -Infinity, to = Infinity }: UnusualQuestion,
+  { signal }: TaskControl,
+): Promise<UnusualRow[]> {
+  const lines = await mapConcurrently(await snapshot.ensembles(signal), 1, async (part) =>
+    unusualInExcerpts((await findIncidents(part, { signal })).cluster, findings, { from, to }),
+  );
+  return lines.flat().map((line) => rowOfQuote(line, snapshot));
 }
 
 /** A question about a moment is about the findings of that time. Any other is about all but planned work. */

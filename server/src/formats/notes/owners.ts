@@ -47,6 +47,7 @@ const firstLineOf = ({ lines }: QuotedLog): number => lines[0]?.line ?? 0;
 
 interface UnnamedServer {
   readonly firstLine: number;
+  readonly texts: Set<string>;
   readonly spans: { readonly from: number; readonly to: number }[];
 }
 
@@ -59,10 +60,13 @@ function serverOf(log: QuotedLog, unnamed: UnnamedServer[]): OwnedLog['owner'] {
   if (myid !== undefined) return `myid-${myid}`;
   const stamps = recordsOf(log).flatMap(({ stamp }) => (Number.isFinite(stamp) ? stamp : []));
   const [from = NaN, to = NaN] = [stamps[0], stamps.at(-1)].sort((a = 0, b = 0) => a - b);
-  let server = unnamed.find(({ spans }) =>
+  // A line that is quoted again is no second server.
+  let server = unnamed.find(({ texts }) => log.lines.every(({ text }) => texts.has(text)));
+  server ??= unnamed.find(({ spans }) =>
     spans.every((span) => !(span.from - RELATED_EXCERPTS_MS <= to && from <= span.to + RELATED_EXCERPTS_MS)),
   );
-  if (!server) unnamed.push((server = { firstLine: firstLineOf(log), spans: [] }));
+  if (!server) unnamed.push((server = { firstLine: firstLineOf(log), texts: new Set(), spans: [] }));
   server.spans.push({ from, to });
+  for (const { text } of log.lines) server.texts.add(text);
   return server.firstLine;
 }
