@@ -173,6 +173,8 @@ function leaderDetectionLine(
   cluster: Cluster,
 ): Evidence | undefined {
   const { primary, outages } = incident;
+  // No other leader dropped a leader.
+  if (primary.lostRole.role === 'leading') return undefined;
   const unavailableIds = new Set(outages.map((outage) => outage.server.myid));
   // The search starts a little early, because a server notices only a moment later that the leader dropped
   // it.

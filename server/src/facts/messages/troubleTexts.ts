@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import { shift } from '../../log/instant.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { type Cluster, periodAt, type Server } from '../cluster.ts';
+import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { formatServerList, serverName } from '../names.ts';
+import { leadershipFollowedIn } from '../roles/leaders.ts';
 import type { TroubleMessage } from './troubleMessage.ts';
 
 /** A message about trouble, and the server that wrote it. */
@@ -29,7 +30,10 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
     (server) =>
       !servers.includes(server) && periodAt(server, shift(first.trouble.at, -1))?.role === 'leading',
   );
-  const leaderName = leader && serverName(leader);
+  // A server that lost its followers may still count itself as leading.
+  const role = leader && periodAt(first.server, shift(first.trouble.at, -1));
+  const followed = role && isServing(role) ? leadershipFollowedIn(role, cluster)?.server : undefined;
+  const leaderName = leader && serverName(followed ?? leader);
   switch (first.trouble.category) {
     case 'learner-silence':
       return troubles.every(({ lacksAck }) => lacksAck)
