@@ -231,13 +231,25 @@ describe('timing settings', () => {
   });
 
   it('explain a brief dropout under a short timeout', async () => {
-    await checkDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2]), {
-      certainty: 'proven',
-      servers: [1, 2, 3],
-      words: /tickTime × syncLimit is too short.*0\.5 s \(250 ms × 2\)/,
-      evidence: /Read timed out/,
-      fix: /syncLimit=40/,
+    const files = withTimings([250, 2], [250, 2]);
+    await checkDiagnosis('network/stalled-direction', files, {
+      certainty: 'possible',
+      words: /packets from .* syncLimit is too short/,
+      evidence: /tickTime set to 250/,
+      fix: /^Ping .*syncLimit=40/,
     });
+    const quietLeader = serverLog(3, startsWithTiming([250, 2]), leads('10:00:02'), runs('10:05:00'));
+    await checkDiagnosis(
+      'config-mismatch/short-timeout',
+      { ...files, 'zk-3/zookeeper.log': quietLeader },
+      {
+        certainty: 'proven',
+        servers: [1, 2, 3],
+        words: /tickTime × syncLimit is too short.*0\.5 s \(250 ms × 2\)/,
+        evidence: /Read timed out/,
+        fix: /syncLimit=40/,
+      },
+    );
     await checkNoDiagnosis('config-mismatch/short-timeout', withTimings([2000, 5], [2000, 5]));
   });
 

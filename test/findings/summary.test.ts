@@ -62,6 +62,11 @@ describe('the summary', () => {
     ]);
   });
 
+  it('begins with an ensemble that is still down, even after a loss of data', () => {
+    const down = incident('dns/peer-unresolved', { open: true, writesStopped: true });
+    assert.equal(orderOf([down], [problem('data-damaged/diverged')])[0], 'dns/peer-unresolved');
+  });
+
   it('ranks a long write outage above a server that merely stayed down', () => {
     const down = incident('ended/killed', { open: true });
     const frozen = (noWritesMs: number): Incident => incident('frozen/process', { noWritesMs });
@@ -124,7 +129,7 @@ describe('the summary', () => {
     assert.equal(orderOf([restart, outFor(30_000)])[0], 'ended/stopped');
   });
 
-  it('states the longest outage of a group, and does not call a sum of upper bounds "about"', () => {
+  it('states the longest outage of a group, and adds up no upper bounds', () => {
     const short = incident('unknown/lost-connection', {
       outages: outageOf(9_000),
       noWritesMs: 9_000,
@@ -138,7 +143,7 @@ describe('the summary', () => {
     const incidents = [short, short, long];
     assert.match(
       recurrenceTexts({ incidents, example: short, pausesMs: undefined, totalOutages: undefined }).words,
-      /Longest outage: lasted at least 3 d\. Writes stopped in 2 of them, for at most 18 s in total\.$/,
+      /Longest outage: lasted at least 3 d\. Writes may have stopped in 2 of them\.$/,
     );
     const [pair] = summarise({ incidents: [short, long], problems: [], recurrences: [] });
     assert.match(pair?.words ?? '', /another time \(lasted at least 3 d\)\.$/);

@@ -1,3 +1,4 @@
+import { sentences } from '../advice/step.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
@@ -18,6 +19,7 @@ import { hedged, withAssumption } from './hedge.ts';
 import { withRepair } from './repairs.ts';
 import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding, Rule, SessionFinding } from './rule.ts';
 import { rules } from './rules/index.ts';
+import { isAggravating } from './traits.ts';
 
 const RANKS: Readonly<Record<Certainty, number>> = { proven: 0, likely: 1, possible: 2 };
 
@@ -167,15 +169,38 @@ export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<readonly DiagnosedOutage[]> {
-  const [shared] = await askRules(cluster, (rule) => rule.sharedCause?.(outages, cluster));
-  if (!shared) return outages;
+  const findings = await askRules(cluster, (rule) => rule.sharedCause?.(outages, cluster));
+  const shared =
+    findings.find((finding) => !isAggravating(finding)) ?? findings.find(({ isAdditional }) => !isAdditional);
+  const addition = findings.find((finding) => finding !== shared && isAggravating(finding));
+  if (!shared)
+    return outages.map((outage) => (outage === addition?.outage ? withAddition(outage, addition) : outage));
   const { outage, effects = [], ...cause } = shared;
   const others = outages
     .filter((other) => other !== outage)
     .map((other) => (effects.includes(other) ? { ...other, isOwnFault: false } : other));
   const from = instant(Math.min(cause.since ?? Infinity, outage.from));
-  return [{ ...outage, from, cause, isOwnFault: !cause.isEffect }, ...others];
+  const explained = { ...outage, from, cause, isOwnFault: !cause.isEffect };
+  return [addition ? withAddition(explained, addition) : explained, ...others];
 }
+
+/** States a finding beside the cause of an outage. */
+const withAddition = (
+  { cause, ...outage }: DiagnosedOutage,
+  addition: Diagnosed<Finding>,
+): DiagnosedOutage => ({
+  ...outage,
+  cause: {
+    ...cause,
+    detail: sentences(cause.detail, addition.text),
+    moreEvidence: async () => [...((await cause.moreEvidence?.()) ?? []), ...addition.evidence],
+    fix: (deployment, servers) => [
+      cause.fix(deployment, servers),
+      addition.fix(deployment, addition.servers),
+    ],
+  },
+  alsoSeen: [...outage.alsoSeen, addition],
+});
 
 /** Finds out why many sessions expired at once. */
 export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>

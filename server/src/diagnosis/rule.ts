@@ -34,6 +34,8 @@ export interface RuleTraits {
   readonly explainsNoErrors?: true;
   /** The root cause is still open, so it helps to list what was ruled out. Implied for an unknown cause. */
   readonly lacksRootCause?: true;
+  /** It only turns another fault into an outage. Its `text` is a sentence, which the summary adds to that fault. */
+  readonly isAggravating?: true;
   /** The cause is a time in which a process did not run. A `freeze` has no GC pause to explain it. */
   readonly stall?: 'freeze' | 'jvm-pause' | 'client-pause';
 }
@@ -146,6 +148,8 @@ export interface SharedFinding extends Finding {
   readonly outage: DiagnosedOutage;
   /** The outages that are only side effects of that one. */
   readonly effects?: readonly DiagnosedOutage[];
+  /** True if the outage keeps its cause, and gains the `text`, evidence and advice of this finding. */
+  readonly isAdditional?: true;
 }
 
 /** Harm or misconfiguration without an outage. Repeated occurrences are one problem with a count. */

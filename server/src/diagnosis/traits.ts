@@ -38,6 +38,8 @@ export const explainsErrors = (cause: Cause): boolean =>
 export const lacksRootCause = (cause: Cause): boolean =>
   isUnknownCause(cause) || traitsOf(cause).lacksRootCause === true;
 
+export const isAggravating = (cause: Cause): boolean => traitsOf(cause).isAggravating === true;
+
 export const isFreeze = (cause: Cause): boolean => traitsOf(cause).stall === 'freeze';
 
 /** Whether the logs show that the process froze, but not why. */

@@ -78,7 +78,7 @@ export interface SummaryEntry {
   harm: Harm;
   /** Indexes into the answer's `incidents`. Empty for a problem. */
   incidents: number[];
-  /** An index into `recurrences`, if the incidents form one. */
+  /** An index into `recurrences`, if the incidents with this `cause` form one. */
   recurrence?: number;
   /** An index into `problems`. */
   problem?: number;
@@ -119,6 +119,10 @@ export interface Incident {
   to: number;
   /** Present if it is still ongoing when the logs end. */
   open?: true;
+  /** Present if writes are still impossible when the logs end. */
+  writesStopped?: true;
+  /** For `flapping`: how often its first server dropped out. */
+  dropouts?: number;
   /**
    * Present when the logs do not show when it ended, as in an excerpt. `to` is then the last line about it,
    * not its end.

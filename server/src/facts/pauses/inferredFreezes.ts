@@ -227,6 +227,13 @@ const waitsForDisk = (server: Server, { to }: LogSilence): boolean =>
 /** A server was running if it logs within this time that its leader closed the connection. */
 const IMMEDIATE_MS = 100;
 
+/**
+ * Returns how soon after a timeout the other end must react, to show that it was running. The shorter the timeout,
+ * the likelier a freeze ends just after it.
+ */
+export const atOnceMs = (server: Server, at: Instant): number =>
+  Math.min(RESUME_MS, timeoutAt(server, at) / 10);
+
 /** Whether a server saw a connection close at a moment, or within `ms` after it. */
 const sawClose = (server: Server, close: TroubleCategory, at: Instant, ms = IMMEDIATE_MS): boolean =>
   troublesBetween(server, { from: shift(at, -IMMEDIATE_MS), to: shift(at, ms) }).some(
@@ -244,7 +251,12 @@ export const noticedAtOnce = (server: Server, { at, lacksAck }: TroubleMessage):
 const noticedTimeout = (server: Server, { category, at, lacksAck }: TroubleMessage): boolean =>
   category === 'leader-silence'
     ? sawClose(server, 'learner-hung-up', at)
-    : sawClose(server, 'leader-hung-up', at, lacksAck ? IMMEDIATE_MS : RESUME_MS);
+    : sawClose(
+        server,
+        'leader-hung-up',
+        at,
+        lacksAck ? IMMEDIATE_MS : Math.max(IMMEDIATE_MS, atOnceMs(server, at)),
+      );
 
 /** Whether a server itself timed out waiting for others when it logged again, or just after. */
 const timedOutAt = (server: Server, at: Instant): boolean =>

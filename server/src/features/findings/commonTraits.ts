@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { isLossOfContact } from '../../diagnosis/traits.ts';
+import { isLossOfContact, mayBeNetworkFault } from '../../diagnosis/traits.ts';
 import type { Cluster, Server } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
@@ -26,6 +26,7 @@ import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
+import { findConcurrentTrait } from './concurrentTrait.ts';
 import { formatRoughly, paragraph } from './sentences.ts';
 
 const MAX_MESSAGES = 3;
@@ -48,12 +49,8 @@ export async function findCommonTraits(
 ): Promise<{ traits: CommonTrait[]; omitted: string[] }> {
   const starts = occurrences.map(({ from }) => from);
   const comparison = planComparison(starts, ensembleIncidents, cluster.span ?? { from: 0, to: 0 });
-  const { messages, skipped, gaveUp } = await comparedMessages(
-    comparableLogs([...cluster.logs, ...otherLogs], server, cluster),
-    comparison,
-    cluster.omissions,
-    control,
-  );
+  const logs = comparableLogs([...cluster.logs, ...otherLogs], server, cluster);
+  const { messages, skipped, gaveUp } = await comparedMessages(logs, comparison, cluster.omissions, control);
   const evidence = new Set(
     occurrences.flatMap(({ lines }) => lines).map(({ uri, line }) => `${line} ${uri}`),
   );
@@ -86,7 +83,9 @@ export async function findCommonTraits(
     )
     .sort((a, b) => Number(a.isHourly) - Number(b.isHourly) || usualLeadMs(b) - usualLeadMs(a))
     .slice(0, MAX_MESSAGES);
+  const isUnexplained = precursors.length === 0 && occurrences.every(({ cause }) => mayBeNetworkFault(cause));
   const traits = [
+    isUnexplained ? await findConcurrentTrait(occurrences, comparison, logs, cluster, control) : undefined,
     ...precursors.map((precursor) => messageTrait(precursor, occurrences.length)),
     server && leaderChangeTrait(occurrences, server, cluster),
     timeOfDayTrait(localStarts),

@@ -1,11 +1,12 @@
 import { t } from '@vscode/l10n';
-import { endsProcess, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
+import { endsProcess, isAggravating, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
 import type { Server } from '../../facts/cluster.ts';
+import { STATE_TOLERANCE_MS } from '../../facts/history/coverage.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
 import { formatBounds, MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
-import type { Incident, IncidentCause, Recurrence } from '../../protocol/incidents.ts';
+import type { Incident, IncidentCause, Recurrence, ServerName } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { affectedClientsTexts } from './affectedClients.ts';
 import { expiredSessionsText } from './clientImpact.ts';
@@ -29,6 +30,8 @@ export interface RepeatedIncidents {
   readonly servers?: readonly Server[];
   /** The servers whose fsyncs held up writes in these incidents. */
   readonly stalledServers?: readonly Server[];
+  /** In how many other unexplained incidents the server was the leader that lost a learner. */
+  readonly droppedOthers?: number;
   /** How long the server was paused or frozen, if that is known for each incident. */
   readonly pausesMs: readonly number[] | undefined;
   /** How many outages the server had, if only the latest were analysed. */
@@ -46,22 +49,21 @@ export function recurrenceTexts(
     count: listed = incidents.length,
     servers = [],
     stalledServers = [],
+    droppedOthers = 0,
   } = repeats;
   const { cause, kind } = example;
   const [ownLabel = ''] = example.title.split(' · ');
   // A title such as "13 sessions expired" names the effect, not the cause.
   const isCount = /^\d/.test(ownLabel);
   const label = isCount ? t('Expired sessions') : withoutAmount(ownLabel);
+  const named = failedServersOf(incidents);
   const server = formatServerList(
-    recurringServersOf(example).map(
-      ({ node, myid }) => servers.find((known) => known.node === node) ?? { node, myid },
-    ),
+    named.map(({ node, myid }) => servers.find((known) => known.node === node) ?? { node, myid }),
   );
   const areFreezes = isFreeze(cause) && pausesMs !== undefined && totalOutages === undefined;
   const arePauses = isJvmPause(cause) && pausesMs !== undefined && totalOutages === undefined;
   const [subject, count] = [capitalised(server), totalOutages ?? listed];
-  const isOther = ({ node }: Server): boolean =>
-    !recurringServersOf(example).some((named) => named.node === node);
+  const isOther = ({ node }: Server): boolean => !named.some((failed) => failed.node === node);
   const stalled = stalledServers.filter(isOther);
   const others = servers.filter((other) => isOther(other) && !stalled.includes(other));
   const opening =
@@ -94,13 +96,31 @@ export function recurrenceTexts(
       isUnknownCause(cause)
         ? t('Cause unknown.')
         : !areFreezes && t('Cause: {0}.', isCount ? cause.words : label),
+      aggravationOf(incidents)?.words,
       others.length > 0 && !isUnknownCause(cause) && t('It also happened to {0}.', formatServerList(others)),
       stalled.length > 0 && t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)),
+      droppedOthers > 1 &&
+        t('{0} was also the leader in {1} unexplained dropouts of other servers.', subject, droppedOthers),
       longest,
       ...impactSentences(incidents),
     ]),
   };
 }
+
+/** Returns the servers that failed. A cause may name more, such as all whose setting must change. */
+function failedServersOf(incidents: readonly Incident[]): ServerName[] {
+  const failed = incidents.flatMap((incident) => {
+    const out = recurringServersOf(incident).filter(({ node }) =>
+      incident.outages.some((outage) => outage.node === node),
+    );
+    return out.length > 0 && !isAggravating(incident.cause) ? out : incident.first;
+  });
+  return [...new Map(failed.map((server) => [server.node, server])).values()];
+}
+
+/** Returns the latest finding that turned the faults of some incidents into outages, such as a short timeout. */
+export const aggravationOf = (incidents: readonly Incident[]): IncidentCause | undefined =>
+  incidents.flatMap(({ cause, alsoSeen }) => [cause, ...alsoSeen]).findLast(isAggravating);
 
 /** States the longest outage of some incidents, if it is more than twice the length that is already stated. */
 export function longestOutageText(incidents: readonly Incident[], statedMs = 0): string | undefined {
@@ -157,7 +177,7 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
   );
 }
 
-/** Adds up the bounds of the time without writes. An incident without bounds may have lasted longer. */
+/** Adds up the time without writes. A sum of wide upper bounds would mean nothing, so it is left out. */
 function noWritesText(incidents: readonly Incident[]): string {
   const total = { atLeastMs: 0, atMostMs: 0 };
   for (const { noWrites, noWritesMs, open, outages } of incidents) {
@@ -165,16 +185,22 @@ function noWritesText(incidents: readonly Incident[]): string {
     total.atMostMs +=
       open || !noWrites || outages.some(({ startUnknown }) => startUnknown) ? Infinity : noWrites.atMostMs;
   }
-  return formatBounds({ ...total, start: 'estimate' });
+  if (total.atLeastMs < MIN_NOTICEABLE_MS)
+    return t('Writes may have stopped in {0} of them.', incidents.length);
+  if (total.atMostMs - total.atLeastMs > STATE_TOLERANCE_MS) total.atMostMs = Infinity;
+  return t(
+    'Writes stopped in {0} of them, for {1} in total.',
+    incidents.length,
+    formatBounds({ ...total, start: 'estimate' }),
+  );
 }
 
-function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
+export function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 &&
-      t('Writes stopped in {0} of them, for {1} in total.', blocking.length, noWritesText(blocking)),
+    blocking.length > 0 && noWritesText(blocking),
     incidents.every(({ impact }) => impact?.includes(quorumKeptText)) && quorumKeptText,
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),

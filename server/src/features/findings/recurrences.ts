@@ -12,13 +12,19 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { isPlannedWork } from '../../protocol/causeTraits.ts';
-import type { Incident, IncidentCause, IncidentsAnswer, Recurrence } from '../../protocol/incidents.ts';
+import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
+import type {
+  Incident,
+  IncidentCause,
+  IncidentsAnswer,
+  Recurrence,
+  ServerName,
+} from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findCommonTraits } from './commonTraits.ts';
-import { repeatKey, mostHarmful } from './harm.ts';
+import { repeatKey, mostHarmful, onlyWitnessOf } from './harm.ts';
 import { recurrenceTexts } from './recurrenceTexts.ts';
 import { findRuledOut } from './ruledOut.ts';
 
@@ -33,6 +39,9 @@ export function findRecurrences(
 ): Recurrence[] {
   const diagnosed = new Map(
     serverIncidents.map((found) => [`${found.from} ${found.primary.server.node}`, found]),
+  );
+  const requested = serverIncidents.filter(
+    ({ from, to }) => from <= requestedSpan.to && to >= requestedSpan.from,
   );
   return [...listsBy(all.keys(), (index) => repeatKey(all[index] as Incident)).values()]
     .filter(
@@ -64,6 +73,9 @@ export function findRecurrences(
           count,
           servers: [...new Set(faults.map(({ server }) => server))],
           stalledServers: [...new Set(found.flatMap(({ stalledServers = [] }) => stalledServers))],
+          droppedOthers: isUnknownCause(example.cause)
+            ? countDroppedBy(onlyWitnessOf(example) ?? example.first, requested)
+            : 0,
           pausesMs: pausesMs.length === count ? pausesMs : undefined,
           totalOutages:
             totalOutages === undefined ? undefined : outageCount(incidents, all, cluster, requestedSpan),
@@ -73,6 +85,15 @@ export function findRecurrences(
       };
     });
 }
+
+/** Counts the unexplained dropouts that a server logged as the leader. Either end of the link may be at fault. */
+const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serverIncidents']): number =>
+  incidents.filter(
+    ({ primary: { server, cause, lostConnections = [] } }) =>
+      server.node !== node &&
+      isUnknownCause(cause) &&
+      lostConnections.some(({ leaderLines }) => leaderLines.some((line) => line.node === node)),
+  ).length;
 
 /** Only this many of the most frequent recurrences are searched for common traits. */
 const MAX_COMPARED = 3;

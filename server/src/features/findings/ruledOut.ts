@@ -1,6 +1,12 @@
 import { t } from '@vscode/l10n';
 import { isFreeze, lacksRootCause } from '../../diagnosis/traits.ts';
-import { type Cluster, isPartlyLogged, type Server, troublesBetween } from '../../facts/cluster.ts';
+import {
+  type Cluster,
+  isPartlyLogged,
+  type Server,
+  shortestTimeoutOf,
+  troublesBetween,
+} from '../../facts/cluster.ts';
 import { serverName } from '../../facts/names.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
@@ -128,9 +134,11 @@ async function isAfterLastGc({ from, to }: Interval, server: Server, control: Ta
   );
 }
 
+const FSYNC_WARNING_MS = 1_000;
+
 /**
  * Rules out a slow fsync. A server logs a warning after every fsync over a second, so a complete log without
- * one is proof once the server has rejoined.
+ * one is proof once the server has rejoined, unless a shorter fsync exceeds the timeout.
  */
 function fsyncRuledOutText(
   occurrences: readonly Incident[],
@@ -147,7 +155,8 @@ function fsyncRuledOutText(
       ({ category }) => category === 'disk-slow',
     ),
   );
-  return hasCompleteLog && !isSlow
+  const wouldWarn = shortestTimeoutOf(server) - server.pingMs > FSYNC_WARNING_MS;
+  return hasCompleteLog && wouldWarn && !isSlow
     ? t(
         'Not a slow fsync: {0} logged no warning of one in any of the {1}.',
         serverName(server),

@@ -1,16 +1,18 @@
 import { t } from '@vscode/l10n';
-import { categoryOf, losesData, mayBePlanned } from '../../diagnosis/traits.ts';
+import { categoryOf, explainsErrors, losesData, mayBePlanned } from '../../diagnosis/traits.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isPlannedWork, isStopOrKill, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
   Harm,
   Incident,
+  IncidentCause,
   IncidentsAnswer,
   Problem,
   Recurrence,
   SummaryEntry,
 } from '../../protocol/incidents.ts';
+import { droppedServersOf, findDropoutSeries, seriesSentences } from './dropoutSeries.ts';
 import {
   harmOfIncident,
   harmOfProblem,
@@ -23,7 +25,7 @@ import {
   writesAtRiskMs,
   writeStopMs,
 } from './harm.ts';
-import { lengthText, longestOutageText } from './recurrenceTexts.ts';
+import { aggravationOf, lengthText, longestOutageText } from './recurrenceTexts.ts';
 import { firstSentence, paragraph, sentenceFields } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
@@ -38,16 +40,22 @@ interface SummaryCandidate {
 
 /**
  * Chooses the most important incidents and problems, in the order of {@link HARMS}. Repeats of a cause are
- * one entry.
+ * one entry, and so are the dropouts of one server.
  */
 export function summarise({
   incidents,
   problems,
   recurrences,
 }: Pick<IncidentsAnswer, 'incidents' | 'problems' | 'recurrences'>): SummaryEntry[] {
-  const groups = listsBy(incidents.keys(), (index) => repeatKey(incidents[index] as Incident));
+  const byCause = (indexes: readonly number[]): SummaryCandidate[] =>
+    [...listsBy(indexes, (index) => repeatKey(incidents[index] as Incident)).values()].map((same) =>
+      incidentCandidate(same, incidents, recurrences),
+    );
+  const series = findDropoutSeries(incidents);
+  const inSeries = new Set(series.flat());
   const candidates = [
-    ...[...groups.values()].map((indexes) => incidentCandidate(indexes, incidents, recurrences)),
+    ...series.map((indexes) => seriesCandidate(indexes, byCause(indexes), incidents)),
+    ...byCause([...incidents.keys()].filter((index) => !inSeries.has(index))),
     ...problems.map(problemCandidate),
   ];
   return candidates
@@ -84,6 +92,9 @@ const byHarm = (a: SummaryCandidate, b: SummaryCandidate): number =>
  */
 function rankOf(harm: Harm, worst: Incident, incidents: readonly Incident[]): number {
   const writes = HARMS.indexOf('writes');
+  // A fault that still keeps the whole ensemble down comes before all that happened earlier.
+  if (worst.open && worst.writesStopped && (harm === 'data' || explainsErrors(worst.cause)))
+    return HARMS.indexOf(harm) - HARMS.length;
   if (harm === 'restart' && isPlannedWork(worst)) return HARMS.length;
   if ((harm === 'writes' || harm === 'other') && incidents.length === 1 && isQuickRestart(worst))
     return HARMS.indexOf('other') + 0.25;
@@ -100,7 +111,9 @@ function incidentCandidate(
 ): SummaryCandidate {
   const incidents = indexes.map((index) => all[index] as Incident);
   const worst = mostHarmful(incidents);
-  const index = recurrences.findIndex(({ incidents: [first] }) => first === indexes[0]);
+  const index = recurrences.findIndex(
+    ({ incidents: same }) => same[0] === indexes[0] && same.length === indexes.length,
+  );
   const recurrence = recurrences[index];
   const ownHarm = harmOfIncident(worst);
   const harm = recurrence && ownHarm === 'other' ? 'recurring' : ownHarm;
@@ -116,23 +129,56 @@ function incidentCandidate(
     ...(recurrence
       ? (recurrence.sentences ?? [recurrence.words])
       : withRepeats([...(worst.brief ?? [worst.words]), ...(worst.clientImpact ?? [])], worst, incidents)),
+    aggravationOf(incidents)?.words,
   ]);
-  const sum = (value: (incident: Incident) => number): number =>
-    incidents.reduce((total, incident) => total + value(incident), 0);
   return {
     entry: { ...texts, cause, harm, incidents: [...indexes], ...(recurrence && { recurrence: index }) },
     rank: rankOf(harm, worst, incidents),
-    weights: [
-      Number(!worst.planned),
-      sum(writesAtRiskMs),
-      // A known cause ranks above "stopped or crashed", which it may explain.
-      isUnknownCause(cause) || isStopOrKill(cause) ? 0 : 1,
-      recurrence ? incidents.length : 1,
-      1 + sum(({ sessionsExpired }) => sessionsExpired),
-      sum(({ clientImpact = [] }) => clientImpact.length),
-      sum(longestOutageMs),
-      incidents.length,
-    ],
+    weights: weightsOf(incidents, cause, recurrence !== undefined),
+  };
+}
+
+function weightsOf(incidents: readonly Incident[], cause: IncidentCause, recurs: boolean): number[] {
+  const sum = (value: (incident: Incident) => number): number =>
+    incidents.reduce((total, incident) => total + value(incident), 0);
+  return [
+    Number(!mostHarmful(incidents).planned),
+    sum(writesAtRiskMs),
+    // A known cause ranks above "stopped or crashed", which it may explain.
+    isUnknownCause(cause) || isStopOrKill(cause) ? 0 : 1,
+    recurs ? incidents.length : 1,
+    1 + sum(({ sessionsExpired }) => sessionsExpired),
+    sum(({ clientImpact = [] }) => clientImpact.length),
+    sum(longestOutageMs),
+    incidents.length,
+  ];
+}
+
+/** Joins the causes of a series of dropouts. The most important one gives the rank and the next step. */
+function seriesCandidate(
+  indexes: number[],
+  causes: readonly SummaryCandidate[],
+  all: readonly Incident[],
+): SummaryCandidate {
+  const incidents = indexes.map((index) => all[index] as Incident);
+  const { entry, rank } = causes.toSorted(byHarm)[0] as SummaryCandidate;
+  const isLasting = entry.harm === 'data' || entry.harm === 'down';
+  const sharedCause = !isLasting && droppedServersOf(incidents).length > 1 && aggravationOf(incidents);
+  const [total, ...details] = seriesSentences(incidents);
+  // What is not over comes first. A recurrence would begin with a second total.
+  const lasting = entry.harm === 'data' ? entry.sentences : mostHarmful(incidents).brief;
+  return {
+    entry: {
+      ...entry,
+      ...sentenceFields(
+        isLasting ? [...(lasting ?? []), total, ...details.slice(0, 2)] : [total, ...details],
+      ),
+      ...(sharedCause && { cause: sharedCause }),
+      harm: entry.harm === 'other' ? 'recurring' : entry.harm,
+      incidents: indexes,
+    },
+    rank: Math.min(rank, HARMS.indexOf('recurring')),
+    weights: weightsOf(incidents, entry.cause, true),
   };
 }
 

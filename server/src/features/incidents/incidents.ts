@@ -237,6 +237,8 @@ async function describeIncident(
     ...(outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown) ? { open: true as const } : {}),
     ...(outages.some(({ isEndUnknown }) => isEndUnknown) ? { endUnknown: true as const } : {}),
     ...(found.isQuorumUnknown ? { quorumUnknown: true as const } : {}),
+    ...(found.areWritesStopped && { writesStopped: true }),
+    ...(found.dropoutCount !== undefined && { dropouts: found.dropoutCount }),
     kind,
     first: toProtocolName(primary.server),
     ensemble: cluster.ensemble.name,

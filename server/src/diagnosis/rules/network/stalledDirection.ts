@@ -6,6 +6,7 @@ import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import { atOnceMs } from '../../../facts/pauses/inferredFreezes.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
@@ -71,7 +72,9 @@ function stallOf(outage: ServerOutage, cluster: Cluster): Stall | undefined {
   )
     return undefined;
   const isAtOnce = (timeout: TroubleMessage, closed: TroubleMessage): boolean =>
-    closed.category.endsWith('-hung-up') && Math.abs(closed.at - timeout.at) <= AT_ONCE_MS;
+    closed.category.endsWith('-hung-up') &&
+    timeout.at - closed.at <= AT_ONCE_MS &&
+    closed.at - timeout.at <= atOnceMs(server, lost.at);
   // A follower that leaves a write unacknowledged may only be waiting for its disk.
   if (leaderTimeout)
     return !leaderTimeout.lacksAck && isAtOnce(leaderTimeout, lost)

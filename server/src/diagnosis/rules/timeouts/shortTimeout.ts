@@ -8,56 +8,80 @@ import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { limitAt } from '../../../facts/peers/limits.ts';
 import { categoryOf, isUnknownCause } from '../../../protocol/causeTraits.ts';
+import type { CauseCategory } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { type DiagnosedOutage, firstAtFault, type Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
 /** Healthy hosts and networks have delays of up to about this length, in ms. */
 const ORDINARY_DELAY_MS = 2_000;
+/** The causes, besides a pause, that can make an answer late. */
+const DELAYS: readonly CauseCategory[] = ['network', 'disk', 'cpu-starved', 'frozen', 'jvm-pause', 'unknown'];
 
 export const shortTimeout: Rule = {
   id: 'config-mismatch/short-timeout',
   kind: 'unknown',
+  isAggravating: true,
   doc: {
     title: 'tickTime × syncLimit is too short',
     evidence:
-      'A server times out waiting for another, `tickTime` × `syncLimit` is below 2 s, and all are back within 5 s. With the usual 10 s, the delay would have passed unnoticed.',
+      'A server times out waiting for another, `tickTime` × `syncLimit` is at most 2 s, and all are back within 8 s. With the usual 10 s, the delay would have passed unnoticed. It is stated beside the cause of the delay, and is the main cause only of a brief delay that has no known one.',
     fix: 'Raise `syncLimit` on all servers to allow 10 s, and [restart](#restart) them. Leave `tickTime` alone: servers with different values drop out during the restart.',
   },
   async sharedCause(outages, cluster) {
     const outage = firstAtFault(outages);
     const { cause } = outage;
-    const isDelay = cause.pause !== undefined || categoryOf(cause) === 'network' || isUnknownCause(cause);
-    const isBrief = ({ from, to, isOpen, isEndUnknown }: DiagnosedOutage): boolean =>
-      !isOpen && !isEndUnknown && to - from < USUAL_TIMING.timeoutMs / 2;
-    if (!isDelay || !outages.every((other) => isBrief(other) && !other.cause.plannedRestart))
+    const isDelay = cause.pause !== undefined || DELAYS.includes(categoryOf(cause));
+    const isOver = (other: DiagnosedOutage): boolean =>
+      !other.isOpen && !other.isEndUnknown && !other.cause.plannedRestart;
+    const longestMs = outages.reduce((longest, { from, to }) => Math.max(longest, to - from), 0);
+    if (!isDelay || !outages.every(isOver) || longestMs >= USUAL_TIMING.timeoutMs - ORDINARY_DELAY_MS)
       return undefined;
     const timeout = outages.map((other) => timeoutOf(other, cluster)).find(Boolean);
     const limit = timeout && (await limitAt('syncLimit', timeout, cluster));
-    if (!timeout || !limit || limit.ms >= ORDINARY_DELAY_MS) return undefined;
-    const verbPhrase = (): string =>
-      t('dropped out after a short delay, because tickTime × syncLimit is too short');
+    if (!timeout || !limit || limit.ms > ORDINARY_DELAY_MS) return undefined;
+    const latest =
+      (await limitAt('syncLimit', { ...timeout, at: cluster.span?.to ?? timeout.at }, cluster)) ?? limit;
+    // An ordinary delay needs no further explanation. Any other keeps its cause, even an unknown one.
+    const isOrdinary =
+      isUnknownCause(cause) && limit.ms < ORDINARY_DELAY_MS && longestMs < USUAL_TIMING.timeoutMs / 2;
+    const verbPhrase = (): string => t('dropped out after a short delay of unknown cause');
+    const text = t(
+      'The timeout tickTime × syncLimit is too short: it allows only {0} ({1} ms × {2}), and {3} is usual.',
+      formatDuration(limit.ms),
+      limit.tickMs,
+      limit.ticks,
+      formatDuration(USUAL_TIMING.timeoutMs),
+    );
     return {
       outage,
+      ...(!isOrdinary && { isAdditional: true }),
       certainty: 'proven',
       servers: cluster.servers,
       label: t('Timeout too short'),
       verbPhrase: verbPhrase(),
       verbPhraseForAll: verbPhrase,
-      detail: t(
-        'It allows only {0} ({1} ms × {2}); {3} is usual.',
-        formatDuration(limit.ms),
-        limit.tickMs,
-        limit.ticks,
-        formatDuration(USUAL_TIMING.timeoutMs),
-      ),
-      ...(cause.pause && { pause: cause.pause }),
-      fix: (deployment) => [
-        changeSetting(deployment, 'all', 'syncLimit', Math.ceil(USUAL_TIMING.timeoutMs / limit.tickMs), {
-          note: t('The larger syncLimit outlasts such delays, but a dead leader is noticed later.'),
-        }),
-        restart(deployment, 'all'),
-      ],
+      text,
+      detail: text,
+      fix: (deployment) =>
+        latest.ms > ORDINARY_DELAY_MS
+          ? t(
+              'The timeout on {0} has since been raised to {1}. Check that all servers have that value.',
+              serverName(timeout.server),
+              formatDuration(latest.ms),
+            )
+          : [
+              changeSetting(
+                deployment,
+                'all',
+                'syncLimit',
+                Math.ceil(USUAL_TIMING.timeoutMs / latest.tickMs),
+                {
+                  note: t('The larger syncLimit outlasts such delays, but a dead leader is noticed later.'),
+                },
+              ),
+              restart(deployment, 'all'),
+            ],
       evidence: [
         troubleEvidence(timeout.trouble, cluster),
         asEvidence(
