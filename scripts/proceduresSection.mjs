@@ -92,7 +92,17 @@ ${numberedSteps(repairData(oneOut, server1), 0, 2)}
 
 A spare server is the same ZooKeeper version on a machine that no client uses, without \`server.N\` lines. Unpack a copy there, and point \`dataDir\` and \`dataLogDir\` at it. A damaged copy does not load.
 
-One of the next four repairs follows. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
+One of the repairs below follows. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
+
+### Start without a quorum
+
+The first majority that runs decides which data survives. So while no quorum serves, any advice that starts a server includes [the copy and the comparison](#data) if a voter:
+
+- Last voted with no data, or with less than it had.
+- Failed to start because a data directory or \`myid\` was missing.
+- Left the quorum before the others. This alone does not count while the server that served last still runs with its data.
+
+The server with the data to keep starts first, and the others follow one at a time. Advice suggests the last leader, or else the follower that served last, unless its data is damaged or gone.
 
 ### Resync
 

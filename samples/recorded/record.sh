@@ -89,7 +89,7 @@ start_worker() {
 }
 
 # The role of each server, once it has one.
-role() { in_network apps bash -c "exec 3<>/dev/tcp/${address[$1]}/2181; echo srvr >&3; grep -o 'Mode: .*' <&3" 2>/dev/null; }
+role() { in_network apps bash -c "exec 3<>/dev/tcp/${address[$1]}/2181; printf srvr >&3; grep -o 'Mode: .*' <&3" 2>/dev/null; }
 wait_for() {
   for _ in {1..240}; do
     role "$1" >/dev/null && break

@@ -2,7 +2,14 @@
 // the comparison.
 import { cpSync, existsSync } from 'node:fs';
 import { Session } from './client.mjs';
-import { nothingToDo, PLACEHOLDERS, readData, runOnEach, serversNamed } from './sentenceHandlers.mjs';
+import {
+  awaitElectionPort,
+  nothingToDo,
+  PLACEHOLDERS,
+  readData,
+  runOnEach,
+  serversNamed,
+} from './sentenceHandlers.mjs';
 import { DATA, SPARE_DISK } from './server.mjs';
 import { waitUntil } from './wait.mjs';
 
@@ -12,6 +19,7 @@ import { waitUntil } from './wait.mjs';
  * @typedef {object} Notes
  * @property {Map<Server, string[]>} znodes the markers of each server whose data could be read
  * @property {Server} [chosen] the server whose data is kept
+ * @property {boolean} [skipsStep] set if the advice says to leave out the rest of a step
  * @property {boolean} [skipsToEnd] set if the advice says to go to its last step
  */
 
@@ -86,7 +94,8 @@ export const dataHandlers = [
     async act({ servers, notes, takeCommand }) {
       const command = takeCommand();
       for (const server of servers) {
-        if (!(await server.run(command)).output.includes('Mode: ')) continue;
+        if (!(await server.mode())) continue;
+        await readData(server, command);
         notes.znodes.set(server, await markersOf(server));
         console.log(`     ${server.name} has ${notes.znodes.get(server).length} markers.`);
       }
@@ -183,6 +192,31 @@ export const dataHandlers = [
           throw new Error(`${server.name} has less data than was noted`);
       }
     },
+  },
+  {
+    sentence:
+      /^(Start|Take) server \d first(?: in this step)?, if it (?:is down and )?has the data to keep\.$/,
+    async act(task, verb) {
+      const [server] = task.servers;
+      if (!isComplete(task, task.notes.znodes.get(server))) throw new Error(`${server.name} lacks data`);
+      if (verb === 'Take') return;
+      const command = task.takeCommand('zkServer.sh start');
+      if (!(await server.isRunning())) await server.runOrThrow(command);
+      await awaitElectionPort(server);
+    },
+  },
+  {
+    sentence: /^Begin with the server that has the data to keep, and start it if it is down\.$/,
+    async act(task) {
+      const [server] = bestNoted(task);
+      if (!(await server.isRunning())) await server.start();
+      await awaitElectionPort(server);
+    },
+  },
+  // The handlers of the starts cover these.
+  {
+    sentence: /^The server with the data to keep must run first|^Once the server with that data listens/,
+    act: nothingToDo,
   },
   { sentence: /^Do not start .+ yet: /, act: nothingToDo },
   // An earlier sentence or the command of the same step covers these.

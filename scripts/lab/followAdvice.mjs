@@ -49,6 +49,7 @@ export async function followAdvice(cause, lab, faultHandlers) {
   for (const [index, step] of cause.steps.entries()) {
     if (notes.skipsToEnd && index < cause.steps.length - 1) continue;
     notes.skipsToEnd = false;
+    notes.skipsStep = false;
     console.log(`  ${index + 1}. ${step.words}${step.risk ? ` [${step.risk}]` : ''}`);
     if (step.command) console.log(`     $ ${step.command}`);
     const from = Date.now();
@@ -99,7 +100,7 @@ async function carryOut({ words, command }, context, handlers) {
     else if (STATEMENT.test(sentence) && !REQUIREMENT.test(sentence)) continue;
     else if (pendingCommand) await runOnEach(task);
     else throw new Error(`The lab cannot carry out "${sentence}"`);
-    if (context.notes.skipsToEnd) return;
+    if (context.notes.skipsToEnd || context.notes.skipsStep) return;
   }
   if (pendingCommand) await runOnEach(task);
 }

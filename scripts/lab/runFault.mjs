@@ -62,7 +62,7 @@ async function findCause(fault, ensemble, folder) {
   let cause;
   await poll(async () => {
     await sleep(cause ? 4000 : 1500);
-    cause = mainCause(await diagnose(ensemble, folder));
+    cause = (fault.chooseCause ?? mainCause)(await diagnose(ensemble, folder));
     return cause?.id === fault.cause;
   }, DIAGNOSIS_SECONDS);
   return cause;

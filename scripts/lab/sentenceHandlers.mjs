@@ -1,7 +1,7 @@
 // Carries out the repair advice of log-lens in the lab. Each handler matches a sentence of the advice, and
 // does what it says and no more.
 import { CONFIG } from './server.mjs';
-import { poll, waitUntil } from './wait.mjs';
+import { waitUntil } from './wait.mjs';
 
 /** The values for the placeholders in commands. @type {Record<string, string>} */
 export const PLACEHOLDERS = { CLIENT_PORT: '2181', OTHER_HOST: 'other-host' };
@@ -21,6 +21,12 @@ export async function runOnEach({ servers, takeCommand }, ownCommand) {
   for (const server of servers) await server.runOrThrow(command);
 }
 
+/** @param {import('./server.mjs').Server} server */
+export const awaitElectionPort = (server) =>
+  waitUntil(`${server.name} listens on its election port`, async () =>
+    (await server.run('ss -tln')).output.includes(':3888'),
+  );
+
 /**
  * Restarts the servers, and waits between them only if the step says so.
  * @param {import('./followAdvice.mjs').Task} task
@@ -31,6 +37,7 @@ async function restart({ servers, words, takeCommand }) {
     const wasServing = await server.mode();
     if (wasServing && words.includes('if still out')) continue;
     await server.runOrThrow(command);
+    if (words.includes('listens on its election port')) await awaitElectionPort(server);
     if (wasServing && /Wait for each running one to rejoin|one at a time/.test(words))
       await waitUntil(`${server.name} rejoins`, () => server.mode(), CHECK_SECONDS);
   }
@@ -50,16 +57,15 @@ async function startIfDown(servers) {
 }
 
 /**
- * Waits until a server serves, and returns what srvr says about its data.
+ * Waits until a server serves, and returns what srvr says about its data. The command runs only once, so that
+ * one that sometimes prints nothing fails.
  * @param {import('./server.mjs').Server} server
  * @param {string} command
  */
-export async function readData(server, command = 'echo srvr | nc -w 5 localhost 2181') {
-  const match = await poll(
-    async () => /Zxid: (\w+)\nMode: \w+\nNode count: (\d+)/.exec((await server.run(command)).output),
-    CHECK_SECONDS,
-  );
-  if (!match) throw new Error(`${server.name} reports no Mode`);
+export async function readData(server, command = 'printf srvr | nc -w 5 localhost 2181') {
+  await waitUntil(`${server.name} serves`, () => server.mode(), CHECK_SECONDS);
+  const match = /Zxid: (\w+)\nMode: \w+\nNode count: (\d+)/.exec((await server.run(command)).output);
+  if (!match) throw new Error(`${server.name} serves, but \`${command}\` reports no Mode`);
   return { zxid: BigInt(match[1]), count: Number(match[2]) };
 }
 
@@ -92,7 +98,8 @@ const processHandlers = [
     act: (task) => runOnEach(task, 'zkServer.sh stop'),
   },
   {
-    sentence: /^Start (?:the server|all servers|servers? [\d, and]+|zk\d)\.$/,
+    sentence:
+      /^(?:Start|Unless the stop was intended, start) (?:the server|all servers|servers? [\d, and]+|zk\d)\.$/,
     act: (task) => runOnEach(task, 'zkServer.sh start'),
   },
   { sentence: /^Restart (?:the server\b|all servers|servers? \d|zk\d)/, act: restart },
@@ -116,9 +123,7 @@ const processHandlers = [
     sentence: /^It worked if srvr reports a Mode on /,
     async act({ servers, takeCommand }) {
       const command = takeCommand();
-      for (const server of servers)
-        if (!(await poll(async () => (await server.run(command)).output.includes('Mode: '), CHECK_SECONDS)))
-          throw new Error(`${server.name} reports no Mode`);
+      for (const server of servers) await readData(server, command);
     },
   },
 ];
@@ -166,19 +171,23 @@ const settingHandlers = [
 const storageHandlers = [
   {
     sentence: /^It worked if, after a write, Zxid and Node count on .+ keep up with those on the leader\.$/,
-    async act({ lab: { ensemble }, servers, takeCommand }) {
+    async act({ lab: { ensemble, workload }, servers, takeCommand }) {
       const command = takeCommand();
-      for (const server of servers)
-        await waitUntil(`${server.name} keeps up with the leader`, async () => {
-          const leader = ensemble.servers[(await ensemble.modes()).indexOf('leader')];
-          if (!leader) return false;
-          const [expected, own] = [await readData(leader, command), await readData(server, command)];
-          return own.zxid >= expected.zxid && own.count === expected.count;
-        });
+      for (const server of servers) {
+        await waitUntil(`${server.name} serves`, () => server.mode(), CHECK_SECONDS);
+        const leader = ensemble.servers[(await ensemble.modes()).indexOf('leader')];
+        const expected = await readData(leader, command);
+        const writes = workload.writesThrough.get(server.name);
+        const { length } = writes;
+        await waitUntil(`${server.name} applies a write`, () => writes.length > length + 1);
+        const own = await readData(server, command);
+        if (own.zxid < expected.zxid || own.count !== expected.count)
+          throw new Error(`${server.name} does not keep up with the leader`);
+      }
     },
   },
   { sentence: /^Do not delete the data\.$/, act: nothingToDo },
-  // No lab fault unmounts a volume.
+  // A fault that unmounts a volume has its own handler.
   { sentence: /^Check that .+ is mounted|^If it was not, only /, act: nothingToDo },
 ];
 

@@ -62,6 +62,19 @@ describe('the plan for damaged data', () => {
       /Choose the server that has the data to keep.*\n.*move version-2 in both dataDir and dataLogDir aside/,
     ));
 
+  it('offers to move a log aside only if it may hold nothing but zeros', async () => {
+    const adviceOn = (magic: number): Promise<string> =>
+      adviceFor(
+        DAMAGED,
+        failingServers(
+          [1],
+          `Transaction log: /srv/txn/version-2/log.2f has invalid magic number ${magic} != 1514884167`,
+        ),
+      );
+    assert.match(await adviceOn(0), /\nCompare .*\n.* only zeros, move only that file .*\$ od .*\/log\.2f /);
+    assert.doesNotMatch(await adviceOn(77), /only zeros/);
+  });
+
   it('leaves version-2 alone if only myid is missing', async () =>
     assert.match(
       await adviceFor('data-damaged/wiped', failingServers([1, 2, 3], 'myid file is missing')),
@@ -106,6 +119,73 @@ describe('the plan for damaged data', () => {
   });
 });
 
+describe('a start without a quorum', () => {
+  const FULL = 'disk/full';
+  const written = snapshots('10:00:30', '100000040');
+  const stale = [written, failsToLoad('10:00:40', 'No space left on device')];
+  const last = [written, runs('10:02:00'), failsToLoad('10:02:05', 'An unknown error')];
+  const backWith = (zxid: string): string[] => [
+    written,
+    runs('10:02:00'),
+    votes('10:02:05', 1, zxid),
+    runs('10:03:00'),
+  ];
+
+  it('begins with the last leader if another server is empty', async () =>
+    assert.match(
+      await adviceFor(FULL, endingWith(backWith('0x0'), stale, last)),
+      /^Before you stop.*\n.*empty database on server 1\. .* missing on server 2\.[^]*\nStart server 3 first.*\nRestart server 2\.[^]*match your notes/,
+    ));
+
+  it('does so if the log of the leader falls quiet early', async () =>
+    assert.match(
+      await adviceFor(FULL, endingWith(backWith('0x0'), stale, [written, runs('10:01:00')])),
+      /\nStart server 3 first/,
+    ));
+
+  it('does so if a server came back with less data', async () =>
+    assert.match(
+      await adviceFor(FULL, endingWith(backWith('0x100000010'), stale, last)),
+      /missing on servers 1 and 2\.[^]*\nStart server 3 first/,
+    ));
+
+  it('does so if one server is stale and the others are down', async () =>
+    assert.match(await adviceFor(FULL, endingWith(last, stale, last)), /\nStart server 3 first/));
+
+  it('suggests no server if all that served last are empty or damaged', async () =>
+    assert.match(
+      await adviceFor(
+        FULL,
+        endingWith(backWith('0x0'), stale, [written, runs('10:02:00'), failsToLoad('10:02:05', CRC)]),
+      ),
+      /\nBegin with the server that has the data to keep/,
+    ));
+
+  it('needs no copy with a quorum, beside the running last leader, or if all stopped together', async () => {
+    const running = [written, runs('10:05:00')];
+    const waiting = [written, '10:02:02 INFO QuorumPeer: LOOKING', runs('10:03:00')];
+    for (const files of [
+      endingWith(running, stale, running),
+      endingWith(last, stale, waiting),
+      endingWith(stale, stale, stale),
+    ])
+      assert.doesNotMatch(await adviceFor(FULL, files), /Before you stop|must run first/);
+  });
+
+  it('has the volume mounted before chown if version-2 is gone', async () => {
+    const adviceOn = (error: string): Promise<string> =>
+      adviceFor(
+        'disk/no-permission',
+        failingServers([1, 2, 3], `${error} data directory /srv/txn/version-2`),
+      );
+    assert.match(
+      await adviceOn('Unable to create'),
+      /^Check .* servers 1, 2 and 3 .* mount any missing volume.*\nBefore you stop[^]*\nSkip this step if only the mount/,
+    );
+    assert.match(await adviceOn('Cannot write to'), /^Give the user that runs servers 1, 2 and 3 /);
+  });
+});
+
 describe('the plan for running servers with bad data', () => {
   const ACL = ['10:02:00 ERROR ReferenceCountedACLCache: ERROR: ACL not available for long 7'];
   const MISMATCH = 'WARN RateLogger: Message:Digests are not matching. Value is Zxid. Value:4294967300';
@@ -120,6 +200,24 @@ describe('the plan for running servers with bad data', () => {
     assert.doesNotMatch(advice, /servers? \d/);
     for (const files of [ensemble({ 3: lines }), ensemble({ 1: lines, 2: lines })])
       assert.equal(await adviceFor(DIVERGED, files), advice);
+  });
+
+  it('is not repeated if only replayed transactions mismatch after a restart', async () => {
+    const count = (zxid: number): string =>
+      `10:03:05 WARN RateLogger: [4 times] Message: Digests are not matching. Value is Zxid. Last value:${zxid}`;
+    const adviceAfter = (...lines: readonly string[]): Promise<string> => {
+      const replay = votes('10:03:00', 2, '0x100000008').replace(
+        '10:03:00.400',
+        `10:03:00.300 ${MISMATCH}\n$&`,
+      );
+      return adviceFor(
+        DIVERGED,
+        ensemble({ 2: [`10:02:00 ${MISMATCH}`, replay, follows('10:03:02'), ...lines] }),
+      );
+    };
+    assert.doesNotMatch(await adviceAfter(count(0x100000008)), /resync/);
+    for (const lines of [[], [count(0x100000009)], [count(0x100000008), `10:04:00 ${MISMATCH}`]])
+      assert.match(await adviceAfter(...lines), /resync/);
   });
 
   it('ends at the comparison if a znode fails on all servers', async () =>

@@ -7,8 +7,8 @@ import { describe, it } from 'node:test';
 import { distributionOf, DISTRIBUTIONS } from '../../server/src/advice/distributions.ts';
 import { knownBugs } from '../../server/src/diagnosis/bugs/index.ts';
 import { config, environment, failsToLoad, stepsOf } from '../support/advice.ts';
-import { CHANGES_DATA, checkDataSafety } from '../support/dataSafety.ts';
-import { type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
+import { CHANGES_DATA, checkDataSafety, checkStartSafety, STARTS_SERVER } from '../support/dataSafety.ts';
+import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { type Setup, SETUPS } from '../support/setups.ts';
 import { textsIn } from '../support/sourceTexts.ts';
 
@@ -43,6 +43,7 @@ const CASES: Readonly<Record<string, readonly [lines: string, ...servers: number
   'data-damaged/wiped': [fails('myid file is missing'), 1, 3],
   'disk/directories-swapped': [fails('Snapshot directory has log files'), 1],
   'disk/io-error': [fails('Input/output error'), 1],
+  'disk/no-permission': [fails('Unable to create data directory /srv/txn/version-2'), 1, 3],
   'epoch/ahead-of-leader': [[starts('10:02:00'), refuses('10:02:02'), refuses('10:04:50')].join('\n'), 1],
   'epoch/files-disagree': [fails('The current epoch, 1, is older than the last zxid, 8589934597'), 1, 3],
 };
@@ -82,6 +83,70 @@ const distributionName = ({ config: path, host, classPath = '', script = '' }: S
     launcher: host ? { kind: 'pod', name: undefined, namespace: undefined } : undefined,
   }).name;
 
+const folder = join(import.meta.dirname, '../../server/src/diagnosis');
+const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.ts'),
+);
+
+describe('no server starts beside an empty one before the copy and the comparison', () => {
+  const logOf = (id: number, ...lines: readonly string[]): string =>
+    serverLog(
+      id,
+      starts('10:00:00'),
+      id === 3 ? leads('10:00:02') : follows('10:00:02'),
+      '10:00:10 INFO FileTxnLog: Creating new log file: log.100000001',
+      ...lines,
+    );
+  const errors = [
+    'No space left on device',
+    'Read-only file system',
+    'Missing data directory /srv/txn',
+    'Cannot write to data directory /srv/txn',
+    'An unknown error',
+  ];
+
+  it('whatever keeps it down', async () => {
+    const failures = Object.values(CASES).flatMap(([lines]) =>
+      lines.includes('exiting abnormally') ? lines : [],
+    );
+    for (const lines of [...failures, ...errors.map(fails)]) {
+      const { incidents, problems } = await diagnose({
+        'zk-1/zookeeper.log': logOf(1, runs('10:00:30'), lines),
+        'zk-2/zookeeper.log': logOf(
+          2,
+          runs('10:01:30'),
+          starts('10:02:00'),
+          '10:02:01 INFO FastLeaderElection: New election. My id = 2, proposed zxid=0x0',
+          runs('10:03:00'),
+        ),
+        'zk-3/zookeeper.log': logOf(3, runs('10:01:30')),
+      });
+      const causes = [...incidents, ...problems].map(({ cause }) => cause);
+      assert.ok(
+        causes.some(({ fix = '' }) => STARTS_SERVER.test(fix)),
+        lines,
+      );
+      for (const { id, steps } of causes) checkStartSafety(id, steps);
+    }
+  });
+
+  it('covers every rule and known bug that words a start itself', () => {
+    // These start a client, or only add a condition to a later step.
+    const exempt = /^Give the client|^If the broker|start it empty only while/;
+    const unmarked = paths.flatMap((path) =>
+      /isStart: true|dataPlan\.ts/.test(readFileSync(join(folder, path), 'utf8'))
+        ? []
+        : textsIn(join(folder, path)).filter((text) => STARTS_SERVER.test(text) && !exempt.test(text)),
+    );
+    assert.deepEqual(unmarked, [], `Use advice/restart.ts, or set isStart: ${unmarked.join(' ')}`);
+  });
+
+  it('rejects such steps', () => {
+    for (const words of ['Unless the stop was intended, start server 2.', 'Correct that and restart.'])
+      assert.throws(() => checkStartSafety('example', [{ words }]));
+  });
+});
+
 describe('no step can lose data before the copy and the comparison', () => {
   for (const { name } of DISTRIBUTIONS)
     it(name, async () => {
@@ -100,10 +165,6 @@ describe('no step can lose data before the copy and the comparison', () => {
     });
 
   it('covers every rule and known bug that touches data', () => {
-    const folder = join(import.meta.dirname, '../../server/src/diagnosis');
-    const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      name.endsWith('.ts'),
-    );
     const missing = paths.flatMap((path) => {
       const code = readFileSync(join(folder, path), 'utf8');
       if (

@@ -144,6 +144,6 @@ describe('advice for a distribution', () => {
         failingServers([1], `Unable to create data directory ${path}\\version-2`),
       );
     assert.match(await adviceOn('C:\tempzk'), /^Write dataDir and dataLogDir with forward slashes/);
-    assert.match(await adviceOn('C:\\temp\\zk'), /^Give the user/);
+    assert.match(await adviceOn('C:\\temp\\zk'), /Give the user/);
   });
 });

@@ -17,11 +17,11 @@ describe('advice to resync a server from the leader', () => {
     assert.equal(
       await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
       `Before you stop anything, copy version-2 in dataDir (“/srv/zk”) and dataLogDir (“/srv/txn”) from all servers to another machine. $ tar cf - /srv/zk/version-2 /srv/txn/version-2 | ssh OTHER_HOST "cat > $(hostname)-$(date +%s).tar"
-Compare Zxid, Node count and the znodes that matter on all servers, and note them. If a server reports no Mode, try its copy in a spare standalone server. Go on only if there is still no Mode on server 1. $ echo srvr | nc -w 5 localhost 2181
+Compare Zxid, Node count and the znodes that matter on all servers, and note them. If a server reports no Mode, try its copy in a spare standalone server. Go on only if there is still no Mode on server 1. $ printf srvr | nc -w 5 localhost 2181
 Start any other server that is down. Go on only if the other servers have a quorum and all the data to keep. Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in both dataDir and dataLogDir on server 1 aside. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
 Start server 1. It gets the data from the leader.
-It worked if Zxid, Node count and those znodes on all servers match your notes of the data to keep, apart from newer writes. $ echo srvr | nc -w 5 localhost 2181`,
+It worked if Zxid, Node count and those znodes on all servers match your notes of the data to keep, apart from newer writes. $ printf srvr | nc -w 5 localhost 2181`,
     ));
 
   it('removes no data if too few other servers are up, and names all failing servers', async () => {
@@ -105,8 +105,8 @@ describe('a suggested command', () => {
       /,mv '\/srv\/my zk\/version-2' /,
     );
     assert.deepEqual(await commandsWith({}, config('dataDir=/srv/$(id)\n')), [
-      'echo srvr | nc -w 5 localhost 2181',
-      'echo srvr | nc -w 5 localhost 2181',
+      'printf srvr | nc -w 5 localhost 2181',
+      'printf srvr | nc -w 5 localhost 2181',
     ]);
   });
 
@@ -300,7 +300,7 @@ describe('advice for a full heap', () => {
   it('asks for the metrics in a way that the server allows', async () => {
     const cfg = (more: string): Files => ({ 'zk-1/zoo.cfg': config(more) });
     assert.match(await adviceWith({}), /\$ curl -s http:\/\/localhost:8080\/commands\/monitor/);
-    assert.match(await adviceWith(cfg(''), '3.4.14'), /\$ echo mntr \| nc -w 5 localhost 2181/);
+    assert.match(await adviceWith(cfg(''), '3.4.14'), /\$ printf mntr \| nc -w 5 localhost 2181/);
     assert.match(
       await adviceWith(cfg('4lw.commands.whitelist=ruok, mntr\n')),
       /The mntr command shows that\. \$/,

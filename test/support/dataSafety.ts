@@ -4,7 +4,24 @@ import type { Step } from '../../server/src/protocol/incidents.ts';
 /** Matches texts and commands that change data files, whether or not their step is marked as a risk. */
 export const CHANGES_DATA =
   /\b(?:move|replace|rename|delete|put back) (?:only )?(?:the |that |those )?(?:version-2|\{0\}|snapshot|log\.\* to|PVC|volume|file|damaged)|\brestore (?:it|the data|a backup)|\bGo back to|trust\.empty=true|\b(?:mv|rm) \S{0,200}version-2|Rename-Item|delete-pod-and-pvc/i;
+/** Matches texts that ask for the start of a server. */
+export const STARTS_SERVER =
+  /(?:^|[.,] |\b(?:and|then) )(?:re)?start(?:\.| (?:\{\d\}|servers? \d|all servers|the servers?|any other server|it\b|them\b))/i;
 const REPLACES_CONTAINER = /delete (?:the |its )?pod|new container|restart all pods/i;
+
+/** Checks that no server starts before the copy, the comparison and the order of the starts. */
+export function checkStartSafety(id: string, steps: readonly Step[] = []): void {
+  const index = steps.findIndex(({ words }) => STARTS_SERVER.test(words));
+  if (index < 0) return;
+  assert.match(
+    steps
+      .slice(0, index)
+      .map(({ words }) => words)
+      .join('\n'),
+    /^Before you stop anything, copy .*\nCompare [^]*(?:must run first|copy the chosen data|all but the chosen)/m,
+    `Step ${index + 1} of ${id} starts a server too early: ${steps[index]?.words}`,
+  );
+}
 
 /** Checks that no step can lose data before the data was copied and compared. */
 export function checkDataSafety(id: string, steps: readonly Step[] = []): void {

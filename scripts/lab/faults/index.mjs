@@ -4,6 +4,7 @@ import { dataFaults } from './data.mjs';
 import { diskFaults } from './disk.mjs';
 import { generatedFaults } from './generated.mjs';
 import { networkFaults } from './network.mjs';
+import { startFaults } from './starts.mjs';
 
 /**
  * @typedef {import('../runFault.mjs').Lab} Lab
@@ -14,6 +15,7 @@ import { networkFaults } from './network.mjs';
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
+ * @property {typeof import('../diagnose.mjs').mainCause} [chooseCause] picks the advice to follow, by default the first
  * @property {(lab: Lab) => Promise<void>} [afterCollection] changes the ensemble after the logs were collected
  * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] carry out the sentences of the advice
  *   that are specific to this fault
@@ -25,6 +27,7 @@ import { networkFaults } from './network.mjs';
 export const faults = [
   ...diskFaults,
   ...dataFaults,
+  ...startFaults,
   ...configurationFaults,
   ...generatedFaults,
   ...networkFaults,

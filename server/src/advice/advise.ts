@@ -1,7 +1,7 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
-import { withSafeRestarts } from './dataPlan.ts';
 import { type Deployment, deploymentOf } from './deployment.ts';
+import { withSafeStarts } from './safeStarts.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
 /**
@@ -15,11 +15,10 @@ export async function advise(
   stillOut: readonly Server[] = [],
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
   const deployment = await deploymentOf(cluster, stillOut);
-  const all = withSafeRestarts(flatSteps(advice(deployment, servers)), deployment);
+  const all = flatSteps(advice(deployment, servers));
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
-  const steps = (immediate.length > 0 && cluster.coverage.isSparse ? immediate : all).map((step) =>
-    toProtocolStep(step, deployment),
-  );
+  const wanted = immediate.length > 0 && cluster.coverage.isSparse ? immediate : all;
+  const steps = withSafeStarts(wanted, deployment).map((step) => toProtocolStep(step, deployment));
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 

@@ -10,7 +10,7 @@ export function sendSrvrFromClient(address: string | undefined): AdviceStep {
     text: t(
       "From the client's host, send srvr to each address of the connect string. A server that is serving answers with its Mode.",
     ),
-    command: shell`echo srvr | nc ${hostArg(host)} ${port}`,
+    command: shell`printf srvr | nc ${hostArg(host)} ${port}`,
   };
 }
 

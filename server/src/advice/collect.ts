@@ -40,7 +40,7 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
   const srvr = commonValue(
     deployment,
     servers,
-    ({ client }) => shell`echo srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port} >srvr.txt`,
+    ({ client }) => shell`printf srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port} >srvr.txt`,
   );
   const config = commonValue(deployment, servers, ({ configPath }) => pathArg(configPath));
   const lacksConfig = membersIn(deployment, servers).some(({ settings }) => !settings);

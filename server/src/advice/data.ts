@@ -12,6 +12,7 @@ import {
   serversOf,
   type Deployment,
   type DeployedServer,
+  type Targets,
 } from './deployment.ts';
 import { podCommand, sendSrvr } from './restart.ts';
 import { joinCommands, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
@@ -112,13 +113,13 @@ export const compareData = (deployment: Deployment, note: string | undefined): A
 });
 
 /** The check after a repair. That the servers agree proves nothing, because they may all have lost the same data. */
-export const compareAgain = (deployment: Deployment): AdviceStep =>
+export const compareAgain = (deployment: Deployment, targets: Targets = 'all'): AdviceStep =>
   sendSrvr(
     deployment,
-    'all',
+    targets,
     t(
       'It worked if Zxid, Node count and those znodes on {0} match your notes of the data to keep, apart from newer writes.',
-      formatTargets(deployment, 'all'),
+      formatTargets(deployment, targets),
     ),
   );
 

@@ -14,7 +14,6 @@ import {
 } from './data.ts';
 import {
   type Deployment,
-  distributionIn,
   formatTargets,
   isStandalone,
   isUp,
@@ -115,9 +114,9 @@ export function resync(
   };
   const condition = confirmQuorum(deployment, servers);
   const steps = pod
-    ? [condition, whileStopped, empty]
+    ? [{ text: condition, isStart: true }, whileStopped, empty]
     : [
-        withPreface(condition, stop(deployment, servers)),
+        { ...withPreface(condition, stop(deployment, servers)), isStart: true },
         whileStopped,
         empty,
         leaveTemporaryFolder(deployment, servers),
@@ -215,7 +214,7 @@ export function reconcile(deployment: Deployment, note?: string): Steps {
 export const survivorsOf = ({ members }: Deployment): Server[] =>
   serversOf(members.filter(({ data }) => data?.isSurvivor));
 
-const referToLostData = (deployment: Deployment): string | undefined =>
+export const referToLostData = (deployment: Deployment): string | undefined =>
   survivorsOf(deployment).length === 0
     ? undefined
     : t(
@@ -223,34 +222,17 @@ const referToLostData = (deployment: Deployment): string | undefined =>
         formatTargets(deployment, survivorsOf(deployment)),
       );
 
-/** Keeps the restarts of any advice from losing data. */
-export function withSafeRestarts(
-  steps: readonly AdviceStep[],
-  deployment: Deployment,
-): readonly AdviceStep[] {
-  const index = steps.findIndex(
-    ({ isStart, servers = [] }) =>
-      isStart && membersIn(deployment, servers).some(({ data }) => data?.isSurvivor),
-  );
-  return withVolumeCheck(
-    index < 0 ? steps : flatSteps([steps.slice(0, index), referToLostData(deployment)]),
-    deployment,
-  );
-}
-
-const mayRestart = ({ isStart, risk }: AdviceStep): boolean => isStart === true || risk !== undefined;
-
-/** Logs cannot show whether the data outlives a pod or container, so the operator checks before one is replaced. */
-function withVolumeCheck(steps: readonly AdviceStep[], deployment: Deployment): readonly AdviceStep[] {
-  const { runsIn } = distributionIn(deployment, steps.find(mayRestart)?.servers ?? []);
-  if (runsIn !== 'pod' && runsIn !== 'container') return steps;
-  if (!steps.some(mayRestart) || steps.some(({ isComparison }) => isComparison)) return steps;
-  // Any edit of a pod's definition replaces the pod. Such steps have no command.
-  const index = steps.findIndex((step) => mayRestart(step) || (runsIn === 'pod' && !step.command));
-  const text = t(
-    'Check that the data is on a persistent volume, or it is deleted with the {0}. If it is not, first copy {1} out of each, and compare Zxid and Node count before and after.',
-    runsIn === 'pod' ? 'pod' : t('container'),
-    dataFolders(deployment),
-  );
-  return steps.toSpliced(index, 0, { text });
-}
+/** Says what to do before servers start whose version-2 may be gone. */
+export const ifFolderIsGone = (deployment: Deployment, servers: readonly Server[]): Steps =>
+  canResync(deployment, servers)
+    ? t(
+        'If version-2 is still there, leave it as it is. If it is gone, go on only if the other servers have a quorum and all the data to keep.',
+      )
+    : {
+        text: t(
+          'If version-2 is still there, leave it as it is. If it is gone, copy {0} from the server or backup with the data to keep. An empty majority would overwrite the data of the rest.',
+          dataFolders(deployment),
+        ),
+        risk: 'data',
+        servers,
+      };

@@ -37,7 +37,7 @@ export function queryServer(
     command: commonValue(
       deployment,
       servers,
-      ({ client }) => shell`echo ${word} | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
+      ({ client }) => shell`printf ${word} | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
     ),
     servers,
   });

@@ -147,7 +147,8 @@ export function sendSrvr(deployment: Deployment, targets: Targets, text: string)
   return {
     text,
     // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
-    command: `echo srvr | nc -w 5 ${host ?? (known.length > 0 ? 'HOST' : 'localhost')} ${port ?? 'CLIENT_PORT'}`,
+    // The server would not read the newline of echo, and its answer is then sometimes lost.
+    command: `printf srvr | nc -w 5 ${host ?? (known.length > 0 ? 'HOST' : 'localhost')} ${port ?? 'CLIENT_PORT'}`,
     servers: serversOf(members),
   };
 }
@@ -158,13 +159,9 @@ export function sendSrvr(deployment: Deployment, targets: Targets, text: string)
  */
 export function checkServing(deployment: Deployment, targets: Targets): AdviceStep | undefined {
   const members = membersIn(deployment, targets);
-  return members.length > 0 && members.every(isUp)
-    ? undefined
-    : sendSrvr(
-        deployment,
-        targets,
-        t('It worked if srvr reports a Mode on {0}.', formatTargets(deployment, targets)),
-      );
+  if (members.length > 0 && members.every(isUp)) return undefined;
+  const text = t('It worked if srvr reports a Mode on {0}.', formatTargets(deployment, targets));
+  return { ...sendSrvr(deployment, targets, text), isServingCheck: true };
 }
 
 const RESTART_ORDER = ['out', 'unknown', 'up', 'leader'];

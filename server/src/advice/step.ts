@@ -21,6 +21,8 @@ export interface AdviceStep {
   readonly isStart?: boolean;
   /** Set on the comparison of the servers' data. Whatever can lose data comes after it. */
   readonly isComparison?: true;
+  /** Set on the check that servers are available, which says nothing about their data. */
+  readonly isServingCheck?: true;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

@@ -2,9 +2,13 @@ import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
 import { SERVER_FAILURES } from '../../zookeeper/exceptions/serverFailures.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
+import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { readZxid } from '../../zookeeper/ids.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { NO_SNAPSHOT, withReason } from '../outages/fatalErrors.ts';
+import { isQuorum } from '../quorum.ts';
 import { nextServing } from '../roles/periods.ts';
 import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
 
@@ -14,9 +18,16 @@ export interface DataState {
   readonly isUnusable?: boolean;
   /** True if the ensemble lost committed data that this server may still have. */
   readonly isSurvivor?: boolean;
+  /** What it has lacked since it last served: all data, its newest data, or a data directory. */
+  readonly loss?: 'empty' | 'older' | 'directory' | undefined;
+  /** True if the others went on serving without it. */
+  readonly isStale?: boolean;
+  /** True if it has loaded its data and looks for a leader. */
+  readonly isVoting?: boolean;
+  readonly lastService?: RolePeriod | undefined;
 }
 
-const { damagedLog, truncatedFile, epochFiles, missingAcl, noMyid } = SERVER_FAILURES;
+const { damagedLog, truncatedFile, epochFiles, missingAcl, noMyid, directoryMissing } = SERVER_FAILURES;
 /** Load failures that lie in the files, and not in permissions, memory or settings. */
 const DAMAGE = [damagedLog, truncatedFile, ...NO_SNAPSHOT, epochFiles, missingAcl];
 
@@ -35,8 +46,62 @@ export const dataStateOf = cached(async (server: Server, cluster: Cluster): Prom
         Math.max(servedUntil ?? -Infinity, syncedAt ?? -Infinity) < resumed.line.at &&
         (zxid === undefined || (servedUntil === undefined ? zxid >= committed.zxid : zxid > resumed.zxid)),
     );
-  return { isUnusable, isSurvivor };
+  const loss = await findLoss(server, cluster);
+  const last = server.periods.at(-1);
+  return {
+    isUnusable,
+    isSurvivor,
+    loss,
+    isStale: isStale(server, cluster),
+    isVoting: last?.role === 'looking',
+    lastService: lastServiceOf(server),
+  };
 });
+
+const lastServiceOf = ({ periods }: Server): RolePeriod | undefined => periods.findLast(isServing);
+
+/** Whether an error says that a server found no version-2, and failed to create it. */
+export const failsToCreateFolder = (reason: string): boolean =>
+  /Unable to create (?:data|snap) directory/.test(reason);
+
+async function findLoss(server: Server, { servers }: Cluster): Promise<DataState['loss']> {
+  const service = lastServiceOf(server);
+  const since = service?.from ?? -Infinity;
+  const positions = (await positionsOf(server)).filter(({ line }) => line.at > since);
+  const vote = positions.findLast(({ line }) => line.kind === 'vote-proposed');
+  const failure = (await messagesOf(server, ['start-failed'])).findLast(
+    ({ at }) => at > (vote?.line.at ?? since),
+  );
+  const reason = failure ? withReason(failure).reason : '';
+  // A new ensemble has nothing to lose.
+  const hasWrites = (await Promise.all(servers.map((other) => positionsOf(other)))).some((all) =>
+    all.some(({ zxid }) => readZxid(zxid).counter > 0),
+  );
+  if (failsToCreateFolder(reason) || statesFailure(reason, directoryMissing, noMyid))
+    return service || hasWrites ? 'directory' : undefined;
+  if (!vote || !hasWrites) return undefined;
+  if (vote.zxid === 0n) return 'empty';
+  const hadMore = positions.some(
+    ({ line, zxid }) =>
+      line.at < vote.line.at && !isSync(line) && readZxid(zxid).counter > 0 && zxid > vote.zxid,
+  );
+  return hadMore ? 'older' : undefined;
+}
+
+function isStale(server: Server, cluster: Cluster): boolean {
+  const own = lastServiceOf(server);
+  if (!own) return false;
+  const servingAfter = (ms: number): Server[] =>
+    cluster.members.filter((other) => (lastServiceOf(other)?.to ?? -Infinity) > own.to + ms);
+  if (cluster.members.some((other) => (lastServiceOf(other)?.from ?? -Infinity) > own.to)) return true;
+  // The last leader has every write, even if its log falls quiet before those of its followers.
+  if (own.role === 'leading') return false;
+  return (
+    // A server keeps its role for about one timeout after the quorum is gone.
+    servingAfter(server.timeoutMs + CLOCK_TOLERANCE_MS).length > 0 ||
+    (cluster.voters > 1 && isQuorum(servingAfter(CLOCK_TOLERANCE_MS), own.to, cluster))
+  );
+}
 
 /** The end of a process may be estimated from its peers. Only its own last record shows that it still ran. */
 async function lastSeenServing({ periods, logs }: Server): Promise<number | undefined> {

@@ -1,7 +1,10 @@
 import { cached } from '../../log/cached.ts';
-import { shift } from '../../log/instant.ts';
+import { type Instant, shift } from '../../log/instant.ts';
+import { parseZxid } from '../../zookeeper/ids.ts';
 import { isServing, periodAt, type Server } from '../cluster.ts';
 import { type Message, type Messages, messagesOf } from '../messages/messages.ts';
+import { lastPeriod, nextServing } from '../roles/periods.ts';
+import { positionsOf } from './lostWrites.ts';
 
 /** ZooKeeper reports the count of further mismatches after this time, or as soon as the digests match again. */
 const RATE_LIMIT_MS = 15 * 60_000;
@@ -30,6 +33,25 @@ export const digestMismatchesOf = cached(async (server: Server): Promise<Message
     all.isSample && { isSample: all.isSample },
   );
 });
+
+/**
+ * Returns a server's last start, if it has applied new writes since and none of them mismatched. It replays the
+ * old mismatches while it loads, and logs their count with the first write that matches.
+ */
+export async function findCleanStart(server: Server): Promise<Instant | undefined> {
+  const start = lastPeriod(server, 'starting', Infinity)?.from;
+  const service = start === undefined ? undefined : nextServing(server, start);
+  if (start === undefined || !service) return undefined;
+  const positions = (await positionsOf(server)).filter(({ line }) => line.at >= start);
+  const loaded = positions.find(({ line }) => line.kind === 'vote-proposed');
+  if (!loaded) return undefined;
+  const mismatches = (await digestMismatchesOf(server)).filter(({ at }) => at >= start);
+  if (mismatches.length === 0)
+    return positions.some(({ line }) => line.kind === 'transaction-log-created') ? start : undefined;
+  const [count, ...later] = mismatches.filter(({ at }) => at > loaded.line.at);
+  const lastZxid = count && parseZxid(String(count.fields['lastZxid']), 16);
+  return later.length === 0 && lastZxid !== undefined && lastZxid <= loaded.zxid ? start : undefined;
+}
 
 async function isFromDuplicates(first: Message, { server, at }: Message): Promise<boolean> {
   const period = periodAt(server, at);

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Steps } from '../../../advice/step.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
@@ -40,11 +41,14 @@ export const clientAuth: Rule = {
   },
 };
 
-function fixFor(errorText: string): string {
+function fixFor(errorText: string): Steps {
   if (/saslServer is null|No authentication provider/.test(errorText))
-    return t(
-      'The client uses a scheme that the servers do not offer. Configure it there (authProvider.N, and a Server section in the JAAS file for SASL) and restart them one at a time, or turn it off in the client.',
-    );
+    return {
+      text: t(
+        'The client uses a scheme that the servers do not offer. Configure it there (authProvider.N, and a Server section in the JAAS file for SASL) and restart them one at a time, or turn it off in the client.',
+      ),
+      isStart: true,
+    };
   if (/requires client SASL|does not match with any/.test(errorText))
     return t(
       'The servers require authentication. Give the client a JAAS file with a Client section (-Djava.security.auth.login.config).',

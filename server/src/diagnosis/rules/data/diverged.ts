@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { reconcile } from '../../../advice/dataPlan.ts';
-import { isServing, periodAt } from '../../../facts/cluster.ts';
+import { type Cluster, isServing, periodAt } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, formatServerTime, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/roles/periods.ts';
-import { digestMismatchesOf } from '../../../facts/storage/digestMismatches.ts';
-import { collectMessages, problemFields } from '../../repeats.ts';
+import { digestMismatchesOf, findCleanStart } from '../../../facts/storage/digestMismatches.ts';
+import { collectMessages, type MessageGroup, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';
 
 export const dataDiverged: Rule = {
@@ -18,7 +18,7 @@ export const dataDiverged: Rule = {
     evidence:
       "`First digest mismatch on txn` or `Digests are not matching` (3.6 and later). The server's data differs from what the leader expected after a transaction, and it goes on serving.",
     lookalike:
-      'Duplicate transactions that a server replays at its start (`highestZxid > next log`). If a count of the mismatches follows while it still loads, the digests matched again, and nothing is reported.',
+      'Duplicate transactions that a server replays at its start (`highestZxid > next log`). If a count of the mismatches follows while it still loads, the digests matched again, and nothing is reported. After a restore, servers replay the old mismatches while they load. If new writes then match, no repair is advised.',
     fix: 'A mismatch shows that two servers differ, never which is right. [Reconcile](#reconcile) them. A standalone server needs a backup if its znodes are wrong.',
   },
   async problems(cluster) {
@@ -27,8 +27,10 @@ export const dataDiverged: Rule = {
     const { first, servers } = mismatches;
     const names = formatServerList(servers);
     const isSingleLearner = servers.length === 1 && isFromLearner(first);
-    const repair =
-      isSingleLearner && !mismatches.isSample ? await repairBySnapshot(mismatches.last) : undefined;
+    const repair = mismatches.isSample
+      ? undefined
+      : (isSingleLearner && (await repairBySnapshot(mismatches.last))) ||
+        (await repairByRestart(mismatches, cluster));
     return [
       {
         ...problemFields(mismatches, t('{0} logged a digest mismatch', serverName(first.server))),
@@ -36,7 +38,9 @@ export const dataDiverged: Rule = {
         repair,
         label: t('Data diverged'),
         text: repair
-          ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
+          ? isSingleLearner
+            ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
+            : t('The data on {0} did not match the digests of earlier transactions.', names)
           : isSingleLearner
             ? t(
                 "The data of {0} has diverged from the leader's: their digests differ. Clients may read different data from different servers.",
@@ -62,6 +66,29 @@ function isFromLearner({ server, at }: Message): boolean {
   const period = periodAt(server, at);
   const role = (period && isServing(period) ? period : nextServing(server, at))?.role;
   return role === 'following' || role === 'observing';
+}
+
+/** Finds a restart after the first mismatch, such as that of a restore, since which new writes have matched. */
+async function repairByRestart(
+  { first, servers }: MessageGroup,
+  cluster: Cluster,
+): Promise<Repair | undefined> {
+  let at = first.at;
+  for (const server of servers) {
+    const start = await findCleanStart(server);
+    if (start === undefined || start < first.at) return undefined;
+    if (start > at) at = start;
+  }
+  // A leader computes the digests from its own data, so only a follower's log can show that they match.
+  const hasFollower = cluster.servers.some(({ periods, logs }) => {
+    const service = periods.findLast(isServing);
+    return logs.length > 0 && service?.role === 'following' && service.from > at;
+  });
+  if (!hasFollower) return undefined;
+  return {
+    at,
+    text: t('No new write has mismatched since the restart at {0}.', formatServerTime(first.server, at)),
+  };
 }
 
 /** Finds a later snapshot sync, which replaces all data of a learner. A DIFF does not. */

@@ -3,7 +3,7 @@ import { fileIn } from '../../../advice/data.ts';
 import { repairData, tryFirst } from '../../../advice/dataPlan.ts';
 import { commonValue, hasScripts, type Deployment } from '../../../advice/deployment.ts';
 import { supports, versionNote } from '../../../advice/names.ts';
-import { shell } from '../../../advice/shell.ts';
+import { pathArg, shell } from '../../../advice/shell.ts';
 import { sentences, type AdviceStep } from '../../../advice/step.ts';
 import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
 import type { Server } from '../../../facts/cluster.ts';
@@ -19,7 +19,7 @@ export const damagedTransactionLog = errorRule({
       'Loading the database fails with `CRC check failed`, `EOFException`, `invalid magic number`, an impossible length, or a transaction that does not fit the snapshot.',
     lookalike:
       'A record that only exceeds `jute.maxbuffer`, which has a plausible length. An empty key store fails with `EOFException` too, but inside a TLS error.',
-    fix: 'If the newest `log.*` has 0 bytes, as after a full disk, move only that file aside and restart. Otherwise [resync](#resync) the server. Without a quorum, [restore](#restore) a backup. The last resort for a CRC error is `zkTxnLogToolkit.sh -r`: it keeps the damaged transaction as it is, and writes a `.fixed` file that must replace the log.',
+    fix: 'If the newest `log.*` has 0 bytes, as after a full disk, or holds only zeros, move only that file aside and restart. Otherwise [resync](#resync) the server. Without a quorum, [restore](#restore) a backup. The last resort for a CRC error is `zkTxnLogToolkit.sh -r`: it keeps the damaged transaction as it is, and writes a `.fixed` file that must replace the log.',
   },
   failures: [SERVER_FAILURES.damagedLog, SERVER_FAILURES.truncatedFile, SERVER_FAILURES.unfitLog],
   describe(fault) {
@@ -43,7 +43,7 @@ export const damagedTransactionLog = errorRule({
         : t('could not load the database, probably because {0}', why),
       fix: (deployment, servers) =>
         tryFirst(
-          isTruncated && emptyLogStep(deployment, servers),
+          isTruncated ? emptyLogStep(deployment, servers) : zeroedLogStep(reason, servers),
           repairData(deployment, servers, {
             lastResort: reason.includes('CRC') ? toolkitText(deployment, servers) : undefined,
           }),
@@ -59,6 +59,22 @@ function emptyLogStep(deployment: Deployment, servers: readonly Server[]): Advic
       'If the newest log.* file has 0 bytes, as after a full disk, move only that file out of version-2 and restart. Then skip to the last step.',
     ),
     command: shell`find ${logs} -name 'log.*' -empty`,
+    isStart: true,
+    servers,
+  };
+}
+
+/** A log is filled with zeros in advance, so a power cut can leave one without a header. */
+function zeroedLogStep(reason: string, servers: readonly Server[]): AdviceStep | undefined {
+  const path = /Transaction log: (.{1,300}) has invalid magic number 0 /.exec(reason)?.[1];
+  if (path === undefined) return undefined;
+  return {
+    text: t(
+      'If the file in the error is the newest log.* and holds only zeros, move only that file out of version-2 and restart. Then skip to the last step.',
+    ),
+    // The file has another name on each server. od prints repeated lines as one asterisk.
+    command: servers.length > 1 ? undefined : shell`od -An -tx1 ${pathArg(path)} | head`,
+    isStart: true,
     servers,
   };
 }

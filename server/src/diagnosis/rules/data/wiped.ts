@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
-import { dataFolders } from '../../../advice/data.ts';
-import { canResync, dataProcedure, ifStillOut } from '../../../advice/dataPlan.ts';
+import { dataProcedure, ifFolderIsGone, ifStillOut } from '../../../advice/dataPlan.ts';
 import { formatTargets } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
 import { restart } from '../../../advice/restart.ts';
@@ -37,18 +36,7 @@ export const dataWiped = errorRule({
                 'Check that dataDir of {0} is unchanged and its volume is mounted. If it was not, only correct that and restart.',
                 formatTargets(deployment, out),
               ),
-              canResync(deployment, out)
-                ? t(
-                    'If version-2 is still there, leave it as it is. If it is gone, go on only if the other servers have a quorum and all the data to keep.',
-                  )
-                : {
-                    text: t(
-                      'If version-2 is still there, leave it as it is. If it is gone, copy {0} from the server or backup with the data to keep. An empty majority would overwrite the data of the rest.',
-                      dataFolders(deployment),
-                    ),
-                    risk: 'data',
-                    servers: out,
-                  },
+              ifFolderIsGone(deployment, out),
               writeMyid(deployment, out, out[0]?.myid),
               restart(deployment, out, false),
             ],

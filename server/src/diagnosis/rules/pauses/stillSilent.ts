@@ -51,10 +51,13 @@ export const stillSilent: Rule = {
           ),
           servers,
         ),
-        takeThreadDump(
-          t('If its process is still there but does not answer, take a thread dump, and then restart it.'),
-          servers,
-        ),
+        {
+          ...takeThreadDump(
+            t('If its process is still there but does not answer, take a thread dump, and then restart it.'),
+            servers,
+          ),
+          isStart: true,
+        },
       ],
       evidence: [
         troubleEvidence(timeout, cluster),

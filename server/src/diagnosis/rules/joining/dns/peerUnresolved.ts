@@ -81,7 +81,10 @@ export const peerUnresolved: Rule = {
 const fixFor =
   (hosts: readonly string[], werePeersUp: boolean): Advice =>
   (deployment, servers) => [
-    !werePeersUp && t('Check whether those peers were running. If they were not, start them first.'),
+    !werePeersUp && {
+      text: t('Check whether those peers were running. If they were not, start them first.'),
+      isStart: true,
+    },
     lookUpHosts(
       sentences(
         t(
