@@ -75,8 +75,8 @@ export async function readCluster(
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
     const tick = tickTime?.value ?? DEFAULTS.tickTime;
     const mayBeStandalone =
-      periods.some(({ role }) => role === 'standalone') ||
-      (realMembers.length === 1 && !periods.some(({ role }) => QUORUM_ROLES.has(role)));
+      (realMembers.length === 1 || periods.some(({ role }) => role === 'standalone')) &&
+      !periods.some(({ role }) => QUORUM_ROLES.has(role));
     const server: Server = {
       node: node.name,
       // A standalone server logs its id as 0.

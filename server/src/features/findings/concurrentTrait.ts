@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Cluster } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { comparedMessages, locationAt } from '../../facts/recurring/comparedMessages.ts';
-import { type ComparedTimes, findPrecursors, WINDOWS_MS } from '../../facts/recurring/precursors.ts';
+import { type ComparedTimes, findPrecursors, MINUTE_MS } from '../../facts/recurring/precursors.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
@@ -17,7 +17,7 @@ import { formatRoughly, paragraph } from './sentences.ts';
 const HOST_FAULT =
   /(?:network|host) (?:is )?(?:unreachable|down)|no route to host|link (?:is )?down|lost carrier|carrier lost|UnknownHost|name resolution|no buffer space|table full|cannot allocate memory|I\/O error, dev|Input\/output error/i;
 /** Only this much of each occurrence is compared. */
-const [, COMPARED_MS] = WINDOWS_MS;
+const COMPARED_MS = MINUTE_MS;
 
 /**
  * Finds a fault that another program logs during most occurrences, and not in ordinary minutes. Rejects with the

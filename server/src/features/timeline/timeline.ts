@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { queryLog } from '../../correlation/queryLog.ts';
-import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
+import { type Cluster, isAnonymous, type Server, type ServerPause } from '../../facts/cluster.ts';
 import { runsWhere } from '../../facts/history/history.ts';
 import { withStalledWrites } from '../../facts/history/stalledWrites.ts';
 import { Omissions } from '../../facts/omissions.ts';
@@ -51,7 +51,12 @@ export async function timeline(
   const answer = await incidentsIn(snapshot, {}, control);
   const { incidents, problems, changes = [], pending } = answer;
   const lanes: LaneResult[] = [];
-  const servers = cluster.members.filter(({ periods, logs }) => periods.length + logs.length > 0);
+  const known = cluster.members.filter(({ periods, logs }) => periods.length + logs.length > 0);
+  // An excerpt without a name may be from any server, so it gets a lane only for an outage of its own.
+  const out = new Set(incidents.flatMap(({ outages }) => outages.map(({ node }) => node)));
+  const servers = known.filter(
+    (server) => !isAnonymous(server) || out.has(server.node) || known.every(isAnonymous),
+  );
   for (const server of servers)
     lanes.push(await laneOf(server, clusterIncidents, span, serverPauses, control));
   const omissions = [
