@@ -143,7 +143,7 @@ describe('the summary', () => {
     const incidents = [short, short, long];
     assert.match(
       recurrenceTexts({ incidents, example: short, pausesMs: undefined, totalOutages: undefined }).words,
-      /Longest outage: lasted at least 3 d\. Writes may have stopped in 2 of them\.$/,
+      /Longest outage: lasted at least 3 d\. Writes may have stopped in at least 2 of them\.$/,
     );
     const [pair] = summarise({ incidents: [short, long], problems: [], recurrences: [] });
     assert.match(pair?.words ?? '', /another time \(lasted at least 3 d\)\.$/);

@@ -178,29 +178,33 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
 }
 
 /** Adds up the time without writes. A sum of wide upper bounds would mean nothing, so it is left out. */
-function noWritesText(incidents: readonly Incident[]): string {
+function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): string {
   const total = { atLeastMs: 0, atMostMs: 0 };
   for (const { noWrites, noWritesMs, open, outages } of incidents) {
     total.atLeastMs += noWrites?.atLeastMs ?? noWritesMs;
     total.atMostMs +=
       open || !noWrites || outages.some(({ startUnknown }) => startUnknown) ? Infinity : noWrites.atMostMs;
   }
-  if (total.atLeastMs < MIN_NOTICEABLE_MS)
-    return t('Writes may have stopped in {0} of them.', incidents.length);
-  if (total.atMostMs - total.atLeastMs > STATE_TOLERANCE_MS) total.atMostMs = Infinity;
+  const count = mayBeMore ? t('at least {0}', incidents.length) : incidents.length;
+  if (total.atLeastMs < MIN_NOTICEABLE_MS) return t('Writes may have stopped in {0} of them.', count);
+  if (mayBeMore || total.atMostMs - total.atLeastMs > STATE_TOLERANCE_MS) total.atMostMs = Infinity;
   return t(
     'Writes stopped in {0} of them, for {1} in total.',
-    incidents.length,
+    count,
     formatBounds({ ...total, start: 'estimate' }),
   );
 }
 
 export function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
+  const mayBeMore = incidents.some(
+    (incident) =>
+      (incident.quorumUnknown ?? incident.endUnknown) && writeStopMs(incident) < MIN_NOTICEABLE_MS,
+  );
   const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 && noWritesText(blocking),
+    blocking.length > 0 && noWritesText(blocking, mayBeMore),
     incidents.every(({ impact }) => impact?.includes(quorumKeptText)) && quorumKeptText,
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),
