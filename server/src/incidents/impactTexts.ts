@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import { type Cluster, isPartlyLogged, isServing, type Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
-import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
+import { MAX_VOTE_GAP_MS, STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
+import { peerReportOf } from '../facts/outages/outages.ts';
 import { processIn } from '../facts/roles/inferredRoles.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
@@ -105,7 +106,17 @@ export function recoveryImpact(
 ): Impact {
   const { kind, primary, outages, from, to } = incident;
   const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
-  if (stillOut.length > 0) return stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
+  if (stillOut.length > 0) {
+    const state = stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
+    // Votes do not date a dropout, but they show for how long it has lasted.
+    const bounds = peerReportOf(primary)?.how === 'looking' ? durationBounds(incident, cluster) : undefined;
+    if (subject === undefined || outages.length > 1 || !bounds || bounds.atLeastMs < MAX_VOTE_GAP_MS)
+      return state;
+    return {
+      ...state,
+      sentence: t('{0} {1}', state.sentence, t('The incident lasted {0}.', formatBounds(bounds))),
+    };
+  }
   const unfinished = outages.filter(({ isEndUnknown }) => isEndUnknown);
   if (unfinished.length > 0)
     return {
