@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { audit } from '../../scripts/audit/audit.ts';
+import { readCollection } from '../../scripts/audit/collection.ts';
 import { reductionsOf } from '../../scripts/lab/chaos/reductions.mjs';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
@@ -58,14 +60,17 @@ function contradictions(complete: IncidentsAnswer, reduced: IncidentsAnswer): st
   return [...changed, ...hidden];
 }
 
-describe('less evidence contradicts no proven cause, outage or state, and lists no outage twice', () => {
+const audited = async (snapshot: Snapshot, findings: IncidentsAnswer, pivots = 0): Promise<string[]> =>
+  audit(await readCollection(snapshot, { findings, pivots })).map(({ text }) => text);
+
+describe('less evidence contradicts no line, proven cause, outage or state, and lists no outage twice', () => {
   for (const [index, run] of RECORDED_RUNS.entries())
     it(run, async () => {
       const files = filesOfRun(run);
       const whole = await wholeRun(run);
       const complete = await incidents(whole);
       assert.ok(complete.servers > 1);
-      const violations = doubledOutages(complete);
+      const violations = [...doubledOutages(complete), ...(await audited(whole, complete, 1))];
       for (const [name, reducedFiles] of Object.entries(reductionsOf(files, SEED * 100 + index))) {
         const part = await snapshotOf(reducedFiles);
         const reduced = await incidents(part);
@@ -73,6 +78,7 @@ describe('less evidence contradicts no proven cause, outage or state, and lists 
           ...contradictions(complete, reduced),
           ...stateContradictions((await findIncidents(whole)).history, (await findIncidents(part)).history),
           ...doubledOutages(reduced),
+          ...(/^(?:without|only) /.test(name) ? await audited(part, reduced) : []),
         ];
         violations.push(...found.map((contradiction) => `${run}, ${name}: ${contradiction}`));
       }
