@@ -23,6 +23,8 @@ export class RoleChangeFilter {
   #hasSynced = false;
   /** True if this ZooKeeper version does not log when it begins to serve. */
   #isTerse = false;
+  /** True if this process logs its phases, so that only the last of them ends a sync. */
+  #logsPhases = false;
 
   /**
    * Whether a role change adds information. If so, the state is updated. Pass only changes with a timestamp.
@@ -30,18 +32,20 @@ export class RoleChangeFilter {
   isNew(change: RoleChange): boolean {
     switch (change.kind) {
       case 'start':
+        this.#logsPhases = false;
         return this.#setRole('starting');
       case 'mode':
         return this.#role !== 'starting' && this.#setRole('starting');
       case 'end':
         return this.#role !== 'down' && this.#setRole('down');
       case 'role':
+        this.#logsPhases ||= change.isAnnouncement === true;
         return (this.#role !== 'looking' || change.role !== 'looking') && this.#setRole(change.role);
       case 'has-role':
         this.#isTerse = change.isTerse === true;
         return (this.#role !== change.role || change.isTerse === true) && this.#setRole(change.role);
       case 'syncs':
-        return this.#awaitsSync && (this.#hasSynced = true);
+        return !this.#logsPhases && this.#awaitsSync && (this.#hasSynced = true);
       case 'has-served':
         return this.#isTerse && this.#role === 'looking';
       case 'lost':

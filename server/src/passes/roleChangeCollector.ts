@@ -1,20 +1,16 @@
 import type { Stamp } from '../log/instant.ts';
 import { RoleChangeFilter } from '../log/roleChangeFilter.ts';
 import type { Role, RoleChange } from '../log/server.ts';
+import type { ProcessBoundary } from './processStart.ts';
 
 /** A role change and the record that states it. */
-export interface FoundRoleChange {
+export interface FoundRoleChange extends ProcessBoundary {
   readonly change: RoleChange;
   readonly stamp: Stamp;
   /** 0-based. NaN if the lines before it were not counted. */
   readonly line: number;
   /** The byte offset in the log at which the line begins. */
   readonly offset: number;
-  /**
-   * The timestamp of the previous record. At a process start, it shows when the previous process last logged.
-   * It may be undefined for other changes, or if no record is nearby.
-   */
-  readonly after: Stamp | undefined;
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { Dialect } from '../log/format.ts';
-import type { Stamp } from '../log/instant.ts';
 import { weightOf } from '../log/record.ts';
 import type { TableRow } from './messageTable.ts';
 import { MissingLineDetector } from './missingLines.ts';
+import type { ProcessBoundary } from './processStart.ts';
 import { type CollectedRoleChanges, RoleChangeCollector } from './roleChangeCollector.ts';
 
 /** The role changes in a whole log. */
@@ -15,11 +15,11 @@ export interface RolesInTable extends CollectedRoleChanges {
 
 /**
  * Derives the role changes of a server from the rows of its message table, given in file order.
- * `stampsBefore` maps the byte offset of each process start to the last timestamp before it.
+ * `boundaries` has the boundary of each process start, by its byte offset.
  */
 export function rolesInTable(
   rows: readonly TableRow[],
-  stampsBefore: ReadonlyMap<number, Stamp | undefined>,
+  boundaries: ReadonlyMap<number, ProcessBoundary>,
   { servers }: Dialect,
 ): RolesInTable {
   const collector = new RoleChangeCollector();
@@ -27,7 +27,7 @@ export function rolesInTable(
   for (const row of rows) {
     const change = servers?.roleChange(row);
     const { stamp, line, byteOffset: offset } = row;
-    if (change) collector.add({ change, stamp, line, offset, after: stampsBefore.get(offset) });
+    if (change) collector.add({ change, stamp, line, offset, after: undefined, ...boundaries.get(offset) });
     missingLines.add(change, stamp);
   }
   const hasInfoLines = rows.some(({ level }) => weightOf(level) < weightOf('WARN'));

@@ -1,7 +1,7 @@
 import { cached } from '../log/cached.ts';
 import type { SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
-import { NO_STAMP, type Stamp } from '../log/instant.ts';
+import { NO_STAMP } from '../log/instant.ts';
 import { mayBeginRun } from '../log/roleChangeFilter.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -16,6 +16,7 @@ import {
 } from './messageTable.ts';
 import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
+import { type ProcessBoundary, readBoundary } from './processStart.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
 import { matchesSeal, type ResumePoint, sealOf } from './seal.ts';
 import { searchMessages } from './searchMessages.ts';
@@ -36,8 +37,8 @@ export interface ScannedLog extends CommitSample {
    * that record is very long.
    */
   readonly readTo: ResumePoint | undefined;
-  /** The last timestamp before each start, by the byte offset of the start. */
-  readonly stampsBefore: ReadonlyMap<number, Stamp | undefined>;
+  /** The boundary before each start, by the byte offset of the start. */
+  readonly boundaries: ReadonlyMap<number, ProcessBoundary>;
   /** The facts in the rows that are searched only for them, such as startup lines. */
   readonly bannerFacts: readonly FoundFact[];
 }
@@ -82,14 +83,14 @@ export const scanLog: Pass<ScannedLog> = {
     const isScanned = (kind: string): boolean =>
       table.get(kind)?.mode === 'unlimited' || dialect.catalogue?.isScanned(kind) === true;
     const rows = rowsOf(table, kinds.filter(isScanned));
-    const stampsBefore = new Map<number, Stamp | undefined>();
+    const boundaries = new Map<number, ProcessBoundary>();
     for (const row of rowsOf(
       table,
       kinds.filter((kind) => table.get(kind)?.mode === 'unlimited'),
     )) {
       const [at, change] = [row.byteOffset, dialect.servers?.roleChange(row)];
       if (mayBeginRun(change))
-        stampsBefore.set(at, before?.stampsBefore.get(at) ?? (await stampBefore(source, dialect, at)));
+        boundaries.set(at, before?.boundaries.get(at) ?? (await readBoundary(source, dialect, row)));
     }
     const range = { from, to: last, line };
     const sample = isSmall
@@ -100,9 +101,9 @@ export const scanLog: Pass<ScannedLog> = {
       counts: addCounts(before?.counts ?? new Map(), body.counts),
       commits: before?.commits.concat(sample.commits) ?? sample.commits,
       isThinned: sample.isThinned || before?.isThinned === true,
-      roles: rolesInTable(rows, stampsBefore, dialect),
+      roles: rolesInTable(rows, boundaries, dialect),
       facts: factsIn(rows, dialect),
-      stampsBefore,
+      boundaries,
       bannerFacts: factsIn(
         rowsOf(
           table,

@@ -4,6 +4,7 @@ import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
 import { overlapMs, serverPausesIn } from '../pauses/serverPauses.ts';
 import { leadershipsOf } from '../roles/leaders.ts';
+import { periodBegunBy } from '../roles/periods.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
 
@@ -40,8 +41,13 @@ export const findCausingServerPause = cached(
 
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
 export const findCausingOutages = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
-  const { events, outages, server, from, tickMs, timeoutMs = 0 } = disruption;
+  const { events, server, from, tickMs, timeoutMs = 0 } = disruption;
   const expiry = expiryOf(disruption);
+  // A session that expired while a process still ran was not lost by its end.
+  const outages = disruption.outages.filter(
+    (outage) =>
+      !expiry || expiry.at > outage.from || periodBegunBy(outage.server, outage.from)?.role !== 'down',
+  );
   if (events.length > 0)
     return outages.filter((outage) =>
       events.some((event) => {

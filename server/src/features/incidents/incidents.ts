@@ -223,6 +223,8 @@ async function describeIncident(
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
     isOpen && !isEndUnknown ? server : [],
   );
+  // The last record of a process may itself be an expiry.
+  const afterLastRecord = primary.nextRole.startsAtLastRecord ? instant(from + 1) : from;
   const texts = incidentTexts(found, cluster);
   const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
     toProtocolCause(
@@ -251,7 +253,7 @@ async function describeIncident(
     ...(!outages.some(({ isEndUnknown }) => isEndUnknown) &&
       absenceOf(primary, cluster).start !== 'latest' &&
       cluster.span && { noWrites: found.noWrites }),
-    sessionsExpired: countExpiredIn(found.restarts ?? [found], cluster),
+    sessionsExpired: countExpiredIn(found.restarts ?? [{ from: afterLastRecord, to }], cluster),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
     ...texts,
     words: joinSentences([texts.words, await unassignedLogsText(found, cluster)]),

@@ -124,6 +124,14 @@ export async function fitOf(run: JvmRun, logs: readonly ComparedLog[]): Promise<
   return wasSilent ? { by: 'silence' } : life;
 }
 
+/** Returns when the process that announced its start at `start` wrote its first line. */
+function firstLineOf(start: number, logs: readonly ComparedLog[]): number {
+  for (const { facts, clock } of logs)
+    for (const { stamp, began } of facts.roleChanges)
+      if (began !== undefined && clock.toInstant(stamp) === start) return clock.toInstant(began);
+  return start;
+}
+
 async function fitOfLifetime(
   { startedAt = NaN, to, hasExited }: JvmRun,
   logs: readonly ComparedLog[],
@@ -146,14 +154,21 @@ async function fitOfLifetime(
       clock.toInstant(last) > startedAt,
   );
   if (start === undefined ? coversStart : start > to && hasExited) return 'no';
-  if (start !== undefined && (await loggedWithin(logs, { from: startedAt + SOON_MS, to: start - SOON_MS })))
+  if (
+    start !== undefined &&
+    (await loggedWithin(logs, { from: startedAt + SOON_MS, to: firstLineOf(start, logs) - SOON_MS }))
+  )
     return 'no';
   // A standalone server logs its start twice.
   if (starts.some((at) => at > (start ?? startedAt) + 2 * SOON_MS && at < to)) return 'no';
   const restart = starts.find((at) => at > to);
   if (
     hasExited &&
-    (await loggedWithin(logs, { from: to, to: Math.min(restart ?? Infinity, to + MAX_STARTUP_MS) }, SOON_MS))
+    (await loggedWithin(
+      logs,
+      { from: to, to: Math.min(firstLineOf(restart ?? Infinity, logs), to + MAX_STARTUP_MS) },
+      SOON_MS,
+    ))
   )
     return 'no';
   if (start !== undefined && start - startedAt < USUAL_STARTUP_MS) return { by: 'start' };

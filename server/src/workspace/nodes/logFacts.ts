@@ -6,7 +6,7 @@ import type { FoundRoleChange, LostPeers, IncomingPeer } from '../../passes/role
 import { factKey, type FoundFact, MAX_FACTS, type ServerFacts } from '../../passes/serverFacts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
-export interface LocatedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after'> {
+export interface LocatedRoleChange extends Pick<FoundRoleChange, 'change' | 'stamp' | 'after' | 'began'> {
   readonly location: FileLocation;
 }
 

@@ -84,13 +84,14 @@ function roleHistoryOf(
   const isWarnLog = isAtLevelWarn(facts) && !isFromExcerpts(log) && writersOf(facts.facts).length < 2;
   const roleChanges = isFiltered(facts) && !isWarnLog ? [] : facts.roleChanges;
   if (first === undefined || last === undefined) return undefined;
-  const datedChanges = roleChanges.flatMap(({ change, stamp, location, after }) =>
+  const datedChanges = roleChanges.flatMap(({ change, stamp, location, after, began }) =>
     Number.isFinite(stamp)
       ? [
           {
             change,
             at: clock.toInstant(stamp),
             after: after === undefined ? undefined : clock.toInstant(after),
+            ...(began !== undefined && { began: clock.toInstant(began) }),
             location,
           },
         ]

@@ -26,6 +26,8 @@ export interface RolePeriod {
   readonly startsAtLastRecord?: true;
   /** For such a `down`: when the process was first seen dead. Without it, that is the next start. */
   readonly downBy?: Instant;
+  /** For such a `down` that is dated by the last record of another server: the time of its own. */
+  readonly lastRecordAt?: Instant;
   /** For a `down` whose start comes from other logs: the time of its own last record. */
   readonly silentSince?: Instant;
   /** For `down`: set if a process could not start because another one held its port. */
@@ -63,6 +65,8 @@ export interface DatedRoleChange {
   readonly at: Instant;
   /** The time of the previous record, if there is one. */
   readonly after: Instant | undefined;
+  /** At a process start: the time of its first line, if that is an earlier one. */
+  readonly began?: Instant;
   readonly location: FileLocation;
 }
 
@@ -185,13 +189,13 @@ class RoleTracker {
     if (this.#current) this.#current.isFailure = true;
   }
 
-  applyChange({ change, at, after, location }: DatedRoleChange): void {
+  applyChange({ change, at, after, began = at, location }: DatedRoleChange): void {
     this.settleFailure(at);
     const current = this.#current;
     switch (change.kind) {
       case 'start':
         if (this.#rereadAt === undefined || at - this.#rereadAt > MAX_REREAD_MS)
-          this.#start(at, after, location);
+          this.#start(began, after, location);
         this.#rereadAt = undefined;
         break;
       case 'reconfigured':
@@ -200,7 +204,7 @@ class RoleTracker {
         this.#rereadAt = at;
         break;
       case 'mode':
-        this.#ensureStart(at, after, location);
+        this.#ensureStart(began, after, location);
         break;
       case 'end':
         // A standalone server logs its role before it opens its data and its port.
@@ -219,7 +223,7 @@ class RoleTracker {
         break;
       case 'role':
         // A server that another program starts, such as HBase, reads no configuration first.
-        if (change.role === 'standalone') this.#ensureStart(at, after, location);
+        if (change.role === 'standalone') this.#ensureStart(began, after, location);
         if (current?.role !== change.role || change.role !== 'looking')
           this.#begin(change.role, at, location);
         break;

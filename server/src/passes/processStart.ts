@@ -1,0 +1,81 @@
+// A new process may log anything before the line that announces its start. Those lines are its lead-in.
+import type { Dialect } from '../log/format.ts';
+import type { Stamp } from '../log/instant.ts';
+import type { LogRecord } from '../log/record.ts';
+import { MAX_HEADER_BYTES, parseHeaderLine, stampBefore } from '../reading/records/nearbyHeaders.ts';
+import type { ByteSource } from '../reading/source/byteSource.ts';
+
+/** Where one process ends in a log, and the next begins. */
+export interface ProcessBoundary {
+  /**
+   * The timestamp of the previous record. At a process start, it shows when the previous process last logged.
+   * It may be undefined for other changes, or if no record is nearby.
+   */
+  readonly after: Stamp | undefined;
+  /** At a process start: the timestamp of its first line, if that is an earlier one. */
+  readonly began?: Stamp;
+}
+
+/** A process announces its start within this time of its first line, in ms. */
+const MAX_LEAD_IN_MS = 15_000;
+/** The classes that launch a server. They stand in for the main thread if the layout names no threads. */
+const LAUNCH_CLASSES = /^(?:ManagedUtil|QuorumPeerConfig|QuorumPeerMain|DatadirCleanupManager)$/;
+const LF = 0x0a;
+
+/**
+ * Whether a record without a role change may be part of a lead-in. A new process has only its main thread, and
+ * does not know its myid yet. A stack trace or a launcher's output below a record ends the previous process.
+ */
+export const mayLeadIn = ({ fields: { thread, myid, class: name }, line, endLine }: LogRecord): boolean =>
+  myid === undefined &&
+  line === endLine &&
+  (thread === undefined ? LAUNCH_CLASSES.test(String(name)) : thread === 'main');
+
+/**
+ * Divides the possible lead-in of a start between two processes at its longest silence, in which the JVM
+ * started. `before` is the timestamp that precedes all of `leadIn`.
+ */
+export function boundaryOf(
+  before: Stamp | undefined,
+  leadIn: readonly Stamp[],
+  start: Stamp,
+): ProcessBoundary {
+  const silenceMs = ({ after, began = start }: ProcessBoundary): number => began - (after ?? -Infinity);
+  let best: ProcessBoundary = { after: leadIn.at(-1) ?? before };
+  for (let index = leadIn.length - 1; index >= 0; index--) {
+    const began = leadIn[index];
+    if (began === undefined || !isJustBefore(began, start)) break;
+    const boundary = { after: leadIn[index - 1] ?? before, began };
+    if (silenceMs(boundary) > silenceMs(best)) best = boundary;
+  }
+  return best;
+}
+
+const isJustBefore = (at: number, start: Stamp): boolean => at <= start && start - at <= MAX_LEAD_IN_MS;
+
+/** Finds the boundary by reading backwards from a start. Rejects with an I/O error. */
+export async function readBoundary(
+  source: ByteSource,
+  dialect: Dialect,
+  { byteOffset, stamp }: LogRecord,
+): Promise<ProcessBoundary> {
+  const after = await stampBefore(source, dialect, byteOffset);
+  if (!isJustBefore(after ?? NaN, stamp)) return { after };
+  const from = Math.max(0, byteOffset - MAX_HEADER_BYTES);
+  const bytes = new Uint8Array(byteOffset - from);
+  const leadIn: Stamp[] = [];
+  let end = await source.read(bytes, from);
+  while (end > 1) {
+    const start = bytes.lastIndexOf(LF, end - 2) + 1;
+    const record = parseHeaderLine(bytes.subarray(start, end - 1), dialect, from + start, 0);
+    if (!record || !Number.isFinite(record.stamp)) break;
+    if (!mayLeadIn(record) || dialect.servers?.roleChange(record)) break;
+    leadIn.unshift(record.stamp);
+    end = start;
+  }
+  return boundaryOf(
+    leadIn.length > 0 ? await stampBefore(source, dialect, from + end) : after,
+    leadIn,
+    stamp,
+  );
+}
