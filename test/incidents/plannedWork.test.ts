@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
+  checkDiagnosis,
+  checkNoDiagnosis,
   diagnose,
   ensemble,
   type Files,
@@ -29,11 +31,15 @@ const closed = (myid: number, second: number): string =>
   `${at(second)}.500 WARN QuorumCnxManager$RecvWorker: Connection broken for id ${myid}, my id = 3\njava.io.EOFException`;
 
 /** Servers 1, 2 and 3 restart in turn, the leader last. */
-const rolling = (gap: number): Record<1 | 2 | 3, string[]> => ({
-  1: [...restarts(30), losesLeader(30 + 2 * gap), follows(at(31 + 2 * gap))],
-  2: [...restarts(30 + gap), losesLeader(30 + 2 * gap), leads(at(31 + 2 * gap), 2)],
-  3: restarts(30 + 2 * gap),
-});
+const rolling = (gap: number, start = starts, from = 30, epoch = 2): Record<1 | 2 | 3, string[]> => {
+  const [last, next] = epoch % 2 === 0 ? [3, 2] : [2, 3];
+  const end = from + 2 * gap;
+  return {
+    1: [...restarts(from, start), losesLeader(end), follows(at(end + 1))],
+    [next]: [...restarts(from + gap, start), losesLeader(end), leads(at(end + 1), epoch)],
+    [last]: restarts(end, start),
+  } as Record<1 | 2 | 3, string[]>;
+};
 
 const summaryOf = async (files: Files): Promise<string> =>
   (await diagnose(files)).summary.map(({ words }) => words).join('\n');
@@ -59,7 +65,7 @@ describe('planned work', () => {
   it('names a server that came back empty, unless it keeps doing so', async () => {
     assert.match(
       await summaryOf(ensemble({ 1: restarts(30, startsEmpty) })),
-      /^Server 1 came back with an empty data directory\. This looks planned\./,
+      /^Server 1 stopped or crashed, and came back with an empty data directory\.(?!.*planned)/,
     );
     assert.match(
       await summaryOf(ensemble({ 1: [30, 90, 200].flatMap((second) => restarts(second, startsEmpty)) })),
@@ -81,7 +87,12 @@ describe('planned work', () => {
       ensemble({
         1: [runs(at(30)), starts(at(60)), follows(at(61))],
         2: [runs(at(second)), starts(at(60)), follows(at(61))],
-        3: [...(second > 30 ? [closed(1, 30), closed(2, second)] : []), ...last, starts(at(60)), leads(at(61), 2)],
+        3: [
+          ...(second > 30 ? [closed(1, 30), closed(2, second)] : []),
+          ...last,
+          starts(at(60)),
+          leads(at(61), 2),
+        ],
       });
     assert.match(
       await summaryOf(stop([`${at(34)} INFO QuorumPeer: LOOKING`, runs(at(36))], 33)),
@@ -128,6 +139,127 @@ describe('planned work', () => {
       /^Server 4 was removed from the server list\..*looks planned.*$/,
     );
     assert.match(await summaryOf({ ...files, ...listing(4) }), /^Server 4 .*still down/);
+  });
+});
+
+describe('evidence against a plan', () => {
+  const rounds = (count: number, startIn = (_round: number) => starts): Files => {
+    const all = Array.from({ length: count }, (_, round) =>
+      rolling(20, startIn(round), 30 + 60 * round, 2 + round),
+    );
+    return ensemble(
+      Object.fromEntries(([1, 2, 3] as const).map((id) => [id, all.flatMap((round) => round[id])])),
+    );
+  };
+  const exits = (second: number): string => `${at(second)} INFO QuorumPeerMain: Exiting normally`;
+  const timesOut = (myid: number, second: number): string =>
+    `${at(second)} ERROR LearnerHandler: Unexpected exception causing shutdown while sock still open\njava.net.SocketTimeoutException: Read timed out\n${at(second)}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
+
+  it('quick rounds are a loop, unless they are few or change something', async () => {
+    await checkDiagnosis('ended/restart-loop', rounds(4), {
+      certainty: 'proven',
+      words: /^Servers 1, 2 and 3 went down 12 times in 3 min \d+ s\.(?!.*planned)/,
+      evidence: /Reading configuration/,
+      fix: /liveness probe/,
+    });
+    await checkNoDiagnosis('ended/restart-loop', rounds(2));
+    const upgrades = rounds(
+      4,
+      (round) => (time) =>
+        `${starts(time)}\n${time}.500 INFO ZooKeeperServer: Server environment:zookeeper.version=3.${6 + round}.0`,
+    );
+    assert.match(await summaryOf(upgrades), /in 4 rounds within 3 min \d+ s\. This looks planned\./);
+  });
+
+  it('servers come back empty', async () => {
+    await checkDiagnosis('ended/came-back-empty', ensemble(rolling(20, startsEmpty)), {
+      certainty: 'proven',
+      words: /^Servers 1, 2 and 3 were restarted, and came back with empty data directories\.(?!.*planned)/,
+      evidence: /currentEpoch not found/,
+      fix: /persistent volume/,
+    });
+    const one = ensemble({ ...rolling(20), 1: rolling(20, startsEmpty)[1] });
+    await checkNoDiagnosis('ended/came-back-empty', one);
+    assert.doesNotMatch(await summaryOf(one), /planned/);
+  });
+
+  it('a server is stopped while another is down', async () =>
+    assert.match(
+      await summaryOf(
+        ensemble({
+          1: [exits(30), starts(at(130)), follows(at(131))],
+          2: [exits(60), starts(at(150)), follows(at(151))],
+          3: [`${at(61)} INFO QuorumPeer: LOOKING`, leads(at(131), 2)],
+        }),
+      ),
+      /^Server 2 was stopped\. Server 1 was already down\..* no writes were possible for 1 min 11 s/,
+    ));
+
+  it('an error that did not delay the return of a server is left out', async () => {
+    const wordsIfBackAt = async (second: number): Promise<string> =>
+      (
+        await diagnose(
+          ensemble({
+            1: [exits(30), starts(at(60)), follows(at(second))],
+            3: [
+              `${at(61)} ERROR Leader: NEWLEADER ACK from sid: 1 is from a different epoch - current 0x200000000 received 0x100000005`,
+            ],
+          }),
+        )
+      ).incidents[0]?.words ?? '';
+    assert.match(await wordsIfBackAt(90), /different epoch/);
+    assert.doesNotMatch(await wordsIfBackAt(63), /different epoch/);
+  });
+
+  it('the leader times out, which also dates the end of its followers', async () => {
+    const back = [starts(at(100)), follows(at(101))];
+    const { incidents } = await diagnose({
+      ...listing(3),
+      ...ensemble({
+        1: back,
+        2: back,
+        3: [
+          timesOut(1, 40),
+          timesOut(2, 65),
+          `${at(66)} INFO QuorumPeer: LOOKING`,
+          runs(at(80)),
+          starts(at(100)),
+          leads(at(101), 2),
+        ],
+      }),
+    });
+    assert.deepEqual(
+      incidents.map(({ cause, noWritesMs }) => [cause.id, Math.round(noWritesMs / 1_000)]),
+      [
+        ['ended/unresponsive', 0],
+        ['ended/unresponsive', 46],
+      ],
+    );
+  });
+
+  it('a server stays down after a full stop, unless only its log ends', async () => {
+    const files = (...later: string[]): Files => ({
+      ...ensemble({
+        1: [exits(30), starts(at(35)), follows(at(36))],
+        2: [
+          exits(30),
+          starts(at(35)),
+          `${at(35)}.500 WARN QuorumCnxManager: Cannot open channel to 3 at election address zk-3/10.0.0.3:3888\njava.net.ConnectException: Connection refused`,
+          leads(at(36), 2),
+          ...later,
+        ],
+      }),
+      'zk-3/zookeeper.log': serverLog(
+        3,
+        starts(at(0)),
+        `${at(1)} INFO QuorumCnxManager$Listener: My election bind port: /10.0.0.3:3888`,
+        leads(at(2)),
+        runs(at(30)),
+      ),
+    });
+    assert.match(await summaryOf(files()), /^(?!.*planned).*Server 3 (?:is|was) still down/);
+    const joins = `${at(50)} INFO LearnerHandler: Follower sid: 3 : info : zk-3:2888:3888:participant`;
+    assert.doesNotMatch(await summaryOf(files(joins)), /still down/);
   });
 });
 

@@ -202,6 +202,12 @@ const withAddition = (
   alsoSeen: [...outage.alsoSeen, addition],
 });
 
+/** Finds the faults behind a series of restarts, best first. */
+export const diagnoseRestarts = (
+  stops: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): Promise<Diagnosed<Finding>[]> => askRules(cluster, (rule) => rule.whyRestarted?.(stops, cluster));
+
 /** Finds out why many sessions expired at once. */
 export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>
   (await askRules(cluster, (rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;

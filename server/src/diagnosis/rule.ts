@@ -66,6 +66,8 @@ export interface Rule extends RuleTraits {
   whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
   /** Which cause do simultaneous outages share? Called once each has its own cause. */
   sharedCause?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
+  /** Which fault explains a series of restarts that would otherwise look planned? */
+  whyRestarted?(stops: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<Finding>;
   /** Why did many sessions expire although no server dropped out? */
   whySessionsExpired?(burst: ExpiryBurst, cluster: Cluster): RuleResult<Finding>;
   /** Why was one session disrupted? */

@@ -10,6 +10,7 @@ import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isAnonymous, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { withLastSightings } from './ends/lastSeen.ts';
+import { withEndsSeenByPeers } from './ends/seenByPeers.ts';
 import { withQuietEnds } from './history/coverage.ts';
 import { combinedCoverage, type Coverage, findCoverage } from './history/logCoverage.ts';
 import { withoutCopies } from './messages/copies.ts';
@@ -99,7 +100,10 @@ export async function readCluster(
     };
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
-  const withLogs = await mapConcurrently(logged, 1, (server) => withLastSightings(server, logged, ensemble));
+  const bounded = await mapConcurrently(logged, 1, (server) => withEndsSeenByPeers(server, logged, control));
+  const withLogs = await mapConcurrently(bounded, 1, (server) =>
+    withLastSightings(server, bounded, ensemble),
+  );
   const complete = withLogs.filter((server) => !isPartlyLogged(server));
   const excerptIds = withLogs.filter(isPartlyLogged).map(({ myid }) => myid);
   const unlogged = realMembers

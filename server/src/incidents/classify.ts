@@ -1,4 +1,4 @@
-import { type DiagnosedOutage, firstAtFault } from '../diagnosis/rule.ts';
+import { type Diagnosed, type DiagnosedOutage, type Finding, firstAtFault } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
@@ -43,10 +43,12 @@ export interface GroupedIncident extends Interval {
   readonly stillOut: readonly DiagnosedOutage[];
   /** How often a flapping server dropped out. */
   readonly dropoutCount?: number;
-  /** For planned work: sentences that say what was done. */
+  /** For a series of restarts: sentences that say what happened. */
   readonly work?: readonly string[];
-  /** The steps of planned work. */
+  /** The steps of that series. */
   readonly restarts?: readonly GroupedIncident[];
+  /** The faults that explain the series, best first. Without them, it is planned work. */
+  readonly faults?: readonly Diagnosed<Finding>[];
   /** The session that caused most of the write load just before. */
   readonly busiestWriter?: Writer;
 }

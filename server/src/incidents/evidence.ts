@@ -53,11 +53,13 @@ export async function incidentEvidence(
     [...new Set(outages.map((outage) => outage.lostConnections ?? []))].flat(),
   );
   const faults = [...new Set([primary, ...outages])].filter(({ isOwnFault }) => isOwnFault);
-  const evidence = restarts
-    ? (await mapConcurrently(restarts, 1, (step) => restartLines({ ...incident, ...step }, cluster))).flat()
-    : connectionLines.length > 0
-      ? [...faults.slice(0, MAX_FAULTS).flatMap(({ cause }) => cause.evidence), ...connectionLines]
-      : await incidentLines(incident, cluster);
+  const evidence = incident.faults
+    ? incident.faults.flatMap((fault) => fault.evidence)
+    : restarts
+      ? (await mapConcurrently(restarts, 1, (step) => restartLines({ ...incident, ...step }, cluster))).flat()
+      : connectionLines.length > 0
+        ? [...faults.slice(0, MAX_FAULTS).flatMap(({ cause }) => cause.evidence), ...connectionLines]
+        : await incidentLines(incident, cluster);
   const lines = (await readEvidence(evidence, cluster, control)).map((line) => {
     const { node: _node, myid: _myid, ...rest } = line;
     const sameLine = connectionLines.find((other) => isSameLine(line, other));

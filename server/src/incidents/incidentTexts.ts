@@ -8,7 +8,7 @@ import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outage
 import { periodsBegunIn, periodBegunBy } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
+import { listsBy, only } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
@@ -26,7 +26,7 @@ export type IncidentTexts = Pick<
 >;
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
-  if (incident.restarts) return plannedWorkTexts(incident, incident.restarts, cluster);
+  if (incident.restarts) return restartSeriesTexts(incident, incident.restarts, cluster);
   const { primary, outages, stillOut, busiestWriter } = incident;
   const outageServers = distinctServers(outages);
   const similar = similarOutagesOf(incident);
@@ -63,6 +63,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       // The first sentence about flapping gives only a count.
       ...opening.slice(0, incident.kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
       ...causes,
+      ...(incident.kind === 'quorum-lost' ? [stillOutText(incident) ?? []].flat() : []),
       ...parts.flatMap(({ isUnknown, sentence }) => (isSparse && isUnknown ? [] : sentence)),
       ...(briefUnknown ? [briefUnknown] : []),
     ],
@@ -201,7 +202,16 @@ function joinFailureText(incident: DiagnosedIncident): string | undefined {
       primary.joinFailure.repair?.text,
     ]);
   if (incident.kind === 'not-joined' && cause.detail !== undefined) return undefined;
-  return primary.joinFailure?.detail ?? failedStartText(primary) ?? electionText(incident);
+  // A symptom did not prolong an outage that ended soon after its only start.
+  const start = only(periodsBegunIn(primary.server, 'starting', primary));
+  const isPrompt =
+    start &&
+    !primary.isOpen &&
+    primary.nextRole.role === 'down' &&
+    primary.to - start.from < primary.server.timeoutMs;
+  return (
+    (isPrompt ? undefined : primary.joinFailure?.detail) ?? failedStartText(primary) ?? electionText(incident)
+  );
 }
 
 /** Finds a long election in which a restarted server found no leader, although the others had one. */
@@ -231,7 +241,7 @@ const otherFaultSentences = (incident: DiagnosedIncident): string[] =>
       : [],
   );
 
-function plannedWorkTexts(
+function restartSeriesTexts(
   incident: DiagnosedIncident,
   restarts: readonly GroupedIncident[],
   cluster: Cluster,
@@ -244,7 +254,8 @@ function plannedWorkTexts(
   const isOpen = incident.outages.some((outage) => outage.isOpen);
   const recovery = isOpen ? recoveryImpact(incident, undefined, cluster) : undefined;
   const impact = [stillOutText(incident) ?? [], recovery?.sentence ?? [], quorum?.sentence ?? []].flat();
-  const brief = [...(incident.work ?? []), t('This looks planned.'), ...impact];
+  const [fault] = incident.faults ?? [];
+  const brief = [...(incident.work ?? []), ...impact];
   return {
     brief,
     words: joinSentences([
@@ -253,8 +264,9 @@ function plannedWorkTexts(
     ]),
     impact,
     title: labelWithServers(
-      incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)'),
-      servers,
+      fault?.label ??
+        (incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)')),
+      fault?.servers ?? servers,
     ),
     effect: joinParts([quorum?.short, recovery?.short ?? t('took {0}', duration)]),
   };

@@ -22,7 +22,9 @@ export function mainCauseOf({
   primary,
   outages,
   stalledServers,
+  faults = [],
 }: GroupedIncident & Pick<DiagnosedIncident, 'stalledServers'>): MainCause {
+  if (faults[0]) return { cause: faults[0], outage: primary, alsoSeen: faults.slice(1), otherFaults: [] };
   const all = [primary, ...outages];
   const withJoinCause = all.filter(({ joinFailure }) => joinFailure && !joinFailure.isSymptom);
   // A server that cannot come back matters more than its stop, even if the reason is unknown.

@@ -1,12 +1,14 @@
 import { t } from '@vscode/l10n';
+import { diagnoseRestarts } from '../diagnosis/diagnose.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { isOrderlyStop, mayBePlanned } from '../diagnosis/traits.ts';
+import { endsProcess, isOrderlyStop, mayBePlanned } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter, type Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList } from '../facts/names.ts';
 import { failedStarts } from '../facts/outages/failedStarts.ts';
 import { isAmong, quorumsOf } from '../facts/quorum.ts';
 import { periodsBegunIn, periodsInRole } from '../facts/roles/periods.ts';
-import { MAX_STEP_GAP_MS, startedEmpty } from '../facts/roles/staticMembership.ts';
+import { MAX_STEP_GAP_MS } from '../facts/roles/staticMembership.ts';
+import { witnessAfter } from '../facts/roles/witnesses.ts';
 import { loggedChanges } from '../facts/setup/loggedChanges.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
@@ -16,7 +18,7 @@ import { endsWithRemoval } from './memberOutages.ts';
 
 /** Something that an operator does, with the stops that it explains. */
 interface Action {
-  readonly kind: 'rolling' | 'full-stop' | 'removed' | 'emptied' | 'changed';
+  readonly kind: 'rolling' | 'full-stop' | 'removed' | 'changed';
   readonly stops: readonly DiagnosedOutage[];
 }
 
@@ -29,7 +31,10 @@ const MIN_TURN_MS = 1_000;
 /** One command restarts a server, or stops all of them, within this time. */
 const COMMAND_MS = 120_000;
 
-/** Joins the stops that look planned into episodes. The incidents are in time order, and stay so. */
+/**
+ * Joins the stops that look planned into episodes. Stops with evidence against a plan stay apart, unless one
+ * fault explains their whole series. The incidents are in time order, and stay so.
+ */
 export async function withPlannedWork(
   incidents: readonly DiagnosedIncident[],
   cluster: Cluster,
@@ -37,21 +42,53 @@ export async function withPlannedWork(
   const candidates = cluster.size > 1 ? incidents.filter(isOnlyStops) : [];
   const actions = await findActions(candidates, incidents, cluster);
   const actionOf = new Map(actions.flatMap((action) => action.stops.map((stop) => [stop, action] as const)));
-  const steps = new Set(candidates.filter((step) => stopsOf(step).every((stop) => actionOf.has(stop))));
-  const episodes: DiagnosedIncident[][] = [];
+  const actionsIn = (steps: readonly DiagnosedIncident[]): Action[] => [
+    ...new Set(steps.flatMap(stopsOf).flatMap((stop) => actionOf.get(stop) ?? [])),
+  ];
+  const leftDown = incidents
+    .flatMap(({ outages }) => outages)
+    .filter(({ cause, isOpen, isEndUnknown }) => isOpen && !isEndUnknown && endsProcess(cause));
+  const planned = new Set(
+    actions.flatMap(({ stops }) =>
+      stops.some((stop) => speaksAgainstPlan(stop, leftDown, cluster)) ? [] : stops,
+    ),
+  );
+  const episodes: DiagnosedIncident[] = [];
+  for (const series of seriesOf(candidates).filter((steps) => actionsIn(steps).length > 0)) {
+    const fault = await faultOf(series, cluster);
+    if (fault) episodes.push(fault);
+    else
+      for (const steps of seriesOf(series.filter((step) => stopsOf(step).every((stop) => planned.has(stop)))))
+        episodes.push(workOf(steps, actionsIn(steps), cluster));
+  }
+  const joined = new Set(episodes.flatMap(({ restarts = [] }) => restarts));
+  return [...incidents.filter((incident) => !joined.has(incident)), ...episodes].sort(
+    (a, b) => a.from - b.from,
+  );
+}
+
+/** Divides incidents where they are too far apart to be one piece of maintenance. */
+function seriesOf(steps: readonly DiagnosedIncident[]): DiagnosedIncident[][] {
+  const series: DiagnosedIncident[][] = [];
   let end = -Infinity;
   for (const step of steps) {
-    if (step.from - end > MAX_STEP_GAP_MS) episodes.push([]);
-    episodes.at(-1)?.push(step);
+    if (step.from - end > MAX_STEP_GAP_MS) series.push([]);
+    series.at(-1)?.push(step);
     end = Math.max(end, step.to);
   }
-  return [
-    ...incidents.filter((incident) => !steps.has(incident)),
-    ...episodes.map((own) =>
-      episodeOf(own, [...new Set(own.flatMap(stopsOf).flatMap((stop) => actionOf.get(stop) ?? []))], cluster),
-    ),
-  ].sort((a, b) => a.from - b.from);
+  return series;
 }
+
+/** Whether a server came back empty, a peer timed out on it, or one that ended around then never came back. */
+const speaksAgainstPlan = (
+  { cause, server, from, to, nextRole }: DiagnosedOutage,
+  leftDown: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): boolean =>
+  cause.plannedRestart === 'no' ||
+  (witnessAfter(nextRole.silentSince ?? from, server, cluster)?.trouble.at ?? Infinity) <=
+    Math.min(to, nextRole.to) ||
+  leftDown.some((other) => from - COMMAND_MS <= other.from && other.from <= to + COMMAND_MS);
 
 const stopsOf = ({ outages }: DiagnosedIncident): DiagnosedOutage[] =>
   outages.filter(({ isOwnFault }) => isOwnFault);
@@ -89,6 +126,7 @@ async function findActions(
       actions.push({ kind: 'removed', stops: [stop] });
   const restarts = steps.flatMap((step) => {
     const stops = stopsOf(step).filter((stop) => !endsWithRemoval(stop));
+    if (overlapsWithoutQuorum(step)) return [];
     return stops.length === 1 || stops.every(isClean) ? stops : [];
   });
   const open = new Set(unexplained());
@@ -103,10 +141,7 @@ async function findActions(
     const [stop] = stops;
     const [start] = stop && stops.length === 1 ? periodsBegunIn(server, 'starting', stop) : [];
     if (!stop || !start || lengthOf(stops) > maxGapMs(stop)) continue;
-    if (await startedEmpty(server, start)) {
-      if (steps.some((step) => step.primary === stop && step.kind !== 'quorum-lost'))
-        actions.push({ kind: 'emptied', stops });
-    } else if (
+    if (
       (isClean(stop) || lengthOf(stops) <= COMMAND_MS) &&
       (await loggedChanges({ ...cluster, servers: [server] })).some(({ at }) => at === start.from)
     )
@@ -115,9 +150,15 @@ async function findActions(
   return actions;
 }
 
+/** Whether a stop cost the quorum for longer than a hasty script explains. Restarting in turn is meant to keep it. */
+const overlapsWithoutQuorum = (step: DiagnosedIncident): boolean =>
+  step.kind === 'quorum-lost' &&
+  stopsOf(step).length + step.stillOut.length > 1 &&
+  step.noWrites.atLeastMs > 2 * EARLY_STOP_MS;
+
 const maxGapMs = (stop: DiagnosedOutage): number => (isClean(stop) ? MAX_STEP_GAP_MS : MAX_UNCLEAR_GAP_MS);
 
-/** Finds where all voters were down at once. They must end cleanly or in turn, unlike in a power failure. */
+/** Finds where all voters were down at once. Unlike in a power cut, they end cleanly, or close their sockets in turn. */
 function fullStops(steps: readonly DiagnosedIncident[], cluster: Cluster): Action[] {
   return steps.flatMap((last, index): Action | [] => {
     if (last.kind !== 'quorum-lost') return [];
@@ -142,6 +183,7 @@ function fullStops(steps: readonly DiagnosedIncident[], cluster: Cluster): Actio
       (stops.every(isClean) ||
         (downs.every(({ from }) => allDownAt - from <= COMMAND_MS) &&
           together.some(({ from }) => allDownAt - from >= MIN_TURN_MS) &&
+          stops.some(({ nextRole }) => !nextRole.startsAtLastRecord) &&
           downs.some(({ outage }) => !outage.isOwnFault)));
     return isFullStop ? { kind: 'full-stop', stops } : [];
   });
@@ -204,12 +246,45 @@ function rollingRestarts(
   return actions;
 }
 
-/** Adds up the impact of the steps, so that a fault between two of them does not count. */
-function episodeOf(
+/** Makes one incident of a series of restarts, if a rule finds a fault in it. */
+async function faultOf(
+  steps: readonly DiagnosedIncident[],
+  cluster: Cluster,
+): Promise<DiagnosedIncident | undefined> {
+  const stops = steps.flatMap(stopsOf);
+  const faults = await diagnoseRestarts(stops, cluster);
+  if (faults.length === 0) return undefined;
+  const repeats = stops.length >= 2 * new Set(stops.map(({ server }) => server)).size;
+  const worst = (['quorum-lost', 'leader-lost'] as const).find((kind) =>
+    steps.some((step) => step.kind === kind),
+  );
+  return {
+    ...episodeOf(steps),
+    kind: repeats ? 'flapping' : (worst ?? 'follower-lost'),
+    faults,
+    work: faults.map(({ servers, verbPhrase }) => t('{0} {1}.', subjectOf(servers), verbPhrase)),
+  };
+}
+
+function workOf(
   steps: readonly DiagnosedIncident[],
   actions: readonly Action[],
   cluster: Cluster,
 ): DiagnosedIncident {
+  const episode = episodeOf(steps);
+  return {
+    ...episode,
+    kind: actions.every(({ kind }) => kind === 'rolling') ? 'rolling-restart' : 'planned-work',
+    work: [
+      ...additionSentences(episode, cluster),
+      ...[...listsBy(actions, ({ kind }) => kind).values()].map(actionSentence),
+      t('This looks planned.'),
+    ],
+  };
+}
+
+/** Adds up the impact of the steps, so that a fault between two of them does not count. */
+function episodeOf(steps: readonly DiagnosedIncident[]): DiagnosedIncident {
   const [first] = steps as [DiagnosedIncident];
   const span = { from: first.from, to: instant(first.from + lengthOf(steps)) };
   const sum = (bound: 'atLeastMs' | 'atMostMs'): number =>
@@ -218,12 +293,7 @@ function episodeOf(
   return {
     ...first,
     ...span,
-    kind: actions.every(({ kind }) => kind === 'rolling') ? 'rolling-restart' : 'planned-work',
     restarts: steps,
-    work: [
-      ...additionSentences(span, cluster),
-      ...[...listsBy(actions, ({ kind }) => kind).values()].map(actionSentence),
-    ],
     outages: steps.flatMap(({ primary, outages }) => [...new Set([primary, ...outages])]),
     noWrites: { atLeastMs: sum('atLeastMs'), atMostMs: sum('atMostMs') },
     noWritesMs: unknown ? 0 : sum('atMostMs'),
@@ -258,7 +328,12 @@ function actionSentence(actions: readonly Action[]): string {
     case 'rolling':
       return actions.length === 1
         ? t('{0} were restarted one after another within {1}.', subject, formatDuration(lengthOf(stops)))
-        : t('{0} were restarted one after another, in {1} rounds.', subject, actions.length);
+        : t(
+            '{0} were restarted one after another, in {1} rounds within {2}.',
+            subject,
+            actions.length,
+            formatDuration(lengthOf(stops)),
+          );
     case 'full-stop':
       return actions.length === 1
         ? t('The whole ensemble was stopped and started again.')
@@ -267,8 +342,6 @@ function actionSentence(actions: readonly Action[]): string {
       return servers.length === 1
         ? t('{0} was removed from the server list.', subject)
         : t('{0} were removed from the server list.', subject);
-    case 'emptied':
-      return t('{0} came back with an empty data directory.', subject);
     case 'changed':
       return t('{0} came back with another version or setting.', subject);
   }

@@ -97,6 +97,7 @@ async function silenceBeforeEnd(outage: ServerOutage, cluster: Cluster): Promise
 /** Whether the log reports the end of its process. Otherwise only the next start shows it. */
 export const logsItsEnd = ({ server, nextRole }: ServerOutage): boolean =>
   nextRole.role === 'down' &&
+  !nextRole.startsAtLastRecord &&
   ![...periodsBegunIn(server, 'starting', nextRole), nextPeriod(server, 'starting', nextRole.to)].some(
     (start) => start && start.location === nextRole.location,
   );

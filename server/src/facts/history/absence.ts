@@ -56,6 +56,14 @@ function startOf(outage: ExplainedOutage): Absence['start'] {
   const { server, from, nextRole, isStartUnknown, silentSince, cause } = outage;
   const report = peerReportOf(outage);
   if (isStartUnknown || silentSince !== undefined || cause?.pause?.isLowerBound) return 'latest';
+  // A start after the last record was calculated from a peer's timeout.
+  if (
+    nextRole.startsAtLastRecord &&
+    from > nextRole.from &&
+    nextRole.downBy === undefined &&
+    !server.isTimeoutAssumed
+  )
+    return 'estimate';
   if (nextRole.startsAtLastRecord) return nextRole.downBy === from ? 'exact' : 'earliest';
   if (cause?.pause || outage.stall) return 'exact';
   if (report?.how === 'looking' || report?.how === 'missed') return 'latest';

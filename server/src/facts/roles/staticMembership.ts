@@ -2,7 +2,7 @@ import { instant, type Interval, shift } from '../../log/instant.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, isVoter, type Server } from '../cluster.ts';
-import { messagesOf } from '../messages/messages.ts';
+import { type Message, messagesOf } from '../messages/messages.ts';
 import { settingsOf } from '../setup/settings.ts';
 import { periodsInRole } from './periods.ts';
 
@@ -25,10 +25,10 @@ export async function withStaticMembership(cluster: Cluster): Promise<Cluster> {
   return memberSpans.size > 0 ? { ...cluster, memberSpans } : cluster;
 }
 
-/** Whether a process found no data: it had no epoch file, and no transaction to take the epoch from. */
-export async function startedEmpty(server: Server, { from, to }: RolePeriod): Promise<boolean> {
+/** Finds the line on which a process found no epoch file, and no transaction to take the epoch from. */
+export async function findEmptyStart(server: Server, { from, to }: RolePeriod): Promise<Message | undefined> {
   const span = { from, to: instant(Math.min(to, shift(from, EMPTY_DATA_READ_MS))) };
-  return (await messagesOf(server, ['epoch-file-created'], span)).some(({ fields }) => fields['epoch'] === 0);
+  return (await messagesOf(server, ['epoch-file-created'], span)).find(({ fields }) => fields['epoch'] === 0);
 }
 
 const firstServedAt = ({ periods }: Server): number => periods.find(isServing)?.from ?? Infinity;
@@ -44,7 +44,7 @@ async function addedAt(server: Server, { servers }: Cluster): Promise<number | u
   const restarts = older.flatMap(
     (other) => restartsOf(other).find((at) => Math.abs(at - start.from) <= MAX_STEP_GAP_MS) ?? [],
   );
-  if (restarts.length * 2 <= older.length || !(await startedEmpty(server, start))) return undefined;
+  if (restarts.length * 2 <= older.length || !(await findEmptyStart(server, start))) return undefined;
   const began = instant(Math.min(start.from, ...restarts));
   // Nobody dials an observer, so one that was merely the last to start looks the same.
   const isFirstStart =

@@ -33,7 +33,11 @@ const witnessesOf = cached((server: Server, cluster: Cluster): readonly Witness[
 });
 
 /** Whether a message reports a timeout waiting for a server. */
-function isTimeoutOn(reporter: Server, { category, learnerId, at }: TroubleMessage, server: Server): boolean {
+export function isTimeoutOn(
+  reporter: Server,
+  { category, learnerId, at }: TroubleMessage,
+  server: Server,
+): boolean {
   if (category === 'learner-silence') return learnerId !== undefined && learnerId === server.myid;
   if (category !== 'leader-silence') return false;
   // A log of warnings shows no epoch, but nobody waits for a server that has long been a follower itself.

@@ -8,6 +8,7 @@ import type { RolePeriod } from './roles.ts';
  *
  * A dying process closes all its connections, so the best evidence is when other servers lost them. Otherwise,
  * servers whose deaths overlap died at the last record of any of them, which had not lost the others until then.
+ * `withEndsSeenByPeers` takes that back if one had timed out.
  */
 export function withDeathTimes(
   servers: readonly { readonly periods: readonly RolePeriod[]; readonly lostByOthers: readonly Instant[] }[],
@@ -26,7 +27,8 @@ export function withDeathTimes(
         const diedAt = seenAt(period, lostByOthers);
         if (diedAt !== undefined) return { ...down, from: diedAt, silentSince: down.from, note };
         const together = unseen.filter(({ from, to }) => from <= down.to && to >= down.from);
-        return { ...period, from: instant(Math.max(...together.map(({ from }) => from))) };
+        const last = instant(Math.max(...together.map(({ from }) => from)));
+        return last > period.from ? { ...period, from: last, lastRecordAt: period.from } : period;
       })
       .map((period, index, dated) => ({ ...period, to: dated[index + 1]?.from ?? period.to })),
   );

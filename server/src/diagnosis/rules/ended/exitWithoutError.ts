@@ -68,11 +68,13 @@ export async function endEvidence(
   }
   const title = logsItsEnd(outage)
     ? t('{0} exited', name)
-    : how === 'killed' && silentSince === undefined
-      ? t('{0} restarted without a clean JVM shutdown', name)
-      : nextRole.role === 'down'
-        ? t('{0} restarted', name)
-        : t('{0} started', name);
+    : nextRole.startsAtLastRecord && nextRole === server.periods.at(-1)
+      ? t('{0} refused the connection', name)
+      : how === 'killed' && silentSince === undefined
+        ? t('{0} restarted without a clean JVM shutdown', name)
+        : nextRole.role === 'down'
+          ? t('{0} restarted', name)
+          : t('{0} started', name);
   return {
     evidence: [
       asEvidence(await lineOfRole(nextRole, cluster), title),

@@ -1,9 +1,11 @@
 import type { Rule } from '../../rule.ts';
+import { cameBackEmpty } from './cameBackEmpty.ts';
 import { crashed } from './crashed.ts';
 import { jvmCrash } from './jvmCrash.ts';
 import { killed } from './killed.ts';
 import { notLaunched } from './notLaunched.ts';
 import { probeRestart } from './probe.ts';
+import { restartLoop } from './restartLoop.ts';
 import { scriptReport } from './scriptReport.ts';
 import { startFailed } from './startFailed.ts';
 import { stopped } from './stopped.ts';
@@ -19,6 +21,8 @@ export const endedRules: readonly Rule[] = [
   killed,
   unresponsive,
   endedUnclear,
+  cameBackEmpty,
+  restartLoop,
   notLaunched,
   startFailed,
   scriptReport,

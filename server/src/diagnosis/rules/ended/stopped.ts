@@ -3,6 +3,7 @@ import { checkLauncherLog } from '../../../advice/inspect.ts';
 import { startUnlessStopIntended } from '../../../advice/restart.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
+import { withEmptyReturn } from './cameBackEmpty.ts';
 import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const stopped: Rule = {
@@ -20,7 +21,7 @@ export const stopped: Rule = {
   async whyDown(outage, cluster) {
     const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'stopped' || end.silentSince !== undefined) return undefined;
-    return {
+    return withEmptyReturn(outage, {
       certainty: 'proven',
       servers: [outage.server],
       label: outage.isOpen ? t('Stopped') : t('Restart'),
@@ -47,6 +48,6 @@ export const stopped: Rule = {
       // this one ended.
       ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
       ...(await endEvidence(outage, end, cluster)),
-    };
+    });
   },
 };

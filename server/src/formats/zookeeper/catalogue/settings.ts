@@ -195,6 +195,7 @@ export const settings = [
   {
     id: 'X04',
     kind: 'epoch-file-created',
+    scan: true,
     levels: ['INFO'],
     classes: ['QuorumPeer'],
     templates: [
