@@ -38,9 +38,11 @@ export async function runFault(fault, { installation, folder, keepFolder }) {
     await lab.workload.createMarkers(ensemble.server(1), MARKERS);
     lab.workload.start(ensemble.servers);
     await fault.provoke(lab);
-    const cause = await findCause(fault, ensemble, join(logs, 'before'));
+    const { cause, answer } = await findCause(fault, ensemble, join(logs, 'before'));
     result.cause = cause?.id;
     if (cause?.id !== fault.cause) result.failures.push(`The cause is ${fault.cause}`);
+    const flaw = cause && fault.checkAnswer?.(answer);
+    if (flaw) result.failures.push(flaw);
     await fault.afterCollection?.(lab);
     if (cause) await followAndCheck(cause, fault, lab, result);
     result.causeAfterRepair = describeCauseAfterRepair(
@@ -59,13 +61,15 @@ export async function runFault(fault, { installation, folder, keepFolder }) {
 
 /** @param {import('./faults/index.mjs').Fault} fault @param {Ensemble} ensemble @param {string} folder */
 async function findCause(fault, ensemble, folder) {
+  let answer;
   let cause;
   await poll(async () => {
     await sleep(cause ? 4000 : 1500);
-    cause = (fault.chooseCause ?? mainCause)(await diagnose(ensemble, folder));
+    answer = await diagnose(ensemble, folder);
+    cause = (fault.chooseCause ?? mainCause)(answer);
     return cause?.id === fault.cause;
   }, DIAGNOSIS_SECONDS);
-  return cause;
+  return { cause, answer };
 }
 
 /**

@@ -2,6 +2,7 @@ import { clientFaults } from './clients.mjs';
 import { configurationFaults } from './configuration.mjs';
 import { dataFaults } from './data.mjs';
 import { diskFaults } from './disk.mjs';
+import { dropoutFaults } from './dropouts.mjs';
 import { generatedFaults } from './generated.mjs';
 import { networkFaults } from './network.mjs';
 import { startFaults } from './starts.mjs';
@@ -16,6 +17,8 @@ import { startFaults } from './starts.mjs';
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
  * @property {typeof import('../diagnose.mjs').mainCause} [chooseCause] picks the advice to follow, by default the first
+ * @property {(answer: import('../diagnose.mjs').Answer) => string | undefined} [checkAnswer] describes what is wrong
+ *   with the answer, apart from its cause
  * @property {(lab: Lab) => Promise<void>} [afterCollection] changes the ensemble after the logs were collected
  * @property {import('../followAdvice.mjs').SentenceHandler[]} [handlers] carry out the sentences of the advice
  *   that are specific to this fault
@@ -31,5 +34,6 @@ export const faults = [
   ...configurationFaults,
   ...generatedFaults,
   ...networkFaults,
+  ...dropoutFaults,
   ...clientFaults,
 ];
