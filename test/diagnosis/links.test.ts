@@ -253,6 +253,35 @@ describe('timing settings', () => {
     await checkNoDiagnosis('config-mismatch/short-timeout', withTimings([2000, 5], [2000, 5]));
   });
 
+  it('are stated beside a freeze that lasts several timeouts', () => {
+    const follower = serverLog(
+      1,
+      startsWithTiming([250, 2]),
+      follows('10:00:02'),
+      '10:01:13 INFO JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 3500 ms, total pause: info level: 1, warn level: 0\nNo GCs detected',
+      losesLeader('10:01:13', CLOSED),
+      follows('10:01:14'),
+      runs('10:05:00'),
+    );
+    const leader = serverLog(
+      3,
+      startsWithTiming([250, 2]),
+      leads('10:00:02'),
+      dropsLearner('10:01:10', TIMED_OUT),
+      runs('10:05:00'),
+    );
+    return checkDiagnosis(
+      'frozen/process',
+      { 'zk-1/zookeeper.log': follower, 'zk-3/zookeeper.log': leader },
+      {
+        certainty: 'proven',
+        words: /froze .* syncLimit is too short/,
+        evidence: /Read timed out/,
+        fix: /syncLimit=40/,
+      },
+    );
+  });
+
   it('do not explain a dropout that lasted longer than the usual timeout', () =>
     checkNoDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2], '10:01:40')));
 });

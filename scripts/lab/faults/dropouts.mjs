@@ -44,10 +44,10 @@ function dropoutsUnder(limitMs) {
         );
       }
     },
-    checkAnswer({ summary: [{ words, incidents }] }) {
+    checkAnswer({ summary: [{ words }] }) {
       const isRight =
         words.startsWith(`Server ${follower.id} `) &&
-        incidents.length >= DROPOUTS &&
+        words.includes(` ${DROPOUTS} times`) &&
         words.includes(`${limitMs / 1000} s`);
       return isRight ? undefined : `The summary lacks the server, the total or the timeout: ${words}`;
     },

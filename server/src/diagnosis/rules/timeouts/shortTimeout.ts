@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../../../advice/restart.ts';
 import { changeSetting } from '../../../advice/settings.ts';
-import { type Cluster, type Server, USUAL_TIMING } from '../../../facts/cluster.ts';
+import { type Cluster, type Server, troublesBetween, USUAL_TIMING } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
@@ -102,5 +102,14 @@ type ServerTimeout = Pick<TroubleMessage, 'at'> & {
 function timeoutOf(outage: DiagnosedOutage, cluster: Cluster): ServerTimeout | undefined {
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
   if (lost?.category.endsWith('-silence')) return { server: outage.server, at: lost.at, trouble: lost };
-  return leader && leaderTimeout && { server: leader, at: leaderTimeout.at, trouble: leaderTimeout };
+  if (!leader) return undefined;
+  // A paused server notices the loss only when it resumes, which can be many short timeouts later.
+  const { pause } = outage.cause;
+  const trouble =
+    leaderTimeout ??
+    (pause &&
+      troublesBetween(leader, pause).find(
+        ({ category, learnerId }) => category === 'learner-silence' && learnerId === outage.server.myid,
+      ));
+  return trouble && { server: leader, at: trouble.at, trouble };
 }
