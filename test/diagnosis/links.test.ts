@@ -282,6 +282,9 @@ describe('timing settings', () => {
     );
   });
 
+  it('are not blamed for a single dropout under a limit of 2 s', () =>
+    checkNoDiagnosis('config-mismatch/short-timeout', withTimings([1000, 2], [1000, 2])));
+
   it('do not explain a dropout that lasted longer than the usual timeout', () =>
     checkNoDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2], '10:01:40')));
 });

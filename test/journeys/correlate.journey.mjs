@@ -32,9 +32,7 @@ export default async (open) => {
   );
   await waitForAnimations(workbench);
   await workbench.screenshot('pick');
-  // Move down twice, because the second row is the same GC pause.
-  await workbench.press('ArrowDown');
-  await workbench.press('ArrowDown');
+  await workbench.selectPickItem(/Expiring session/);
   await eventually(
     workbench.visibleEditors,
     (editors) => editors.every(({ name }) => name === 'zookeeper.log'),

@@ -53,7 +53,7 @@ export default async (open) => {
     );
     await assertEventually(async () => {
       const rows = await workbench.pickItems();
-      const others = rows.filter(({ label }) => /orders\.log|messages/.test(label ?? ''));
+      const others = rows.filter(({ description }) => /I\/O timeout|order 42|controller/.test(description));
       assert.deepEqual(
         others.map(
           ({ description }) => /I\/O timeout|order 42 failed|controller is back/.exec(description ?? '')?.[0],
@@ -62,9 +62,7 @@ export default async (open) => {
       );
     });
     await workbench.screenshot('one-file');
-    // The first key line is the trigger in the system log.
-    await workbench.press('ArrowDown');
-    await workbench.press('ArrowDown');
+    await workbench.selectPickItem(/compose\.log/);
     await workbench.press('Enter');
     await eventually(
       workbench.activeTab,

@@ -93,6 +93,21 @@ export function quickInput(page) {
     /** @param {string} label the exact label of the item to click in the open quick pick */
     choosePickItem: (label) => choose(new RegExp(`^${escapeRegExp(label)}$`)),
 
+    /**
+     * Moves the selection of the open quick pick down until it is on a matching row.
+     * @param {RegExp} text
+     */
+    selectPickItem: (text) =>
+      eventually(
+        async () => {
+          const isSelected = (await page.locator(`${rows}.focused`, { hasText: text }).count()) > 0;
+          if (!isSelected) await page.keyboard.press('ArrowDown');
+          return isSelected;
+        },
+        Boolean,
+        `the selection on ${text}`,
+      ),
+
     /** @param {string} text replaces the value of the open input */
     fillInput: (text) => input.fill(text),
 

@@ -30,8 +30,8 @@ export default async (open) => {
       await workbench.press('Control+Alt+k');
       await eventually(
         workbench.pickItems,
-        (items) => items.length > 1 && items[row].label.includes(node),
-        `both landings, with ${node} in row ${row + 1}`,
+        (items) => items[0].separator === 'state' && items[row + 1]?.label.includes(node),
+        `both landings, with ${node} in row ${row + 1} below the state`,
       );
       if (row > 0) await workbench.press('ArrowDown');
       await eventually(() => textsInView(page), hasLine, `the line of ${node} in the preview`);

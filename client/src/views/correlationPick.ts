@@ -105,7 +105,10 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     const latest = correlations.current?.answer ?? answer;
     pick.title = correlationTitle(latest);
     pick.buttons = buttonsOf(latest);
-    pick.items = rows(latest);
+    const items = rows(latest);
+    // Replacing the rows could undo a key press that has not been reported yet.
+    if (key === current?.key && JSON.stringify(items) === JSON.stringify(pick.items)) return;
+    pick.items = items;
     pick.activeItems = pick.items.filter((row) => row.key === key).slice(0, 1);
     current = pick.activeItems[0] ?? pick.items.find(isSelectable);
     preview.show(current?.location);

@@ -47,6 +47,8 @@ const SETTING = /\w=|[-=]>|→| to | is now |\b(?:sed|tee|cp|mv|vim?|nano|sudoed
 const SHUTDOWN = /\b(?:shut(?:ting)? ?down|terminating|halting|exiting|aborting|SIGTERM)\b/i;
 /** A syslog has each line of a stack trace as a record. */
 const STACK_FRAME = /^(?:\s|#011|$)|Traceback \(most recent|^(?:During handling of t|T)he above exception/;
+/** A program's new state is no change that someone made. */
+const NEW_STATE = /\bstate changed?\b/i;
 const OVERWRITE = /^(?:multi )?(?:delete|setData) /;
 const EXCEPTION = /^[\w.$]+(?:Error|Exception)(?::|$)/;
 
@@ -61,7 +63,7 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
     if (EXCEPTION.test(text)) return 'exception';
     if (SHUTDOWN.test(text)) return 'shutdown';
     if (isError(template.level)) return 'error';
-    if (reportsChange(text)) return 'change';
+    if (reportsChange(text) && !NEW_STATE.test(text)) return 'change';
     return reportsTrouble(message) ? 'warning' : 'other';
   };
   const sort = sortOf();

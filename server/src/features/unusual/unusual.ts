@@ -3,7 +3,6 @@ import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
-import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -11,6 +10,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unusualInExcerpts } from '../incidents/unusualInExcerpts.ts';
+import { isHarmlessWork } from '../findings/harm.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
@@ -124,11 +124,11 @@ async function quotedRows(
   return lines.flat().map((line) => rowOfQuote(line, snapshot));
 }
 
-/** A question about a moment is about the findings of that time. Any other is about all but planned work. */
+/** A question about a moment is about the findings of that time. Any other is about all but harmless work. */
 const isAskedAbout = (finding: Incident | Problem, at: Span | undefined): boolean =>
   at
     ? finding.from <= at.to && at.from <= finding.to + INCIDENT_TOLERANCE_MS
-    : !('kind' in finding && isPlannedWork(finding));
+    : !('kind' in finding && isHarmlessWork(finding));
 
 /** A part of a log shows neither the first time of a message nor its last. */
 const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>

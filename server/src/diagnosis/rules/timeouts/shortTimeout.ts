@@ -15,6 +15,7 @@ import { troubleEvidence } from '../../troubleEvidence.ts';
 
 /** Healthy hosts and networks have delays of up to about this length, in ms. */
 const ORDINARY_DELAY_MS = 2_000;
+const MIN_REPEATS = 3;
 /** The causes, besides a pause, that can make an answer late. */
 const DELAYS: readonly CauseCategory[] = ['network', 'disk', 'cpu-starved', 'frozen', 'jvm-pause', 'unknown'];
 
@@ -25,7 +26,7 @@ export const shortTimeout: Rule = {
   doc: {
     title: 'tickTime × syncLimit is too short',
     evidence:
-      'A server times out waiting for another, `tickTime` × `syncLimit` is at most 2 s, and all are back within 8 s. With the usual 10 s, the delay would have passed unnoticed. It is stated beside the cause of the delay, and is the main cause only of a brief delay that has no known one.',
+      'A server times out waiting for another, `tickTime` × `syncLimit` is below 2 s (or 2 s, and reached three times), and all are back within 8 s. With the usual 10 s, the delay would have passed unnoticed. It is stated beside the cause of the delay, and is the main cause only of a brief delay that has no known one.',
     fix: 'Raise `syncLimit` on all servers to allow 10 s, and [restart](#restart) them. Leave `tickTime` alone: servers with different values drop out during the restart.',
   },
   async sharedCause(outages, cluster) {
@@ -40,6 +41,8 @@ export const shortTimeout: Rule = {
     const timeout = outages.map((other) => timeoutOf(other, cluster)).find(Boolean);
     const limit = timeout && (await limitAt('syncLimit', timeout, cluster));
     if (!timeout || !limit || limit.ms > ORDINARY_DELAY_MS) return undefined;
+    // A limit that just outlasts ordinary delays is too short only if it keeps being reached.
+    if (limit.ms === ORDINARY_DELAY_MS && !isRepeated(timeout, cluster)) return undefined;
     const latest =
       (await limitAt('syncLimit', { ...timeout, at: cluster.span?.to ?? timeout.at }, cluster)) ?? limit;
     // An ordinary delay needs no further explanation. Any other keeps its cause, even an unknown one.
@@ -97,6 +100,12 @@ type ServerTimeout = Pick<TroubleMessage, 'at'> & {
   readonly server: Server;
   readonly trouble: TroubleMessage;
 };
+
+const isRepeated = ({ server, trouble }: ServerTimeout, { span }: Cluster): boolean =>
+  span !== undefined &&
+  troublesBetween(server, span).filter(
+    ({ category, learnerId }) => category === trouble.category && learnerId === trouble.learnerId,
+  ).length >= MIN_REPEATS;
 
 /** The timeout with which an outage began, at either end of the link to the leader. */
 function timeoutOf(outage: DiagnosedOutage, cluster: Cluster): ServerTimeout | undefined {
