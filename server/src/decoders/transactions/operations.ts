@@ -5,6 +5,7 @@ import { TRANSACTION_HEADER_BYTES } from './entry.ts';
 import { int32At, TIME_AT, timeAt } from './layout.ts';
 import { walkTransactions } from './walkTransactions.ts';
 
+const ERROR = -1;
 const MULTI = 14;
 const SLASH = 0x2f;
 const CXID_AT = 8;
@@ -58,6 +59,10 @@ export class Operation {
     return int32At(this.#bytes, this.#header + ZXID_AT + 4) >>> 0;
   }
 
+  get zxid(): bigint {
+    return this.#bytes.readBigUInt64BE(this.#header + ZXID_AT);
+  }
+
   /** The leader's time, in ms since 1970. */
   get time(): number {
     return timeAt(this.#bytes, this.#header + TIME_AT);
@@ -76,6 +81,25 @@ export class Operation {
     return this.name === 'delete' || this.name === 'deleteContainer';
   }
 
+  /** Whether it replaces the data of a znode. A `reconfig` writes `/zookeeper/config`. */
+  get isWrite(): boolean {
+    return this.name === 'setData' || this.name === 'reconfig';
+  }
+
+  /** The data of a create or a write. It can hold secrets, so never show or keep it. */
+  get data(): Buffer {
+    const at = this.#after(this.#from);
+    return this.#bytes.subarray(at + 4, this.#after(at));
+  }
+
+  /** The znodes that a `closeSession` lists. Those of its session also go if it lists none. */
+  get deletedPaths(): string[] {
+    const count = this.name === 'closeSession' ? countDeletedPaths(this.#bytes, this.#from, this.#to) : 0;
+    const paths: string[] = [];
+    for (let at = this.#from + 4; paths.length < count; at = this.#after(at)) paths.push(this.#textAt(at));
+    return paths;
+  }
+
   /** The path of an operation on a znode. */
   get path(): string {
     return this.#textAt(this.#from);
@@ -89,9 +113,10 @@ export class Operation {
     return int32At(bytes, this.#from) >= prefix.length;
   }
 
-  /** Whether it creates an ephemeral znode. The flag follows the path, the data and the ACL. */
+  /** Whether it creates a znode that its session owns. Containers and TTL znodes have no session. */
   get isEphemeral(): boolean {
     if (this.name !== 'create' && this.name !== 'create2') return false;
+    // The flag follows the path, the data and the ACL.
     const aclAt = this.#after(this.#after(this.#from));
     let at = aclAt + 4;
     for (let left = int32At(this.#bytes, aclAt); left > 0 && at < this.#to; left--)
@@ -127,16 +152,39 @@ export class Operation {
 }
 
 /**
- * Visits the operations of all intact transactions in a file. Rejects with an I/O error or the signal's
- * reason.
+ * Counts the paths in the body of a `closeSession`, which has them from 3.6 on. Without a list, the body is
+ * empty or a digest.
+ */
+export function countDeletedPaths(bytes: Buffer, from: number, to: number): number {
+  const count = from + 4 <= to ? Math.max(0, int32At(bytes, from)) : 0;
+  for (let left = count, at = from + 4; left > 0; left--) {
+    const length = int32At(bytes, at);
+    if (length <= 0 || at + 4 + length > to || bytes[at + 4] !== SLASH) return 0;
+    at += 4 + length;
+  }
+  return count;
+}
+
+/** Whether the body of a `multi` has an error. The operations before it are logged, but none is applied. */
+export function isFailedMulti(bytes: Buffer, from: number, to: number): boolean {
+  for (let left = int32At(bytes, from), at = from + 4; left > 0 && at + 8 <= to; left--) {
+    if (int32At(bytes, at) === ERROR) return true;
+    at += 8 + Math.max(0, int32At(bytes, at + 4));
+  }
+  return false;
+}
+
+/**
+ * Visits each intact transaction of a file, and after a `multi` the operations that it applied. Returns a
+ * description of the file's damage, if any. Rejects with an I/O error or the signal's reason.
  */
 export async function eachOperation(
   source: ByteSource,
   visit: (operation: Operation) => void,
   control: TaskControl,
-): Promise<void> {
+): Promise<string | undefined> {
   const operation = new Operation();
-  await walkTransactions(
+  return walkTransactions(
     source,
     {
       add(bytes, _at, _position, { from, to, hasValidChecksum }) {
@@ -145,7 +193,7 @@ export async function eachOperation(
         const [type, body] = [int32At(bytes, from + TYPE_AT), from + TRANSACTION_HEADER_BYTES];
         operation.moveTo(bytes, from, type, body, to);
         visit(operation);
-        if (type !== MULTI) return;
+        if (type !== MULTI || isFailedMulti(bytes, body, to)) return;
         for (let left = int32At(bytes, body), at = body + 4; left > 0 && at + 8 <= to; left--) {
           const end = Math.min(to, at + 8 + Math.max(0, int32At(bytes, at + 4)));
           operation.moveTo(bytes, from, int32At(bytes, at), at + 8, end);

@@ -1,13 +1,13 @@
 import { ERRORS, OPERATION_NAMES } from '../../zookeeper/operations.ts';
 import type { CompleteEntry } from './entry.ts';
 import { int32At, TIME_AT } from './layout.ts';
+import { countDeletedPaths, isFailedMulti } from './operations.ts';
 import type { TextOutput } from './textWriter.ts';
 
 const CREATE_SESSION = -10;
 const CLOSE_SESSION = -11;
 const ERROR = -1;
 const MULTI = 14;
-const SLASH = 0x2f;
 
 /** How many operations of a `multi`, or deleted znodes of a session, are listed. */
 const MAX_LISTED = 20;
@@ -43,7 +43,7 @@ export class TransactionPrinter {
     this.#printOperation(bytes, type, body, to);
     // A server's own requests have cxid 0.
     if (type === CLOSE_SESSION) out.ascii(cxid === 0 ? ' by the server' : ' by the client');
-    if (type === CLOSE_SESSION && cxid === 0) this.#printDeleted(bytes, body, to);
+    if (type === CLOSE_SESSION) this.#printDeleted(bytes, body, to);
     out.ascii(', ');
     out.decimal(to - from);
     out.ascii(' bytes');
@@ -65,26 +65,23 @@ export class TransactionPrinter {
     }
   }
 
-  /**
-   * Prints `, deletes /a, /b`: the ephemeral znodes, which ZooKeeper lists from 3.6 on. If there is no list,
-   * these bytes may be a digest instead.
-   */
+  /** Prints `, deletes /a, /b`: the ephemeral znodes of a closed session. */
   #printDeleted(bytes: Buffer, from: number, to: number): void {
-    const count = from + 4 <= to ? int32At(bytes, from) : 0;
+    const count = countDeletedPaths(bytes, from, to);
     let printedCount = 0;
-    for (let at = from + 4; printedCount < Math.min(count, MAX_LISTED) && at + 4 < to; printedCount++) {
+    for (let at = from + 4; printedCount < Math.min(count, MAX_LISTED); printedCount++) {
       const length = int32At(bytes, at);
       at += 4;
-      if (length <= 0 || at + length > to || bytes[at] !== SLASH) break;
       this.#out.ascii(printedCount === 0 ? ', deletes ' : ', ');
       this.#out.utf8(bytes, at, at + Math.min(length, MAX_PATH_BYTES));
       at += length;
     }
-    if (printedCount > 0 && count > printedCount) this.#out.ascii(` and ${count - printedCount} more`);
+    if (count > printedCount) this.#out.ascii(` and ${count - printedCount} more`);
   }
 
-  /** Prints ` create /a, setData /b`. In a failed `multi`, every operation is an error. */
+  /** Prints ` create /a, setData /b`, or ` failed: create /a, error BadVersion`. */
   #printSubOperations(bytes: Buffer, count: number, from: number, to: number): void {
+    if (isFailedMulti(bytes, from - 4, to)) this.#out.ascii(' failed:');
     let at = from;
     let printedCount = 0;
     for (; printedCount < Math.min(count, MAX_LISTED) && at + 8 <= to; printedCount++) {
