@@ -43,3 +43,16 @@ export function fastAdler32For(buffer: Uint8Array): typeof adler32 {
 
 const adler32InKernel: typeof adler32 = (bytes, from, to) =>
   kernel && to - from <= MAX_RUN_BYTES ? kernel.adler32(from, to) : adler32(bytes, from, to);
+
+/** Continues a checksum over more bytes. The checksum of no bytes is 1. */
+export function extendAdler32(checksum: number, bytes: Uint8Array): number {
+  let [sum, sumOfSums] = [checksum & 0xffff, checksum >>> 16];
+  const checksumOf = fastAdler32For(bytes);
+  for (let at = 0; at < bytes.length; at += MAX_RUN_BYTES) {
+    const length = Math.min(MAX_RUN_BYTES, bytes.length - at);
+    const run = checksumOf(bytes, at, at + length);
+    sumOfSums = (sumOfSums + (run >>> 16) + length * (sum + MODULUS - 1)) % MODULUS;
+    sum = (sum + (run & 0xffff) + MODULUS - 1) % MODULUS;
+  }
+  return ((sumOfSums << 16) | sum) >>> 0;
+}

@@ -1,0 +1,117 @@
+import { listsBy, only } from '../../log/listsBy.ts';
+import { BUNDLE_EXTENSION, bundleUri, parseBundleUri } from '../../protocol/documentUris.ts';
+import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Bundles } from '../archives/bundles.ts';
+import { canonicalUri, pathOfUri } from '../fileUris.ts';
+import { isLog, type LogFile, type Unusable } from '../logFile.ts';
+
+/** A snapshot or a transaction log. */
+export interface CopyFile {
+  /** The URI under which it opens as text. */
+  readonly uri: string;
+  readonly name: string;
+  /** The zxid in its name. */
+  readonly zxid: bigint;
+  /** Its size as far as it is known without reading it, or 0. */
+  readonly size: number;
+  /** Gives access to its bytes. A snapshot may still be compressed. Rejects with an I/O error. */
+  read<Result>(use: (source: ByteSource) => Promise<Result>, control: TaskControl): Promise<Result>;
+}
+
+/** The files from which one server would load its data, oldest first. */
+export interface DataCopy {
+  /** The folder of its snapshots, or of its transaction logs if it has none. */
+  readonly uri: string;
+  /** The folder of its transaction logs, if that is another. */
+  readonly logsUri?: string;
+  readonly snapshots: readonly CopyFile[];
+  readonly logs: readonly CopyFile[];
+}
+
+const FILE_NAME = /\/((log|snapshot)\.([\da-f]{1,16})(?:\.[^/#]*)?)$/;
+
+/** Groups files into copies of the data. Like a server it goes by their names, so a damaged file is included. */
+export function findDataCopies(files: readonly (LogFile | Unusable)[], bundles: Bundles): DataCopy[] {
+  const named = files.flatMap((file) => {
+    if (!FILE_NAME.test(file.uri) || !/^(?:file|log-lens-bundle):/.test(file.uri)) return [];
+    const stored = storedUri(file.uri);
+    const [, name = '', kind, hex] = FILE_NAME.exec(stored) ?? [];
+    // Snapshots are decompressed as a stream, so that their data never reaches a temporary file.
+    const read = readerOf(kind === 'log' ? file.uri : stored, bundles);
+    const folder = stored.slice(0, stored.lastIndexOf('/'));
+    const isCertain = isLog(file) ? file.decoded !== undefined : folder.endsWith('/version-2');
+    if (isLog(file) && !file.decoded) return [];
+    const size = isLog(file) ? file.size : 0;
+    return { uri: file.uri, name, size, zxid: BigInt(`0x${hex}`), read, kind, folder, isCertain };
+  });
+  named.sort((a, b) => Number(a.zxid - b.zxid) || b.name.length - a.name.length);
+  const folders = [...listsBy(named, ({ folder }) => folder)]
+    .filter(([, inFolder]) => inFolder.some(({ isCertain }) => isCertain))
+    .map(([uri, inFolder]): DataCopy => {
+      // Of files with one zxid, such as `log.1` and `log.1.bak`, the shortest name counts.
+      const ofKind = (wanted: string): CopyFile[] => [
+        ...new Map(inFolder.filter(({ kind }) => kind === wanted).map((file) => [file.zxid, file])).values(),
+      ];
+      return { uri, snapshots: ofKind('snapshot'), logs: ofKind('log') };
+    });
+  return joinLogFolders(folders.sort((a, b) => (a.uri < b.uri ? -1 : 1)));
+}
+
+/** Returns the URI of the compressed file for its only entry, and any other URI unchanged. */
+function storedUri(uri: string): string {
+  const location = parseBundleUri(uri);
+  if (!location) return uri;
+  const inside = location.inside.slice(0, -1);
+  const outer = inside.length > 0 ? bundleUri({ ...location, inside }) : canonicalUri(location.file);
+  const isCompressedFile = FILE_NAME.test(outer) && !/\.(?:zip|t\w+)$/.test(outer);
+  return isCompressedFile && outer.replace(BUNDLE_EXTENSION, '').endsWith(`/${location.inside.at(-1)}`)
+    ? outer
+    : uri;
+}
+
+const readerOf =
+  (uri: string, bundles: Bundles): CopyFile['read'] =>
+  async (use, { signal }) => {
+    const location = parseBundleUri(uri);
+    if (!location) return withFile(pathOfUri(uri), use);
+    const content = await bundles.contentOf(location, { signal });
+    return content.withSource(({ source }) => use(source), { signal });
+  };
+
+/** Joins a dataDir and a dataLogDir if each is the other's only best match. */
+function joinLogFolders(folders: readonly DataCopy[]): DataCopy[] {
+  const dataDirs = folders.filter(({ logs }) => logs.length === 0);
+  const logDirs = folders.filter(({ snapshots }) => snapshots.length === 0);
+  const bestMatch = (folder: DataCopy, candidates: readonly DataCopy[]): DataCopy | undefined => {
+    const byScore = listsBy(candidates, ({ uri }) => similarity(folder.uri, uri));
+    return only(byScore.get(Math.max(0, ...byScore.keys())));
+  };
+  return folders.flatMap((folder) => {
+    const [own, others] = folder.logs.length === 0 ? [dataDirs, logDirs] : [logDirs, dataDirs];
+    const match = own.includes(folder) ? bestMatch(folder, others) : undefined;
+    if (!match || bestMatch(match, own) !== folder) return folder;
+    return own === dataDirs ? { ...folder, logs: match.logs, logsUri: match.uri } : [];
+  });
+}
+
+/** Words that say what a folder holds or which disk it is on, but not whose it is. */
+const CONTENT_WORDS =
+  /version-2|%21|(?:disk|ssd|hdd|nvme|vol|mnt|data(?=\d))\d*|zookeeper|zk|data|logs?|txn?|transactions?|snap(?:shots?)?|dir|wal/g;
+
+/** Scores how well two folders fit one server. Negative if they are named after different servers. */
+function similarity(first: string, second: string): number {
+  const [a, b] = [first.toLowerCase().split('/'), second.toLowerCase().split('/')];
+  const shared = a.findIndex((name, index) => name !== b[index]);
+  const wordsOf = (names: readonly string[]): string[] =>
+    names
+      .slice(shared)
+      .join('/')
+      .replace(CONTENT_WORDS, '/')
+      .match(/[a-z]+|\d+/g) ?? [];
+  const [ofA, ofB] = [wordsOf(a), wordsOf(b)];
+  if (ofA.join() === ofB.join()) return 1_000 + shared;
+  const numbersOf = (words: readonly string[]): string => words.filter((word) => /^\d/.test(word)).join();
+  const hasOtherNumber = numbersOf(ofA) !== '' && numbersOf(ofB) !== '' && numbersOf(ofA) !== numbersOf(ofB);
+  return hasOtherNumber ? -1 : shared;
+}
