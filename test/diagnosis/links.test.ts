@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
+  diagnose,
   ensemble,
   type Files,
   follows,
@@ -284,6 +285,31 @@ describe('timing settings', () => {
 
   it('are not blamed for a single dropout under a limit of 2 s', () =>
     checkNoDiagnosis('config-mismatch/short-timeout', withTimings([1000, 2], [1000, 2])));
+
+  it('are mentioned, but not blamed, if a limit of 2 s keeps being reached', async () => {
+    const minutes = ['10:01', '10:02', '10:03'];
+    const files = {
+      'zk-1/zookeeper.log': serverLog(
+        1,
+        startsWithTiming([1000, 2]),
+        follows('10:00:02'),
+        ...minutes.flatMap((minute) => [losesLeader(`${minute}:10`, CLOSED), follows(`${minute}:11`)]),
+        runs('10:05:00'),
+      ),
+      'zk-3/zookeeper.log': serverLog(
+        3,
+        startsWithTiming([1000, 2]),
+        leads('10:00:02'),
+        ...minutes.map((minute) => dropsLearner(`${minute}:10`, TIMED_OUT)),
+        runs('10:05:00'),
+      ),
+    };
+    await checkNoDiagnosis('config-mismatch/short-timeout', files);
+    assert.match(
+      (await diagnose(files)).summary[0]?.words ?? '',
+      /3 times.*syncLimit is 2 s \(1000 ms × 2\)/,
+    );
+  });
 
   it('do not explain a dropout that lasted longer than the usual timeout', () =>
     checkNoDiagnosis('config-mismatch/short-timeout', withTimings([250, 2], [250, 2], '10:01:40')));

@@ -301,7 +301,11 @@ describe('a report', () => {
   it('describes a recurrence once, and lists its occurrences in a table', () => {
     const incidents = [7, 8, 20, 6].map((seconds, index) => paused(index + 1, seconds * 1000));
     incidents.push(
-      paused(5, 1_000, { title: 'Packet loss · server 1', cause: { ...cause, id: 'network/packet-loss' } }),
+      paused(5, 1_000, {
+        title: 'Packet loss · server 2',
+        first: { node: 'zk-2', myid: 2 },
+        cause: { ...cause, id: 'network/packet-loss' },
+      }),
     );
     const changes = [{ ...location, instant: AT + 3.5 * MINUTE, words: 'reboot', ...unknownVerdict }];
     const text = asMarkdown(

@@ -151,6 +151,8 @@ export interface Incident {
   cause: IncidentCause;
   /** Other findings, such as the restart before a DNS failure. */
   alsoSeen: IncidentCause[];
+  /** A circumstance that is no fault itself, such as a tight timeout. `cause` includes its steps. */
+  remark?: Pick<IncidentCause, 'words' | 'fix' | 'steps'>;
   /** The outage of each affected server: the one at fault first, then the others in time order. */
   outages: Outage[];
   /** How long writes were impossible, in ms. */

@@ -5,7 +5,13 @@ import { listsBy } from '../../log/listsBy.ts';
 import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, ServerName } from '../../protocol/incidents.ts';
 import { onlyWitnessOf, repeatKey } from './harm.ts';
-import { aggravationOf, impactSentences, longestOutageText, withoutAmount } from './recurrenceTexts.ts';
+import {
+  aggravationOf,
+  aggravationText,
+  impactSentences,
+  longestOutageText,
+  withoutAmount,
+} from './recurrenceTexts.ts';
 
 const MIN_DROPOUTS = 3;
 
@@ -59,7 +65,7 @@ export function seriesSentences(incidents: readonly Incident[]): (string | false
     causes.every(({ label }) => label === t('unknown'))
       ? t('Cause unknown.')
       : t('Causes: {0}.', causes.map(({ label, count }) => `${count}× ${label}`).join(t(', '))),
-    aggravationOf(incidents)?.words,
+    aggravationText(incidents),
     longestOutageText(incidents),
     ...impactSentences(incidents),
   ];

@@ -96,7 +96,7 @@ export function recurrenceTexts(
       isUnknownCause(cause)
         ? t('Cause unknown.')
         : !areFreezes && t('Cause: {0}.', isCount ? cause.words : label),
-      aggravationOf(incidents)?.words,
+      aggravationText(incidents),
       others.length > 0 && !isUnknownCause(cause) && t('It also happened to {0}.', formatServerList(others)),
       stalled.length > 0 && t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)),
       droppedOthers > 1 &&
@@ -121,6 +121,10 @@ function failedServersOf(incidents: readonly Incident[]): ServerName[] {
 /** Returns the latest finding that turned the faults of some incidents into outages, such as a short timeout. */
 export const aggravationOf = (incidents: readonly Incident[]): IncidentCause | undefined =>
   incidents.flatMap(({ cause, alsoSeen }) => [cause, ...alsoSeen]).findLast(isAggravating);
+
+/** States what turned the faults into outages, whether or not it is a fault itself. */
+export const aggravationText = (incidents: readonly Incident[]): string | undefined =>
+  (aggravationOf(incidents) ?? incidents.findLast(({ remark }) => remark)?.remark)?.words;
 
 /** States the longest outage of some incidents, if it is more than twice the length that is already stated. */
 export function longestOutageText(incidents: readonly Incident[], statedMs = 0): string | undefined {

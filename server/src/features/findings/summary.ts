@@ -25,7 +25,7 @@ import {
   writesAtRiskMs,
   writeStopMs,
 } from './harm.ts';
-import { aggravationOf, lengthText, longestOutageText } from './recurrenceTexts.ts';
+import { aggravationOf, aggravationText, lengthText, longestOutageText } from './recurrenceTexts.ts';
 import { firstSentence, paragraph, sentenceFields } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
@@ -129,7 +129,7 @@ function incidentCandidate(
     ...(recurrence
       ? (recurrence.sentences ?? [recurrence.words])
       : withRepeats([...(worst.brief ?? [worst.words]), ...(worst.clientImpact ?? [])], worst, incidents)),
-    aggravationOf(incidents)?.words,
+    aggravationText(incidents),
   ]);
   return {
     entry: { ...texts, cause, harm, incidents: [...indexes], ...(recurrence && { recurrence: index }) },

@@ -233,6 +233,7 @@ async function describeIncident(
       serversWithCause(finding, found),
       stillOut,
     );
+  const [remark] = await Promise.all(alsoSeen.filter(({ isRemark }) => isRemark).map(convertCause));
   return {
     from,
     to,
@@ -245,7 +246,8 @@ async function describeIncident(
     first: toProtocolName(primary.server),
     ensemble: cluster.ensemble.name,
     cause: await convertCause(cause),
-    alsoSeen: await Promise.all(alsoSeen.map(convertCause)),
+    alsoSeen: await Promise.all(alsoSeen.filter(({ isRemark }) => !isRemark).map(convertCause)),
+    ...(remark && { remark: { words: remark.words, fix: remark.fix, steps: remark.steps ?? [] } }),
     outages: outages
       .toSorted((a, b) => Number(b === primary) - Number(a === primary))
       .map((outage) => toProtocolOutage(outage, cluster)),

@@ -26,7 +26,7 @@ export const shortTimeout: Rule = {
   doc: {
     title: 'tickTime × syncLimit is too short',
     evidence:
-      'A server times out waiting for another, `tickTime` × `syncLimit` is below 2 s (or 2 s, and reached three times), and all are back within 8 s. With the usual 10 s, the delay would have passed unnoticed. It is stated beside the cause of the delay, and is the main cause only of a brief delay that has no known one.',
+      'A server times out waiting for another, `tickTime` × `syncLimit` is below 2 s, and all are back within 8 s. With the usual 10 s, the delay would have passed unnoticed. It is stated beside the cause of the delay, and is the main cause only of a brief delay that has no known one. A limit of 2 s is no cause, but is mentioned if it was reached three times.',
     fix: 'Raise `syncLimit` on all servers to allow 10 s, and [restart](#restart) them. Leave `tickTime` alone: servers with different values drop out during the restart.',
   },
   async sharedCause(outages, cluster) {
@@ -41,24 +41,30 @@ export const shortTimeout: Rule = {
     const timeout = outages.map((other) => timeoutOf(other, cluster)).find(Boolean);
     const limit = timeout && (await limitAt('syncLimit', timeout, cluster));
     if (!timeout || !limit || limit.ms > ORDINARY_DELAY_MS) return undefined;
-    // A limit that just outlasts ordinary delays is too short only if it keeps being reached.
-    if (limit.ms === ORDINARY_DELAY_MS && !isRepeated(timeout, cluster)) return undefined;
+    // A limit that just outlasts ordinary delays is no fault. It is worth knowing if it keeps being reached.
+    const isRemark = limit.ms === ORDINARY_DELAY_MS;
+    if (isRemark && !isRepeated(timeout, cluster)) return undefined;
     const latest =
       (await limitAt('syncLimit', { ...timeout, at: cluster.span?.to ?? timeout.at }, cluster)) ?? limit;
     // An ordinary delay needs no further explanation. Any other keeps its cause, even an unknown one.
-    const isOrdinary =
-      isUnknownCause(cause) && limit.ms < ORDINARY_DELAY_MS && longestMs < USUAL_TIMING.timeoutMs / 2;
+    const isOrdinary = isUnknownCause(cause) && !isRemark && longestMs < USUAL_TIMING.timeoutMs / 2;
     const verbPhrase = (): string => t('dropped out after a short delay of unknown cause');
-    const text = t(
-      'The timeout tickTime × syncLimit is too short: it allows only {0} ({1} ms × {2}), and {3} is usual.',
+    const values = [
       formatDuration(limit.ms),
       limit.tickMs,
       limit.ticks,
       formatDuration(USUAL_TIMING.timeoutMs),
-    );
+    ];
+    const text = isRemark
+      ? t('The timeout tickTime × syncLimit is {0} ({1} ms × {2}), and {3} is usual.', ...values)
+      : t(
+          'The timeout tickTime × syncLimit is too short: it allows only {0} ({1} ms × {2}), and {3} is usual.',
+          ...values,
+        );
     return {
       outage,
       ...(!isOrdinary && { isAdditional: true }),
+      ...(isRemark && { isRemark }),
       certainty: 'proven',
       servers: cluster.servers,
       label: t('Timeout too short'),
