@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { hasClientLines, hasPastedLines } from './contentChecks.ts';
+import { requests } from '#protocol';
+import { hasClientLines, hasLogLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 import { MERGED_SCHEME } from './views/allLogs/view.ts';
@@ -14,9 +15,17 @@ const SCROLL_DELAY_MS = 200;
 const MIN_PASTE_CHARACTERS = 16;
 const MAX_VISIBLE_CHARACTERS = 64 * 1024;
 
+/** Asks the server whether some texts have a client's lines. It never starts the server. */
+export const isClientTextForServer = async (
+  server: ServerProcess,
+  texts: readonly string[],
+): Promise<boolean> =>
+  texts.length > 0 && (await server.requestIfRunning<boolean>(requests.clientText, { texts })) === true;
+
 /**
  * Enables hover and references in an application's log or pasted text that has ZooKeeper client lines. It
- * checks the visible lines, and the start and end of the document.
+ * checks the visible lines, and the start and end of the document. Only a few keywords start the server. Once it
+ * runs, it is asked, because it knows each program's messages.
  */
 export function watchClientLogs(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
@@ -35,12 +44,18 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
       document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS),
     );
     const ends = checkEnds ? startAndEndText(document) : '';
-    if (![...visibleTexts, ends].some(hasClientLines) && !hasPastedLines(ends, !document.isUntitled)) return;
+    const texts = [...visibleTexts, ends];
+    const enable = async (): Promise<void> => {
+      const isClient =
+        texts.some(hasClientLines) ||
+        hasPastedLines(ends, !document.isUntitled) ||
+        (await isClientTextForServer(server, document.isUntitled ? texts : texts.filter(hasLogLines)));
+      if (!isClient || document.isClosed) return;
+      await server.enableIn(document);
+      await sendOpenTabs(server);
+    };
     // A startup error is logged to the output channel.
-    server
-      .enableIn(document)
-      .then(() => sendOpenTabs(server))
-      .catch(() => undefined);
+    enable().catch(() => undefined);
   };
   const checkIfActive = (document: vscode.TextDocument): void => {
     const editor = vscode.window.activeTextEditor;
@@ -53,6 +68,9 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
       clearTimeout(timer);
       timer = setTimeout(() => check(textEditor, false), SCROLL_DELAY_MS);
     }),
+    server.onDidSyncDocuments(() =>
+      vscode.window.visibleTextEditors.forEach((editor) => check(editor, true)),
+    ),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument(checkIfActive),
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {

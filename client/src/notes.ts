@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { findTimestamp } from '#protocol';
+import { isClientTextForServer } from './clientLogs.ts';
 import { isNotes, NOTES_LANGUAGES, type ServerProcess, startAndEndText } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 
@@ -19,11 +20,25 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   const notes = new DocumentContext('logLens.notes');
   const datedNotes = new DocumentContext('logLens.datedNotes');
+  /** Notes that quote only lines which the server knows. */
+  const confirmed = new WeakSet<vscode.TextDocument>();
+  const askServer = async (document: vscode.TextDocument): Promise<void> => {
+    const isClient = await isClientTextForServer(server, [startAndEndText(document)]);
+    if (isClient === confirmed.has(document)) return;
+    if (isClient) confirmed.add(document);
+    else confirmed.delete(document);
+    check();
+  };
   const check = (): void => {
     const document = vscode.window.activeTextEditor?.document;
     if (!document) return;
-    notes.mark(document, isNotes(document));
+    notes.mark(
+      document,
+      isNotes(document) || (NOTES_LANGUAGES.has(document.languageId) && confirmed.has(document)),
+    );
     datedNotes.mark(document, hasDatedLine(document));
+    if (server.started && !isNotes(document) && (datedNotes.has(document) || confirmed.has(document)))
+      void askServer(document);
     // The server would otherwise read an older text from disk.
     const hasUnsavedDates =
       server.started && document.isDirty && !document.isUntitled && datedNotes.has(document);
@@ -38,6 +53,7 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
   check();
   return vscode.Disposable.from(
     vscode.window.onDidChangeActiveTextEditor(check),
+    server.onDidSyncDocuments(check),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument((document) => scheduleCheck(document)),
     vscode.workspace.onDidCloseTextDocument((document) => {

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
+import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { hostArg, shell } from './shell.ts';
 import type { AdviceStep } from './step.ts';
 
@@ -22,3 +23,29 @@ export const saveDataFirst = (): string =>
   t(
     'If the data was lost by accident, first copy version-2 in dataDir and dataLogDir from all servers to another machine, and check that both are on a persistent volume. Add the logs from before the loss to get the steps for a restore.',
   );
+
+/** Whether a client may have a GC log that was not collected. */
+export function lacksGcLog(client: ClientLog | undefined): boolean {
+  const library =
+    client?.library ?? client?.knownProgram?.library ?? client?.notices.find((line) => line.library)?.library;
+  return /^(?:Java|Curator)$/.test(library ?? 'Java') && !client?.gcLogs.length;
+}
+
+export const checkClientPauses = (client: ClientLog | undefined): string =>
+  lacksGcLog(client)
+    ? t(
+        "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
+      )
+    : t("Check the client's host for a pause at that time, and the network between it and the servers.");
+
+/** Says how to turn on the client's logger, if the program hides it and its log has none of those lines. */
+export function showClientLines({ knownProgram: program, events }: ClientLog): string | undefined {
+  if (!program?.hides || events.some(({ library }) => library === 'Java')) return undefined;
+  const { logger, file } = program.hides;
+  return t(
+    '{0} hides lines of its ZooKeeper client by default. To see each attempt to connect next time, set the logger {1} to INFO in {2}.',
+    program.name,
+    logger,
+    file,
+  );
+}

@@ -23,6 +23,8 @@ export interface AdviceStep {
   readonly isComparison?: true;
   /** Set on the check that servers are available, which says nothing about their data. */
   readonly isServingCheck?: true;
+  /** Set if the step changes a client's session timeout, so that no other step names it again. */
+  readonly isAboutSessionTimeout?: true;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

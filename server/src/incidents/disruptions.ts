@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { restart } from '../advice/restart.ts';
+import { nameSessionTimeout, sessionTimeoutCap } from '../advice/sessionTimeout.ts';
 import { changeSetting } from '../advice/settings.ts';
-import type { Advice } from '../advice/step.ts';
+import { type Advice, flatSteps, sentences as joinSentences } from '../advice/step.ts';
 import { diagnoseDisruption } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, SessionFinding } from '../diagnosis/rule.ts';
-import { isOrderlyClose } from '../diagnosis/traits.ts';
+import { isClientPause, isOrderlyClose } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../facts/evidence.ts';
 import { capitalised } from '../facts/names.ts';
@@ -18,6 +19,7 @@ import {
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
 import { FAILURES } from '../facts/sessions/episodes.ts';
 import { findDisruptions, type SessionRecords } from '../facts/sessions/findDisruptions.ts';
+import { reactionsTo } from '../facts/sessions/reactions.ts';
 import { cached } from '../log/cached.ts';
 import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
@@ -34,7 +36,7 @@ export interface DiagnosedDisruption extends Disruption {
 export interface DisruptionDescription {
   /** The outcome with its cause, then the details. */
   readonly sentences: readonly string[];
-  /** What the expiry deleted, and which session took over. */
+  /** What the application did, what the expiry deleted, and which session took over. */
   readonly impact: readonly string[];
   /** The same in fewer sentences. The first names the client and what it lost. */
   readonly brief: readonly string[];
@@ -90,8 +92,13 @@ export async function describeDisruption(
 ): Promise<DisruptionDescription> {
   const { cause, events, outcome, timeoutMs = 0, requestedMs = 0 } = disruption;
   const deleted = outcome === 'expired' ? await deletedZnodes(disruption, cluster) : undefined;
+  const program = disruption.client?.knownProgram;
+  const reactions = reactionsTo(disruption);
+  const listedPath = events.find(({ kind }) => kind === 'read-timeout')?.path;
   const leadershipLoss =
-    outcome === 'survived' ? events.find(({ kind }) => kind === 'leadership-lost') : undefined;
+    outcome === 'survived' && reactions.length === 0
+      ? events.find(({ kind }) => kind === 'leadership-lost')
+      : undefined;
   const clientSideExpiry =
     outcome === 'expired' ? events.find(({ kind }) => kind === 'expiry-injected') : undefined;
   const expired = events.find(({ kind }) => kind === 'expired');
@@ -106,6 +113,7 @@ export async function describeDisruption(
   const sentences = [
     outcomeSentence(disruption, cluster),
     cause.detail,
+    listedPath && t('The client was waiting for the children of {0}.', quoteLog(listedPath)),
     wasTimeoutCapped &&
       t(
         'The client asked for a timeout of {0}, but the servers granted only {1}.',
@@ -113,21 +121,49 @@ export async function describeDisruption(
         formatDuration(timeoutMs),
       ),
     wouldHaveSurvived && t('The requested timeout would have been long enough.'),
-    clientSideExpiry && givingUpSentence(clientSideExpiry),
+    clientSideExpiry && givingUpSentence(clientSideExpiry, disruption),
     leadershipLoss && t('The application gave up leadership, although its session lived.'),
   ];
+  const ownAdvice = outcome === 'expired' ? [] : reactions.flatMap(({ advice }) => advice?.() ?? []);
+  const isTimeoutInvolved =
+    events.length > 0 &&
+    (outcome === 'expired' || isClientPause(cause) || events[0]?.kind === 'read-timeout');
+  const timeoutStep: Advice = (deployment, servers) => {
+    if (flatSteps(cause.fix(deployment, servers)).some((step) => step.isAboutSessionTimeout))
+      return ownAdvice;
+    return isTimeoutInvolved
+      ? [
+          ownAdvice,
+          nameSessionTimeout(
+            program,
+            deployment,
+            timeoutMs > 0 && requestedMs > timeoutMs ? timeoutMs : undefined,
+          ),
+        ]
+      : ownAdvice.map((text) => joinSentences(text, sessionTimeoutCap(deployment)));
+  };
   const fix: Advice = (deployment, servers) => [
+    listedPath &&
+      cause.isSymptom &&
+      t(
+        'Count the children of {0} with stat in zkCli.sh (numChildren). A very long list takes long to send.',
+        quoteLog(listedPath),
+      ),
     cause.fix(deployment, servers),
+    timeoutStep(deployment, servers),
     wouldHaveSurvived && [
       changeSetting(deployment, 'all', 'maxSessionTimeout', requestedMs),
       restart(deployment, 'all', t('It worked if the client logs the timeout that it asked for.')),
     ],
     leadershipLoss &&
+      !program &&
       t(
         "To keep leadership while the connection is suspended, use Curator's SessionConnectionStateErrorPolicy.",
       ),
   ];
-  const impact = deleted ? lossSentences(deleted, disruption, cluster) : [];
+  const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
+  const done = reactions.map(({ sentence }) => sentence);
+  const impact = [...done, ...losses];
   const headline = namedOutcome(disruption, deleted);
   return {
     sentences: sentences.filter(isText),
@@ -135,8 +171,9 @@ export async function describeDisruption(
     brief: (headline
       ? [
           headline,
+          ...done,
           ...sentences.slice(deleted && !cause.isEffect && cause.certainty !== 'possible' ? 2 : 1),
-          impact[1],
+          losses[1],
           overlapText(deleted?.successor, disruption),
         ]
       : [...sentences, ...impact]
@@ -145,6 +182,7 @@ export async function describeDisruption(
     ephemerals: deleted?.paths ?? [],
     evidence: [
       ...cause.evidence,
+      ...reactions.map(({ evidence }) => evidence),
       clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
       clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
       asEvidence(deleted?.successor, t('the znode was created again')),
@@ -156,11 +194,15 @@ export async function describeDisruption(
 
 const isText = (text: string | false | undefined): text is string => typeof text === 'string' && text !== '';
 
-function givingUpSentence({ library, reason, ms }: ClientEvent): string {
-  if (library === 'ClickHouse')
+function givingUpSentence({ library, reason, ms }: ClientEvent, { client }: Disruption): string {
+  if (client?.knownProgram?.endsSessionAtAnyError)
     return reason
-      ? t('ClickHouse ends its session by itself at any error, here {0}.', quoteLog(reason))
-      : t('ClickHouse ends its session by itself at any error.');
+      ? t(
+          '{0} ends its session by itself at any error, here {1}.',
+          client.knownProgram.name,
+          quoteLog(reason),
+        )
+      : t('{0} ends its session by itself at any error.', client.knownProgram.name);
   return library === 'Java' && ms
     ? t('The client gave the session up by itself after {0} without an answer.', formatDuration(ms))
     : t('The client gave the session up by itself after one timeout without a connection.');

@@ -47,10 +47,24 @@ export type ClientEventKind =
   | 'request-failed'
   /** The application reports that it has no connection, or gave up waiting for one. */
   | 'not-connected'
+  /** The line has no message of a client, only a `reaction`. */
+  | 'reaction'
   /** A line of a paste names a class of the client library, but has no known message. */
   | 'library-code'
   /** The line only looks like a failure, as does the exception below it. */
   | 'routine';
+
+/**
+ * One message of a ZooKeeper client. `pattern` is matched from where `text` starts on the line, and its named
+ * groups give the fields of a `ClientLine`. Without a `kind`, the rest of the line and the exception below it
+ * give the reason for a lost connection. `isAmbiguous` means that other programs write the same text.
+ */
+export type ClientMessage = readonly [
+  text: string,
+  pattern: RegExp,
+  kind?: ClientEventKind | undefined,
+  isAmbiguous?: true,
+];
 
 /** How many failed requests with the same error code are kept from the start of a log. */
 export const MAX_FAILED_REQUESTS = 1_000;
@@ -80,8 +94,11 @@ export interface ClientLine {
   /** True if the line has the session id 0: the client has no session yet. */
   readonly isSessionless?: true;
   readonly code?: string;
+  /** The znode of a failed request. On a timeout, the one whose children were being listed. */
   readonly path?: string;
-  /** Why ClickHouse ended its session. */
+  /** The text by which the table of programs knows what the application did on this line. */
+  readonly reaction?: string;
+  /** Why the client ended its session. */
   readonly reason?: string;
   readonly state?: 'CONNECTED' | 'SUSPENDED' | 'RECONNECTED' | 'LOST' | 'READ_ONLY';
   /** Whether a reported pause was a GC; absent if the line does not show that. */
@@ -97,6 +114,8 @@ export interface ParsedClientLine extends ClientLine {
    * its library.
    */
   readonly isAmbiguous?: true;
+  /** The name of the program that the message identifies. */
+  readonly program?: string;
   /** True if the exception below the line was read as a part of it. */
   readonly hasException?: true;
 }
@@ -105,6 +124,8 @@ export interface ParsedClientLine extends ClientLine {
 export interface ClientReader {
   /** ASCII texts to search for. Each client line contains one. */
   readonly texts: readonly string[];
+  /** Returns the names of the known programs whose loggers a text has. */
+  programsIn?(text: string): string[];
   /** `below` has the following lines, which may hold an exception. */
   parseLine(line: string, below: string): ParsedClientLine | undefined;
 }

@@ -2,6 +2,7 @@ import { type CodeActionParams } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
 import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../features/logs/bundle.ts';
+import { hasClientText } from '../files/clientText.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice } from '../features/slices/slice.ts';
@@ -95,6 +96,10 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.recognise]: request(
     ({ editor }, params: RecogniseParams) => recogniseDocument(editor.workspace.catalogue, params),
     null,
+  ),
+  [customRequests.clientText]: request(
+    async (_, params: { texts: string[] }) => hasClientText(params),
+    false,
   ),
   [customRequests.detection]: request(detect, null),
   [customRequests.cursor]: request(cursorAt, null),

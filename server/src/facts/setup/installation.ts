@@ -43,6 +43,7 @@ export interface Installation {
   /** False if the AdminServer is turned off or missing. */
   readonly adminPort?: number | false | undefined;
   readonly maxHeapMb?: number | undefined;
+  readonly maxSessionTimeoutMs?: number | undefined;
 }
 
 export async function installationOf(server: Server, cluster: Cluster): Promise<Installation> {
@@ -82,6 +83,9 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
     ].join('\n'),
     client: clientAddress(server, banner, settings),
     adminPort: adminPortOf(banner, settings),
+    maxSessionTimeoutMs: banner
+      .map(({ fields }) => Number(fields['maxSessionTimeout']))
+      .findLast((ms) => ms > 0),
     maxHeapMb: parseInt(propertyIn(banner, 'os.memory.max') ?? '', 10) || undefined,
   };
 }

@@ -1,18 +1,21 @@
 import { t } from '@vscode/l10n';
 import { formatNameList } from '../../facts/names.ts';
-import { isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
+import { type ClientLog, clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import { type Disruption, expiryOf } from '../../facts/sessions/disruption.ts';
+import { FAILURES } from '../../facts/sessions/episodes.ts';
+import { type LoggedReaction, reactionsIn, reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { wereClientsDisturbed } from '../sessions/clientFailures.ts';
 import { disruptionsOfClients } from '../sessions/expiredSessions.ts';
 
 const MAX_NAMES = 4;
 
-/** Adds to each incident the applications whose connection or session it ended. */
+/** Adds to each incident the applications whose connection or session it ended, and what they did. */
 export async function withAffectedClients(
   incidents: readonly Incident[],
   snapshot: Snapshot,
@@ -25,15 +28,31 @@ export async function withAffectedClients(
     incidents.flatMap((incident) => incident.outages.map(({ node, from }) => [`${node} ${from}`, incident])),
   );
   const bursts = incidents.filter(({ kind }) => kind === 'sessions-expired');
-  const incidentsOf = (disruption: Disruption): Incident[] => {
+  const incidentsOf = (disruption: Disruption, isHit = disruption.events[0]?.wasConnected): Incident[] => {
     const expiredAt = expiryOf(disruption)?.at ?? NaN;
-    const outages = disruption.events[0]?.wasConnected ? findCausingOutages(disruption, cluster) : [];
+    const outages = isHit ? findCausingOutages(disruption, cluster) : [];
     return [
       ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
       ...bursts.filter(({ from, to }) => from <= expiredAt && expiredAt <= to),
     ];
   };
-  const losses = (await disruptionsOfClients(snapshot, clusterIncidents, control)).flatMap((disruption) => {
+  const disruptions = await disruptionsOfClients(snapshot, clusterIncidents, control);
+  const reactions = listsBy(
+    [
+      ...disruptions.flatMap((disruption) =>
+        reactionsTo(disruption).flatMap((reaction) =>
+          incidentsOf(disruption, true)
+            .filter((incident) => isDuring(reaction.at, incident))
+            .map((incident) => ({ incident, reaction })),
+        ),
+      ),
+      ...clientsOf(cluster).flatMap((client) =>
+        reactionsWithoutDisruptions(client, incidents, clusterIncidents),
+      ),
+    ],
+    ({ incident }) => incident,
+  );
+  const losses = disruptions.flatMap((disruption) => {
     const { client, outcome } = disruption;
     if (!client || isUnnamedClient(client) || client.log.quoted) return [];
     const loss = { name: client.name, lostSession: outcome === 'expired' };
@@ -42,9 +61,49 @@ export async function withAffectedClients(
   const byIncident = listsBy(losses, ({ incident }) => incident);
   return incidents.map((incident) => {
     const own = byIncident.get(incident)?.map(({ loss }) => loss);
-    return own ? { ...incident, affectedClients: onePerClient(own) } : incident;
+    const done = reactions.get(incident)?.map(({ reaction }) => reaction);
+    return own || done
+      ? {
+          ...incident,
+          ...(own && { affectedClients: onePerClient(own) }),
+          ...(done && { clientImpact: reactionTexts(done) }),
+        }
+      : incident;
   });
 }
+
+/** An application may react this long before the servers notice an incident, or after its end. */
+const REACTION_MARGIN_MS = 15_000;
+
+const isDuring = (at: number, { from, to }: Incident): boolean =>
+  from - REACTION_MARGIN_MS <= at && at <= to + REACTION_MARGIN_MS;
+
+/** Finds what a program that hides its client's lines did when it reported a lost connection during an incident. */
+function reactionsWithoutDisruptions(
+  client: ClientLog,
+  incidents: readonly Incident[],
+  clusterIncidents: ClusterIncidents,
+): { incident: Incident; reaction: LoggedReaction }[] {
+  if (client.reactions.length === 0 || client.events.some(({ kind }) => FAILURES.has(kind))) return [];
+  return [...client.events, ...client.notices]
+    .filter(
+      ({ state, kind, code }) =>
+        state === 'SUSPENDED' || kind === 'not-connected' || code === 'SessionExpired',
+    )
+    .flatMap(({ at }) =>
+      reactionsIn(client, [{ from: at, to: at }], 'connection').flatMap((reaction) => {
+        const incident =
+          wereClientsDisturbed(at, clusterIncidents) && incidents.findLast((other) => isDuring(at, other));
+        return incident ? { incident, reaction } : [];
+      }),
+    );
+}
+
+/** Says in one sentence for each reaction which applications logged it. */
+const reactionTexts = (reactions: readonly LoggedReaction[]): string[] =>
+  [...listsBy(reactions, ({ did }) => did)].map(([did, same]) =>
+    did(formatNameList([...new Set(same.map(({ who }) => who))], MAX_NAMES)),
+  );
 
 type AffectedClients = NonNullable<Incident['affectedClients']>;
 

@@ -43,6 +43,7 @@ export async function withClientImpact(
     const clientImpact = [
       sessionsExpired > 0 && kind !== 'sessions-expired' ? expiredSessionsText([incident]) : undefined,
       ...affectedClientsTexts([incident]),
+      ...(incident.clientImpact ?? []),
       searched.has(incident)
         ? await describeDoubleOwnership(incident, snapshot, clusterIncidents, control)
         : undefined,

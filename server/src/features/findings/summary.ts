@@ -218,7 +218,9 @@ function problemCandidate(problem: Problem, index: number): SummaryCandidate {
   const harm = harmOfProblem(problem);
   return {
     entry: {
-      ...sentenceFields([headline, firstSentence(words.slice(headline.length).trim()), ...clientImpact]),
+      ...sentenceFields([
+        ...new Set([headline, firstSentence(words.slice(headline.length).trim()), ...clientImpact]),
+      ]),
       cause,
       harm,
       incidents: [],

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
 import type { ExplainedSpan } from '../../diagnosis/diagnoseExcerpts.ts';
 import { categoryOf, explainsErrors, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
@@ -8,6 +9,7 @@ import { enclosingSpan, type Omission } from '../../facts/omissions.ts';
 import { clientsOf, hasServerLogs, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf, FAILURES } from '../../facts/sessions/episodes.ts';
+import { reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
@@ -137,6 +139,13 @@ export async function disruptionProblems(
       extent: countSentence(last, group.length, isTruncated, cluster),
     });
     const heldTwice = await ephemeralOverlapText(last, cluster);
+    const sentencesOf = (disruption: Disruption): string[] =>
+      reactionsTo(disruption).map(({ sentence }) => sentence);
+    const done = sentencesOf(last);
+    const doneEarlier = [...new Set(group.flatMap(sentencesOf))]
+      .filter((sentence) => !done.includes(sentence))
+      .map((sentence) => t('On an earlier occasion, {0}', sentence));
+    const clientImpact = [...done, ...doneEarlier, ...(heldTwice ? [heldTwice] : [])];
     return {
       ensemble: cluster.ensemble.name,
       from: Math.min(span.from, group.length > 1 ? (group[0]?.from ?? Infinity) : Infinity),
@@ -144,13 +153,13 @@ export async function disruptionProblems(
       count: group.length,
       ...(isTruncated && { atLeast: true as const }),
       cause,
-      ...(heldTwice && { clientImpact: [heldTwice] }),
+      ...(clientImpact.length > 0 && { clientImpact }),
       harm: heldTwice
         ? 'clients'
         : group.every(mayBeEffect)
           ? 'other'
-          : harmToClient(cause, group.length, group.some(isLasting)),
-      words,
+          : harmToClient(cause, group.length, clientImpact.length > 0 || group.some(isLasting)),
+      words: sentences(words, ...doneEarlier),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };

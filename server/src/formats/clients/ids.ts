@@ -1,14 +1,12 @@
 import { parseSessionId } from '../../zookeeper/ids.ts';
+import { PROGRAMS } from '../../zookeeper/programs/index.ts';
 import type { SessionReader } from '../../log/session.ts';
 import type { Token } from '../../log/token.ts';
 import { mayBeHexSessionId, maySessionIdFollow } from '../zookeeper/sessions.ts';
 
-/**
- * Matches a session id after `session`, `owner` or go-zookeeper's `authenticated: id`, or after the hyphen in
- * an HBase watcher name.
- */
+/** Matches a session id after `session`, `owner` or go-zookeeper's `authenticated: id`. */
 const SESSION_ID =
-  /(?:session(?:[ _]?id)?|owner|authenticated: id)["']? ?[:=]? ?["']?(0x[0-9a-f]{1,16}|-?\d{14,19})\b|\w-(0x[0-9a-f]{15,16})\b/dgi;
+  /(?:session(?:[ _]?id)?|owner|authenticated: id)["']? ?[:=]? ?["']?(0x[0-9a-f]{1,16}|-?\d{14,19})\b/dgi;
 
 /**
  * Words that tie a line to ZooKeeper. Other programs have sessions too, so without one of these words only a
@@ -18,10 +16,26 @@ const ZOOKEEPER_WORDS =
   /zookeeper|\bzk|\bzoo_|znode|ephemeral|ClientCnxn|SendThread|kazoo|authenticated: id=/i;
 const MIN_HEX_LENGTH = '0x'.length + 15;
 
+const NOTATIONS = PROGRAMS.flatMap(({ ids = [] }) => ids);
+
 /** The session ids on a line of any program. */
 export function clientIdsOn(line: string): Token[] {
+  const tokens = labelledIdsOn(line);
+  for (const [text, pattern, base] of NOTATIONS)
+    for (const { 1: digits = '', indices } of line.includes(text) ? line.matchAll(pattern) : []) {
+      const [start = 0, end = 0] = indices?.[1] ?? [];
+      const id = parseSessionId(base === 'hex' ? digits.replace(/^(?:0x)?/i, '0x') : digits);
+      if (id) tokens.push({ kind: 'session', id, start, end });
+    }
+  // A program's notation wins, because a hex id without its prefix may have only decimal digits.
+  return tokens
+    .sort((a, b) => a.start - b.start)
+    .filter(({ start }, index) => start !== tokens[index + 1]?.start);
+}
+
+function labelledIdsOn(line: string): Token[] {
   return [...line.matchAll(SESSION_ID)].flatMap((match): Token[] => {
-    const [start = 0, end = 0] = match.indices?.[1] ?? match.indices?.[2] ?? [];
+    const [start = 0, end = 0] = match.indices?.[1] ?? [];
     const text = line.slice(start, end);
     const id = parseSessionId(text);
     const isId = (text.startsWith('0x') && text.length >= MIN_HEX_LENGTH) || ZOOKEEPER_WORDS.test(line);
@@ -34,7 +48,11 @@ export const clientSessionReader: SessionReader = {
   texts: [
     { text: 'ession', isWanted: maySessionIdFollow },
     { text: 'uthenticated: id=' },
-    { text: '-0x', isWanted: (bytes, at) => mayBeHexSessionId(bytes, at + 1) },
+    ...NOTATIONS.map(([text]): SessionReader['texts'][number] =>
+      text.endsWith('0x')
+        ? { text, isWanted: (bytes, at) => mayBeHexSessionId(bytes, at + text.length - 2) }
+        : { text },
+    ),
   ],
   parseLine(line) {
     const ids = new Set(clientIdsOn(line).flatMap((token) => (token.kind === 'session' ? token.id : [])));

@@ -1,17 +1,5 @@
 import { ANY_CODE_TEXT } from '../../zookeeper/exceptions/errorCodes.ts';
-import type { ClientEventKind, ClientLibrary } from '../../log/clientEvent.ts';
-
-/**
- * One message of a ZooKeeper client. `pattern` is matched from where `text` starts on the line, and its named
- * groups give the fields of a `ClientLine`. Without a `kind`, the rest of the line and the exception below it
- * give the reason for a lost connection. `isAmbiguous` means that other programs write the same text.
- */
-export type ClientMessage = readonly [
-  text: string,
-  pattern: RegExp,
-  kind?: ClientEventKind | undefined,
-  isAmbiguous?: true,
-];
+import type { ClientLibrary, ClientMessage } from '../../log/clientEvent.ts';
 
 /** The Java client, 3.3 to 3.9. */
 const JAVA: readonly ClientMessage[] = [
@@ -136,41 +124,6 @@ const GO: readonly ClientMessage[] = [
   ],
 ];
 
-/** ClickHouse ends its own session at any error. */
-const CLICKHOUSE: readonly ClientMessage[] = [
-  ['Connected to ZooKeeper at ', /^(?:\S+ ){4}(?<server>\S+) with session_id (?<id>-?\d+)/, 'established'],
-  ['Operation timeout (no response', /^[^(]+\(no response(?: in (?<ms>\d+) ms)?\)/, 'read-timeout'],
-  ['Operation timeout (deadline ', /^(?:\D{1,40}(?<ms>\d+) ms)?/, 'read-timeout'],
-  ['Nothing is received in session timeout', /^(?:\D{1,45}(?<ms>\d+) ms)?/, 'read-timeout'],
-  [
-    'All connection tries failed while connecting to ZooKeeper',
-    /^[^.]+(?:\. (?:nodes|Addresses): (?<server>[^\s,\\]+))?/,
-  ],
-  [
-    'Coordination::Exception: ',
-    /^\S+ (?:Coordination error: )?(?<code>Connection loss|Session expired|Operation timeout|No node|Node exists)(?! \((?:no response|deadline))(?:, path:? (?<path>\/[^\s,]*[^\s,.]))?/,
-    'request-failed',
-  ],
-  [
-    'Coordination::Exception: ',
-    /^\S+ Transaction failed \((?<code>No node|Node exists|Bad version)\): Op #\d+, path: (?<path>\/[^\s,]*[^\s,.])/,
-    'request-failed',
-  ],
-  [
-    'DB::Exception: ',
-    /^\S+ (?<code>Connection loss|Session expired|Operation timeout)(?! \((?:no response|deadline)).{0,300}KEEPER_EXCEPTION/,
-    'request-failed',
-  ],
-  ['Cannot resolve any of provided ZooKeeper hosts', /^/],
-  ['Cannot use any of provided ZooKeeper nodes', /^/, 'not-connected'],
-  ['Finalizing session ', /^\D+ (?<id>-?\d+)\. finalization_started: .*Destructor called/, 'closed'],
-  [
-    'Finalizing session ',
-    /^\D+ (?<id>-?\d+)\. finalization_started: (?:false|0)(?:.{0,60} reason:? '?(?<reason>[^']+))?/,
-    'expiry-injected',
-  ],
-];
-
 /** Each application words a missing connection in its own way. */
 const DISCONNECTED =
   /oo ?keeper (?:client |connection |session )?(?:is |was )?(?:not connected|disconnected)/i;
@@ -183,20 +136,13 @@ const FAILED_TO_CONNECT = [
   'ost connection to ',
 ];
 
-/** HBase, Hadoop, Kafka, Solr, Flink, Pulsar, Dubbo and others. */
+/** Messages of applications that are not in the table of programs, or that many share. */
 const APPLICATIONS: readonly ClientMessage[] = [
-  ['We slept ', /^We slept (?<ms>\d+)ms instead of (?<plannedMs>\d+)ms/, 'paused'],
   ['Detected pause in JVM or host machine', /^\D+(?<ms>\d+)ms/, 'paused', true],
-  [' received expired from ZooKeeper', /^/, 'expired'],
-  ['[ZooKeeperClient', /^[^\]]+\] Session expired/, 'expired'],
-  ['zookeeper state changed (Expired)', /^/, 'expired'],
-  ['Our previous ZooKeeper session was expired', /^/, 'expired'],
-  ['zkClient has connected', /^/, 'established', true],
-  ['Timed out waiting for connection ', /^(?:\S+ ){5}(?:while in state|to Zookeeper)/, 'not-connected'],
+  ['Timed out waiting for connection to Zookeeper', /^/, 'not-connected'],
   ['Timed out waiting to connect to ZooKeeper', /^/, 'not-connected'],
   ['WatchedEvent ', /^\S+ (?:state:)?(?<code>Expired)\b/, 'request-failed'],
   ['WatchedEvent ', /^\S+ (?:state:)?Disconnected\b/, 'not-connected'],
-  ['Could not connect to ZooKeeper ', /^(?:\S+ ){5}(?<connectString>\S+) within \d/, 'not-connected'],
   ...['ooKeeper ', 'ookeeper ', 'oo keeper '].map((text): ClientMessage => [
     text,
     DISCONNECTED,
@@ -207,11 +153,6 @@ const APPLICATIONS: readonly ClientMessage[] = [
     /^[a-z ]{1,25} to (?:the )?zoo ?keeper\b/i,
     'not-connected',
   ]),
-  [
-    'Error while creating ephemeral at ',
-    /^(?:\S+ ){5}(?<path>\/[^\s,]*), (?<code>node already exists)/,
-    'request-failed',
-  ],
   // The readiness check of Confluent's images.
   ['while connecting to Zookeeper server[', /^[^\]]+\]\. (?<code>Authentication failed)/, 'request-failed'],
   // Ruby.
@@ -220,7 +161,6 @@ const APPLICATIONS: readonly ClientMessage[] = [
     /^ZK::Exceptions::(?<code>\w+)(?:: inputs: \{:path=>"(?<path>[^"]+))?/,
     'request-failed',
   ],
-  ['Connection to ZooKeeper ', /^(?:\S+ ){3}(?:lost|suspended)\./, 'not-connected'],
   ['revoked leadership', /^/, 'leadership-lost', true],
   ['eadership revoked', /^/, 'leadership-lost', true],
   ['lost leadership', /^/, 'leadership-lost', true],
@@ -231,6 +171,12 @@ export const CODE_WORDINGS: ReadonlyMap<string, string> = new Map([
   ['asked for a password', 'LoginFailed'],
   ['Authentication failed', 'AuthFailed'],
   ['Expired', 'SessionExpired'],
+  ['lost', 'SessionExpired'],
+  ['session expired', 'SessionExpired'],
+  ['session has expired', 'SessionExpired'],
+  ['XID overflow', 'SessionExpired'],
+  ['xid equal to close_xid', 'SessionExpired'],
+  ['Not authenticated', 'NoAuth'],
   ['node already exists', 'NodeExists'],
   ['node does not exist', 'NoNode'],
   ['node has children', 'NotEmpty'],
@@ -245,7 +191,6 @@ export const CLIENT_MESSAGES: readonly (readonly [ClientLibrary | undefined, rea
   ['Java', NETWORK_EXCEPTIONS],
   ['Curator', CURATOR],
   ['C', C],
-  ['ClickHouse', CLICKHOUSE],
   ['kazoo', KAZOO],
   ['Go', GO],
   [undefined, APPLICATIONS],

@@ -1,27 +1,55 @@
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
-import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
+import { ERROR_CODES, errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
 import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { type Thrown, thrownIn } from '../../zookeeper/exceptions/readException.ts';
 import { isStoreFailure } from '../../zookeeper/exceptions/securityFailures.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
+import { programsIn } from '../../zookeeper/programs/index.ts';
 import type { ClientLine, ClientReader, ParsedClientLine } from '../../log/clientEvent.ts';
 import { CLIENT_MESSAGES, CODE_WORDINGS, NETWORK_EXCEPTIONS } from './messages.ts';
+import {
+  hasProgramText,
+  type MessageGroup,
+  PROGRAM_MESSAGES,
+  PROGRAM_TEXTS,
+  reactionOn,
+} from './programLines.ts';
 
 const MAX_TEXT_LENGTH = 300;
+const ALL_MESSAGES = [...PROGRAM_MESSAGES, ...CLIENT_MESSAGES];
 
 /**
  * Reads the lines of ZooKeeper's client libraries by their messages alone, so the layout and a shaded class
  * name do not matter.
  */
 export const clientReader: ClientReader = {
-  texts: [...new Set(CLIENT_MESSAGES.flatMap(([, messages]) => messages.map(([text]) => text)))],
+  texts: [
+    ...new Set([
+      ...CLIENT_MESSAGES.flatMap(([, messages]) => messages.map(([text]) => text)),
+      ...PROGRAM_TEXTS,
+    ]),
+  ],
+  programsIn,
   parseLine: readClientLine,
 };
 
 function readClientLine(line: string, below: string): ParsedClientLine | undefined {
-  const message = firstMessageIn(line, below);
+  if (!hasProgramText(line)) return readMessage(line, below, CLIENT_MESSAGES);
+  const [parsed, reaction] = [readMessage(line, below, ALL_MESSAGES), reactionOn(line)];
+  if (!reaction) return parsed;
+  const start = line.indexOf(reaction) + reaction.search(/\w/);
+  const text = line.slice(start, start + MAX_TEXT_LENGTH);
+  return { ...(parsed ?? { kind: 'reaction', isAmbiguous: true, text }), reaction };
+}
+
+function readMessage(
+  line: string,
+  below: string,
+  known: readonly MessageGroup[],
+): ParsedClientLine | undefined {
+  const message = firstMessageIn(line, below, known);
   if (!message) return undefined;
-  const { library, kind, isAmbiguous, start, groups } = message;
+  const { library, program, kind, isAmbiguous, start, groups } = message;
   const { id, hex, connectString, timeoutMs, ms, plannedMs = 0, state, version, code, path, reason } = groups;
   const rest = line.slice(start);
   // Some layouts put an empty line before an exception.
@@ -53,6 +81,7 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
     ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
     ...(thrown && { thrown: thrown.frame ? [thrown.text, `at ${thrown.frame}()`] : [thrown.text] }),
     ...(library && { library }),
+    ...(program && !isAmbiguous && { program }),
     ...(session && { session }),
     ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
     ...(server && { server }),
@@ -63,6 +92,7 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
       code:
         CODE_WORDINGS.get(code) ??
         errorCodeOf(code)?.name ??
+        ERROR_CODES.find(({ name }) => name.toUpperCase() === code)?.name ??
         code.replace(/ \w/, (letter) => letter.trim().toUpperCase()),
     }),
     ...(path && { path }),
@@ -81,6 +111,7 @@ function readClientLine(line: string, below: string): ParsedClientLine | undefin
 
 interface MessageMatch {
   readonly start: number;
+  readonly program: string | undefined;
   readonly library: ClientLine['library'] | undefined;
   readonly kind: ClientLine['kind'] | undefined;
   readonly isAmbiguous: true | undefined;
@@ -88,15 +119,19 @@ interface MessageMatch {
 }
 
 /** Finds the leftmost message on a line. A later one is part of an exception that a JSON layout appended. */
-function firstMessageIn(line: string, below: string): MessageMatch | undefined {
+function firstMessageIn(
+  line: string,
+  below: string,
+  known: readonly MessageGroup[],
+): MessageMatch | undefined {
   let first: MessageMatch | undefined;
-  for (const [library, messages] of CLIENT_MESSAGES)
+  for (const [library, messages, program] of known)
     for (const [text, pattern, kind, isAmbiguous] of messages) {
       const start = line.indexOf(text);
       const match: RegExpExecArray | false | null =
         start >= 0 && start < (first?.start ?? Infinity) && pattern.exec(line.slice(start));
       if (match && (messages !== NETWORK_EXCEPTIONS || isThrownInClient(below)))
-        first = { library, kind, isAmbiguous, start, groups: match.groups ?? {} };
+        first = { library, program, kind, isAmbiguous, start, groups: match.groups ?? {} };
     }
   return first;
 }

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
-import type { ClientEventKind } from '../../log/clientEvent.ts';
+import { programAmong, programsIn, reactionOf } from '../../zookeeper/programs/index.ts';
+import type { ClientEventKind, ParsedClientLine } from '../../log/clientEvent.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { knownMessageIn } from '../tolerant/messages.ts';
 import { suffixStart } from '../tolerant/prefix.ts';
@@ -124,7 +125,9 @@ const MAX_LINES = 60;
 export function clientTokens(lines: readonly string[], index: number): Token[] {
   const line = lines[index] ?? '';
   const ids = clientIdsOn(line);
-  const explained = messageOn(lines, index) ?? otherMessageOn(line) ?? exceptionIn(lines, index);
+  const parsed = clientReader.parseLine(line, lines[index + 1]?.trim() ?? '');
+  const general = messageOn(line, parsed) ?? otherMessageOn(line) ?? exceptionIn(lines, index);
+  const explained = (parsed && inProgram(line, parsed, general)) ?? general;
   if (!explained) return ids;
   const values = [...ids, ...valuesIn(line).filter(({ kind }) => kind === 'zxid')].sort(
     (a, b) => a.start - b.start,
@@ -141,14 +144,46 @@ interface ExplainedText {
   readonly explanation: Explanation;
 }
 
-function messageOn(lines: readonly string[], index: number): ExplainedText | undefined {
-  const line = lines[index] ?? '';
-  const parsed = clientReader.parseLine(line, lines[index + 1]?.trim() ?? '');
+/** Explains what a line means in the program that wrote it, if the table of programs has more to say. */
+function inProgram(
+  line: string,
+  parsed: ParsedClientLine,
+  general: ExplainedText | undefined,
+): ExplainedText | undefined {
+  const program = programAmong([parsed.program, ...programsIn(line)]);
+  if (!program) return undefined;
+  const { name, faults, timeout, onLoss } = program;
+  const start = general?.start ?? Math.max(0, line.indexOf(parsed.text.slice(0, 10)));
+  const fault = faults?.find(
+    ({ code, path, near }) =>
+      code === parsed.code && path?.test(parsed.path ?? '') !== false && near?.test(line) !== false,
+  );
+  if (fault)
+    return { start, explanation: toExplanation([fault.label(), fault.explain(parsed.path ?? parsed.text)]) };
+  const reaction = reactionOf(program, parsed.reaction);
+  const isLoss = /^(?:expir|not-connected|state-change)/.test(kindToExplain(parsed));
+  // A start logs some reactions too.
+  const ownEnd =
+    program.endsSessionAtAnyError && kindToExplain(parsed) === 'expired' && meanings()['expiry-injected'];
+  const explanation =
+    (ownEnd ? toExplanation(ownEnd) : general?.explanation) ??
+    (reaction && !reaction.after && toExplanation([name, reaction.did(name)]));
+  if (!explanation || !(isLoss || reaction)) return undefined;
+  const rows = [...explanation.rows, [t('Without ZooKeeper'), onLoss()] as const];
+  if (timeout.setting) rows.push([t('Timeout setting'), timeout.setting]);
+  return { start, explanation: { ...explanation, rows } };
+}
+
+/** Treats an application's own words for an expiry as its client's. An exception has its own explanation. */
+const kindToExplain = ({ kind, code, text }: ParsedClientLine): ClientEventKind =>
+  code === 'SessionExpired' && !EXCEPTION.test(text) ? 'expired' : kind;
+
+function messageOn(line: string, parsed: ParsedClientLine | undefined): ExplainedText | undefined {
   const meaning =
     parsed &&
     !(parsed.failure === 'unstated' && parsed.thrown) &&
     (!parsed.isAmbiguous || parsed.kind === 'expired' || CLIENT_WORDS.test(line)) &&
-    meanings()[parsed.kind];
+    meanings()[kindToExplain(parsed)];
   const start = parsed ? line.indexOf(parsed.text.slice(0, 10)) : -1;
   const explanation = meaning
     ? toExplanation(meaning)

@@ -1,3 +1,4 @@
+import type { Program, ProgramFault } from '../../zookeeper/programs/program.ts';
 import type { ClientLibrary } from '../../log/clientEvent.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
@@ -10,6 +11,10 @@ export interface ClientLog extends DatedLog {
   /** All parts of the log, oldest first. */
   readonly parts: readonly DatedLog[];
   readonly library: ClientLibrary | undefined;
+  /** Undefined if it is not in the table of programs, or if the log has lines of several. */
+  readonly knownProgram: Program | undefined;
+  /** The lines on which the program logged what it did, in time order. */
+  readonly reactions: readonly ClientNotice[];
   /** The client's IP address, if a line has it. */
   readonly address: string | undefined;
   /** True if its clock was aligned with the servers' clocks, using a session that both sides logged. */
@@ -28,7 +33,10 @@ export interface ClientLog extends DatedLog {
 }
 
 /** A line about the client's process, such as its version, that belongs to no session. */
-export type ClientNotice = Omit<ClientEvent, 'wasConnected'>;
+export type ClientNotice = Omit<ClientEvent, 'wasConnected'> & {
+  /** What this failed request means in its program. Rules about its `code` leave it alone. */
+  readonly fault?: ProgramFault;
+};
 
 /** Indexes the clients' logs, with their clocks, by URI. */
 export const clientLogsByUri = (clients: readonly ClientLog[] = []): ReadonlyMap<string, DatedLog> =>

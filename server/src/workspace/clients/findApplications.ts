@@ -65,7 +65,7 @@ export async function findApplications(
     const hasOwner = (gcLog: LogFile): boolean => programs.some(([stem]) => isNamedAfter(gcLog, stem));
     return programs.map(([stem, programLogs]): ApplicationFiles => {
       const isJvm = programLogs.some(({ lines }) =>
-        lines.some(({ library = 'Java' }) => /Java|Curator/.test(library)),
+        lines.some(({ kind, library = 'Java' }) => kind !== 'reaction' && /Java|Curator/.test(library)),
       );
       const namedGcLogs = gcLogs.filter((gcLog) => isNamedAfter(gcLog, stem));
       const unownedGcLogs = isOnServerHost ? [] : gcLogs.filter((gcLog) => !hasOwner(gcLog));

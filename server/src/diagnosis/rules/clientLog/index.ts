@@ -5,12 +5,12 @@ import { clientDeadlineExceeded } from './deadlineExceeded.ts';
 import { clientHandshake } from './handshake.ts';
 import { clientNoAuth } from './noAuth.ts';
 import { clientNoConnection } from './noConnection.ts';
+import { clientProgramFault, clientZnodeOwned } from './programFaults.ts';
 import { clientRefused } from './refused.ts';
 import { clientRequestFailed } from './requestFailed.ts';
 import { clientTlsFailed } from './tls.ts';
 import { clientUnreachable } from './unreachable.ts';
 import { clientUnresolved } from './unresolved.ts';
-import { clientZnodeOwned } from './znodeOwned.ts';
 
 /** A client sees only how its connection failed. Any cause that the servers' logs show ranks above that. */
 const yieldingToServers = (rule: Rule): Rule =>
@@ -34,6 +34,7 @@ export const clientLogRules: readonly Rule[] = [
   clientLost,
   clientNoAuth,
   clientZnodeOwned,
+  clientProgramFault,
   clientRequestFailed,
   clientDeadlineExceeded,
   clientNoConnection,

@@ -20,7 +20,7 @@ export const clientNoAuth: Rule = {
 };
 
 function deniedRequests(client: ClientLog, cluster: Cluster): Promise<ProblemFinding[]> {
-  const lines = client.notices.filter(({ code }) => code === 'NoAuth');
+  const lines = client.notices.filter(({ code, fault }) => code === 'NoAuth' && !fault);
   return requestProblem({ client, lines, title: t('a request was denied') }, cluster, ({ path }, change) => ({
     label: t('Denied by an ACL'),
     text: sentences(

@@ -10,7 +10,6 @@ import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
 import { type DescribedChange, requestProblem } from './requestProblem.ts';
-import { isBrokerIdTaken } from './znodeOwned.ts';
 
 /** The codes that other rules report. */
 const OTHER_CODES = new Set(['NoAuth', 'ConnectionLoss', 'SessionExpired', 'OperationTimeout']);
@@ -80,8 +79,13 @@ export const clientRequestFailed: Rule = {
       return `${line.code} ${change?.kind === 'delete' && !change.isTransient}`;
     };
     const groups = clientsOf(cluster).flatMap((client) =>
-      [...listsBy(client.notices, keyOf).values()]
-        .filter((lines) => lines[0] && textsOf(lines[0]) && !lines.some(isBrokerIdTaken))
+      [
+        ...listsBy(
+          client.notices.filter(({ fault }) => !fault),
+          keyOf,
+        ).values(),
+      ]
+        .filter((lines) => lines[0] && textsOf(lines[0]))
         .map((lines) => ({ client, lines, title: t('a request failed') })),
     );
     const problems = groups.map((group) =>

@@ -1,9 +1,11 @@
 import { t } from '@vscode/l10n';
+import { nameSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import { hasServerLinesNear } from '../../../facts/excerpts/shortExcerpts.ts';
 import { type ClientEvent, type ClientLog, isUnnamedClient } from '../../../facts/sessions/clientLogs.ts';
 import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
+import { withReactions } from '../../withReactions.ts';
 
 /** The shortest pause that is reported. Shorter ones are below any usual session timeout. */
 const REPORTED_PAUSE_MS = 4_000;
@@ -46,23 +48,25 @@ function findPauses(client: ClientLog): ProblemFinding[] {
   const timeout = events.find(
     ({ kind, at }) => kind === 'read-timeout' && at >= from && at <= last.at + REPORTED_PAUSE_MS,
   );
-  return [
-    {
-      from,
-      to: last.at,
-      count: pauses.length,
-      certainty: longest.isGc ? 'proven' : 'possible',
-      servers: [],
-      subject: name,
-      label: t('Application pause'),
-      text: longest.isGc
-        ? t('The JVM of {0} paused for {1} (GC).', who, duration)
-        : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
-      fix: () => t("Check the application's GC log, and whether its host swaps or is short of CPU."),
-      evidence: [
-        quoted(longest, t('{0} reports a pause of {1}', who, duration)),
-        timeout && quoted(timeout, t('its ZooKeeper client timed out')),
-      ],
-    },
-  ];
+  const problem: ProblemFinding = {
+    from,
+    to: last.at,
+    count: pauses.length,
+    certainty: longest.isGc ? 'proven' : 'possible',
+    servers: [],
+    subject: name,
+    label: t('Application pause'),
+    text: longest.isGc
+      ? t('The JVM of {0} paused for {1} (GC).', who, duration)
+      : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
+    fix: (deployment) => [
+      t("Check the application's GC log, and whether its host swaps or is short of CPU."),
+      nameSessionTimeout(client.knownProgram, deployment),
+    ],
+    evidence: [
+      quoted(longest, t('{0} reports a pause of {1}', who, duration)),
+      timeout && quoted(timeout, t('its ZooKeeper client timed out')),
+    ],
+  };
+  return [withReactions(problem, client, undefined, pauses)];
 }

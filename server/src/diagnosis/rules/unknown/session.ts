@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { addServerLogs, lacksGcLog } from '../../../advice/clients.ts';
 import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import type { Rule } from '../../rule.ts';
 
@@ -17,11 +18,17 @@ export const unknownDisruption: Rule = {
     label: t('Cause unknown'),
     text: t('the cause is unknown'),
     fix: () =>
-      servers.length === 0
-        ? t("Add the servers' logs and the client's GC log.")
-        : t(
-            "Check that the logs of all servers and the client's GC log cover this time. Then check proxies and load balancers between the client and the servers.",
-          ),
+      !lacksGcLog(disruption.client)
+        ? servers.length === 0
+          ? addServerLogs()
+          : t(
+              'Check that the logs of all servers cover this time. Then check proxies and load balancers between the client and the servers.',
+            )
+        : servers.length === 0
+          ? t("Add the servers' logs and the client's GC log.")
+          : t(
+              "Check that the logs of all servers and the client's GC log cover this time. Then check proxies and load balancers between the client and the servers.",
+            ),
     evidence: [lossEvidence(disruption), expiryEvidence(disruption)],
   }),
 };

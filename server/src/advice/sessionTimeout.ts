@@ -1,0 +1,65 @@
+import { t } from '@vscode/l10n';
+import type { Program } from '../zookeeper/programs/program.ts';
+import { formatDuration } from '../protocol/spans.ts';
+import type { Deployment } from './deployment.ts';
+import { type AdviceStep, sentences } from './step.ts';
+
+/** Advises a longer session timeout, for one that ordinary delays exceed. */
+export const raiseSessionTimeout = (program: Program | undefined, deployment: Deployment): AdviceStep => ({
+  isAboutSessionTimeout: true,
+  text: sentences(
+    (!program || program.timeout.setting) &&
+      t(
+        "Raise the application's session timeout, for example to 30 s. A client that dies then keeps its locks that much longer.",
+      ),
+    program && settingText(program),
+    sessionTimeoutCap(deployment),
+  ),
+});
+
+/** Names a program's session timeout as the last resort. `cappedMs` is what it got, if it asked for more. */
+export function nameSessionTimeout(
+  program: Program | undefined,
+  deployment: Deployment,
+  cappedMs?: number,
+): string | undefined {
+  if (!program) return undefined;
+  if (cappedMs !== undefined)
+    return sentences(
+      settingText(program),
+      t(
+        "Asking for more has no effect while the servers' maxSessionTimeout is {0}.",
+        formatDuration(cappedMs),
+      ),
+    );
+  return sentences(
+    program.timeout.setting &&
+      t(
+        'Raise the session timeout only if such interruptions cannot be avoided, because a failover then takes longer.',
+      ),
+    settingText(program),
+    sessionTimeoutCap(deployment),
+  );
+}
+
+function settingText({ name, timeout: { setting, unit, defaultMs, note } }: Program): string {
+  if (!setting) return t('{0} always asks for a session timeout of {1}.', name, formatDuration(defaultMs));
+  const texts = {
+    ms: t('{0} sets its session timeout with {1}, in milliseconds.', name, setting),
+    s: t('{0} sets its session timeout with {1}, in seconds.', name, setting),
+    duration: t(
+      '{0} sets its session timeout with {1}, as a number with a unit, such as 30 secs.',
+      name,
+      setting,
+    ),
+  };
+  return sentences(texts[unit], note?.());
+}
+
+/** States the servers' limit on session timeouts, with its value if those that logged it agree. */
+export function sessionTimeoutCap({ members }: Deployment): string {
+  const [capMs, other] = new Set(members.flatMap(({ maxSessionTimeoutMs }) => maxSessionTimeoutMs ?? []));
+  return capMs === undefined || other !== undefined
+    ? t('The servers grant at most their maxSessionTimeout, which is 20 ticks by default (usually 40 s).')
+    : t('The servers grant at most their maxSessionTimeout, which is {0} here.', formatDuration(capMs));
+}

@@ -1,0 +1,58 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
+import type { ProgramFault } from '../../../zookeeper/programs/program.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
+import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { listsBy } from '../../../log/listsBy.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
+import type { ProblemFinding, Rule } from '../../rule.ts';
+import { withReactions } from '../../withReactions.ts';
+import { requestProblem } from './requestProblem.ts';
+
+export const clientZnodeOwned: Rule = {
+  id: 'client-request/znode-owned',
+  kind: 'clients',
+  harmsClients: true,
+  doc: {
+    title: "Another session owns an application's znode",
+    evidence: '`NodeExists` for the znode with which a [known program](programs.md) registers.',
+    fix: 'Start it again after one session timeout. If it still fails, another process has the same id.',
+  },
+  problems: (cluster) => findFaults(cluster, ({ code }) => code === 'NodeExists'),
+};
+
+export const clientProgramFault: Rule = {
+  id: 'client-request/program',
+  kind: 'clients',
+  harmsClients: true,
+  doc: {
+    title: 'A failure with a meaning of its own in the application',
+    evidence: 'An error that is listed for a [known program](programs.md), such as a fenced state store.',
+    lookalike: 'The same error code in another request. The path and the lines around it decide.',
+    fix: 'Follow the steps for that program, and not the general ones for the error code.',
+  },
+  problems: (cluster) => findFaults(cluster, ({ code }) => code !== 'NodeExists'),
+};
+
+async function findFaults(
+  cluster: Cluster,
+  isWanted: (fault: ProgramFault) => boolean,
+): Promise<ProblemFinding[]> {
+  const problems: ProblemFinding[] = [];
+  for (const client of clientsOf(cluster))
+    for (const [fault, lines] of listsBy(client.notices, (line) => line.fault)) {
+      if (!fault || !isWanted(fault)) continue;
+      const [problem] = await requestProblem(
+        { client, lines, title: t('a request failed') },
+        cluster,
+        ({ path, text }, change) => ({
+          label: fault.label(),
+          text: sentences(fault.explain(quoteLog(path ?? text)), change?.text),
+          fix: fault.fix,
+        }),
+      );
+      const certainty = fault.isInferred ? 'likely' : 'proven';
+      if (problem) problems.push(withReactions({ ...problem, certainty }, client, 'connection'));
+    }
+  return problems;
+}

@@ -1,0 +1,36 @@
+import { sentences } from '../advice/step.ts';
+import type { ClientLog } from '../facts/sessions/clientLogs.ts';
+import { reactionsIn } from '../facts/sessions/reactions.ts';
+import type { ProblemFinding } from './rule.ts';
+
+/** Adds to a client's problem what the application logged that it did just after one of `lines`. */
+export function withReactions(
+  problem: ProblemFinding,
+  client: ClientLog,
+  lost?: 'session' | 'connection',
+  lines: readonly { readonly at: number }[] = problem.occurrences ?? [],
+): ProblemFinding {
+  const { occurrences, describeOccurrence } = problem;
+  const spans = lines.map(({ at }) => ({ from: at, to: at }));
+  const extend = <Texts extends Pick<ProblemFinding, 'text' | 'evidence'>>(
+    texts: Texts,
+    during: typeof spans,
+  ): Texts => {
+    const reactions = reactionsIn(client, during, lost);
+    return {
+      ...texts,
+      text: sentences(texts.text, ...reactions.map(({ sentence }) => sentence)),
+      evidence: [...texts.evidence, ...reactions.map(({ evidence }) => evidence)],
+    };
+  };
+  return {
+    ...extend(problem, spans),
+    ...(client.reactions.length > 0 &&
+      occurrences && {
+        describeOccurrence: async (index) => {
+          const { text, fix, evidence } = (await describeOccurrence?.(index)) ?? problem;
+          return extend({ text, fix, evidence }, spans.slice(index, index + 1));
+        },
+      }),
+  };
+}

@@ -1,0 +1,66 @@
+import { t } from '@vscode/l10n';
+import { reactionOf } from '../../zookeeper/programs/index.ts';
+import type { Reaction } from '../../zookeeper/programs/program.ts';
+import { bisect } from '../../log/bisect.ts';
+import type { Span } from '../../log/instant.ts';
+import type { Evidence } from '../evidence.ts';
+import { type ClientLog, isUnnamedClient } from './clientLogs.ts';
+import { clientEvidence, type Disruption } from './disruption.ts';
+
+/** Something that an application logged that it did. */
+export interface LoggedReaction extends Reaction {
+  readonly at: number;
+  /** The name of the client, or else of its program. */
+  readonly who: string;
+  readonly sentence: string;
+  readonly evidence: Evidence | undefined;
+}
+
+/** An application's threads log one event within this time of its client. */
+const AT_ONCE_MS = 2_000;
+/** An application reacts within this time of its client's last failure. */
+const REACTION_MS = 10_000;
+
+/** Finds what an application did during some periods of trouble or just after them, each thing once. */
+export function reactionsIn(
+  client: ClientLog | undefined,
+  spans: readonly Span[],
+  lost: Reaction['after'],
+  lateMs = REACTION_MS,
+): LoggedReaction[] {
+  if (!client?.knownProgram) return [];
+  const { knownProgram: program, reactions: lines } = client;
+  const timeOf = (index: number): number => lines[index]?.at ?? Infinity;
+  const found = new Map<Reaction, LoggedReaction>();
+  const who = isUnnamedClient(client) || client.log.quoted ? program.name : client.name;
+  let next = 0;
+  for (const { from, to } of spans) {
+    next = Math.max(
+      next,
+      bisect(lines.length, (index) => timeOf(index) >= from - AT_ONCE_MS),
+    );
+    for (; next < lines.length && timeOf(next) <= to + lateMs; next++) {
+      const reaction = reactionOf(program, lines[next]?.reaction);
+      if (!reaction || found.has(reaction)) continue;
+      if (reaction.after && lost !== 'session' && lost !== reaction.after) continue;
+      const evidence = clientEvidence(lines[next], { client }, t('the application reacted'));
+      found.set(reaction, {
+        ...reaction,
+        at: timeOf(next),
+        who,
+        sentence: reaction.did(program.name),
+        evidence,
+      });
+    }
+  }
+  return [...found.values()];
+}
+
+/** Finds what an application did when one of its sessions was disrupted. */
+export function reactionsTo(disruption: Disruption): LoggedReaction[] {
+  const { client, outcome, events } = disruption;
+  // Without a line of the client, what its log has may be of a later process.
+  if (outcome === 'closed' || !events[0]) return [];
+  const lost = outcome === 'expired' ? 'session' : events[0].wasConnected ? 'connection' : undefined;
+  return reactionsIn(client, [disruption], lost, outcome === 'survived' ? AT_ONCE_MS : REACTION_MS);
+}
