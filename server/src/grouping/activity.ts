@@ -10,6 +10,7 @@ export interface Activity {
    */
   readonly changes: readonly number[];
   readonly lastStart: number;
+  readonly isStandalone?: boolean;
   /** The server's values for each of {@link HOST_TRAITS}. */
   readonly hostValues: readonly (readonly string[])[];
 }
@@ -42,6 +43,7 @@ export function activityOf({ first, last, unread, facts, roleChanges }: LogSumma
     to: last,
     changes: unread ? [] : changes.map(({ stamp }) => stamp),
     lastStart: changes.findLast(({ change }) => change.kind === 'start')?.stamp ?? -Infinity,
+    isStandalone: roleChanges.some(({ change }) => 'role' in change && change.role === 'standalone'),
     hostValues: HOST_TRAITS.map((trait) =>
       ownFacts.flatMap((fact) => (fact.trait === trait ? fact.value.replace(ANY_HOST, '') : [])),
     ),
@@ -69,6 +71,14 @@ export function isCopy(a: Activity, b: Activity): boolean {
     log.changes.slice(0, MAX_COMPARED_CHANGES).some((at) => isIn(at, other));
   return sharesEarlyChange(a, b) || sharesEarlyChange(b, a);
 }
+
+/** Whether two logs of a standalone server end in the same millisecond. Only servers of an ensemble act together. */
+export const endAlike = (a: Activity, b: Activity): boolean =>
+  a.to === b.to &&
+  a.to % 1000 !== 0 &&
+  [a, b].some(({ isStandalone }) => isStandalone) &&
+  areConcurrent(a, b) &&
+  !ranConcurrently(a, b);
 
 /** Whether the hosts or addresses of two logs contradict each other. */
 export const areOnDifferentHosts = (a: Activity, b: Activity): boolean =>

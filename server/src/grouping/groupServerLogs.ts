@@ -4,6 +4,7 @@ import {
   areConcurrent,
   areDisjoint,
   areOnDifferentHosts,
+  endAlike,
   isCopy,
   ranConcurrently,
 } from './activity.ts';
@@ -97,6 +98,7 @@ function joinWithinFolder(series: readonly Group[], namesDiffer: boolean): Group
     return (
       only(possible.filter((other) => label !== '' && labelOf(other) === label)) ??
       only(possible.filter((other) => anyPair(group, other, isCopy))) ??
+      only(others.filter((other) => !hasNumber(label) && anyPair(group, other, endAlike))) ??
       (others.length === 1 && !namesDiffer ? only(possible) : undefined) ??
       only(
         possible.filter(

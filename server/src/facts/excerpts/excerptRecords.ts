@@ -48,7 +48,12 @@ async function recordsOfBlock(
         line >= fromLine && Number.isFinite(stamp) && (level !== undefined || !CONTINUATION.test(message)),
     );
   const build = (record: LogRecord, index: number): ExcerptRecord => {
-    const end = records[index + 1]?.line ?? firstLine + lines.length;
+    const next = records[index + 1]?.line ?? firstLine + lines.length;
+    // If a stack trace does not show its writer, it belongs to the header above it.
+    const foreign = log.isOwn?.('')
+      ? lines.slice(record.line - firstLine, next - firstLine).findIndex((line) => !log.isOwn?.(line))
+      : -1;
+    const end = foreign > 0 ? record.line + foreign : next;
     const [header = '', ...rest] = lines.slice(record.line - firstLine, end - firstLine);
     const below = rest.filter((line) => log.isOwn?.(line) !== false);
     // A JSON layout has the stack trace on the same line.

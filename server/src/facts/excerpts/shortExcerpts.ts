@@ -37,15 +37,16 @@ export const reachMsOf = cached(({ logs, otherLogs = [] }: Cluster): number =>
   [...logs, ...otherLogs].some(({ log }) => isFromExcerpts(log)) ? MAX_EVENT_MS : Infinity,
 );
 
-/** Whether any server has lines that are near enough to explain what happened at an instant. */
+/** Whether any server has lines that are near enough to explain what happened at an instant. A harmless excerpt explains nothing. */
 export function hasServerLinesNear(at: number, cluster: Cluster): boolean {
-  const reachMs = reachMsOf(cluster);
-  return cluster.servers.some(({ logs }) =>
-    logs.some(({ log, clock }) => {
-      const { first, last } = cluster.ensemble.roster.factsByLog.get(log.uri) ?? {};
-      if (first === undefined || last === undefined) return true;
-      return clock.toInstant(first) - reachMs <= at && at <= clock.toInstant(last) + reachMs;
-    }),
+  return cluster.servers.some(
+    ({ logs, coverage, troubles }) =>
+      (coverage === 'complete' || troubles.length > 0) &&
+      logs.some(({ log, clock }) => {
+        const { first, last } = cluster.ensemble.roster.factsByLog.get(log.uri) ?? {};
+        if (first === undefined || last === undefined) return true;
+        return clock.toInstant(first) - MAX_EVENT_MS <= at && at <= clock.toInstant(last) + MAX_EVENT_MS;
+      }),
   );
 }
 

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
 import type { LogRecord } from '../../log/record.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { MessageKind } from './messages.ts';
 
 /**
@@ -108,6 +109,13 @@ const HARMLESS: readonly HarmlessMessage[] = [
   ],
 ];
 
+/** Decodes a server id that is really the first eight bytes of an HTTP request. */
+export function httpInServerId(message: string): string | undefined {
+  const id = /(?:broken for id|Invalid server id:|protocol version) (\d{19})\b/.exec(message)?.[1];
+  const text = id && Buffer.from(BigInt(id).toString(16), 'hex').toString('latin1');
+  return text && /^(?:GET|HEAD|POST|PUT|OPTIONS) [ -~]*$/.test(text) ? text : undefined;
+}
+
 /** Says why a record needs no action; undefined unless that is known. */
 export function whyHarmless({
   kind,
@@ -117,6 +125,12 @@ export function whyHarmless({
   if (fields['beforeFirstPacket'])
     return t(
       'Something connected to the quorum port and sent nothing, as a health check, a load balancer or a port scan does. No follower was lost on this connection.',
+    );
+  const request = httpInServerId(message);
+  if (request)
+    return t(
+      'That number is {0}, the start of an HTTP request. A probe, scraper or scanner used the election port, and should be pointed elsewhere.',
+      quoteLog(request),
     );
   if (message.includes('TGT renewal thread has been interrupted'))
     return t(

@@ -24,7 +24,7 @@ const predecessorsIn = cached(
 );
 
 /** Finds the failed connection attempts in a client's log during a disruption. */
-export function failedAttempts({ events, client }: Disruption): FailedAttempt[] {
+export const failedAttempts = cached(({ events, client }: Disruption): readonly FailedAttempt[] => {
   // `events` starts at the first failure, so the event before that must be looked up in the client's whole
   // log.
   const [first] = events;
@@ -32,10 +32,33 @@ export function failedAttempts({ events, client }: Disruption): FailedAttempt[] 
   return events.flatMap((event, index) => {
     // An excerpt may begin with an attempt, whose session is then assumed to have been connected.
     const isAttempt = !event.wasConnected || event.kind === 'connect-timeout' || event.failure === 'tls';
-    const how = isAttempt ? failureOf(event, events[index - 1] ?? precedingEvent) : undefined;
+    const how =
+      isAttempt && !isStalledTransfer(event)
+        ? failureOf(event, events[index - 1] ?? precedingEvent)
+        : undefined;
     return how ? [{ ...event, how }] : [];
   });
-}
+});
+
+/** Whether a request timed out on an established connection. kazoo words that like a failed attempt. */
+export const isStalledTransfer = ({ kind, wasConnected, text }: ClientEvent): boolean =>
+  kind === 'connect-timeout' && wasConnected && text.includes('socket time-out during');
+
+/** The addresses at which a client had a session at any time. */
+export const workingAddresses = cached(
+  ({ events }: ClientLog): ReadonlySet<string> =>
+    new Set(
+      addressesOf(
+        events.filter(
+          ({ kind, wasConnected, session }) => kind === 'established' || (wasConnected && session),
+        ),
+      ),
+    ),
+);
+
+/** Whether the client had a session at one of some addresses, which then cannot all be wrong. */
+export const hasWorked = (addresses: readonly string[], { client }: Disruption): boolean =>
+  client !== undefined && addresses.some((address) => workingAddresses(client).has(address));
 
 function failureOf(
   { kind, failure, text }: ClientEvent,

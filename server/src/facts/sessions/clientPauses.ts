@@ -6,6 +6,7 @@ import { findPauses } from '../../files/findPauses.ts';
 import type { Cluster } from '../cluster.ts';
 import type { ClientLog } from './clientLogs.ts';
 import { type Disruption, expiryOf } from './disruption.ts';
+import { eventsBetween } from './eventsBetween.ts';
 
 /** A GC pause of a client. */
 export interface ClientPause extends Interval, LineLocation {
@@ -23,38 +24,77 @@ const WAKING_MS = 1_000;
 /** A pause that makes up this share of the total pause time of a series is reported as the only cause. */
 const DOMINANT_SHARE = 0.9;
 
-/**
- * Finds the series of GC pauses that ended as the client lost its connection, or during which its session
- * expired.
- */
+/** A host that is short of memory may take this long to run a client again after a long pause, in ms. */
+const SLOW_WAKING_MS = 120_000;
+/** The longest session timeout that servers grant by default, in ms. */
+const MAX_DEFAULT_TIMEOUT_MS = 40_000;
+
+/** Finds the GC pauses that cost a client its connection or its session. */
 export const findCausingGcPauses = cached(
   async (disruption: Disruption, cluster: Cluster): Promise<ClientPause[]> => {
-    const { client, events, from, to, timeoutMs = 0 } = disruption;
-    if (!client) return [];
-    const [loss] = events;
-    const expiry = expiryOf(disruption);
-    const pauses = await gcPausesIn(client, { from: shift(from, -timeoutMs), to }, cluster);
-    const noticedAt = loss?.at ?? expiry?.at ?? to;
-    const anchor = pauses.findLastIndex(
-      (pause) => pause.from < noticedAt - MIN_CLIENT_PAUSE_MS && pause.to >= noticedAt - WAKING_MS,
-    );
-    if (anchor < 0) return [];
-    // A longer gap between two pauses ends the series, because the client would have sent a ping in it.
-    const maxGap = Math.max(timeoutMs / 3, WAKING_MS);
-    const continuesRun = (index: number): boolean =>
-      (pauses[index]?.from ?? Infinity) - (pauses[index - 1]?.to ?? -Infinity) < maxGap;
-    let [first, last] = [anchor, anchor];
-    // A reported silence begins when the client last heard from its server, so earlier pauses are excluded.
-    const lastHeardAt = loss?.kind === 'read-timeout' || !loss ? from : -Infinity;
-    while (continuesRun(first) && (pauses[first - 1]?.to ?? 0) > lastHeardAt + MIN_CLIENT_PAUSE_MS) first--;
-    while (continuesRun(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_CLIENT_PAUSE_MS)
-      last++;
-    const run = pauses.slice(first, last + 1);
-    const totalMs = run.reduce((sum, pause) => sum + pause.to - pause.from, 0);
-    const dominant = run.find((pause) => pause.to - pause.from >= DOMINANT_SHARE * totalMs);
-    return dominant ? [dominant] : run;
+    const series = await findSeries(disruption, cluster);
+    const fatalMs = disruption.timeoutMs ?? MAX_DEFAULT_TIMEOUT_MS;
+    const earlier = totalMsOf(series) < fatalMs && (await findFatalPause(disruption, fatalMs, cluster));
+    return earlier ? [earlier] : series;
   },
 );
+
+const totalMsOf = (pauses: readonly ClientPause[]): number =>
+  pauses.reduce((sum, { from, to }) => sum + to - from, 0);
+
+/** Finds a pause that the session cannot have survived, even if its client noticed that late. */
+async function findFatalPause(
+  disruption: Disruption,
+  fatalMs: number,
+  cluster: Cluster,
+): Promise<ClientPause | undefined> {
+  const {
+    client,
+    events: [loss],
+    outcome,
+    from,
+    tickMs,
+  } = disruption;
+  if (!client || !loss || outcome !== 'expired') return undefined;
+  const pauses = await gcPausesIn(client, { from: shift(loss.at, -SLOW_WAKING_MS), to: loss.at }, cluster);
+  const pause = pauses.findLast((found) => found.to - found.from > fatalMs && found.to <= loss.at);
+  if (!pause) return undefined;
+  const wasAliveLater =
+    (expiryOf(disruption)?.at ?? -Infinity) > pause.to + tickMs ||
+    (loss.kind === 'read-timeout' && from > pause.to) ||
+    eventsBetween(client, pause.from, loss.at).some(
+      ({ kind, session }) => session === loss.session && kind === 'established',
+    );
+  return wasAliveLater ? undefined : pause;
+}
+
+/** Finds the series of pauses that ended as the client lost its connection, or during which its session expired. */
+async function findSeries(disruption: Disruption, cluster: Cluster): Promise<ClientPause[]> {
+  const { client, events, from, to, timeoutMs = 0 } = disruption;
+  if (!client) return [];
+  const [loss] = events;
+  const expiry = expiryOf(disruption);
+  const pauses = await gcPausesIn(client, { from: shift(from, -timeoutMs), to }, cluster);
+  const noticedAt = loss?.at ?? expiry?.at ?? to;
+  const anchor = pauses.findLastIndex(
+    (pause) => pause.from < noticedAt - MIN_CLIENT_PAUSE_MS && pause.to >= noticedAt - WAKING_MS,
+  );
+  if (anchor < 0) return [];
+  // A longer gap between two pauses ends the series, because the client would have sent a ping in it.
+  const maxGap = Math.max(timeoutMs / 3, WAKING_MS);
+  const continuesRun = (index: number): boolean =>
+    (pauses[index]?.from ?? Infinity) - (pauses[index - 1]?.to ?? -Infinity) < maxGap;
+  let [first, last] = [anchor, anchor];
+  // A reported silence begins when the client last heard from its server, so earlier pauses are excluded.
+  const lastHeardAt = loss?.kind === 'read-timeout' || !loss ? from : -Infinity;
+  while (continuesRun(first) && (pauses[first - 1]?.to ?? 0) > lastHeardAt + MIN_CLIENT_PAUSE_MS) first--;
+  while (continuesRun(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_CLIENT_PAUSE_MS)
+    last++;
+  const run = pauses.slice(first, last + 1);
+  const totalMs = totalMsOf(run);
+  const dominant = run.find((pause) => pause.to - pause.from >= DOMINANT_SHARE * totalMs);
+  return dominant ? [dominant] : run;
+}
 
 /** The pauses in the GC logs or, if these have none, those that the application reports. */
 async function gcPausesIn(

@@ -1,5 +1,6 @@
 import type { ClientEventKind } from '../../log/clientEvent.ts';
 import { instant, type Interval } from '../../log/instant.ts';
+import { isStalledTransfer } from './attempts.ts';
 import type { ClientEvent, ClientSession } from './clientLogs.ts';
 import { READ_TIMEOUT_SHARE } from './disruption.ts';
 
@@ -24,6 +25,8 @@ export const FAILURES: ReadonlySet<ClientEventKind> = new Set([
 
 /** If a new connection fails within this time, the previous episode continues. In ms. */
 const RELAPSE_MS = 3_000;
+/** The default session timeout of kazoo, which does not log it. */
+const USUAL_SESSION_MS = 10_000;
 
 /** Failures that are further apart than this belong to different occurrences. */
 export const MAX_FAILURE_GAP_MS = 60_000;
@@ -70,9 +73,13 @@ export function episodesOf({ events, negotiatedMs = 0 }: ClientSession): Episode
 
 function continues(
   { events, recovery, lastFailure, longestGapMs }: GrowingEpisode,
-  { kind, at, ms = 0, wasConnected }: ClientEvent,
+  event: ClientEvent,
   timeoutMs: number,
 ): boolean {
+  const { kind, at, ms = 0, wasConnected } = event;
+  // A request that is sent again at once takes a whole timeout to fail.
+  if (recovery && isStalledTransfer(event))
+    return at - recovery.at < RELAPSE_MS + (timeoutMs || USUAL_SESSION_MS);
   if (recovery) return FAILURES.has(kind) && kind !== 'read-timeout' && at - recovery.at < RELAPSE_MS;
   // A client that was frozen learns late how its attempt ended.
   if (kind === 'established' || (kind.startsWith('expir') && !wasConnected)) return true;

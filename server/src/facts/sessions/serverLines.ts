@@ -1,4 +1,5 @@
 import { formatSessionId } from '../../zookeeper/ids.ts';
+import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
@@ -79,10 +80,12 @@ export async function messagesAboutClient(
   const sockets = new Set(events.flatMap((event) => event.client ?? []));
   const exactMatches = all.filter((message) => sockets.has(addressOf(message)));
   if (exactMatches.length > 0) return { messages: exactMatches, isExact: true };
-  const isSameTime = ({ at }: Message): boolean =>
-    events.some(
-      (event) => at >= event.at - SAME_MOMENT_MS && at <= event.at + event.resolutionMs + SAME_MOMENT_MS,
-    );
+  const inOrder = all.length > 0 ? events.toSorted((a, b) => a.at - b.at) : [];
+  const isSameTime = ({ at }: Message): boolean => {
+    const event =
+      inOrder[bisect(inOrder.length, (index) => (inOrder[index]?.at ?? 0) > at + SAME_MOMENT_MS) - 1];
+    return event !== undefined && at <= event.at + event.resolutionMs + SAME_MOMENT_MS;
+  };
   const isOwn = (message: Message): boolean => {
     const address = addressOf(message);
     if (client?.address === undefined || address === '') return isSameTime(message);

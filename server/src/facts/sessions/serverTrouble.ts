@@ -7,6 +7,7 @@ import { leadershipsOf } from '../roles/leaders.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
+import { findWrongPort } from './wrongPort.ts';
 
 /** How exactly the start of an outage is known, in ms. */
 const OUTAGE_SLACK_MS = 2_000;
@@ -42,19 +43,22 @@ export const findCausingServerPause = cached(
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
 export const findCausingOutages = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
   const { events, server, from, tickMs, timeoutMs = 0 } = disruption;
+  if (findWrongPort(disruption, cluster)) return [];
   const expiry = expiryOf(disruption);
   // A session that expired while a process still ran was not lost by its end.
   const outages = disruption.outages.filter(
     (outage) =>
       !expiry || expiry.at > outage.from || periodBegunBy(outage.server, outage.from)?.role !== 'down',
   );
+  const losses = events.filter(
+    ({ kind, wasConnected }, index) => index === 0 || (wasConnected && kind === 'connection-closed'),
+  );
   if (events.length > 0)
     return outages.filter((outage) =>
-      events.some((event) => {
-        const isLoss = event === events[0] || (event.wasConnected && event.kind === 'connection-closed');
+      losses.some((event) => {
         const isDuring =
           event.at >= outage.from - OUTAGE_SLACK_MS - event.resolutionMs && event.at <= outage.to;
-        if (!isLoss || !isDuring) return false;
+        if (!isDuring) return false;
         const target = serverOfEvent(event, cluster);
         // One server that has long been out does not explain a failure at an unknown address.
         return target

@@ -9,9 +9,11 @@ import {
   type ExcerptRecord,
   excerptsOf,
 } from '../../facts/excerpts/excerptRecords.ts';
-import { whyHarmless } from '../../facts/messages/harmless.ts';
+import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
+import { only } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';
 
@@ -44,7 +46,7 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
   const chosen = [...warnings, ...others, ...(records.length <= FEW_RECORDS ? records : [])];
   const notes = new Map<string, { readonly text: string; readonly isHarmless: boolean }>();
   for (const record of chosen) {
-    const reason = whyHarmless(record);
+    const reason = sentences(whyHarmless(record), whoSentHttp(record, records)) || undefined;
     const meaning =
       reason ??
       whyExpired(record, records) ??
@@ -139,4 +141,21 @@ function whyExpired(expiry: LogRecord, records: readonly LogRecord[]): string | 
         'The client closed its connection without closing its session, and did not reconnect in time. A program that exits without calling close() does that.',
       )
     : undefined;
+}
+
+/** Names the address that connected to the election port just before an HTTP request arrived there. */
+function whoSentHttp(
+  { message, uri, at }: ExcerptRecord,
+  records: readonly ExcerptRecord[],
+): string | undefined {
+  if (!httpInServerId(message)) return undefined;
+  const connections = records.filter(
+    (other) =>
+      other.kind === 'peer-connecting' &&
+      other.uri === uri &&
+      other.at <= at &&
+      at - other.at <= SAME_EVENT_MS,
+  );
+  const address = only(connections)?.fields['address'];
+  return address === undefined ? undefined : t('It came from {0}.', quoteLog(String(address)));
 }

@@ -36,7 +36,9 @@ export async function withUndated(
   for (const { standIn, snapshot: standInSnapshot } of standIns) {
     const standInAnswer = await diagnose(standInSnapshot);
     servers = Math.max(servers, standInSnapshot.logs.length);
-    if (standInSnapshot.logs.length === 0) clientNotes = standInAnswer.notes;
+    // The notes of a harmless excerpt would deny what another one shows.
+    if (standInSnapshot.logs.length === 0 && (undated.length === 0 || standInAnswer.problems.length > 0))
+      clientNotes = standInAnswer.notes;
     // Lines without times cannot show that sessions expired at once.
     const outages = standInAnswer.incidents.filter(({ kind }) => kind !== 'sessions-expired');
     const all = [

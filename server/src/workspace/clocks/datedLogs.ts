@@ -7,6 +7,7 @@ import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
 import { withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
+import { withZonesByJvmStart } from './zoneByJvmStart.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -101,7 +102,7 @@ export async function findZones(
   { servers, ...control }: ClockOptions,
 ): Promise<ReadonlyMap<string, Clock>> {
   const clocks = await withZonesByTransactions(logs, await clocksOf(logs, settings, servers), control);
-  return withSeasons(logs, clocks, control);
+  return withSeasons(logs, await withZonesByJvmStart(logs, clocks), control);
 }
 
 /** Returns the clocks with their errors applied. */

@@ -13,32 +13,32 @@ export const ERROR_CODES: readonly ErrorCode[] = [
   {
     name: 'NoNode',
     meaning:
-      'The znode or its parent does not exist. This is usually normal, because applications use it to test for a znode.',
+      'The znode or its parent does not exist. It was never created, was deleted, or was ephemeral and its session ended.',
     check:
-      'Check the path and the chroot in the connect string, and that the program which creates the znode is running.',
+      'Check the path and the chroot in the connect string, and that the program which creates the znode is running. If the znode existed, the transaction log of that time shows what deleted it.',
   },
   {
     name: 'NodeExists',
-    meaning: 'The znode already exists. This is normal when several clients race to create it.',
+    meaning: 'The znode already exists. Another client or an earlier request created it.',
     check:
-      'Check whether another instance uses the same id. After a quick restart, an ephemeral znode remains until the old session expires.',
+      'If the znode registers an instance, check whether another one uses the same id. After a quick restart, an ephemeral znode remains until the old session expires.',
   },
   {
     name: 'BadVersion',
-    meaning: 'The znode changed after the client read it. This is normal with concurrent writers.',
+    meaning: 'The znode does not have the version that the client expected, so the request changed nothing.',
     check:
-      'The application should read the znode again and retry. If it keeps failing, look for a second instance that writes the same znode.',
+      'If it keeps failing, look for a second instance that writes the same znode, or that has taken over.',
   },
   {
     name: 'NoAuth',
-    meaning: 'The ACL of the znode does not allow this client the operation.',
+    meaning: 'The ACL of the znode or of its parent does not allow this client the operation.',
     check: "Check the znode's ACL and how the client authenticates.",
   },
   {
     name: 'NotEmpty',
     text: 'Directory not empty',
     meaning: 'The znode still has children.',
-    check: 'Check what still uses its children. Many applications expect this error and handle it.',
+    check: 'Check what still uses its children.',
   },
   {
     name: 'NoChildrenForEphemerals',
@@ -59,9 +59,9 @@ export const ERROR_CODES: readonly ErrorCode[] = [
   {
     name: 'SessionExpired',
     text: 'Session expired',
-    meaning: 'The session had already expired when the request arrived. Its ephemeral znodes are deleted.',
-    check:
-      "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
+    meaning:
+      'The session had already expired, or the client had ended it. Its ephemeral znodes are deleted with it.',
+    check: 'Look for a pause of the client, a network fault or an outage of the servers before that time.',
   },
   {
     name: 'SessionMoved',
@@ -74,18 +74,17 @@ export const ERROR_CODES: readonly ErrorCode[] = [
     name: 'UnknownSession',
     text: 'Unknown error UNKNOWNSESSION',
     meaning: 'The server does not know the session, which has usually expired.',
-    check:
-      "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
+    check: 'Look for a pause of the client, a network fault or an outage of the servers before that time.',
   },
   {
     name: 'ConnectionLoss',
     meaning:
       'The client had no connection to a server, or lost it during the request. A write may have been applied all the same. The session may still be valid.',
-    check: "Add that server's log of the same time, which usually gives the reason.",
+    check: "Look for the reason in the servers' logs of the same time.",
   },
   {
     name: 'OperationTimeout',
-    meaning: 'The request timed out.',
+    meaning: 'The request timed out. A write may have been applied all the same.',
     check: 'Check the servers for a slow disk, GC pauses and a burst of requests at that time.',
   },
   {
@@ -103,8 +102,8 @@ export const ERROR_CODES: readonly ErrorCode[] = [
   },
   {
     name: 'MarshallingError',
-    meaning: 'The server could not parse the request, or failed while processing it.',
-    check: "Add that server's log of the same time, which usually gives the reason.",
+    meaning: 'The request or its response could not be parsed, or the server failed while processing it.',
+    check: "Look for the reason in the servers' logs of the same time.",
   },
   {
     name: 'Unimplemented',
@@ -114,8 +113,8 @@ export const ERROR_CODES: readonly ErrorCode[] = [
   },
   {
     name: 'SystemError',
-    meaning: 'An internal server error occurred.',
-    check: "Add that server's log of the same time, which usually gives the reason.",
+    meaning: 'An internal error occurred in the server or in the client library.',
+    check: "Look for the reason in the servers' logs of the same time.",
   },
   {
     name: 'RuntimeInconsistency',
@@ -125,12 +124,12 @@ export const ERROR_CODES: readonly ErrorCode[] = [
   {
     name: 'DataInconsistency',
     meaning: 'The server detected inconsistent data.',
-    check: "Add that server's log of the same time, which usually gives the reason.",
+    check: "Look for the reason in the servers' logs of the same time.",
   },
   {
     name: 'APIError',
     meaning: 'The request was rejected.',
-    check: "Add that server's log of the same time, which usually gives the reason.",
+    check: "Look for the reason in the servers' logs of the same time.",
   },
   {
     name: 'InvalidCallback',

@@ -2,9 +2,12 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
 import { exceptionTexts, type Thrown } from '../../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
+import { isStalledTransfer } from '../../../facts/sessions/attempts.ts';
 import { type ClientEvent, hasServerLogs, thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import {
   type Disruption,
+  endWhileConnected,
   expiryEvidence,
   lossEvidence,
   READ_TIMEOUT_SHARE,
@@ -37,7 +40,11 @@ export const clientLost: Rule = {
         certainty: 'proven',
         isSymptom: true,
         servers: [],
-        evidence: [lossEvidence(disruption), expiryEvidence(disruption)],
+        evidence: [
+          lossEvidence(disruption),
+          expiryEvidence(disruption) ??
+            asEvidence(endWhileConnected(disruption), t('the servers ended the session')),
+        ],
         ...texts,
       }
     );
@@ -52,9 +59,20 @@ const checkPauses = (): string =>
   );
 
 function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): SessionTexts | undefined {
-  if (loss.kind === 'read-timeout') return describeTimeout(loss, disruption, cluster);
+  if (loss.kind === 'read-timeout' || isStalledTransfer(loss))
+    return describeTimeout(loss, disruption, cluster);
   if (loss.kind === 'packet-too-large') return describeImplausibleLength(loss);
   if (loss.failure === 'unstated') return describeException(thrownAt(loss));
+  if (endWhileConnected(disruption))
+    return {
+      label: t('Session expired'),
+      text: t('the servers ended it while the client was connected'),
+      detail: t('The client noticed at once, so it was running then.'),
+      fix: () =>
+        t(
+          "Search the leader's log for the session id. If the leader expired the session, check it for a pause or a clock step, and its link to the client's server.",
+        ),
+    };
   // The servers' logs would have shown most of these reasons.
   if (loss.kind === 'connection-closed' && !hasServerLogs(cluster))
     return {

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type ClientEvent, type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
+import { eventsBetween } from '../../../facts/sessions/eventsBetween.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
 import { clientProblem } from './clientProblem.ts';
@@ -38,12 +39,13 @@ export const clientDeadlineExceeded: Rule = {
     }),
 };
 
-function delaysOf({ events }: ClientLog): ClientEvent[] {
-  const failures = events.filter(({ kind }) => FAILURES.has(kind));
-  return events.filter(
+function delaysOf(client: ClientLog): ClientEvent[] {
+  return client.events.filter(
     ({ kind, at, ms = 0, resolutionMs }) =>
       kind === 'deadline-exceeded' &&
       ms >= MIN_DELAY_MS &&
-      !failures.some((failure) => Math.abs(failure.at - at) <= NEAR_FAILURE_MS + resolutionMs),
+      !eventsBetween(client, at - NEAR_FAILURE_MS - resolutionMs, at + NEAR_FAILURE_MS + resolutionMs).some(
+        (event) => FAILURES.has(event.kind),
+      ),
   );
 }

@@ -4,7 +4,9 @@ import { sentences } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
-import { FAILURES } from '../../../facts/sessions/episodes.ts';
+import { silencesBeforeSuspensions } from '../../../facts/sessions/clientSilence.ts';
+import { FAILURES, MAX_FAILURE_GAP_MS } from '../../../facts/sessions/episodes.ts';
+import { slowStartsOf } from '../../../facts/sessions/slowStarts.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { hasFailed } from '../exceptions/excerptProblems.ts';
@@ -29,10 +31,11 @@ export const clientNoConnection: Rule = {
           !wasSuspendedBefore(record, excerpt.client),
       ),
     );
-    return clientsOf(cluster)
+    const problems = clientsOf(cluster)
       .filter(({ events }) => !events.some(({ kind }) => FAILURES.has(kind)))
       .filter((client) => !explained.some((excerpt) => excerpt.client === client))
-      .flatMap((client) => findProblem(client, cluster));
+      .map((client) => findProblem(client, cluster));
+    return (await Promise.all(problems)).flat();
   },
 };
 
@@ -43,17 +46,26 @@ const isExpiry = ({ code, state }: ClientNotice): boolean => code === 'SessionEx
 
 const isTimeout = ({ code }: ClientNotice): boolean => code === 'OperationTimeout';
 
-function findProblem(client: ClientLog, cluster: Cluster): ProblemFinding[] {
+async function findProblem(client: ClientLog, cluster: Cluster): Promise<ProblemFinding[]> {
+  const silences = await silencesBeforeSuspensions(client);
+  const duringStart = new Set(slowStartsOf(client).flatMap(({ complaints }) => complaints));
+  const isUnexplained = (line: ClientNotice): boolean =>
+    !duringStart.has(line) && !silences.some(({ to }) => to <= line.at && line.at <= to + MAX_FAILURE_GAP_MS);
   const all = [...client.notices, ...client.events].sort((a, b) => a.at - b.at || a.line - b.line);
-  const lines = all.filter(
-    (line) =>
-      isExpiry(line) ||
-      line.code === 'ConnectionLoss' ||
-      isTimeout(line) ||
-      line.kind === 'not-connected' ||
-      line.state === 'SUSPENDED',
-  );
+  const lines = all
+    .filter(isUnexplained)
+    .filter(
+      (line) =>
+        isExpiry(line) ||
+        line.code === 'ConnectionLoss' ||
+        isTimeout(line) ||
+        line.kind === 'not-connected' ||
+        line.state === 'SUSPENDED',
+    );
   const connectString = all.findLast((line) => line.connectString)?.connectString;
+  const isBack = all
+    .slice(all.lastIndexOf(lines.at(-1) as ClientNotice))
+    .some(({ kind, state }) => kind === 'established' || state === 'RECONNECTED');
   const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
   return clientProblem(client, lines, t('the application reports a failure'), ({ at }) => ({
     label: hasExpired
@@ -69,13 +81,14 @@ function findProblem(client: ClientLog, cluster: Cluster): ProblemFinding[] {
           : t('The client had no connection to ZooKeeper.'),
       connectString && t('Its connect string is {0}.', quoteLog(connectString)),
       t('These lines do not show why.'),
+      isBack && t('A later attempt succeeded.'),
     ),
     fix: () => [
       hasExpired
         ? t(
             "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
           )
-        : sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
+        : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
       lines.every(({ library }) => library !== 'kazoo' && library !== 'ClickHouse') &&
         t(
           "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",

@@ -6,6 +6,7 @@ import {
   addressesOf,
   countEndpoints,
   failedAttempts,
+  hasWorked,
   isLoopbackEndpoint,
   splitAddress,
 } from '../../../facts/sessions/attempts.ts';
@@ -30,7 +31,11 @@ export const clientRefused: Rule = {
     const addresses = addressesOf(attempts);
     const hadSession = loss?.wasConnected === true || (id !== undefined && !loss?.isSessionless);
     const mayBeDefault =
-      !hadSession && outcome !== 'survived' && addresses.length > 0 && addresses.every(isLoopbackEndpoint);
+      !hadSession &&
+      outcome !== 'survived' &&
+      addresses.length > 0 &&
+      !hasWorked(addresses, disruption) &&
+      addresses.every((address) => isLoopbackEndpoint(address) && address.endsWith(':2181'));
     return {
       certainty: 'proven',
       // A refusal does not explain a timeout, why other attempts failed, or why several servers went away.
@@ -47,23 +52,28 @@ export const clientRefused: Rule = {
             "That is the client's own host or container, which many applications use if no connect string is set.",
           ),
       ),
-      fix: () => [
-        mayBeDefault &&
-          t(
-            'If ZooKeeper runs elsewhere, set the connect string, and check that the application loads that configuration.',
-          ),
-        findListener(
-          t("On ZooKeeper's host, check that it is running, and on which address and port it listens."),
-          splitAddress(addresses[0] ?? '').port,
-          [],
-        ),
-        serverLogStep(
-          disruption,
-          cluster,
-          hadSession ? addServerLogs() : t("If it is not running, the server's log shows why. Add that log."),
-        ),
-        sendSrvrFromClient(mayBeDefault ? undefined : addresses[0]),
-      ],
+      fix: () =>
+        outcome === 'survived' && hasWorked(addresses, disruption)
+          ? serverLogStep(disruption, cluster)
+          : [
+              mayBeDefault &&
+                t(
+                  'If ZooKeeper runs elsewhere, set the connect string, and check that the application loads that configuration.',
+                ),
+              findListener(
+                t("On ZooKeeper's host, check that it is running, and on which address and port it listens."),
+                splitAddress(addresses[0] ?? '').port,
+                [],
+              ),
+              serverLogStep(
+                disruption,
+                cluster,
+                hadSession
+                  ? addServerLogs()
+                  : t("If it is not running, the server's log shows why. Add that log."),
+              ),
+              sendSrvrFromClient(mayBeDefault ? undefined : addresses[0]),
+            ],
       evidence: attemptEvidence(attempts, disruption, t('the connection was refused')),
     };
   },

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { sendSrvrFromClient } from '../../../advice/clients.ts';
-import { failedAttempts } from '../../../facts/sessions/attempts.ts';
+import { addressesOf, failedAttempts, hasWorked } from '../../../facts/sessions/attempts.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -20,6 +20,7 @@ export const clientUnreachable: Rule = {
     const [first] = attempts;
     if (!first || disruption.events[0]?.kind === 'read-timeout') return undefined;
     const targets = targetNames(attempts);
+    const isKnownAddress = hasWorked(addressesOf(attempts), disruption);
     return {
       certainty: 'proven',
       isSymptom: true,
@@ -29,14 +30,20 @@ export const clientUnreachable: Rule = {
         first.how === 'timeout'
           ? t('its attempts on {0} timed out', targets)
           : t('it could not reach {0}', targets),
-      detail: t(
-        'The address may be wrong, the server or its host may be down, or a firewall may block the port.',
-      ),
+      detail: isKnownAddress
+        ? t(
+            'The client had a session there at another time. The server, its host or the network may have been down.',
+          )
+        : t(
+            'The address may be wrong, the server or its host may be down, or a firewall may block the port.',
+          ),
       fix: () => [
         sendSrvrFromClient(first.server),
-        t(
-          "If there is no answer, check the connect string, that the server's host is up, and firewalls on the way.",
-        ),
+        isKnownAddress
+          ? t("If there is no answer, check that the server's host is up, and firewalls on the way.")
+          : t(
+              "If there is no answer, check the connect string, that the server's host is up, and firewalls on the way.",
+            ),
         serverLogStep(disruption, cluster),
       ],
       evidence: attemptEvidence(attempts, disruption, t('the client could not connect')),

@@ -94,6 +94,7 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Adv
 
 /** How many last lines of the output are searched. A stack trace or a usage text may follow the error. */
 const MAX_TRAILING_LINES = 40;
+const OTHER_MAIN_CLASS = /load main class (?!org.apache.zookeeper)[a-z]/i;
 
 export const notLaunched: Rule = {
   id: 'ended/not-launched',
@@ -125,8 +126,10 @@ export const notLaunched: Rule = {
   problems: (cluster) => consoleProblems(cluster, findFailureLine, describe, () => true),
 };
 
-function findFailureLine({ lines }: ConsoleOutput): RawLine | undefined {
-  const last = lines.slice(-MAX_TRAILING_LINES);
+function findFailureLine({ lines, isAboutZooKeeper }: ConsoleOutput): RawLine | undefined {
+  const last = lines
+    .slice(-MAX_TRAILING_LINES)
+    .filter(({ text }) => isAboutZooKeeper || !OTHER_MAIN_CLASS.test(text));
   return FAILURES.map(([pattern]) => last.find(({ text }) => pattern.test(text))).find(Boolean);
 }
 

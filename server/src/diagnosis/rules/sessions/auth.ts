@@ -25,7 +25,7 @@ export const sessionAuth: Rule = {
     title: "The session's client failed to authenticate",
     evidence:
       "`SASL authentication failed` or `AUTH_FAILED` in the client's log. The session exists already, and expires one timeout later.",
-    fix: "Compare the client's scheme and credentials with what the servers accept. The server's log has the reason.",
+    fix: "Compare the client's scheme and credentials with what the servers accept.",
   },
   async whyDisrupted(disruption, cluster) {
     const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
@@ -43,9 +43,7 @@ export const sessionAuth: Rule = {
       ...(thrown && { detail: sentences(t('The error was {0}.', quoteThrown(thrown)), reason?.meaning) }),
       fix: () =>
         reason?.check ??
-        t(
-          "Compare the client's authentication scheme and credentials with what the servers accept. The server's log has the reason.",
-        ),
+        t("Compare the client's authentication scheme and credentials with what the servers accept."),
       evidence: [
         clientEvidence(failure, disruption, t('the client failed to authenticate')),
         asEvidence(rejection, t('a client failed to authenticate')),

@@ -5,6 +5,7 @@ import { findCausingGcPauses, hasClientGcLogAt } from '../../../facts/sessions/c
 import {
   clientEvidence,
   type Disruption,
+  endWhileConnected,
   expiryEvidence,
   expiryOf,
   lossEvidence,
@@ -171,6 +172,7 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
   // The checks below do not hold during an outage, because a follower without a leader still answers pings
   // for a while.
   if (findCausingOutages(disruption, cluster).length > 0) return undefined;
+  if (endWhileConnected(disruption)) return undefined;
   const expiry = expiryOf(disruption);
   // A running client gives up a silent connection well before its session expires.
   if (expiry) return expiry.at < loss.at ? { certainty: 'likely', line: loss } : undefined;

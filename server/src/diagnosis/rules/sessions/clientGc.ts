@@ -14,7 +14,7 @@ export const clientGc: Rule = {
   doc: {
     title: 'The client paused for GC',
     evidence:
-      "The client's GC log, or its JvmPauseMonitor, has a pause that ends as the client loses its connection. Consecutive pauses add up.",
+      "The client's GC log, or its JvmPauseMonitor, has a pause that ends as the client loses its connection. Consecutive pauses add up. A pause longer than the session timeout also explains an expiry up to 2 min later.",
     lookalike: "A freeze of the client's host. Its GC log then has no pause at that time.",
     fix: "Shorten the client's GC pauses: look for a memory leak, resize the heap, or use a low-pause collector. A longer session timeout only hides them.",
   },
@@ -41,10 +41,14 @@ export const clientGc: Rule = {
         pauses.length === 1
           ? t('the client paused {0} for GC', formatDuration(ms))
           : t('the client paused {0} for GC, in {1} consecutive pauses', formatDuration(ms), pauses.length),
-      fix: () =>
+      fix: () => [
+        t(
+          "Check whether the client's host swapped or was short of CPU then. If so, a larger heap does not help.",
+        ),
         t(
           "Shorten the client's GC pauses: look for a memory leak, resize its heap, or use a low-pause collector. A longer session timeout only hides them.",
         ),
+      ],
       evidence: [
         ...longest.map(({ uri, line, from, to, at, text }) => ({
           uri,

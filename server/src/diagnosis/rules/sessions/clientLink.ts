@@ -35,7 +35,9 @@ export const clientLink: Rule = {
       servers: [],
       label: t('Client cut off'),
       text: t('the client was cut off from the servers'),
-      detail: t('The client kept running, but its attempts to connect timed out.'),
+      detail: disruption.timeoutMs
+        ? t('The client kept running, but its attempts to connect timed out.')
+        : t('Its attempts to connect timed out too.'),
       fix: () => [!hasServerLogs && t("Add the servers' logs to rule out a paused leader."), fix],
       evidence: [
         lossEvidence(disruption),

@@ -5,6 +5,7 @@ import { clientFrozen } from './clientFrozen.ts';
 import { clientGc } from './clientGc.ts';
 import { clientLink } from './clientLink.ts';
 import { clientSilent } from './clientSilent.ts';
+import { clientSuspended } from './clientSuspended.ts';
 import { closedCleanly } from './closedCleanly.ts';
 import { connectionLimit } from './connectionLimit.ts';
 import { localStall } from './localStall.ts';
@@ -13,6 +14,8 @@ import { quorumLost } from './quorumLost.ts';
 import { sessionRequestTooLarge } from './requestTooLarge.ts';
 import { sessionResponseTooLarge } from './responseTooLarge.ts';
 import { serverPaused } from './serverPaused.ts';
+import { slowStart } from './slowStart.ts';
+import { wrongPort } from './wrongPort.ts';
 
 /** Rules for why a session was disrupted. */
 export const sessionRules: readonly Rule[] = [
@@ -24,6 +27,9 @@ export const sessionRules: readonly Rule[] = [
   connectionLimit,
   clientGc,
   clientFrozen,
+  clientSuspended,
+  wrongPort,
+  slowStart,
   serverPaused,
   quorumLost,
   clientLink,

@@ -29,7 +29,7 @@ export const newerZxid: Rule = {
       text: t('the client has seen a newer zxid than the servers have'),
       detail: matchesOnlyByTime
         ? t('The refusal matches only by its time, and may be that of another client.')
-        : t('The servers probably lost their data.'),
+        : t('The servers probably lost their data, unless the address now leads to another ensemble.'),
       fix: () => [
         matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
         saveDataFirst(),

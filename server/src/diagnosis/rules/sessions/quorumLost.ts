@@ -6,12 +6,12 @@ import {
   clientEvidence,
   type Disruption,
   expiryEvidence,
-  hasMoved,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
 import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { connectStringStep } from './connectStringStep.ts';
 
 export const quorumLost: Rule = {
   id: 'quorum-lost/session',
@@ -73,9 +73,7 @@ export const quorumLost: Rule = {
             )
           : noWritesMs > 0
             ? t('Fix the cause of that outage. Without a quorum, the client has no server to move to.')
-            : hasMoved(disruption)
-              ? t('Fix the cause of that outage.')
-              : t('List all servers in the connect string, so that the client can move.'),
+            : [t('Fix the cause of that outage.'), connectStringStep(disruption, cluster)],
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
@@ -94,6 +92,9 @@ function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionF
   const isAllRefused = failed.every(({ kind }) => kind === 'connection-refused');
   // Refusals alone are not enough for a client that was never connected: its connect string may be wrong.
   if (isAllRefused && disruption.id === undefined && !events[0]?.wasConnected) return undefined;
+  // The first running server that the client tried accepted it, so only the others were down.
+  const accepted = events.find(({ kind }) => kind === 'established')?.server;
+  if (isAllRefused && accepted && !addressesOf(failed).includes(accepted)) return undefined;
   if (servers.length > 0 || !refused || countEndpoints(addressesOf(failed)) < 2) return undefined;
   return {
     certainty: 'possible',

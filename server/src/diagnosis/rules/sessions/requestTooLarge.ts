@@ -54,7 +54,7 @@ export const sessionRequestTooLarge: Rule = {
         'The servers accepted the session and closed the connection {0} times in a row.',
         closes.length,
       ),
-      fix: () => t("Add the servers' logs. They show why the servers did not accept the client."),
+      fix: () => t("Add the servers' logs. If a request was too large, they have a Len error with its size."),
       evidence: [lossEvidence(disruption)],
     };
   },

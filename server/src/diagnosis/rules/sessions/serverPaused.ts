@@ -6,13 +6,13 @@ import {
   clientEvidence,
   type Disruption,
   expiryEvidence,
-  hasMoved,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { pauseName } from '../../pauseTexts.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { connectStringStep } from './connectStringStep.ts';
 
 export const serverPaused: Rule = {
   id: 'server-paused/session',
@@ -24,7 +24,7 @@ export const serverPaused: Rule = {
       "The client's server, or the leader, paused or froze while the client waited for it. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
     lookalike:
       "A broken link to that one server. The client's log cannot rule it out, so the pause must show in the servers' logs.",
-    fix: 'Fix the pause of that server. List all servers in the connect string, so that the client can move.',
+    fix: 'Fix the pause of that server. If the connect string has only that server, add the others.',
   },
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed') return undefined;
@@ -49,7 +49,7 @@ export const serverPaused: Rule = {
       fix: () =>
         sentences(
           t('Fix the pause of {0}: check its GC log and its host.', name),
-          !hasMoved(disruption) && t('List all servers in the connect string, so that the client can move.'),
+          connectStringStep(disruption, cluster),
         ),
       evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
@@ -61,7 +61,12 @@ function findSilentServer(disruption: Disruption): SessionFinding | undefined {
   const { events, server } = disruption;
   const [loss] = events;
   const next = events.find(({ kind }) => /^(?:established|connect-timeout|connection-refused)$/.test(kind));
-  if (loss?.kind !== 'read-timeout' || next?.kind !== 'established' || next.server === loss.server)
+  if (
+    loss?.kind !== 'read-timeout' ||
+    next?.kind !== 'established' ||
+    !loss.server ||
+    next.server === loss.server
+  )
     return undefined;
   const name = server ? serverName(server) : t("the client's server");
   return {

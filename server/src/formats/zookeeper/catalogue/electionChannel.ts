@@ -28,7 +28,7 @@ export const electionChannel = [
     templates: ['Received connection request from {address}', 'Received connection request {address}'],
     versions: '3.4 and later',
     meaning:
-      'Another server connected to the election port, usually because it just started or lost its connection.',
+      'That address connected to the election port. A server does that when it has just started or lost its connection.',
     distinctive: true,
   },
   {
@@ -74,7 +74,7 @@ export const electionChannel = [
     ],
     versions: '3.3.2 and later',
     meaning:
-      'The election connection to another server broke. That server probably crashed, stopped or restarted.',
+      'An election connection broke. If the id is that of a server, it stopped, restarted or reconnected, or the network failed.',
     whatToCheck: "That server's log just before this time.",
     landmark: 'Connection to server {peerMyid} lost',
     distinctive: true,
