@@ -164,6 +164,31 @@ describe('a general sentence', () => {
     assert.match(await after('10:02:08'), /paused or froze/);
   });
 
+  it('does not blame the client alone if the server expired its session only on waking', async () => {
+    const expiredAt = (time: string): Promise<string> =>
+      said({
+        ...serversWithSessions({
+          3: [`${time} INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
+        }),
+        ...app(
+          javaConnects('10:01:00'),
+          `10:02:50 Client session timed out, have not heard from server in 100000ms for sessionid ${FIRST_SESSION}`,
+          expires('10:02:52'),
+        ),
+      });
+    assert.match(await expiredAt('10:02:50'), /both the client and the server froze/);
+    assert.match(await expiredAt('10:01:17'), /the client paused or froze/);
+  });
+
+  it('does not let a session survive that did not exist yet', async () => {
+    const [request = '', ...rest] = javaConnects('10:01:05').split('\n');
+    const refusal = '10:01:01 Socket error occurred: zk1/10.0.0.1:2181: Connection refused';
+    assert.match(
+      await said(app(request.replace(':05', ':00'), refusal, ...rest)),
+      /connected only after failed/,
+    );
+  });
+
   it('does not take a stalled write for a failed attempt', async () => {
     const python = logWriter((time, ms, text) => `2026-03-02 ${time},${ms} WARNING kazoo.client ${text}`);
     const connects = (time: string): string =>
@@ -247,7 +272,7 @@ describe('the writer of a line', () => {
 
   it('is one server if two files end with the same record', async () => {
     const onHost = (host: string): string[] => [
-      ...STANDALONE,
+      ...STANDALONE.map((line) => line.replace('0.0.0.0/0.0.0.0', `/10.0.0.${host.length}`)),
       `10:00:00.300 INFO ZooKeeperServer: Server environment:host.name=${host}`,
     ];
     const files = (last: string): Files => ({

@@ -5,6 +5,8 @@ import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
 
+const MAX_REFUSALS_PER_CLOSE = 10;
+
 export const clientHandshake: Rule = {
   id: 'unknown/client-handshake',
   kind: 'unknown',
@@ -24,6 +26,10 @@ export const clientHandshake: Rule = {
     const attempts = closed.length > 0 ? closed : allAttempts.filter(({ how }) => how === 'unanswered');
     const [first] = attempts;
     if (!first || (closed.length === 0 && disruption.events[0]?.kind === 'read-timeout')) return undefined;
+    // A server that starts after a long absence closes a connection or two before it serves.
+    const refusals = allAttempts.filter(({ how }) => how === 'refused');
+    if (disruption.outcome === 'survived' && refusals.length > MAX_REFUSALS_PER_CLOSE * attempts.length)
+      return undefined;
     const targets = targetNames(attempts);
     return {
       certainty: 'proven',

@@ -67,33 +67,38 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
     .slice(all.lastIndexOf(lines.at(-1) as ClientNotice))
     .some(({ kind, state }) => kind === 'established' || state === 'RECONNECTED');
   const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
-  return clientProblem(client, lines, t('the application reports a failure'), ({ at }) => ({
-    label: hasExpired
-      ? t('Session expired')
-      : lines.every(isTimeout)
-        ? t('Client timed out')
-        : t('No connection'),
-    text: sentences(
-      hasExpired
-        ? t("The client's session had expired.")
+  return clientProblem(
+    client,
+    hasExpired ? lines.filter(isExpiry) : lines,
+    t('the application reports a failure'),
+    ({ at }) => ({
+      label: hasExpired
+        ? t('Session expired')
         : lines.every(isTimeout)
-          ? t('A request of the client got no answer in time.')
-          : t('The client had no connection to ZooKeeper.'),
-      connectString && t('Its connect string is {0}.', quoteLog(connectString)),
-      t('These lines do not show why.'),
-      isBack && t('A later attempt succeeded.'),
-    ),
-    fix: () => [
-      hasExpired
-        ? t(
-            "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
-          )
-        : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
-      lines.every(({ library }) => library !== 'kazoo' && library !== 'ClickHouse') &&
-        t(
-          "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",
-        ),
-      serverLogStep({ from: at, to: at }, cluster),
-    ],
-  }));
+          ? t('Client timed out')
+          : t('No connection'),
+      text: sentences(
+        hasExpired
+          ? t("The client's session had expired.")
+          : lines.every(isTimeout)
+            ? t('A request of the client got no answer in time.')
+            : t('The client had no connection to ZooKeeper.'),
+        connectString && t('Its connect string is {0}.', quoteLog(connectString)),
+        t('These lines do not show why.'),
+        isBack && t('A later attempt succeeded.'),
+      ),
+      fix: () => [
+        hasExpired
+          ? t(
+              "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
+            )
+          : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
+        lines.every(({ library }) => library !== 'kazoo' && library !== 'ClickHouse') &&
+          t(
+            "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",
+          ),
+        serverLogStep({ from: at, to: at }, cluster),
+      ],
+    }),
+  );
 }

@@ -9,7 +9,11 @@ export function serverLogStep(
   { servers, size, span }: Cluster,
   request = addServerLogs(),
 ): string {
-  if (!span || span.from > to || from > span.to || servers.length === 0) return request;
+  if (!span || servers.length === 0) return request;
+  if (span.from > to || from > span.to)
+    return t(
+      "The servers' logs have no line from that time. Check whether ZooKeeper was running then, and whether a log file is missing.",
+    );
   return servers.length >= size
     ? t("Read the servers' logs of that time, and the system logs of their hosts and of any proxy.")
     : t("Add the other servers' logs of the same time.");

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { periodBegunBy } from '../../../facts/roles/periods.ts';
 import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
 import { findCausingGcPauses, hasClientGcLogAt } from '../../../facts/sessions/clientPauses.ts';
 import {
@@ -46,6 +47,26 @@ export const clientFrozen: Rule = {
       0,
     );
     if (gcMs >= (disruption.timeoutMs ?? 6_000) / 3) return undefined;
+    const evidence = [
+      clientEvidence(line, disruption, t('the client runs again')),
+      lossEvidence(disruption),
+      expiryEvidence(disruption),
+    ];
+    if (length !== undefined && wasExpiredOnWaking(disruption, cluster))
+      return {
+        certainty: 'likely',
+        servers: [],
+        label: t('Client and server frozen'),
+        text: t('both the client and the server froze for {0}', length),
+        detail: t(
+          'The server expired the session only as the client ran again. A shared host that sleeps, or whose clock jumps, does that.',
+        ),
+        fix: () =>
+          t(
+            "Check the system log of the client's host for a suspend or a clock step at that time, then for swapping and CPU throttling.",
+          ),
+        evidence,
+      };
     const isJava = client.library === 'Java' || client.library === 'Curator';
     const mayBeGc = isJava && !(await hasClientGcLogAt(from, client));
     const summary = mayBeGc ? t('the client paused or froze') : t('the client froze');
@@ -63,14 +84,28 @@ export const clientFrozen: Rule = {
               "Add the client's GC log (-Xlog:gc). If it has no pause then, check the client's host for swapping, CPU throttling or a suspended VM.",
             )
           : t("Check the client's host for swapping, CPU throttling, a suspended VM or a stopped process."),
-      evidence: [
-        clientEvidence(line, disruption, t('the client runs again')),
-        lossEvidence(disruption),
-        expiryEvidence(disruption),
-      ],
+      evidence,
     };
   },
 };
+
+/** Whether the server expired a session long after its timeout, at the end of the client's silence. */
+function wasExpiredOnWaking(disruption: Disruption, cluster: Cluster): boolean {
+  const {
+    events: [loss],
+    from,
+    timeoutMs,
+    tickMs,
+  } = disruption;
+  const expiry = expiryOf(disruption);
+  if (!loss || !expiry || !timeoutMs || loss.kind !== 'read-timeout') return false;
+  const dueMs = timeoutMs + tickMs;
+  // A new leader or process restarts the timer of every session.
+  const hasNewRole = cluster.servers.some(
+    (server) => (periodBegunBy(server, expiry.at)?.from ?? from) > from,
+  );
+  return expiry.at - from > 3 * dueMs && Math.abs(expiry.at - loss.at) <= dueMs && !hasNewRole;
+}
 
 interface Freeze {
   readonly certainty: Certainty;

@@ -10,6 +10,7 @@ import {
 import { clientEvidence, expiryEvidence } from '../../../facts/sessions/disruption.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
+import { withReactions } from '../../withReactions.ts';
 import { clientProblem } from '../clientLog/clientProblem.ts';
 
 export const clientSuspended: Rule = {
@@ -62,7 +63,7 @@ export const clientSuspended: Rule = {
           text: sentences(t('The client lost its connection: {0}.', causeText(first)), gapText(first)),
           fix,
         }),
-      );
+      ).map((problem) => withReactions(problem, client, 'connection'));
     });
     return (await Promise.all(problems)).flat();
   },
