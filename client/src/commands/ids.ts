@@ -50,5 +50,6 @@ export const SAVE_FULL_REPORT = 'logLens.saveFullReport';
 export const OPEN_SAMPLE = 'logLens.openSampleIncident';
 export const OPEN_TCPMON_SAMPLE = 'logLens.openTcpmonSample';
 export const SHOW_PAGE = 'logLens.showSummary';
+export const SHOW_ZNODES = 'logLens.showZnodes';
 export const SHOW_FILES = 'logLens.showFiles';
 export const OPEN_EVIDENCE = 'logLens.openEvidence';

@@ -76,6 +76,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COPY_INCIDENT]: (services, target?: FindingTarget) =>
     copyIncident(services, toIncidentRow(services, target)),
   [ids.SHOW_PAGE]: showPage,
+  [ids.SHOW_ZNODES]: (services) => showPage(services, { is: 'znodes' }),
   [ids.SHOW_FILES]: (services) => showPage(services, { is: 'files' }),
   [ids.OPEN_EVIDENCE]: openEvidence,
   [ids.SHOW_TIMELINE]: showTimeline,

@@ -1,6 +1,7 @@
 import { incidents } from '../features/incidents/incidents.ts';
 import type { IncidentsParams, IncidentsWithUnassigned } from '../protocol/index.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
+import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
@@ -17,8 +18,10 @@ export async function listIncidents(
   followUp.prepareSessions(snapshot);
   const unassigned = findUnassigned(snapshot, answer.notes);
   const notes = await timeNotes(snapshot);
+  const dataCopies = dataCopiesOf(snapshot).length;
   return {
     ...answer,
+    ...(dataCopies > 0 && { dataCopies }),
     ...(notes.length > 0 && { timeNotes: notes }),
     ...(unassigned.length > 0 && { unassigned }),
   };

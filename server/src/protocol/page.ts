@@ -15,6 +15,7 @@ export type PageTarget =
   | { readonly is: 'summary' }
   | FindingTarget
   | UnusualTarget
+  | ZnodesTarget
   /** With `rotatedWith`, it lists the files that share a row with the file of that URI. */
   | { readonly is: 'files'; readonly rotatedWith?: string }
   | { readonly is: 'session'; readonly id: string }
@@ -30,6 +31,13 @@ export interface UnusualTarget {
   readonly is: 'unusual';
   readonly about?: FindingTarget;
   readonly isFurtherBack?: boolean;
+}
+
+/** The copies of the data, or a subtree of them. `copy` is the index of the one whose subtrees are listed. */
+export interface ZnodesTarget {
+  readonly is: 'znodes';
+  readonly path?: string;
+  readonly copy?: number;
 }
 
 export interface UnusualSubject {
@@ -55,6 +63,7 @@ export type PageSubject =
   | { incident: Incident }
   | { problem: Problem }
   | { unusual: UnusualSubject }
+  | { znodes: ZnodesTarget }
   | { files: { rotatedWith?: string } }
   | { lines: ExplainParams }
   /** `decodeOnly` answers immediately with what the id encodes, for display while the logs are read. */

@@ -6,4 +6,6 @@ export interface IncidentsWithUnassigned extends IncidentsAnswer {
   unassigned?: { uri: string; note: string }[];
   /** The notes on doubtful time zones, which lead to the Files page. */
   timeNotes?: string[];
+  /** How many copies of the data were collected. Absent if there are none. */
+  dataCopies?: number;
 }

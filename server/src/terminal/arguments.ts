@@ -17,6 +17,10 @@ export interface Arguments {
   readonly to?: string;
   /** The 1-based number of an incident. */
   readonly incident?: number;
+  /** The `--path` option: the subtree that `znodes` is limited to. */
+  readonly znode?: string;
+  /** Whether `znodes` prints every znode. */
+  readonly list?: true;
   /** The file to write. */
   readonly output?: string;
   /** Whether to print only the schema of the output. */
@@ -50,6 +54,8 @@ export function parseArguments(argv: readonly string[]): Arguments {
     ...(values.to === undefined ? {} : { to: values.to }),
     ...(values.incident === undefined ? {} : { incident: parseIncidentNumber(values.incident) }),
     ...(values.output === undefined ? {} : { output: values.output }),
+    ...(values.path === undefined ? {} : { znode: values.path }),
+    ...(values.list ? { list: true } : {}),
     schema: values.schema ?? false,
     all: values.all ?? false,
     ...(values.window === undefined ? {} : { windowMs: parseWindow(values.window) }),
@@ -86,6 +92,8 @@ function parseOptions(argv: readonly string[]): {
     server?: string[];
     grep?: string[];
     hide?: string[];
+    path?: string;
+    list?: boolean;
     json?: boolean;
     schema?: boolean;
     all?: boolean;
@@ -117,6 +125,8 @@ function parseOptions(argv: readonly string[]): {
         server: { type: 'string', multiple: true },
         grep: { type: 'string', multiple: true },
         hide: { type: 'string', multiple: true },
+        path: { type: 'string' },
+        list: { type: 'boolean' },
         json: { type: 'boolean' },
         schema: { type: 'boolean' },
         all: { type: 'boolean' },
@@ -140,7 +150,11 @@ function escapeNegativeValues(argv: readonly string[]): string[] {
   const args: string[] = [];
   for (const argument of argv) {
     const last = args.at(-1);
-    if (/^-\d/.test(argument) && last !== undefined && /^--(?!json$|schema$|all$|timings$)[a-z]+$/.test(last))
+    if (
+      /^-\d/.test(argument) &&
+      last !== undefined &&
+      /^--(?!json$|schema$|all$|list$|timings$)[a-z]+$/.test(last)
+    )
       args[args.length - 1] = `${last}=${argument}`;
     else if (/^-\d{10,}$/.test(argument)) args.push(` ${argument}`);
     else args.push(argument);

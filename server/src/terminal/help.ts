@@ -20,6 +20,10 @@ export const COMMANDS = {
   ],
   sessions: ['PATH…', 'list the sessions in the logs and their Java hash collisions'],
   nodes: ['PATH…', "list the leaders over time, and each server's addresses, versions, settings and roles"],
+  znodes: [
+    'PATH…',
+    'count the znodes in copies of version-2, list the largest subtrees, and compare the copies',
+  ],
   clocks: ['PATH…', "show each log's time zone and each server's clock skew, with evidence"],
   merge: ['PATH…', 'merge, filter and search all logs in time order'],
   records: ['FILE…', 'print each log record as one line of JSON; - reads standard input'],
@@ -33,7 +37,7 @@ export type Command = keyof typeof COMMANDS;
 const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter((command) => command !== 'lsp');
 const TEXT_COMMANDS = ALL_COMMANDS.filter((command) => !['report', 'records', 'mcp'].includes(command));
 const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
-  (command) => command !== 'records' && command !== 'detect',
+  (command) => !['records', 'detect', 'znodes'].includes(command),
 );
 const AT_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'correlate'];
 const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'report', 'merge'];
@@ -67,6 +71,7 @@ export const OPTIONS: readonly (readonly [
   ],
   ['--all', ['unusual'], 'list every row, not just the 30 that are rarest and nearest to the trouble'],
   ['--all', ['report'], 'include what is unusual in large logs too, which takes longer'],
+  ['--all', ['znodes'], 'also list the children of the path, and more znodes that differ'],
   ['--format text|markdown|json', ['correlate'], 'output format (default: text)'],
   ['--incident N', ['incidents'], 'print one incident or problem in full, by its number in the list'],
   ['--incident N', ['unusual'], 'list what led up to one incident or problem, by its number'],
@@ -79,12 +84,14 @@ export const OPTIONS: readonly (readonly [
   ['--server 8', ['merge'], 'keep the logs of this server or host; can be repeated'],
   ['--grep PATTERN', ['merge'], 'keep records that match this regular expression; can be repeated'],
   ['--hide PATTERN', ['merge'], 'hide records that match this regular expression; can be repeated'],
+  ['--path ZNODE', ['znodes'], 'count and compare only this subtree'],
+  ['--list', ['znodes'], 'print every znode of one copy, with its data size and its session'],
   ['--schema', ['records'], 'print the JSON Schema of the records and exit'],
   ['--zone IANA|+08:00', ALL_COMMANDS, 'time zone of logs whose timestamps have no UTC offset'],
   ['--zone PATH=ZONE', ALL_COMMANDS, 'time zone of some files, such as syslog=UTC; repeatable'],
   [
     '--offset NODE=+120ms',
-    ALL_COMMANDS,
+    ALL_COMMANDS.filter((command) => command !== 'znodes'),
     "correct a server's clock that is ahead (+) or behind (-); can be repeated",
   ],
   [
@@ -99,7 +106,7 @@ export const OPTIONS: readonly (readonly [
   ],
   [
     '--no-masking',
-    ['incidents', 'unusual', 'report', 'correlate', 'session', 'mcp'],
+    ['incidents', 'unusual', 'report', 'correlate', 'session', 'znodes', 'mcp'],
     'do not mask passwords and other secrets',
   ],
   ['--no-cache', ALL_COMMANDS, 'do not read or write the cache of large logs'],

@@ -45,7 +45,7 @@ export type IncidentBranch =
   | { readonly kind: 'change'; readonly change: Change; readonly timeFormat: TimeFormat }
   /** Changes without a known effect, folded into one row. */
   | { readonly kind: 'changes'; readonly changes: readonly Change[]; readonly timeFormat: TimeFormat }
-  | { readonly kind: 'reading'; readonly count: number }
+  | { readonly kind: 'reading' | 'znodes'; readonly count: number }
   | { readonly kind: 'files'; readonly unread: IncidentsAnswer['unread'] }
   | { readonly kind: 'omission'; readonly text: string }
   /** A log whose server is unknown, and the note that says why. */
@@ -61,7 +61,7 @@ export function children(branch: IncidentBranch | undefined, answer: IncidentsAn
     : [];
 }
 
-function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
+function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   const {
     incidents,
     recurrences,
@@ -72,9 +72,11 @@ function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
     unread,
     pending,
     servers,
+    dataCopies,
   } = answer;
+  const data: IncidentBranch[] = dataCopies ? [{ kind: 'znodes', count: dataCopies }] : [];
   // An empty view shows its welcome text, which says what to do.
-  if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return [];
+  if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return data;
   const timeFormat = timeFormatOf(answer);
   const recurringIndexes = new Set(recurrences.flatMap((recurrence) => recurrence.incidents));
   const ensemble = ensembles.length > 1 && ({ showsEnsemble: true } as const);
@@ -112,6 +114,7 @@ function rootRows(answer: IncidentsAnswer): IncidentBranch[] {
     ...changeRows(changes, timeFormat),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
     ...notes.filter((note) => !leadingNotes.includes(note)),
+    ...data,
     { kind: 'files', unread },
   ];
 }

@@ -39,6 +39,11 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       item.description = t('new messages and outliers');
       return withPageCommand(item, { is: 'unusual' });
     }
+    case 'znodes': {
+      const item = createRow(t('Znodes'), { icon: new vscode.ThemeIcon('database') });
+      item.description = branch.count > 1 ? t('compare {0} copies', branch.count) : t('largest subtrees');
+      return withPageCommand(item, { is: 'znodes' });
+    }
     case 'change': {
       const { instant, words, verdictWords } = branch.change;
       const item = createRow(changeLabel(branch.change), { icon: CHANGE_ICON });

@@ -57,7 +57,10 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
       `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: findings.length })} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
     target.is === 'summary' && answer.span && link(t('Unusual'), SHOW_PAGE, { is: 'unusual' }),
     target.is === 'unusual' && target.about && link(t('Back'), SHOW_PAGE, target.about),
-    ...viewLinks(finding && 'undated' in finding ? SUMMARY : subject, answer),
+    ...viewLinks(
+      finding && 'undated' in finding ? SUMMARY : subject,
+      target.is === 'znodes' ? undefined : answer,
+    ),
     target.is === 'summary' && link(t('Files'), SHOW_PAGE, { is: 'files' }),
     finding && !('undated' in finding) && link(t('Correlate'), CORRELATE_INCIDENT, target),
     finding && 'kind' in finding && link(t('Copy'), COPY_INCIDENT, target),

@@ -112,11 +112,11 @@ export class IncidentPage implements vscode.Disposable {
     };
     try {
       await sendOpenTabs(this.#server);
-      const complete =
-        'unusual' in about ? this.#compareLogs(params, token) : this.#requestPage(params, token);
+      const readsMuch = 'unusual' in about || 'znodes' in about;
+      const complete = readsMuch ? this.#requestLongPage(params, token) : this.#requestPage(params, token);
       if ('session' in about && !this.#panel?.title.includes(about.session) && (await isSlow(complete)))
         draw(await this.#requestPage({ ...params, about: { ...about, decodeOnly: true } }, token));
-      if (isNewPage && ('began' in target || target.is === 'unusual') && (await isSlow(complete)))
+      if (isNewPage && ('began' in target || readsMuch) && (await isSlow(complete)))
         draw(await this.#requestPage({ ...params, isDraft: true }, token));
       const page = draw(await complete);
       // All logs have now been counted, which can complete what a limit left out of the list.
@@ -132,8 +132,8 @@ export class IncidentPage implements vscode.Disposable {
     return (await this.#server.client()).sendRequest<EditorPage>(requests.page, params, token);
   }
 
-  /** Requests the page of what is unusual, which reads all logs. If the user cancels that, the page says so. */
-  async #compareLogs(params: PageParams, token: vscode.CancellationToken): Promise<EditorPage> {
+  /** Requests a page that reads all logs or all data. If the user cancels that, the page says so. */
+  async #requestLongPage(params: PageParams, token: vscode.CancellationToken): Promise<EditorPage> {
     const cancel = new vscode.CancellationTokenSource();
     token.onCancellationRequested(() => cancel.cancel());
     const page = await requestWithProgress<EditorPage>(this.#server, requests.page, params, cancel);

@@ -3,7 +3,8 @@ import type { IncidentsAnswer, PageSubject, PageTarget } from '#protocol';
 export const SUMMARY: PageTarget = { is: 'summary' };
 
 /** Whether a page is built from the list of incidents, and so must wait for it. */
-export const needsIncidents = ({ is }: PageTarget): boolean => !['session', 'lines', 'files'].includes(is);
+export const needsIncidents = ({ is }: PageTarget): boolean =>
+  !['session', 'lines', 'files', 'znodes'].includes(is);
 
 type IncidentOrProblem = IncidentsAnswer['incidents' | 'problems'][number];
 
@@ -49,6 +50,7 @@ export function subjectOf(target: PageTarget, answer: IncidentsAnswer | undefine
   if (target.is === 'session') return { session: target.id };
   if (target.is === 'lines') return { lines: target.lines };
   if (target.is === 'files') return { files: target };
+  if (target.is === 'znodes') return { znodes: target };
   if (!answer) return undefined;
   if (target.is === 'summary') return { summary: answer };
   if (target.is === 'unusual') {

@@ -18,6 +18,7 @@ import { sessionAnswer } from './sessionAnswer.ts';
 import { type ToolContext, unreadNote } from './toolContext.ts';
 import { type ToolName, tools } from './tools.ts';
 import { unusualAnswer } from './unusualAnswer.ts';
+import { znodesAnswer } from './znodesAnswer.ts';
 
 const toolHandlers: Readonly<Record<ToolName, (context: ToolContext, input: ToolInput) => Promise<string>>> =
   {
@@ -29,6 +30,7 @@ const toolHandlers: Readonly<Record<ToolName, (context: ToolContext, input: Tool
     records: recordsAnswer,
     search: searchAnswer,
     merge: mergeAnswer,
+    znodes: znodesAnswer,
   };
 
 const isTool = (name: string): name is ToolName => Object.hasOwn(tools, name);

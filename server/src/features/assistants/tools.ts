@@ -151,6 +151,16 @@ export const tools = {
       hide: { type: 'string', description: 'No records with a line that matches this regular expression.' },
     },
   ),
+  znodes: tool(
+    'ZooKeeper znodes and copies of the data',
+    'Reads the collected snapshots and transaction logs (version-2). Counts the znodes of each copy, lists the largest subtrees, and says whether the copies are the same, behind or diverged. Use it when the heap is full, a reply exceeds jute.maxbuffer, or servers may have different data. It never shows the data of a znode.',
+    {
+      path: {
+        type: 'string',
+        description: 'Only this znode and its descendants, such as /brokers. Also lists its children.',
+      },
+    },
+  ),
 } as const satisfies Readonly<Record<string, Tool>>;
 
 export type ToolName = keyof typeof tools;

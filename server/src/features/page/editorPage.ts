@@ -31,6 +31,7 @@ import { withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 import { unusualPage, unusualPlaceholder, unusualSection } from './unusualPage.ts';
+import { znodesPage, znodesPlaceholder } from './znodesPage.ts';
 
 /**
  * Renders a summary, a finding, what is unusual, a session or the files as an HTML page. It uses the report's
@@ -44,11 +45,15 @@ export async function editorPage(
   const { signal } = control;
   if ('unusual' in about && isDraft)
     return renderPage(unusualPlaceholder(about.unusual, isCancelled), new Map());
+  if ('znodes' in about && isDraft)
+    return renderPage(znodesPlaceholder(about.znodes, isCancelled), new Map());
   if ('session' in about && about.decodeOnly) return renderPage(decodedSessionPage(about.session), new Map());
   if ('lines' in about)
     return renderPage(await explain(about.lines, workspace.settings, { signal }), new Map());
   const snapshot = await workspace.snapshot(undefined, signal);
   if ('files' in about) return renderPage(await filesPage(snapshot, about.files, signal), new Map());
+  if ('znodes' in about)
+    return renderPage(await znodesPage(about.znodes, await snapshot.complete(), control), new Map());
   const uris = new Map<string, string>();
   const nameOf = (uri: string): string => {
     const name = snapshot.nameOf(uri);

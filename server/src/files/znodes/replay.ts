@@ -54,11 +54,15 @@ export class Replay {
   hasGap = false;
   readonly #copy: DataCopy;
   readonly #after: bigint;
+  readonly #until: bigint | undefined;
   /** The position at which each session was closed. */
   readonly #closings = new Map<bigint, number>();
   #order = 0;
+  #isPastEnd = false;
 
-  constructor(copy: DataCopy, after: bigint) {
+  /** With `until`, it ignores the transactions after that zxid. */
+  constructor(copy: DataCopy, after: bigint, until?: bigint) {
+    this.#until = until;
     this.#copy = copy;
     this.#after = after;
   }
@@ -98,7 +102,7 @@ export class Replay {
     const visit = (operation: Operation): void => {
       if (operation.line !== line) this.#begin(operation, log);
       ({ line } = operation);
-      if (this.first) this.#apply(operation);
+      if (this.first && !this.#isPastEnd) this.#apply(operation);
     };
     const damage = await eachOperation(source, visit, { signal, progress: (bytes) => (end = bytes) });
     if (damage !== undefined) return damage;
@@ -109,6 +113,8 @@ export class Replay {
 
   #begin({ zxid, session, time }: Operation, log: CopyFile): void {
     const [mark, previous] = [{ zxid, session, time }, this.zxid];
+    this.#isPastEnd ||= zxid > (this.#until ?? zxid);
+    if (this.#isPastEnd) return;
     if (zxid <= previous) {
       if (!this.first) this.before = mark;
       return;
@@ -136,7 +142,8 @@ export class Replay {
     if (!isCreate && !isDelete && !operation.isWrite) return;
     const { path } = operation;
     let change = this.changes.get(path);
-    if (!change) this.changes.set(path, (change = { isDeleted: false, creation: undefined, write: undefined }));
+    if (!change)
+      this.changes.set(path, (change = { isDeleted: false, creation: undefined, write: undefined }));
     if (isDelete || this.isClosed(change.creation?.owner, change.creation?.order)) {
       change.isDeleted = true;
       change.creation = change.write = undefined;

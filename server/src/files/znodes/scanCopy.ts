@@ -21,6 +21,8 @@ export interface ScanOptions extends WalkOptions {
   readonly path?: string | undefined;
   /** Leaves out the transactions after the snapshot. */
   readonly snapshotOnly?: boolean;
+  /** Leaves out the transactions after this zxid. */
+  readonly until?: bigint;
 }
 
 /** What a copy was loaded from, and how far it can be trusted. */
@@ -56,7 +58,7 @@ export async function scanCopy<Visitor extends ZnodeVisitor>(
 ): Promise<{ state: CopyState; visitor: Visitor }> {
   const skipped: string[] = [];
   const replayAfter = async (zxid: bigint): Promise<Replay> =>
-    options.snapshotOnly ? new Replay(copy, zxid) : new Replay(copy, zxid).read(options);
+    options.snapshotOnly ? new Replay(copy, zxid) : new Replay(copy, zxid, options.until).read(options);
   for (const snapshot of copy.snapshots.toReversed()) {
     options.signal?.throwIfAborted();
     let problem = damageIn(copy).get(snapshot);

@@ -11,8 +11,10 @@ const ZNODE_BYTES = 300;
 const EMPTY_REPLY_BYTES = 20;
 /** From this size on, one znode ranks among the subtrees. */
 const LARGE_DATA_BYTES = 100_000;
-/** A child with this share of a subtree is listed in place of its parent. */
+/** A child is listed itself if it has this share of what its larger siblings leave of their parent. */
 const DOMINANT_SHARE = 0.1;
+/** A small subtree needs this share of the largest one to be listed. */
+const MIN_SHARE = 0.02;
 /** The default of `jute.maxbuffer`. */
 export const DEFAULT_MAX_BUFFER = 0xfffff;
 const MAX_CANDIDATES = 1_000;
@@ -171,21 +173,23 @@ function extendTimes(parent: Required<Subtree>, { firstCreated, lastCreated }: R
 function chooseLargest(heaviest: readonly Subtree[], widest: readonly Subtree[]): Subtree[] {
   const below = listsBy(heaviest.slice(1), ({ path }) => parentPath(path));
   const ownWeights = new Map<Subtree, number>();
-  // A parent is heavier than its children, so it comes first.
-  for (const subtree of heaviest) {
-    const weight = weightOf(subtree);
-    const dominant = (below.get(subtree.path) ?? [])
-      .map(weightOf)
-      .filter((child) => child >= DOMINANT_SHARE * weight);
-    const own = dominant.reduce((rest, child) => rest - child, weight);
-    const isMinorPart = [...ownWeights.keys()].some(
-      (above) => subtree.path.startsWith(`${above.path}/`) && weight < DOMINANT_SHARE * weightOf(above),
-    );
-    const isLargeItself = own >= weight / 2 || subtree.children >= DOMINANT_SHARE * subtree.descendants;
-    const isAncestorOnly = dominant.length > 0 && subtree.children <= 1 / DOMINANT_SHARE;
-    if (isLargeItself && !isAncestorOnly && !isMinorPart) ownWeights.set(subtree, own);
+  const candidates = heaviest.slice(0, 1);
+  for (const subtree of candidates) {
+    let [weight, children] = [weightOf(subtree), subtree.children];
+    for (const child of below.get(subtree.path) ?? []) {
+      if (weightOf(child) < DOMINANT_SHARE * weight) break;
+      candidates.push(child);
+      weight -= weightOf(child);
+      children--;
+    }
+    const hasMuchLeft = children > 1 / DOMINANT_SHARE || weight >= LARGE_DATA_BYTES;
+    if (hasMuchLeft || children === subtree.children) ownWeights.set(subtree, weight);
   }
-  const ranked = [...ownWeights].sort(([, a], [, b]) => b - a).map(([subtree]) => subtree);
+  const minWeight = Math.min(LARGE_DATA_BYTES, MIN_SHARE * Math.max(...ownWeights.values()));
+  const ranked = [...ownWeights]
+    .filter(([, weight]) => weight >= minWeight)
+    .sort(([, a], [, b]) => b - a)
+    .map(([subtree]) => subtree);
   const tooWide = widest.filter(
     ({ childListBytes, children }, rank) =>
       childListBytes > DEFAULT_MAX_BUFFER || (rank === 0 && children > 1 / DOMINANT_SHARE),

@@ -1,0 +1,108 @@
+import type { DifferenceKind, ZnodeComparison } from '../../protocol/znodes.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { DataCopy } from './dataCopy.ts';
+import { Replay } from './replay.ts';
+import type { CopyState, Znode } from './scanCopy.ts';
+import type { ZnodeHashes } from './znodeHashes.ts';
+
+const MAX_EXAMPLES = 20;
+
+export interface LoadedCopy {
+  readonly index: number;
+  readonly copy: DataCopy;
+  readonly state: CopyState;
+  /** Copies with the same znodes share one object. */
+  readonly hashes: ZnodeHashes;
+}
+
+/** The differences of one kind, with a few paths that later transactions do and do not explain. */
+class Tally {
+  count = 0;
+  readonly explained: string[] = [];
+  readonly unexplained: string[] = [];
+
+  get examples(): string[] {
+    return [...this.unexplained.sort(), ...this.explained.sort()].slice(0, MAX_EXAMPLES);
+  }
+}
+
+/** Collects and judges the differences between two copies. The last zxid of `a` is not above that of `b`. */
+export class Differences {
+  readonly a: LoadedCopy;
+  readonly b: LoadedCopy;
+  /** Set if a copy cannot be counted, or changed meanwhile. */
+  isUnreliable: boolean;
+  readonly #tallies = { onlyInA: new Tally(), onlyInB: new Tally(), changed: new Tally() };
+  /** B's transactions after A's last. Undefined if its files do not reach back that far. */
+  #later: Replay | undefined;
+  /** True if B has a znode that was written after A's last transaction, but not in B's logs. */
+  #hasUnloggedWrite = false;
+
+  constructor(a: LoadedCopy, b: LoadedCopy) {
+    this.a = a;
+    this.b = b;
+    this.isUnreliable = !a.state.hasTotals || !b.state.hasTotals;
+  }
+
+  get needsReading(): boolean {
+    return !this.isUnreliable && this.a.hashes !== this.b.hashes;
+  }
+
+  /** Rejects with the signal's reason. */
+  async readLaterTransactions(control: TaskControl): Promise<void> {
+    const [{ zxid }, { copy, state }] = [this.a.state, this.b];
+    if (copy.logs.some((log) => log.zxid <= zxid + 1n) || copy.snapshots.some((file) => file.zxid <= zxid))
+      this.#later = await new Replay(copy, zxid, state.zxid).read(control);
+  }
+
+  /** Takes a znode of the copy with this index. */
+  add(index: number, znode: Znode): void {
+    const isOfA = index === this.a.index;
+    const inOther = (isOfA ? this.b : this.a).hashes.find(znode);
+    if (inOther === 'missing') this.#count(isOfA ? 'onlyInA' : 'onlyInB', znode);
+    else if (inOther === 'changed' && !isOfA) this.#count('changed', znode);
+  }
+
+  finish(): ZnodeComparison {
+    const { onlyInA, onlyInB, changed } = this.#tallies;
+    return {
+      a: this.a.index,
+      b: this.b.index,
+      verdict: this.#verdict(),
+      onlyInA: onlyInA.count,
+      onlyInB: onlyInB.count,
+      changed: changed.count,
+      examples: { onlyInA: onlyInA.examples, onlyInB: onlyInB.examples, changed: changed.examples },
+    };
+  }
+
+  #count(kind: DifferenceKind, znode: Znode): void {
+    const { path } = znode;
+    const change = this.#later?.changes.get(path);
+    const isExplained =
+      kind === 'onlyInA'
+        ? change?.isDeleted === true || this.#later?.isClosed(znode.owner)
+        : (change?.creation ?? (kind === 'changed' && change?.write));
+    if (kind !== 'onlyInA' && !change && znode.zxid > this.a.state.zxid) this.#hasUnloggedWrite = true;
+    const tally = this.#tallies[kind];
+    const examples = isExplained ? tally.explained : tally.unexplained;
+    tally.count++;
+    if (examples.length < MAX_EXAMPLES) examples.push(path);
+  }
+
+  #verdict(): ZnodeComparison['verdict'] {
+    if (this.isUnreliable) return 'unknown';
+    if (!this.needsReading) return 'same';
+    const [a, b, later] = [this.a.state, this.b.state, this.#later];
+    if (!later || !a.isExact || !b.isExact) return 'unknown';
+    const twin = later.before?.zxid === a.zxid ? later.before : undefined;
+    // One zxid stands for two transactions, so the histories are separate.
+    if (twin && a.last && (twin.time !== a.last.time || twin.session !== a.last.session)) return 'diverged';
+    if (later.hasGap || later.zxid !== b.zxid || this.#hasUnloggedWrite) return 'unknown';
+    const continuesA = twin !== undefined || (a.last !== undefined && later.first?.zxid === a.zxid + 1n);
+    if (Object.values(this.#tallies).every(({ unexplained }) => unexplained.length === 0))
+      return continuesA ? 'behind' : 'unknown';
+    // A snapshot without its transactions may have any part of the changes that came while it was written.
+    return a.last && b.last ? 'diverged' : 'unknown';
+  }
+}
