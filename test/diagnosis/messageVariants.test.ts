@@ -28,6 +28,13 @@ describe('a system error in Chinese', () => {
     await checkCausesWhenPadded(ensemble({ 1: [line] }), ['file-limit/open-files proven']);
   });
 
+  it('is also found in the words of Windows and musl', async () => {
+    assert.ok((await causesWith(died('java.io.IOException: 磁盘空间不足。'))).includes('disk/full'));
+    const line =
+      '10:02:00 WARN NIOServerCnxnFactory: Ignoring exception\njava.io.IOException: No file descriptors available';
+    await checkCausesWhenPadded(ensemble({ 1: [line] }), ['file-limit/open-files proven']);
+  });
+
   it('is quoted as it was logged', async () => {
     const { incidents } = await diagnose(ensemble({ 1: [cases['disk/full']] }));
     assert.match(incidents[0]!.words, /设备上没有空间/);

@@ -128,6 +128,44 @@ const SECRETS: Readonly<Record<string, readonly string[]>> = {
     'digest-uri="zookeeper/zk-1",response=«0a1b2c3d4e5f60718293a4b5c6d7e8f9»,qop=auth',
     'tls.key: LS0tLS1CRUdJTiB«QUklWQVRFIEtFWS0tLS0tCnR1bGlw»',
   ],
+  'in both values of a change': [
+    'reloaded: ldap.password: «tulip» -> «daisy», pool.size: 10 -> 20',
+    'api_key=«"tulip bulb"» => «"daisy chain"»',
+    '~ admin_password = null -> «"daisy"»',
+    'token: «tulip» → «daisy»',
+    'smtp.password «tulip» -> «daisy»',
+    'smtp.password changed: «tulip» -> «daisy»',
+    'Option trustStore.password changed from «tulip» to «daisy» by ops',
+    'updating [s3.secret_key] from «[tulip]» to «[daisy]»',
+    "Changed the password of user web.admin from «'tulip'» to «'daisy'»",
+    'client_secret: «rotated» from «tulip» to «daisy»',
+    'DB_PASS was updated from null to «daisy»',
+    'changed key=smtp.password old=«tulip» new=«daisy»',
+    '{"setting":"smtp.password","oldValue":«"tulip"»,"newValue":«"daisy"»}',
+    '{"setting":"smtp.password","from":«"tulip"»,"to":«"daisy"»}',
+    'changed key=smtp.password from=«tulip» to=«daisy»',
+    'smtp.password changed (old value: «tulip», new value: «daisy»)',
+    'smtp.password=«daisy» (was «tulip»)',
+    'smtp.password is now «Daisy7», was «Tulip7»',
+    'smtp.password was «Tulip7», now «Daisy7»',
+    'smtp.password changed to «daisy» from «tulip»',
+    'parameter "ssl_passphrase" changed to «"daisy"»',
+    'Setting api.token to «Daisy7»',
+    '密码从«tulip»修改为«daisy»',
+  ],
+  'beside a user option of any command': [
+    'bmctool -H bmc-1 -U admin -P «tulip» power status',
+    "ops : PWD=/root ; USER=root ; COMMAND=/usr/bin/dbshell -p «'tulip bulb'» --username web",
+    'sudo -u zk dbshell -uweb -p«Tulip7» -P 3306',
+    'kvctl --user web:«tulip» get /a',
+    'kvctl --user=web:«tulip» get /a',
+    'sharectl -U web%«tulip» //files/zk',
+    'dirtool -D cn=admin -w «tulip»',
+    'cachectl --user web -a «Tulip7»',
+    'queuectl -u web -p «20481024»',
+    'bmctool -U admin -P «4711»',
+    'docker exec db dbshell -u web -p «tulip»',
+  ],
   'in a sentence': [
     'The new password is «tulip»',
     'Changed the password to «Tulip7» today',
@@ -137,6 +175,19 @@ const SECRETS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const HARMLESS = [
+  'maxClientCnxns changed from 60 to 10',
+  'changed password expiry for web from 90 to 30',
+  'token accepted, and pool.size changed from 10 to 20',
+  'Failed password for web from 10.0.0.9 port 4711 ssh2',
+  'key=tickTime old=2000 new=500',
+  'journalctl -u zookeeper -p err',
+  'sudo -u zookeeper mkdir -p data',
+  'docker run --user zookeeper:zookeeper -p 127.0.0.1:2181:2181/tcp zookeeper',
+  'dbshell -U web -p 5432 -w',
+  'find /data -user zookeeper -print',
+  'iptables -D INPUT -p tcp --dport 2888 -j DROP',
+  'id -u web; mkdir -p data',
+  'monitor -u zk-1:2181',
   'java.io.IOException: keystore password was incorrect',
   'Cannot load the key: password: invalid',
   'The password is too short',
@@ -203,7 +254,15 @@ describe('a secret', () => {
   it('is searched for in linear time', () => {
     const all = [...Object.values(SECRETS).flat(), ...HARMLESS].join('\n').replaceAll(/[«»]/g, '');
     assert.deepEqual(expressionsIn(() => maskSecrets(all)).filter(isSlow), []);
-    for (const piece of ['a=', 'token=null,', 'password="', '://a:', 'digest a:'])
+    for (const piece of [
+      'a=',
+      'token=null,',
+      'password="',
+      '://a:',
+      'digest a:',
+      ' -u a -p b',
+      'token set from a to ',
+    ])
       assert.deepEqual(
         findSuperlinear((length) => maskSecrets(piece.repeat(length))),
         [],

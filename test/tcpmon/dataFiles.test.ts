@@ -116,6 +116,22 @@ describe('the data files around a time', () => {
   });
 });
 
+describe('a data file that a backup lacks', () => {
+  async function omissionsWithout(number: number): Promise<string> {
+    const files = Object.entries(dataFiles()).filter(([name]) => name !== `tcpmon-dataf-${number}.zst`);
+    return (await diagnose(await withBackup(Object.fromEntries(files)))).omissions?.join() ?? '';
+  }
+
+  it('is named if an outage began in its time', async () => {
+    assert.match(
+      await omissionsWithout(10),
+      /zk-3\.tar lacks tcpmon-dataf-10\. .* db\/ folder.*10:00:55.* to .*10:01:24/,
+    );
+  });
+
+  it('is not named otherwise', async () => assert.equal(await omissionsWithout(11), ''));
+});
+
 describe('packet loss in raw tcpmon data', () => {
   it('is found in the first second of a data file', async () => {
     for (const files of [await withBackup(), inFolder()]) {

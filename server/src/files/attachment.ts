@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { ATTACHMENT_FORMATS, type AttachmentType, recogniseAttachment } from '../zookeeper/attachments.ts';
-import { specificRefusalOf, hasUnreadDates, refusalOf } from '../formats/detect.ts';
+import { specificRefusalOf, hasUnreadDates, refusalOf, whyUndated } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { type Instant, instant } from '../log/instant.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
@@ -22,6 +22,8 @@ export interface RawLine extends LineLocation {
   readonly text: string;
 }
 
+const UPTIME = /^\[ {0,5}\d{1,9}\.\d{6}\] /;
+
 /**
  * Describes a file that no log format accepted: why not, and whether it is an {@link Attachment}. `isDated`
  * means that it can be read as another program's log with timestamps.
@@ -42,13 +44,18 @@ export function describeForeign(
   const isPartialMatch = refusals.some((refusal) => refusal.isPartialMatch);
   const type = recogniseAttachment(name, lines);
   // A server log in an unknown layout must still be reported as not read.
-  if (type && !(type.kind === 'output' && isPartialMatch))
+  if (type && !(type.kind === 'output' && isPartialMatch)) {
+    const use = t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[type.kind].title());
+    // Plain dmesg has only uptimes, and a few of its messages have times.
+    const mayHaveDates = type.kind === 'system-log' && !isDated && !lines.some((line) => UPTIME.test(line));
+    const obstacle = mayHaveDates ? whyUndated(head) : undefined;
     return {
-      reason: t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[type.kind].title()),
-      looksLikeLog: false,
+      reason: obstacle === undefined ? use : t('{0}: {1}', use, obstacle),
+      looksLikeLog: obstacle !== undefined,
       attachment: { ...file, ...type, name, path },
     };
-  const { reason, isLog } = refusalOf(head, refusals);
+  }
+  const { reason, isLog } = refusalOf(head, refusals, isDated);
   const isUnrecognised = !isPartialMatch && specificRefusalOf(head) === undefined;
   // Another program's log is usable if it has dates, so it is not reported as an unread log.
   const looksLikeLog = isDated && isUnrecognised ? false : isLog;

@@ -9,12 +9,15 @@ type IsOwn = (line: string) => boolean;
  * Wraps a dialect so that it parses only the lines that `isOwn` accepts, and ignores the rest of the file.
  */
 export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
-  const { sessions } = dialect;
+  const { sessions, dayOrders } = dialect;
   const base = { ...dialect };
   // Lines of other logs may start the same way.
   delete base.hasUniformHeaders;
   return {
     ...base,
+    ...(dayOrders && {
+      dayOrders: dayOrders.map((order) => ({ ...order, dialect: ownLinesOnly(order.dialect, isOwn) })),
+    }),
     headerFinder: (firstLine) => ownHeaderFinder(dialect.headerFinder(firstLine), isOwn),
     read: (section, memory, purpose) => readOwn(dialect, isOwn, section, memory, purpose),
     tokens: (lines, index, firstLine) =>

@@ -1,6 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { isJsonExport } from './layouts/jsonExport.ts';
+import { resolveDayMonthOrder } from './layouts/dates.ts';
+import { promptOn } from './notes/prompts.ts';
+import { learnEpochPosition } from './timed/epochPosition.ts';
+import { findDate, findTime } from './timed/findDate.ts';
 
 /** Why a file is not a supported log. */
 export interface Refusal {
@@ -13,22 +17,66 @@ export interface Refusal {
 }
 
 const LEVEL = /\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b/;
-const TIME = /\b\d{1,2}:\d\d:\d\d\b|\b1\d{9}\b|^\W?1\d{12}\b|\b\d{6} \d{6}\b/;
-/** A date such as `05/06/2023`, in which either the day or the month may come first. */
-const AMBIGUOUS_DATE = /^\W{0,2}((?:(?:0?\d|1[0-2])[/-]){2}\d{4}),? \d/;
+const UNIX_TIME = /\b1\d{9}\b|^\W?1\d{12}\b/;
+/** The id, a thread or a logger of a server. A list of processes has only its main class. */
+const SERVER_LINE = /\[myid[:=]\d{0,20}\]|\b(?:zookeeper\.server|o\.a\.z\.s)\.(?![\w.]{0,40}Main\b)/;
+/** A field of YAML or XML. No logging configuration helps to read those. */
+const FIELD = /^[\s-]{0,40}(?:[a-z_]\w{0,40}: |<\w)/;
+const COMMENT = /^\s{0,40}(?:#|\/\/|<!--)/;
 const CLICKHOUSE_KEEPER =
   /> (?:RaftInstance|Keeper(?:Server|StateMachine|Dispatcher|TCPHandler|LogStore|StateManager)): /;
+/** Part of a day in any style, or a Unix time. */
+const ANY_DAY = /\b20\d\d\b|\d\/\d\d\/\d|\b1\d{9}/;
 const LEADING_TIME = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
 
-/** Explains why no format accepted a file. The reason is about the whole file, not about a single line. */
-export function refusalOf(head: FileHead, refusals: readonly Recognition[]): Refusal {
+/** Explains why no format accepted a file. `isDated` means that it is read as another program's log. */
+export function refusalOf(head: FileHead, refusals: readonly Recognition[], isDated = false): Refusal {
   const lines = nonBlankLines(head);
-  return (
-    findSpecificRefusal(lines) ?? {
-      reason: refusals.find(({ isPartialMatch }) => isPartialMatch)?.reason ?? genericReason(refusals),
-      isLog: lines.filter((line) => TIME.test(line)).length >= lines.length / 2 || undefined,
-    }
-  );
+  const specific = findSpecificRefusal(lines);
+  if (specific) return specific;
+  const isMostlyTimed = lines.filter(hasTime).length >= lines.length / 2;
+  // The commands of a shell transcript are read as changes.
+  const isLog = ((isMostlyTimed || hasTimedEntries(lines)) && !hasPrompt(lines)) || undefined;
+  const partialMatch = refusals.find(({ isPartialMatch }) => isPartialMatch);
+  const serverLines = hasPrompt(lines) ? [] : lines.filter((line) => SERVER_LINE.test(line));
+  if (partialMatch && (isDated || !FIELD.test(serverLines[0] ?? '')))
+    return { reason: partialMatch.reason, isLog };
+  if (isDated) return { reason: genericReason(refusals), isLog };
+  if (serverLines.some((line) => isLog ?? hasTime(line)))
+    return {
+      reason: t(
+        "the file has a server's lines in an unsupported form; export them as JSON, CSV or plain text",
+      ),
+      isLog: true,
+    };
+  if (!isLog) return { reason: genericReason(refusals), isLog };
+  return { reason: whyUndated(head) ?? t('too few lines have a timestamp of their own'), isLog };
+}
+
+const hasTime = (line: string): boolean => findTime(line) !== null || UNIX_TIME.test(line);
+
+/** Whether lines have a shell prompt. */
+export const hasPrompt = (lines: readonly string[]): boolean =>
+  lines.some((line) => line.includes('@') && promptOn(line)?.shellHost !== undefined);
+
+/** Whether a time is on the first line, or recurs in one place, as in the output of `top`. */
+function hasTimedEntries(lines: readonly string[]): boolean {
+  const columns = lines.map((line) => (COMMENT.test(line) ? undefined : findTime(line)?.index));
+  const timed = columns.filter((column) => column !== undefined);
+  return columns[0] !== undefined || new Set(timed).size < timed.length;
+}
+
+/** Says that most of a file's times have no date that can be read. Undefined if they have, or if it has no times. */
+export function whyUndated({ lines }: FileHead): string | undefined {
+  const times = lines.flatMap((line) => {
+    const time = findTime(line);
+    const isDated = time && (findDate(line)?.start ?? Infinity) <= time.index;
+    return time ? { text: time[0], isDated } : [];
+  });
+  const undated = times.filter(({ isDated }) => !isDated);
+  return undated[0] && undated.length * 2 > times.length
+    ? t('the timestamps ({0}) are incomplete, or their dates were not understood', undated[0].text)
+    : undefined;
 }
 
 /**
@@ -67,19 +115,32 @@ function findSpecificRefusal(lines: readonly string[]): Refusal | undefined {
       isLog: true,
     };
   const withLevel = lines.filter((line) => LEVEL.test(line)).length;
-  if (!lines.some((line) => TIME.test(line)) && withLevel > 1 && withLevel >= lines.length / 4)
+  if (withLevel > 1 && withLevel >= lines.length / 4 && !lines.some(hasTime) && !learnEpochPosition(lines))
     return { reason: t('the lines have no timestamps'), isLog: true };
-  const ambiguousDates = lines.flatMap((line) => AMBIGUOUS_DATE.exec(line)?.[1] ?? []);
-  if (ambiguousDates.length > 1 && ambiguousDates.length >= lines.length / 2)
+  // Only a server's log has no other logs that could settle the order.
+  const serverDates = lines.flatMap((line) => (SERVER_LINE.test(line) && findDate(line)) || []);
+  const [date, nextDate] = serverDates;
+  if (
+    date &&
+    nextDate &&
+    !resolveDayMonthOrder(
+      date.style,
+      serverDates.map(({ text }) => text),
+    )
+  )
     return {
       reason: t(
         'the date format ({0}) is ambiguous, because either the day or the month could come first',
-        ambiguousDates[0] ?? '',
+        date.text.split(/[ ,]/, 1).join(''),
       ),
       isLog: true,
     };
   const timesOfDay = lines.flatMap((line) => LEADING_TIME.exec(line)?.[1] ?? []);
-  if (timesOfDay.length > 1 && timesOfDay.length >= lines.length / 2)
+  if (
+    timesOfDay.length > 1 &&
+    timesOfDay.length >= lines.length / 2 &&
+    lines.filter((line) => ANY_DAY.test(line)).length < lines.length / 2
+  )
     return { reason: t('the timestamps ({0}) have no date', timesOfDay[0] ?? ''), isLog: true };
   return undefined;
 }

@@ -18,7 +18,8 @@ function namesIn(language: string): readonly string[] {
 /** Returns the month (1 to 12) for a number or an abbreviated name: `3`, `Mar`, `Mär`, `mars`. */
 export function monthNamed(name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name);
-  const start = name.toLowerCase();
+  // Russian dates have the genitive, which changes the third letter of May.
+  const start = name.toLowerCase().replace('мая', 'май');
   for (const language of LANGUAGES) {
     const months = namesIn(language).flatMap((full, index) => (full.startsWith(start) ? index + 1 : []));
     if (months.length === 1) return months[0];

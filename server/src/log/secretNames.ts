@@ -27,5 +27,22 @@ export function isSecretName(name: string): boolean {
   return SECRET_WORD.test(name) && !DESCRIPTIVE.has(words.at(-1) ?? '');
 }
 
+/** How many words before a value may name its setting. */
+const MAX_SUBJECT_WORDS = 10;
+
+/** Whether the last setting that a text names holds a secret, as in `the password of admin was changed`. */
+export function isAboutSecret(text: string): boolean {
+  const words = (text.match(/[a-z][\w.$-]*|密码|口令/gi) ?? []).slice(-MAX_SUBJECT_WORDS);
+  for (let at = words.length - 1; at >= 0; at--) {
+    const [previous = '', word = '', next = ''] = [words[at - 1], words[at], words[at + 1]];
+    if (/^(?:密码|口令)$/.test(word)) return true;
+    if (isSecretName(word) && !isClassName(word) && !/^(?:PWD|pass)$/.test(word))
+      return next === 'user' || !DESCRIPTIVE.has(next);
+    const isOtherSetting = /\w[._]\w/.test(word) && !/^(?:old|new|prev)/i.test(word);
+    if (isOtherSetting && !/^(?:for|of|user|by|in|on)$/.test(previous)) return false;
+  }
+  return false;
+}
+
 /** Whether a name before a colon is that of a logger or an exception, so that a message follows it. */
 export const isClassName = (name: string): boolean => JAVA_CLASS.test(name);

@@ -1,4 +1,4 @@
-import { isClassName, isSecretName } from './secretNames.ts';
+import { isAboutSecret, isClassName, isSecretName } from './secretNames.ts';
 
 export const MASK = '***';
 
@@ -21,7 +21,10 @@ const BARE = String.raw`(?:\\ |[^\s”])*[^\s”"'\`\\,;)\]}]`;
 /** Python's bytes, in which kazoo logs the password of a session. */
 const BYTES = String.raw`bytearray\(b(?:${QUOTED})\)?|b(?:${QUOTED})`;
 
-const VALUE = new RegExp(`${BYTES}|${QUOTED}|${LIST}|(?:Bearer |Basic )?${BARE}`, 'y');
+/** A quoted value that was masked before, and that the next field follows without a space. */
+const MASKED = String.raw`\*{3}(?=,\\{0,3}["'])`;
+
+const VALUE = new RegExp(`${MASKED}|${BYTES}|${QUOTED}|${LIST}|(?:Bearer |Basic )?${BARE}`, 'y');
 /**
  * A value that cannot be an ordinary word: it is quoted, or contains a digit, a symbol or an inner capital.
  */
@@ -69,6 +72,47 @@ function isAssignment({ 0: before, 1: name = '', index, input }: RegExpExecArray
   return !isColon || !isClassName(name);
 }
 
+/** How far from a value its setting or its user option may be, in characters. */
+const MAX_CONTEXT = 200;
+
+/** Returns the text before a match on its line, back to the last `boundary`. */
+const textBefore = ({ index, input }: RegExpExecArray, boundary = /[\n“”]/): string =>
+  input
+    .slice(Math.max(0, index - MAX_CONTEXT), index)
+    .split(boundary)
+    .at(-1) ?? '';
+
+const followsSecretName = (match: RegExpExecArray): boolean => isAboutSecret(textBefore(match));
+
+const CHANGE = String.raw`(?:chang|updat|rotat|modif|replac|reconfigur|overrid|overwrit|switch|alter|(?:re)?set)[a-z]{0,5}`;
+const HAS_CHANGE = new RegExp(String.raw`\b${CHANGE}\b`, 'i');
+const ARROW = String.raw`(?:-{1,2}>|={1,2}>|→)`;
+/** The first value of a change, once it is masked, or if there was none. */
+const OLD_VALUE = String.raw`(?:\*{3}|""|''|\[\]|\b(?:null|nil|none|unset|empty|hidden|redacted))[\])>"']?`;
+
+const isChangeOfSecret = (match: RegExpExecArray): boolean =>
+  HAS_CHANGE.test(textBefore(match)) && followsSecretName(match);
+
+/** Whether a value comes directly after the name of a secret, or after a verb such as `changed` that does. */
+function isValueOfSecret(match: RegExpExecArray): boolean {
+  const last = textBefore(match).split(' ').at(-1) ?? '';
+  return HAS_CHANGE.test(last) ? followsSecretName(match) : isAboutSecret(last);
+}
+
+const COMMAND_END = /[\n“”|;]|&&/;
+const USER_OPTION = /\s(?:-[uU]|-D ["']?\w{1,8}=|--?(?:[a-z]{1,20}-)?(?:user(?:name)?|login)\b)/;
+/** The `-u` of these is a unit, or the account that runs another command. */
+const NO_LOGIN =
+  /\b(?:sudo|runuser|journalctl|systemd-run|(?:docker|podman) (?:run|exec|create))(?: -\S{1,80}(?: [^\s-]\S{0,80})?){0,12}/g;
+/** What else follows `-p` or `-w`: another option, a path, a port or a process id. */
+const NO_PASSWORD = String.raw`(?![\s/-]|(?:[\d.]{1,15}:){0,2}\d{1,5}(?:/\w{3})?(?![^\s”)]))`;
+
+/** Whether the command around an option logs in as a user. */
+function hasUserOption(match: RegExpExecArray): boolean {
+  const [rest = ''] = match.input.slice(match.index, match.index + MAX_CONTEXT).split(COMMAND_END, 1);
+  return USER_OPTION.test((textBefore(match, COMMAND_END) + rest).replaceAll(NO_LOGIN, ''));
+}
+
 const form = (before: string, value = VALUE, condition?: SecretForm['condition']): SecretForm => ({
   before: new RegExp(before, 'gi'),
   value,
@@ -82,11 +126,38 @@ const flagOf = (programs: string, flag: string): string =>
 const FORMS: readonly SecretForm[] = [
   // Must be first: in `secret=-----BEGIN …`, a later form would mask the header that identifies the key.
   form(String.raw`-BEGIN [A-Z ]{0,20}PRIVATE KEY-----`, /[^\n”-]+/y),
+  // The first value of a change. In `password: changed from …`, the next form would mask the verb.
+  form(String.raw`\bfrom(?: value)?[:= ] ?(?=[^\n]{1,200} (?:to\b|${ARROW}))`, VALUE, isChangeOfSecret),
+  form(String.raw`(?<![,;]) (?=[^\s:=]{1,200}={0,2} ?${ARROW} ?[^\s./])`, VALUE, isValueOfSecret),
   // password=…, ZK_PASS:  …, "token" : …, 'secret' => …
   form(String.raw`${NAME}(?:${QUOTE}\]?)?[ \t]{0,80}(?:=>|:=|\\?[=:：]|%3D)[ \t]{0,80}`, VALUE, isAssignment),
   // A property in one of Kafka's Scala maps, or in ZooKeeper's "… set to …". A symbolic link has the same
   // arrow.
   form(String.raw`${NAME} (?:->|set to) (?![./])`, VALUE, isNamedProperty),
+  // The other values of a change: old=… new=…, changed to …, … -> …, (was …).
+  form(
+    String.raw`\b(?:(?:old|new|previous|prev|current)(?:[ _-]?val(?:ue)?)?|before|after|(?:from|to)(?=["'=]))${QUOTE}? ?[:=] ?|\b(?:old|new|previous) value (?:is |was )?(?![:=]|is |was )`,
+    VALUE,
+    followsSecretName,
+  ),
+  form(String.raw`\b${CHANGE} to:? (?![./]|(?:the|an?|be|expire) )`, VALUE, followsSecretName),
+  form(' (?:was|(?:is )?now) ', PASSWORD_LIKE_VALUE, isValueOfSecret),
+  form(
+    String.raw`(?<!\*)${OLD_VALUE}(?: ?${ARROW} ?|(?: ?\(|, )(?:was|previously|(?:is )?now):? )|\bto \*{3} \(?from `,
+    VALUE,
+    followsSecretName,
+  ),
+  form(
+    String.raw`\b(?:from(?: value)?[:= ] ?[[(<"']?${OLD_VALUE},? to(?: value)?)[:= ] ?`,
+    VALUE,
+    followsSecretName,
+  ),
+  form(' to ', PASSWORD_LIKE_VALUE, (match) => isChangeOfSecret(match) && isValueOfSecret(match)),
+  form(
+    String.raw`(?:[从由](?= ?[!-~]{1,200} ?[修更变]?[改更新][为成])|[改更新][为成])[：:]? ?`,
+    /[!-~]+/y,
+    followsSecretName,
+  ),
   // The name and the value as two fields, as in a pod's environment or Hadoop's XML.
   form(
     String.raw`\bname["']?[:=>] ?["']?([\w.-]{2,200})(?:["']|</name>)?[, ]{0,40}["'<]?value["']?[:=>] ?`,
@@ -107,6 +178,16 @@ const FORMS: readonly SecretForm[] = [
     String.raw`${flagOf('curl', '(?:-[a-z]{0,6}u ?|--(?:proxy-)?user[ =])')}["']?[^\s:"']{0,100}:`,
     PASSWORD,
   ),
+  // A password beside a user option, in any command.
+  form(
+    String.raw` (?:-u ?|--?(?:[a-z]{1,20}-)?(?:user(?:name)?|login)[ =])["']?(?!\d+:)[\w.@\\-]{1,100}[:%](?!//|\d{2,5}(?![^\s/,”]))`,
+    PASSWORD,
+    hasUserOption,
+  ),
+  form(String.raw` -[pw](?: {1,8}|=)${NO_PASSWORD}`, VALUE, hasUserOption),
+  // In capitals, as the tools of management controllers have them, -P is never a port.
+  form(String.raw` -U \S{1,100} -P (?!-)`, VALUE, ([options]) => / -U .* -P $/.test(options)),
+  form(String.raw` -(?:p|a )(?!=)${NO_PASSWORD}`, PASSWORD_LIKE_VALUE, hasUserOption),
   form(flagOf('sshpass|(?:docker|podman|registry) login', '-p ?')),
   form(flagOf('mysql|mysqldump', '-p(?! )')),
   form(flagOf('redis-cli', '-a ')),

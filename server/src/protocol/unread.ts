@@ -5,7 +5,7 @@
 export interface UnreadFile {
   uri: string;
   reason: string;
-  /** Present for an archive of which only some entries were left out. */
+  /** Present for an archive of which only some entries were left out, and for a file that has a lesser use. */
   partly?: true;
   /** Present if a limit or damage kept files in this archive or folder from being read. */
   incomplete?: true;

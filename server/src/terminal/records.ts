@@ -35,11 +35,13 @@ export async function records(args: Arguments, print: Print): Promise<number> {
   const { unusable } = opened;
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));
   if (opened.logs.length + unusable.length === 0)
-    for (const { uri, reason } of opened.unread) warn(t('{0}: not read: {1}', displayPath(uri), reason));
+    for (const { uri, reason, partly } of opened.unread)
+      warn(t(partly ? '{0}: {1}' : '{0}: not read: {1}', displayPath(uri), reason));
   const datedLogs = await logsWithClocks(opened);
   const byFile = listsBy(datedLogs, ({ log }) => fileOf(log.uri));
   const warnings = new Set<string>();
   for (const { log, clock } of datedLogs) {
+    for (const text of clock.ambiguities ?? []) warn(t('{0}: {1}', displayPath(log.uri), text));
     if (clock.zone.assumed && log.dialect.timeBase === 'local') {
       const warning = t(
         '{0}: time zone {1} {2}',

@@ -19,6 +19,7 @@ import { sectionOf } from '../reading/records/block.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
 import { bytesSource } from '../reading/source/byteSource.ts';
 import { plainChunks, plainHead } from '../reading/text/decodeText.ts';
+import { dayOrderDoubt } from '../workspace/clocks/dayOrder.ts';
 import { addYears, withYears, yearReason, yearsToAdd } from '../workspace/clocks/years.ts';
 import { settingFor } from '../workspace/settings.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -58,6 +59,8 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
         .filter(Boolean)
         .join(': '),
     );
+  const [order, otherOrder] = recognised.dialect.dayOrders ?? [];
+  if (order && otherOrder) warn(t('{0}: {1}', path, dayOrderDoubt(order)));
   const sourceOf = (recognition: Recognised, node?: string): RecordSource => {
     const { dialect } = recognition;
     return {

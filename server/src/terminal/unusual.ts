@@ -32,7 +32,8 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
   snapshot.context.reader?.waitsFor(opened.logs);
   await readServerLogs(snapshot, reportReadProgress);
   const unread = opened.unread.filter(
-    ({ uri }) => !snapshot.nonLogFiles.some((file) => file.uri === uri && file.attachment),
+    ({ uri }) =>
+      !snapshot.nonLogFiles.some((file) => file.uri === uri && file.attachment && !file.looksLikeLog),
   );
   const isUnreadable = warnAboutUnread({ ...opened, unread });
   const span = await parseTimeRange(args, snapshot);

@@ -2,12 +2,13 @@ import type { BeforeParams } from '../../protocol/correlation.ts';
 import type { Unusual } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 
 const MAX_ROWS = 8;
 
-/** Lists what was unusual before a pivot and before its finding began. Rejects with the signal's reason. */
-export function rowsBefore(
+/** Lists what was unusual before a pivot and before its finding began, with secrets masked. Rejects with the signal's reason. */
+export async function rowsBefore(
   { pivot, incident, keyLines = [] }: BeforeParams,
   snapshot: Snapshot,
   control?: TaskControl,
@@ -21,5 +22,5 @@ export function rowsBefore(
     scope: 'near' as const,
     maxRows: MAX_ROWS,
   };
-  return findUnusual(snapshot, question, control);
+  return (await prepareForDisplay(await findUnusual(snapshot, question, control), snapshot)).shown;
 }

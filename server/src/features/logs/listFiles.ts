@@ -99,6 +99,7 @@ async function describeTimes(dated: DatedLog): Promise<Partial<ListedFile>> {
       ...(mayEndLater && { mayEndLater }),
       doubts: [
         ...(problem === undefined ? [] : [t('only partly read: {0}', problem)]),
+        ...(clock.ambiguities ?? []),
         ...(clock.error?.aheadMs && !clock.error.isCorrected ? clock.error.notes : []),
       ],
     };

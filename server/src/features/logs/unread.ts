@@ -22,7 +22,15 @@ const undatedLogs = ({ logs, otherLogs }: Snapshot): UnreadFile[] =>
       ({ uri, recognition, dialect }) =>
         recognition.standIn && dialect.timeBase === 'none' && LOG_FILE_NAME.test(uri),
     )
-    .map(({ uri }) => ({ uri, reason: t('the lines have no timestamps') }));
+    .map(({ uri }) => ({ uri, reason: t('the lines have no dates that can be read') }));
+
+/** A file that no format accepted may still be used, and is then only partly unread. */
+function asUnread({ uri, reason, genericLog, attachment }: Unusable): UnreadFile {
+  if (attachment) return { uri, reason, partly: true };
+  return genericLog && genericLog.dialect.timeBase !== 'none'
+    ? { uri, reason: t("read only as another program's log: {0}", reason), partly: true }
+    : { uri, reason };
+}
 
 /**
  * Like {@link listUnreadFiles}, but for the given files. `leftOut` has skipped archive entries. Files that
@@ -37,6 +45,6 @@ export function unreadAmong(
     ({ uri, problem, isKnown, looksLikeLog = isKnown ?? LOG_FILE_NAME.test(uri) }) =>
       problem === 'unreadable' || looksLikeLog,
   );
-  const all = [...leftOut, ...[...unread, ...named].map(({ uri, reason }) => ({ uri, reason }))];
+  const all = [...leftOut, ...[...unread, ...named].map(asUnread)];
   return [...new Map(all.map((file) => [file.uri, file])).values()].sort((a, b) => (a.uri < b.uri ? -1 : 1));
 }

@@ -3,6 +3,7 @@ import { formatNameList, formatServerList } from '../../facts/names.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { only } from '../../log/listsBy.ts';
+import { maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
@@ -43,7 +44,7 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
       };
     },
   );
-  const label = labelOf(first, lines[0]?.text ?? '');
+  const label = labelOf(first, lines[0]?.text ?? '', snapshot.settings.masksSecrets);
   // In a syslog of several hosts, each message begins with its host.
   const source = (first.origin.isCentral && lines[0]?.text.split(' ', 1)[0]) || sourceOf(first.all, snapshot);
   return {
@@ -96,9 +97,14 @@ const formatNumber = (value: number): string => value.toLocaleString('en', { max
 /** The name of a field before its value. */
 const FIELD_NAME = /(?<![\w.-])([a-z][\w.-]{0,30})["']?[=:] ?$/i;
 
-function labelOf({ kind, number }: SharedObservation, text: string): string {
+function labelOf({ kind, number }: SharedObservation, text: string, masksSecrets: boolean): string {
   if (number) {
-    const name = FIELD_NAME.exec(textBefore(number.measure, text))?.[1];
+    const mask = masksSecrets ? maskSecrets : String;
+    const before = textBefore(number.measure, text);
+    // A number is part of a secret if changing it leaves the masked text as it is.
+    const isSecret = mask(text) === mask(`${before}1${text.slice(before.length)}`);
+    if (isSecret) return t('other value');
+    const name = FIELD_NAME.exec(mask(before))?.[1];
     return [name, formatNumber(number.usual), '→', formatNumber(number.extreme)].filter(Boolean).join(' ');
   }
   if (kind === 'rate') return t('more often');

@@ -1,7 +1,17 @@
+import { cachedByText } from '../../log/cached.ts';
+import type { DayOrder } from '../../log/format.ts';
+import { monthNamed } from '../../log/monthNames.ts';
+
 /** A date format used in logs. */
 export interface DateStyle {
   /** The source of a regular expression, without groups, that matches such a date. */
   readonly source: string;
+  /** Set if it has no year, and is parsed as {@link PLACEHOLDER_YEAR}. */
+  readonly isYearless?: boolean;
+  /** The ways to read it, if the order of its numbers differs between logs. The likeliest comes first. */
+  readonly orders?: readonly DateStyle[];
+  /** Set on each of those ways. */
+  readonly order?: DayOrder['name'];
   isStyleOf(text: string): boolean;
   /**
    * Parses a date that {@link source} matched. The result is NaN for an invalid date, such as February 30.
@@ -20,7 +30,7 @@ export interface ParsedDate {
 /** Letter ranges of all common scripts. `\p{L}` would take milliseconds to compile in every expression. */
 export const LETTERS = String.raw`A-Za-z\u00c0-\u1fff\u3040-\ud7a3`;
 const LETTER = `[${LETTERS}]`;
-const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
+export const TIME = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d{1,9}|:\d{3}\b)?(?: [AP]M\b)?`;
 const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b|[+-][01]\d(?![\w:.-])| (?:UTC|GMT)(?![\w+-]))?`;
 const TIME_AND_OFFSET = TIME + OFFSET;
 const TIME_FIELDS =
@@ -33,15 +43,16 @@ const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const CHINESE_MONTHS = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
 
 /** Returns the number of a month from its name or digits, or 0 if it is unknown. */
-export function monthOf(text: string): number {
+export const monthOf = cachedByText((text): number => {
   const chinese = CHINESE_MONTHS.indexOf(text);
   if (chinese >= 0) return chinese + 1;
-  const number = /^(\d{1,2})月?$/.exec(text);
-  return number ? Number(number[1]) : MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1;
-}
+  const number = /^(\d{1,2})[月월]?$/.exec(text);
+  if (number) return Number(number[1]);
+  return MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1 || (text.length > 2 && monthNamed(text)) || 0;
+});
 
 /** Creates a style in which the time follows year, month and day, in the order given by `parts`. */
-function style(date: string, parts: 'ymd' | 'dmy' | 'mdy', separator = '[T ]'): DateStyle {
+function style(date: string, parts: DayOrder['name'], separator = '[T ]'): DateStyle {
   const capturing = new RegExp(`^${date}${separator}`, 'u');
   const source = `${date.replaceAll(/\((?!\?)/g, '(?:')}${separator}${TIME_AND_OFFSET}`;
   const anchored = new RegExp(`^(?:${source})$`, 'u');
@@ -127,45 +138,42 @@ const YEAR_LAST =
 /** The placeholder for a missing year. It is a leap year, so that February 29 is valid. */
 export const PLACEHOLDER_YEAR = 2000;
 
-/**
- * Styles without a year, parsed as {@link PLACEHOLDER_YEAR}: syslog's `Oct 24 10:32:31`, and
- * `1024 10:32:31.123456` after a level letter.
- */
-export const YEARLESS_STYLES: readonly DateStyle[] = [
-  yearless(String.raw`[A-Z][a-z]{2} [ \d]\d ${TIME}`, /^([A-Z][a-z]{2}) ([ \d]\d) (.*)$/),
-  yearless(String.raw`(?<=\b[IWEFD])\d{4} ${TIME}`, /^(\d\d)(\d\d) (.*)$/),
-];
-
-function yearless(source: string, capturing: RegExp): DateStyle {
-  const anchored = new RegExp(`^${source.replace(/\(\?<=.*?\)/, '')}$`);
-  return {
-    source,
-    isStyleOf: (text) => anchored.test(text),
-    read(text) {
-      const [, month = '', day, timeText = ''] = capturing.exec(text) ?? [];
-      return dateAt(PLACEHOLDER_YEAR, monthOf(month), Number(day), timeText);
-    },
-  };
+/** Creates a style whose three numbers may be in several orders. By itself, it reads the first. */
+export function inAnyOrder(
+  date: string,
+  separator: string,
+  names: readonly [DayOrder['name'], ...DayOrder['name'][]],
+): DateStyle {
+  const orders = names.map((order) => ({ ...style(date, order, separator), order }));
+  return { ...(orders[0] as DateStyle), orders };
 }
 
-const YEAR_THIRD = String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4})`;
-const DAY_MONTH_ORDERS = [style(YEAR_THIRD, 'mdy', ',? '), style(YEAR_THIRD, 'dmy', ',? ')] as const;
-
 /** The style of a date such as `05/06/2023`, until it is known whether the day or the month comes first. */
-const AMBIGUOUS_ORDER: DateStyle = { ...DAY_MONTH_ORDERS[0], read: () => NO_DATE };
+const AMBIGUOUS_ORDER: DateStyle = {
+  ...inAnyOrder(String.raw`(\d\d?)[/-](\d\d?)[/-](\d{4})`, ',? ', ['mdy', 'dmy']),
+  read: () => NO_DATE,
+};
 
-/**
- * Decides from a log's dates whether the day or the month comes first, if the style is ambiguous. Undefined
- * if both orders fit equally.
- */
+/** Two dates in a row that are this close, in ms, show how a log passes midnight. */
+const CONTINUOUS_MS = 3 * 3_600_000;
+
+/** Returns the orders of a style in which most of a log's dates are valid, and continue across midnight. */
+export function fittingOrders(detected: DateStyle, texts: readonly string[]): DateStyle[] {
+  if (!detected.orders) return [detected];
+  const scores = detected.orders.map((order) => {
+    const walls = texts.map((text) => order.read(text).wall).filter(Number.isFinite);
+    return (
+      walls.length +
+      walls.filter((wall, at) => Math.abs(wall - (walls[at - 1] ?? NaN)) <= CONTINUOUS_MS).length
+    );
+  });
+  return detected.orders.filter((_, at) => scores[at] === Math.max(...scores));
+}
+
+/** Decides from a server log's dates whether the day or the month comes first. Undefined if both fit equally. */
 export function resolveDayMonthOrder(detected: DateStyle, texts: readonly string[]): DateStyle | undefined {
-  if (detected !== AMBIGUOUS_ORDER) return detected;
-  const [monthFirstCount = 0, dayFirstCount = 0] = DAY_MONTH_ORDERS.map(
-    (candidate) => texts.filter((text) => !Number.isNaN(candidate.read(text).wall)).length,
-  );
-  return monthFirstCount === dayFirstCount
-    ? undefined
-    : DAY_MONTH_ORDERS[monthFirstCount > dayFirstCount ? 0 : 1];
+  const [first, second] = fittingOrders(detected, texts);
+  return second && detected === AMBIGUOUS_ORDER ? undefined : first;
 }
 
 /**
@@ -181,8 +189,8 @@ const TIME_LAST: readonly DateStyle[] = [
   style(String.raw`([A-Z][a-z]{2,8}) (\d{1,2}),? (\d{4})`, 'mdy', '(?:,| @)? '),
   // Dubbo's 17/05/23 03:14:02:118
   style(String.raw`(\d\d)/(\d\d)/(\d\d)`, 'dmy', String.raw` (?=[\d:]{8}:\d{3})`),
-  // 23/05/17 03:14:02
-  style(String.raw`(\d\d)/(\d\d)/(\d\d)`, 'ymd', ' '),
+  // Spark's 23/05/17 03:14:02, and the C locale's 05/17/23 03:14:02
+  inAnyOrder(String.raw`(\d\d)/(\d\d)/(\d\d)`, ' ', ['ymd', 'mdy', 'dmy']),
   // 17.05.2023 03:14:02,118
   style(String.raw`(\d\d)\.(\d\d)\.(\d{4})`, 'dmy', ',? '),
   // 20230517 03:14:02.118, 2023.05.17 03:14:02

@@ -1,3 +1,4 @@
+import { SYSLOG_DAY } from '../../log/syslogHeader.ts';
 import type { LogCollector } from './collector.ts';
 import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
@@ -43,7 +44,7 @@ function splitPrefix(prefix: string): PrefixPiece[] {
 }
 
 /** A date without its year, as syslog writes it. */
-const SYSLOG_DATE = /(?<!\w)[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d{1,9})?/g;
+const SYSLOG_DATE = new RegExp(String.raw`(?<!\w)${SYSLOG_DAY} \d\d:\d\d:\d\d(?:\.\d{1,9})?`, 'g');
 
 /** Words that name a stream or mark a partial line (`F`, `P`), and do not identify a source. */
 const NOT_A_SOURCE = /^(?:stdout|stderr|[FP])$/;

@@ -1,12 +1,16 @@
+import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
+import { syslogWriterOf } from '../../log/syslogHeader.ts';
+import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
 import {
   type DateStyle,
-  resolveDayMonthOrder,
+  fittingOrders,
   FIRST_DATE,
+  firstDateIn,
   PLACEHOLDER_YEAR,
-  styleOf,
-  YEARLESS_STYLES,
 } from '../layouts/dates.ts';
+import { LEVEL } from '../layouts/loggerTextStart.ts';
+import { type DateMatch, findDate, MAX_DATE_COLUMN } from './findDate.ts';
 
 /** Where the dates of a log appear on its lines. */
 export interface DatePosition {
@@ -17,6 +21,10 @@ export interface DatePosition {
   readonly isEpoch?: true;
   /** The UTC offset of the first date in minutes, if all dates have one. */
   readonly offset: number | undefined;
+  /** The time zone after the first date, such as `PDT`, if all dates have one. */
+  readonly zoneAbbreviation?: string | undefined;
+  /** Set if its dates are three numbers that other logs have in another order. */
+  readonly dayOrder?: Omit<DayOrder, 'dialect'>;
   readonly hasFractions: boolean;
   /** Finds the date of a line. Undefined if there is none in the expected position. */
   find(line: string): DateOnLine | undefined;
@@ -29,10 +37,6 @@ export interface DateOnLine {
   readonly stamp: Stamp;
 }
 
-/** A date must start within this many characters. */
-const MAX_DATE_COLUMN = 300;
-/** The maximum length of a date, including its offset. */
-const MAX_DATE_LENGTH = 50;
 /** The share of unindented lines that must have a date. */
 const MIN_SHARE = 0.5;
 
@@ -41,43 +45,46 @@ const MAX_EQUAL_DATES = 5;
 /** What follows a date that fills a cell. */
 const CELL_END = /^["']?(?: {0,40}[,;|\t]|\s{0,40}$)/;
 
-interface DateMatch {
-  readonly start: number;
-  /** The character before the date, unless it is a letter or digit. */
-  readonly before: string;
-  readonly text: string;
-  /** The rest of the line. */
-  readonly after: string;
-  readonly style: DateStyle;
-}
-
-/** Learns the position of a log's dates. Undefined if too few lines have a date in the same position. */
-export function learnDatePosition(lines: readonly string[]): DatePosition | undefined {
-  const unindented = lines
-    .map((line) => line.slice(0, MAX_DATE_COLUMN + MAX_DATE_LENGTH))
-    .filter((line) => /^(?:\S| {1,3}\d)/.test(line) && !STACK_TRACE_LINE.test(line));
+/**
+ * Learns the position of a log's timestamps. Empty if too few lines have one in the same position. There are several
+ * if the order of day and month is ambiguous. With `mayBeSparse`, a few unmistakable records are enough.
+ * `epoch` is the position of Unix times in these lines.
+ */
+export function learnPositions(
+  lines: readonly string[],
+  epoch: DatePosition | undefined,
+  mayBeSparse: boolean,
+): DatePosition[] {
+  const unindented = lines.filter(
+    (line) => /^(?:\S| {1,3}\d)/.test(line) && !STACK_TRACE_LINE.test(line.slice(0, MAX_DATE_COLUMN)),
+  );
   // One dated line may be anything, unless a ZooKeeper client wrote it.
   const isClient = C_CLIENT.test(unindented[0] ?? '');
   const minCount = Math.max(isClient ? 1 : 2, unindented.length * MIN_SHARE);
-  const dates = unindented.flatMap((line) => firstDate(line, FIRST_DATE, styleOf));
-  const isGlog = unindented.filter((line) => GLOG.test(line)).length >= Math.max(minCount, dates.length);
-  if (dates.length >= minCount && !isGlog) return positionOf(largestGroup(dates), minCount);
-  const yearless = unindented.flatMap((line) => firstDate(line, ANY_YEARLESS, yearlessStyleOf));
-  const position = positionOf(largestGroup(yearless), minCount);
-  return (position && isGlog ? withStatedYear(position, unindented) : position) ?? positionOfHeadings(dates);
+  const dates = unindented.flatMap((line) => findDate(line) ?? []);
+  // The date that begins the lines wins over any time in their messages.
+  const leading = largestGroup(dates.filter(({ line, start }) => LINE_START.test(line.slice(0, start))));
+  if (leading.length >= minCount) return positionsOf(leading);
+  if (epoch) return [epoch];
+  const commonest = largestGroup(dates);
+  if (commonest.length >= minCount) return positionsOf(commonest);
+  const areHeadings = mayBeSparse
+    ? areSparseRecords(leading, lines)
+    : leading.length >= MIN_HEADINGS && leading[0]?.start === 0;
+  return areHeadings ? positionsOf(leading).filter((position) => isInOrder(leading, position)) : [];
 }
 
+/** What may precede a date that begins its line: a bracket, glog's level, or the priority of a syslog. */
+const LINE_START = /^(?:[[IWEFD]?|<\d{1,3}>(?:1 )?)$/;
 const C_CLIENT = /:ZOO_[A-Z]{4,5}@/;
-const GLOG = /^[IWEFD]\d{4} \d\d:\d\d:\d\d/;
 
-/** Takes the year of glog's dates from a line that repeats its date in full, as the C client's lines do. */
-function withStatedYear(position: DatePosition, lines: readonly string[]): DatePosition {
+/** Takes a missing year from a line that repeats its date in full, as the C client's lines do. */
+function withStatedYear(position: DatePosition, dates: readonly DateMatch[]): DatePosition {
   const yearOf = (wall: number): number => new Date(wall).getUTCFullYear();
   const later = (wall: number, years: number): number => new Date(wall).setUTCFullYear(yearOf(wall) + years);
-  for (const line of lines) {
-    const [own, [full]] = [position.find(line), firstDate(line, FIRST_DATE, styleOf)];
-    if (!own || !full) continue;
-    const { wall } = full.style.read(full.text);
+  for (const { line, after } of dates) {
+    const [own, { wall }] = [position.find(line), firstDateIn(after)];
+    if (!own) continue;
     const years = yearOf(wall) - yearOf(own.stamp);
     if (!(Math.abs(later(own.stamp, years) - wall) <= SAME_TIME_MS)) continue;
     return {
@@ -100,39 +107,26 @@ const STACK_TRACE_LINE = /^(?:Caused by: |[\w$.]{1,200}(?:Exception|Error)\b)|\t
 /** The minimum number of dates in a log whose dates are headings above many lines. */
 const MIN_HEADINGS = 10;
 
-/**
- * Finds dates that are headings above blocks of lines, as in `iostat -t`. They must start their lines and be
- * in order.
- */
-function positionOfHeadings(dates: readonly DateMatch[]): DatePosition | undefined {
-  const headings = largestGroup(dates.filter(({ start }) => start === 0));
-  const position = positionOf(headings, MIN_HEADINGS);
-  const stamps = headings.map(({ text }) => position?.find(text)?.stamp ?? NaN);
-  return stamps.every((time, index) => time >= (stamps[index - 1] ?? time)) ? position : undefined;
+/** The start of a stack trace, or a frame, in Java, JavaScript, .NET, Python or Go. */
+const STACK_TRACE = /^\s{0,8}at [\w$.<>/ ]{1,200}\(|^Traceback \(|^goroutine \d/;
+
+/** Whether a few dates are the records of a log: alone above their blocks, or among stack traces. */
+function areSparseRecords(dates: readonly DateMatch[], lines: readonly string[]): boolean {
+  const hasLevels = dates.every(({ line }) => LEVEL.test(line));
+  const hasTrace = lines.some((line) => STACK_TRACE.test(line));
+  const isFirst = dates[0]?.line.startsWith(lines[0]?.slice(0, MAX_DATE_COLUMN) || '\n') === true;
+  if (dates.length < 2) return isFirst && hasLevels && hasTrace;
+  return (
+    (hasTrace && (hasLevels || isFirst)) ||
+    (hasLevels && isFirst) ||
+    dates.every(({ after }) => after.replace(ZONE, '').trim() === '')
+  );
 }
 
-const ANY_YEARLESS = new RegExp(YEARLESS_STYLES.map(({ source }) => source).join('|'));
-const yearlessStyleOf = (text: string): DateStyle | undefined =>
-  YEARLESS_STYLES.find((style) => style.isStyleOf(text));
-
-function firstDate(
-  line: string,
-  pattern: RegExp,
-  styleIn: (text: string) => DateStyle | undefined,
-): DateMatch[] {
-  const match = pattern.exec(line);
-  const style = match && styleIn(match[0]);
-  return style && match.index <= MAX_DATE_COLUMN
-    ? [
-        {
-          start: match.index,
-          before: line[match.index - 1]?.replace(/\w/, '') ?? '',
-          text: match[0],
-          after: line.slice(match.index + match[0].length),
-          style,
-        },
-      ]
-    : [];
+/** Threads write their records slightly out of order. */
+function isInOrder(dates: readonly DateMatch[], position: DatePosition): boolean {
+  const stamps = dates.map(({ line }) => position.find(line)?.stamp ?? NaN);
+  return stamps.every((time, index) => time + SAME_TIME_MS >= (stamps[index - 1] ?? time));
 }
 
 /** Returns the largest group of dates with the same style and the same preceding character. */
@@ -148,45 +142,90 @@ function largestGroup(dates: readonly DateMatch[]): readonly DateMatch[] {
 
 /**
  * Whether the lines are rows that all have the time of a query or a listing. A log that was written within one
- * second has a message of several words after each date, and no second date.
+ * second has levels or a syslog's header, or else a message of several words after each date, and no second date.
  */
 function isQueryResult(group: readonly DateMatch[]): boolean {
   if (group.length < MAX_EQUAL_DATES || group.some(({ text }) => text !== group[0]?.text)) return false;
+  if (group.every(({ line }) => LEVEL.test(line) || syslogWriterOf(line))) return false;
   const isRow = ({ after }: DateMatch): boolean =>
     CELL_END.test(after) || FIRST_DATE.test(after) || (after.match(/\s\p{L}{2}/gu) ?? []).length < 2;
   return group.every(isRow);
 }
 
-function positionOf(group: readonly DateMatch[], minCount: number): DatePosition | undefined {
+function positionsOf(group: readonly DateMatch[]): DatePosition[] {
   const [first] = group;
-  if (!first || group.length < minCount) return undefined;
-  if (isQueryResult(group)) return undefined;
-  const { before, start, text: example } = first;
-  const style = resolveDayMonthOrder(
+  if (!first || isQueryResult(group)) return [];
+  const styles = fittingOrders(
     first.style,
     group.map(({ text }) => text),
   );
-  if (!style) return undefined;
-  const offsets = group.map(({ text }) => style.read(text).offset);
-  const offset = offsets.includes(undefined) ? undefined : offsets[0];
+  // A date alone on its line is from a tool such as iostat, which does not begin with a short year.
+  if (first.after === '') styles.sort((a, b) => Number(a.order === 'ymd') - Number(b.order === 'ymd'));
+  return styles.map((style) => {
+    const position = positionOf(first, group, style);
+    const mayStateYear =
+      style.isYearless &&
+      (/^[IWEFD]\d/.test(first.line) || group.every(({ after }) => FIRST_DATE.test(after)));
+    return mayStateYear ? withStatedYear(position, group) : position;
+  });
+}
+
+/** A time zone that no style reads: an abbreviation, or the hours that stand for one. */
+const ZONE = /^ ([A-Z]{3,4}|[+-](?:0\d|1[0-4]))(?![\w+.=-])/;
+const ZONE_BEFORE_YEAR = / ([A-Z]{3,4}) \d{4}$/;
+
+/** Returns the known time zone in or after a date. */
+function zoneOf({ text, after }: Pick<DateMatch, 'text' | 'after'>): string | undefined {
+  const zone = (ZONE_BEFORE_YEAR.exec(text) ?? ZONE.exec(after))?.[1];
+  return possibleOffsetsOf(zone).length > 0 ? zone : undefined;
+}
+
+/** Returns what a time zone means in a log that has the offset `near`: `CST` is -06:00 beside `CDT`. */
+const offsetNear = (zone: string | undefined, near: number): number | undefined =>
+  possibleOffsetsOf(zone).find((minutes, _, all) => all.length === 1 || Math.abs(minutes - near) <= 60);
+
+/** Returns the UTC offset of the first date, if every date has one that is certain. */
+function firstOffset(group: readonly DateMatch[], style: DateStyle): number | undefined {
+  const offsetsNear = (near: number): (number | undefined)[] =>
+    group.map((date) => style.read(date.text).offset ?? offsetNear(zoneOf(date), near));
+  const certain = offsetsNear(NaN);
+  const near = certain.find((minutes) => minutes !== undefined);
+  const offsets = near !== undefined && certain.includes(undefined) ? offsetsNear(near) : certain;
+  return offsets.includes(undefined) ? undefined : offsets[0];
+}
+
+function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateStyle): DatePosition {
+  const { before, start, text: example } = first;
+  // In a syslog, the word after the date is a host.
+  const offset = style.isYearless ? undefined : firstOffset(group, style);
+  const zoneAbbreviation = !style.isYearless && group.every(zoneOf) ? zoneOf(first) : undefined;
   const prefixPattern = group.every((date) => date.start === start)
     ? `.{${start}}`
     : `.{0,${MAX_DATE_COLUMN}}?${before.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&')}`;
   const expression = new RegExp(`^(${prefixPattern})(${style.source})`, 'su');
-  const isYearless = YEARLESS_STYLES.includes(style);
-  const inOrder = isYearless ? orderAcrossNewYear(style.read(example).wall) : undefined;
+  const { isYearless = false, order } = style;
+  const { text: firstValid } = group.find(({ text }) => Number.isFinite(style.read(text).wall)) ?? first;
+  const firstWall = style.read(firstValid).wall;
+  const inOrder = isYearless ? orderAcrossNewYear(firstWall) : undefined;
   return {
     example,
     isYearless,
     offset,
+    zoneAbbreviation,
+    ...(order && { dayOrder: { name: order, example: firstValid, first: stamp(firstWall) } }),
     hasFractions: group.some(({ text }) => /:\d\d(?:[.,]\d|:\d{3})/.test(text)),
     find(line) {
       const [, prefix = '', text] = expression.exec(line) ?? [];
       if (text === undefined) return undefined;
       const date = style.read(text);
       if (Number.isNaN(date.wall)) return undefined;
-      const at = offset === undefined ? date.wall : date.wall - (date.offset ?? offset) * 60_000;
-      return { start: prefix.length, end: prefix.length + text.length, stamp: stamp(inOrder?.(at) ?? at) };
+      let end = prefix.length + text.length;
+      const mayHaveZone = date.offset === undefined && (offset ?? zoneAbbreviation) !== undefined;
+      const zone = mayHaveZone ? zoneOf({ text, after: line.slice(end) }) : undefined;
+      if (zone !== undefined && line.startsWith(zone, end + 1)) end += zone.length + 1;
+      const minutes = offset === undefined ? 0 : (date.offset ?? offsetNear(zone, offset) ?? offset);
+      const at = date.wall - minutes * 60_000;
+      return { start: prefix.length, end, stamp: stamp(inOrder?.(at) ?? at) };
     },
   };
 }

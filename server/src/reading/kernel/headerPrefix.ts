@@ -33,7 +33,7 @@ export const MAX_PREFIX_BYTES = 128;
 const TIMES = /(?<=\d:)(\d\d):(\d\d)(?:(?:[.,]|:(?=\d{3}\b))(\d{1,9}))?/g;
 
 /** Matches the optional suffix of a time: AM or PM, and a time zone. */
-const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?))?/;
+const OFFSET = /^(?: [AP]M)?(?: ?(?:Z|UTC|[A-Z]{2,3}T\b|[+-]\d\d(?::?\d\d)?))?/;
 
 /**
  * Analyses the start of the header line `bytes[start, end)`. Undefined if its date ends after

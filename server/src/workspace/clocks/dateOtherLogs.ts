@@ -7,11 +7,14 @@ import { foldsBetween } from '../../log/folds.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
+import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { LogWithClock } from '../rotation/rotationParts.ts';
 import type { Settings } from '../settings.ts';
+import { abbreviationDoubt, withAbbreviatedZone } from './abbreviatedZone.ts';
 import { type DatedLog, findZones } from './datedLogs.ts';
+import { type SettledLog, settleDayOrder } from './dayOrder.ts';
 import { findTimeDoubt } from './fitZone.ts';
 import { continuedArchives, rotationKey, sampledStamps, spanOfTimes } from './sampledStamps.ts';
 import { clockOfUnfolded, unfoldedLog } from './unfold.ts';
@@ -49,15 +52,24 @@ export async function dateOtherLogs(
       const clock = clocks.get(log.uri);
       return clock ? { log, clock } : [];
     });
-  const localLogs = others.filter(({ dialect }) => dialect.timeBase === 'local');
   const serverLogs = withClocks(logs.filter((log) => log.dialect.catalogue && hasFullDates(log)));
-  const serverSpans = localLogs.length > 0 ? await spansOfRotations(serverLogs) : [];
-  const references = serverSpans.length > 0 ? serverSpans : await firstStart(withClocks(all));
+  const needsServers = others.some(
+    ({ dialect }) => dialect.timeBase === 'local' || (dialect.dayOrders ?? dialect.zoneAbbreviation),
+  );
+  const serverSpans = needsServers ? await spansOfRotations(serverLogs) : [];
+  const settled = await settleDayOrders(others, serverSpans);
+  const ordered = others.map((log) => settled.get(log.uri)?.log ?? log);
+  const localLogs = ordered.filter(({ dialect }) => dialect.timeBase === 'local');
+  const references =
+    serverSpans.length > 0 ? serverSpans : await firstStart(withClocks([...logs, ...ordered]));
+  const referenceTime = references[0]?.to ?? 0;
   const fallbackZone = usualZone(logs, clocks);
-  const orFallback = ({ log, clock }: LogWithClock): LogWithClock => ({
-    log,
-    clock: clock.zone.assumed && fallbackZone ? localClock(fallbackZone, clock.offsetMs) : clock,
-  });
+  const orFallback = ({ log, clock }: LogWithClock): LogWithClock => {
+    const keepsZone =
+      !clock.zone.assumed || (log.dialect.zoneAbbreviation !== undefined && clock.zoneSpan !== undefined);
+    const assumed = fallbackZone && !keepsZone ? localClock(fallbackZone, clock.offsetMs) : clock;
+    return withAbbreviatedZone({ log, clock: assumed }, referenceTime);
+  };
   const continued = continuedArchives(localLogs);
   const placed = await mapConcurrently(withClocks(localLogs), CONCURRENCY, async (entry) =>
     placeInYears(orFallback(entry), await stampsOf(entry.log, continued), references),
@@ -71,17 +83,41 @@ export async function dateOtherLogs(
     !log.quoted &&
     !log.isOwn &&
     (clock.zone.assumed || (clock.zoneSpan !== undefined && serverFolders.has(folderOf(log))));
-  const dated = new Map(withClocks(others).map((entry) => [entry.log.uri, orFallback(entry)]));
+  const dated = new Map(withClocks(ordered).map((entry) => [entry.log.uri, orFallback(entry)]));
   for (const parts of listsBy(placed, ({ log }) => rotationKey(log)).values()) {
     const isKnown = parts.every(({ log }) => continued.has(log) || !isLargeArchive(log));
-    const found = isKnown && parts.every(isGuess) ? doubtOf(parts, serverSpans, usedOffsets) : undefined;
+    const offsets = [...possibleOffsetsOf(parts[0]?.log.dialect.zoneAbbreviation), ...usedOffsets];
+    const found = isKnown && parts.every(isGuess) ? doubtOf(parts, serverSpans, offsets) : undefined;
     const keepsZone = parts.some(({ log }) => neverFitted.has(log.uri));
     const doubt = found && keepsZone ? { ...found, isFitted: false } : found;
     for (const part of parts)
       dated.set(part.log.uri, await toDated({ ...part, clock: withDoubt(part.clock, doubt) }, references));
   }
   const names = nodeNames(all);
-  return [...dated.values()].map(({ log, clock }) => ({ log, clock, node: names.get(log.path ?? '') }));
+  return [...dated.values()].map(({ log, clock }) => {
+    const ambiguities = [
+      settled.get(log.uri)?.doubt,
+      abbreviationDoubt({ log, clock }, serverLogs, referenceTime),
+    ].filter((text) => text !== undefined);
+    return {
+      log,
+      clock: ambiguities.length > 0 ? { ...clock, ambiguities } : clock,
+      node: names.get(log.path ?? ''),
+    };
+  });
+}
+
+/** Settles the order of day and month in each log that leaves it open, by URI. */
+async function settleDayOrders(
+  logs: readonly LogFile[],
+  servers: readonly Span[],
+): Promise<Map<string, SettledLog>> {
+  const open = logs.filter(({ dialect }) => dialect.dayOrders);
+  const continued = continuedArchives(open);
+  const settled = await mapConcurrently([...listsBy(open, rotationKey).values()], CONCURRENCY, (parts) =>
+    settleDayOrder(parts, servers, (log) => continued.has(log) || isLargeArchive(log)),
+  );
+  return new Map(settled.flat().map((entry) => [entry.log.uri, entry]));
 }
 
 const folderOf = ({ path, uri }: LogFile): string => serverFolderOf(path ?? uri);

@@ -63,8 +63,15 @@ export async function timeNotes(snapshot: Snapshot): Promise<string[]> {
     shortList([...new Set(logs.map(({ log }) => snapshot.nameOf(log.uri)))]);
   const groups = listsBy(await doubtedLogs(snapshot), (doubted) => noteOf(doubted, ''));
   const notes = [...groups.values()].flatMap((logs) => (logs[0] ? noteOf(logs[0], namesOf(logs)) : []));
-  const ambiguous = (await snapshot.datedLogs()).filter(({ log }) => log.folds?.isResolved === false);
-  for (const [note, logs] of listsBy(ambiguous, ({ log }) => log.folds?.note ?? ''))
+  const ambiguous = [
+    ...(await snapshot.datedLogs()).flatMap((dated) =>
+      dated.log.folds?.isResolved === false ? { ...dated, note: dated.log.folds.note } : [],
+    ),
+    ...(await snapshot.dateOtherLogs()).flatMap(
+      (dated) => dated.clock.ambiguities?.map((note) => ({ ...dated, note })) ?? [],
+    ),
+  ];
+  for (const [note, logs] of listsBy(ambiguous, (entry) => entry.note))
     notes.push(t('In {0}, {1}.', namesOf(logs), note));
   return notes;
 }

@@ -41,7 +41,8 @@ export async function readOffsets(all: readonly LogFile[]): Promise<Map<LogFile,
     const minutes = offsetMinutes(dialect.writtenOffset ?? 'UTC', 0);
     const mayMatter = !recognition.format.isGeneric && seasonalZones(minutes).length > 0;
     const isCostly = continued.has(log) || (compressed && log.size > SMALL_ARCHIVE_BYTES && !mayMatter);
-    const periods = isCostly || log.quoted || log.decoded ? [] : await periodsOf(log);
+    const periods =
+      isCostly || log.quoted || log.decoded || dialect.zoneAbbreviation ? [] : await periodsOf(log);
     const at = compressed?.firstStamp ?? NaN;
     return [log, periods[0]?.minutes === minutes ? periods : [{ minutes, from: at, to: at }]] as const;
   });

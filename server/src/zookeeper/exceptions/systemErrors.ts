@@ -1,6 +1,7 @@
 /**
- * The texts of system errors, by their number on Linux. The first is English. The others are Chinese, from
- * several versions of glibc, which Java prints on a host with such a locale. Negative numbers are from `getaddrinfo`.
+ * The texts of system errors, by their number on Linux. The first is glibc's in English. The others are musl's, or
+ * Chinese from glibc and Windows, which Java prints on a host with such a locale. Negative numbers are from
+ * `getaddrinfo`.
  */
 const TEXTS: Readonly<Record<number, readonly [english: string, ...translations: string[]]>> = {
   1: ['Operation not permitted', '不允许的操作', '此項操作並不被允許'],
@@ -10,8 +11,15 @@ const TEXTS: Readonly<Record<number, readonly [english: string, ...translations:
   13: ['Permission denied', '权限不够', '拒絕不符權限的操作'],
   16: ['Device or resource busy', '设备或资源忙', '裝置或系統資源忙碌中'],
   23: ['Too many open files in system', '系统中打开的文件过多', '系統中太多的開啟檔案'],
-  24: ['Too many open files', '打开的文件过多', '開啟太多檔案'],
-  28: ['No space left on device', '设备上没有空间', '裝置上已無多餘空間'],
+  24: ['Too many open files', '打开的文件过多', '開啟太多檔案', 'No file descriptors available'],
+  28: [
+    'No space left on device',
+    '设备上没有空间',
+    '裝置上已無多餘空間',
+    '磁盘空间不足',
+    '磁碟的空間不足',
+    '磁碟空間不足',
+  ],
   30: ['Read-only file system', '只读文件系统', '唯讀的檔案系統'],
   32: ['Broken pipe', '断开的管道', '管線損壞'],
   98: ['Address already in use', '地址已在使用', '地址已被使用', '位址已經有在使用'],
@@ -36,8 +44,8 @@ const TEXTS: Readonly<Record<number, readonly [english: string, ...translations:
   [-3]: ['Temporary failure in name resolution', '域名解析暂时失败', '解析名稱時發生暫時性錯誤'],
 };
 
-/** A whole run of Chinese text. A system error is never part of a longer sentence. */
-const CHINESE = /[\u4e00-\u9fff][\u4e00-\u9fff/]*/g;
+/** A whole run of Chinese text, or a text of musl. A system error is never part of a longer sentence. */
+const OTHER_TEXT = /[\u4e00-\u9fff][\u4e00-\u9fff/]*|No file descriptors available/g;
 
 /**
  * The number of a system error, as C, Python, Rust, Java and Netty log it. A small number after "error" alone,
@@ -53,15 +61,15 @@ let englishTexts: ReadonlyMap<string, string> | undefined;
  * error whatever the language. Not for quoting.
  */
 export function withEnglishErrors(text: string): string {
-  const translated = withoutChinese(text);
+  const translated = inWordsOfGlibc(text);
   return translated.replace(NUMBERED, (logged, number: string) => {
     const [english] = TEXTS[Number(number)] ?? [];
     return english === undefined || translated.includes(english) ? logged : `${logged} ${english}`;
   });
 }
 
-const withoutChinese = (text: string): string =>
-  text.replace(CHINESE, (run) => {
+const inWordsOfGlibc = (text: string): string =>
+  text.replace(OTHER_TEXT, (run) => {
     englishTexts ??= new Map(
       Object.values(TEXTS).flatMap(([english, ...others]) =>
         others.map((other) => [other, english] as const),
