@@ -88,9 +88,9 @@ For a pod or a container, advice first has you check that the data is on a persi
 
 Logs cannot show whose data is right, what is on the disk now, or whether a volume outlives its pod. So every repair of data begins with a copy and a comparison, and you choose the data to keep:
 
-${numberedSteps(repairData(oneOut, server1), 0, 2)}
+${numberedSteps(repairData(oneOut, server1), 0, 3)}
 
-A spare server is the same ZooKeeper version on a machine that no client uses, without \`server.N\` lines. Unpack a copy there, and point \`dataDir\` and \`dataLogDir\` at it. A damaged copy does not load.
+The comparison reads the archives as they are, and needs no server. It names a damaged file. Copies of running servers are taken at different moments, so it is normal for one to be behind.
 
 One of the repairs below follows. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
 
@@ -108,19 +108,19 @@ The server with the data to keep starts first, and the others follow one at a ti
 
 After [the copy and the comparison](#data), for a server that cannot load its data while the others can form a quorum. In Kubernetes, the pod's volume is replaced instead. If the quorum lacks the data to keep, [restore](#restore) it.
 
-${numberedSteps(repairData(oneOut, server1), 2, -1)}
+${numberedSteps(repairData(oneOut, server1), 3, -1)}
 
 ### Repair the files
 
 After [the copy and the comparison](#data), if no quorum can supply the data and the cause has a repair of its own.
 
-${numberedSteps(repairData(allOut, servers, { repair: 'Make the repair that the cause names.' }), 2, -1)}
+${numberedSteps(repairData(allOut, servers, { repair: 'Make the repair that the cause names.' }), 3, -1)}
 
 ### Restore
 
 After [the copy and the comparison](#data), if data was lost or no quorum can supply it.
 
-${numberedSteps(repairData(allOut, servers), 2, -1)}
+${numberedSteps(repairData(allOut, servers), 3, -1)}
 
 ### Reconcile
 

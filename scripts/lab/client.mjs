@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 
 const PORT = 2181;
 const TIMEOUT_MS = 10_000;
-const OPERATIONS = { create: 1, setData: 5, getChildren: 8, sync: 9, close: -11 };
+const OPERATIONS = { create: 1, delete: 2, setData: 5, getChildren: 8, sync: 9, multi: 14, close: -11 };
 const ALL_PERMISSIONS = 31;
 
 /** @param {number} value @returns {Buffer} */
@@ -16,6 +16,12 @@ function int(value) {
 
 /** @param {string | Uint8Array} value @returns {Buffer} */
 const lengthPrefixed = (value) => Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
+
+/** @param {string} path @param {string | Uint8Array} data @param {boolean} isEphemeral @returns {Buffer[]} */
+function creation(path, data, isEphemeral) {
+  const acl = [int(1), int(ALL_PERMISSIONS), lengthPrefixed('world'), lengthPrefixed('anyone')];
+  return [lengthPrefixed(path), lengthPrefixed(data), ...acl, int(Number(isEphemeral))];
+}
 
 /**
  * Returns the reply to a four-letter command, or '' if there is none.
@@ -87,9 +93,20 @@ export class Session {
   }
 
   /** @param {string} path @param {string | Uint8Array} data */
-  async create(path, data = '') {
-    const acl = [int(1), int(ALL_PERMISSIONS), lengthPrefixed('world'), lengthPrefixed('anyone')];
-    await this.#request('create', [lengthPrefixed(path), lengthPrefixed(data), ...acl, int(0)]);
+  async create(path, data = '', isEphemeral = false) {
+    await this.#request('create', creation(path, data, isEphemeral));
+  }
+
+  /** Creates all znodes in one `multi`, or none. @param {string[]} paths @param {string | Uint8Array} data */
+  async createAll(paths, data = '') {
+    const header = (type, isLast) => [int(type), Buffer.of(Number(isLast)), int(-1)];
+    const members = paths.flatMap((path) => [...header(OPERATIONS.create, false), ...creation(path, data, false)]);
+    await this.#request('multi', [...members, ...header(-1, true)]);
+  }
+
+  /** @param {string} path */
+  async delete(path) {
+    await this.#request('delete', [lengthPrefixed(path), int(-1)]);
   }
 
   /** @param {string} path @param {string} data */

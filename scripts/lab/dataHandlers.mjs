@@ -2,10 +2,10 @@
 // the comparison.
 import { cpSync, existsSync } from 'node:fs';
 import { Session } from './client.mjs';
+import { compareCopies, markersIn, takeCopies } from './copies.mjs';
 import {
   awaitElectionPort,
   nothingToDo,
-  PLACEHOLDERS,
   readData,
   runOnEach,
   serversNamed,
@@ -18,14 +18,15 @@ import { waitUntil } from './wait.mjs';
  * @typedef {import('./followAdvice.mjs').Task} Task
  * @typedef {object} Notes
  * @property {Map<Server, string[]>} znodes the markers of each server whose data could be read
+ * @property {string} [copyCommand]
+ * @property {import('./copies.mjs').Copies} [copies] the latest copies
  * @property {Server} [chosen] the server whose data is kept
  * @property {boolean} [skipsStep] set if the advice says to leave out the rest of a step
  * @property {boolean} [skipsToEnd] set if the advice says to go to its last step
  */
 
-/** Where a fault leaves a backup of version-2. */
+/** The folder in which a fault leaves a backup of version-2. */
 export const BACKUP = `${SPARE_DISK}/backup`;
-const COPIES = `/srv/${PLACEHOLDERS.OTHER_HOST}`;
 
 /** @param {Server} server @returns {Promise<string[]>} */
 const markersOf = async ({ address }) =>
@@ -65,53 +66,36 @@ async function confirmQuorum(task) {
   if (!isComplete(task, await markersOf(await findLeader(task)))) throw new Error('The quorum lacks data');
 }
 
-/**
- * Starts the spare server on the copy of a server's data, after `change`, and notes its markers if it loads.
- * @param {Task} task @param {Server} server @param {(spare: Server) => unknown} [change]
- */
-async function tryCopy({ lab, notes }, server, change) {
-  const spare = await lab.ensemble.emptySpare();
-  cpSync(server.path(COPIES), spare.path(COPIES), { recursive: true });
-  await spare.runOrThrow(`tar xf ${COPIES}/${server.name}-*.tar -C /`);
-  for (const key of ['dataDir', 'dataLogDir']) if (server.get(key)) spare.set(key, server.get(key));
-  await change?.(spare);
-  await spare.start();
-  await waitUntil('the spare has started', async () => (await spare.mode()) || !(await spare.isRunning()));
-  if (await spare.mode()) {
-    notes.znodes.set(server, await markersOf(spare));
-    await spare.stop();
-  } else if (change) throw new Error('The spare server does not load the data');
-  console.log(
-    `     The copy of ${server.name} has ${notes.znodes.get(server)?.length ?? 'no readable'} markers.`,
-  );
-}
+/** @param {Task} task @returns {Server[]} */
+const allButChosen = ({ lab, notes }) => lab.ensemble.servers.filter((server) => server !== notes.chosen);
 
 /** @type {import('./followAdvice.mjs').SentenceHandler[]} */
 export const dataHandlers = [
-  { sentence: /^Before you stop anything, copy version-2 in /, act: (task) => runOnEach(task) },
   {
-    sentence: /^(?:Compare|Note) Zxid, Node count and the znodes that matter/,
-    async act({ servers, notes, takeCommand }) {
-      const command = takeCommand();
-      for (const server of servers) {
-        if (!(await server.mode())) continue;
-        await readData(server, command);
-        notes.znodes.set(server, await markersOf(server));
-        console.log(`     ${server.name} has ${notes.znodes.get(server).length} markers.`);
+    sentence: /^Before you stop anything, copy version-2 in /,
+    async act({ lab, notes, servers, takeCommand }) {
+      notes.copyCommand = takeCommand();
+      notes.copies = await takeCopies(lab.ensemble, notes.copyCommand, servers);
+    },
+  },
+  {
+    sentence: /^(?:Compare the copies|Read the copy), and note the znodes to keep\.$/,
+    async act({ notes, takeCommand }) {
+      await compareCopies(notes.copies.folder, takeCommand());
+      for (const [server, archive] of notes.copies.archives) {
+        const markers = await markersIn(archive);
+        notes.znodes.set(server, markers);
+        console.log(`     The copy of ${server.name} has ${markers.length} markers.`);
       }
     },
   },
   {
-    sentence: /^If a server reports no Mode, try its copy in a spare standalone server\.$/,
-    async act(task) {
-      for (const server of task.servers) if (!task.notes.znodes.has(server)) await tryCopy(task, server);
-    },
-  },
-  {
-    sentence: /^Go on only if there is still no Mode on (.+)\.$/,
-    async act(task, names) {
-      for (const server of serversNamed(task, names))
-        if (await server.mode()) throw new Error(`${server.name} serves, so the advice ends`);
+    sentence: /^Go on only if there is still no Mode on .+\.$/,
+    async act({ servers, takeCommand }) {
+      const command = takeCommand();
+      for (const server of servers)
+        if ((await server.run(command)).output.includes('Mode: '))
+          throw new Error(`${server.name} serves, so the advice ends`);
     },
   },
   {
@@ -123,7 +107,10 @@ export const dataHandlers = [
   },
   {
     sentence: /^Go on only if the other servers have a quorum and all the data to keep\.$/,
-    act: confirmQuorum,
+    async act(task) {
+      await confirmQuorum(task);
+      await readData(await findLeader(task), task.takeCommand());
+    },
   },
   {
     sentence: /^If it is gone, (go on only if the other servers have a quorum|copy)/,
@@ -136,32 +123,42 @@ export const dataHandlers = [
     },
   },
   {
-    sentence: /^Try the repair below in the spare server first, and note the result\.$/,
-    act: (task) => tryCopy(task, task.servers[0], task.rehearse),
+    sentence: /^Go on only with a backup that has the data to keep\.$/,
+    async act({ lab, notes, servers: [server], takeCommand }) {
+      const folder = `${lab.ensemble.folder}/backup`;
+      cpSync(server.path(BACKUP), folder, { recursive: true });
+      await compareCopies(folder, takeCommand());
+      notes.znodes.set(server, await markersIn(folder));
+    },
   },
   {
-    sentence: /^Go on only with a backup that has the data to keep, as the spare server shows\.$/,
-    act: (task) =>
-      tryCopy(task, task.servers[0], async (spare) => {
-        await moveAside(spare, 'version-2');
-        cpSync(task.servers[0].path(BACKUP), spare.path(`${DATA}/version-2`), { recursive: true });
-      }),
-  },
-  {
-    sentence: /^Move version-2 aside, and put the backup there with the same owner\.$/,
-    act: (task) => runOnEach(task, `mv ${DATA}/version-2{,.old} && cp -a ${BACKUP} ${DATA}/version-2`),
+    sentence: /^Put the backup in its place, with the same owner\.$/,
+    act: (task) => runOnEach(task, task.takeCommand().replace('BACKUP_OF_DATA_DIR', BACKUP)),
   },
   {
     sentence: /^Choose the server that has the data to keep/,
     act: (task) => ([task.notes.chosen] = bestNoted(task)),
   },
   {
-    sentence: /^On every server but the chosen one, move (.+) aside, and copy the chosen data there /,
-    async act({ servers, notes: { chosen } }, names) {
-      for (const server of servers.filter((other) => other !== chosen)) {
-        await moveAside(server, names);
-        for (const folder of foldersOf(server, names))
-          cpSync(chosen.path(folder), server.path(folder), { recursive: true });
+    sentence: /^On every server but the chosen one, move (.+) aside\.$/,
+    async act(task, names) {
+      const command = task.takeCommand();
+      for (const server of allButChosen(task)) await (command ? server.runOrThrow(command) : moveAside(server, names));
+    },
+  },
+  {
+    sentence: /^On those servers, copy the chosen data into its place, /,
+    async act(task) {
+      const { chosen } = task.notes;
+      // The hosts have no ssh, so a file connects the two halves of the command.
+      const [, send, receive] = /^ssh CHOSEN_HOST "(.+)" \| (.+)$/.exec(
+        task.takeCommand(`ssh CHOSEN_HOST "tar c ${foldersOf(chosen, 'dataLogDir').join(' ')}" | tar x -C /`),
+      );
+      const file = '/srv/home/chosen.tar';
+      await chosen.runOrThrow(`${send} >${file}`);
+      for (const server of allButChosen(task)) {
+        cpSync(chosen.path(file), server.path(file));
+        await server.runOrThrow(`${receive} <${file}`);
       }
     },
   },
@@ -183,14 +180,22 @@ export const dataHandlers = [
       (task.notes.skipsToEnd = isComplete(task, task.notes.znodes.get(await findLeader(task)))),
   },
   {
-    sentence: /^It worked if Zxid, Node count and those znodes on .+ match your notes of the data to keep/,
+    sentence: /^Once srvr reports a Mode on (.+), copy the data again\.$/,
+    async act(task, names) {
+      const servers = serversNamed(task, names);
+      for (const server of servers) await readData(server);
+      task.notes.copies = await takeCopies(task.lab.ensemble, task.notes.copyCommand, servers);
+    },
+  },
+  {
+    sentence: /^It worked if the new cop.+ the znodes that you noted/,
     async act(task) {
-      const command = task.takeCommand();
-      for (const server of task.servers) {
-        await readData(server, command);
-        if (!isComplete(task, await markersOf(server)))
+      const { folder, archives } = task.notes.copies;
+      if ((await compareCopies(folder, task.takeCommand())).includes('diverged'))
+        throw new Error('The new copies have diverged');
+      for (const [server, archive] of archives)
+        if (!isComplete(task, await markersIn(archive)))
           throw new Error(`${server.name} has less data than was noted`);
-      }
     },
   },
   {

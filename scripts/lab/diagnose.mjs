@@ -32,10 +32,13 @@ export async function diagnose(ensemble, folder) {
  * @param {string[]} flags
  * @returns {Promise<string>}
  */
-export async function runIncidents(folder, ...flags) {
+export const runIncidents = (folder, ...flags) => runLogLens('incidents', ...flags, folder);
+
+/** @param {string[]} args @returns {Promise<string>} */
+export async function runLogLens(...args) {
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,
-    [CLI, 'incidents', ...flags, folder],
+    [CLI, ...args],
     {
       env: { ...process.env, LC_ALL: 'C' },
       maxBuffer: Infinity,

@@ -1,5 +1,5 @@
 // Creates, starts and removes the real ZooKeeper servers of one lab run.
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { CONFIG, DATA, LOGS, Server } from './server.mjs';
 import { waitUntil } from './wait.mjs';
@@ -21,8 +21,18 @@ const SETTINGS = {
 export const memberAddress = (server) => `${server.domainName}:2888:3888`;
 
 export class Ensemble {
-  /** @param {number} size 1 for a standalone server @param {string} folder */
-  constructor(size, folder) {
+  /** Whether `collect` includes version-2. */
+  collectsData = false;
+  /** The logs of applications that `collect` includes, by name. @type {Map<string, string>} */
+  clientLogs = new Map();
+
+  /**
+   * @param {number} size 1 for a standalone server
+   * @param {string} folder
+   * @param {string} results where copies of the data are kept
+   */
+  constructor(size, folder, results = folder) {
+    this.results = results;
     this.folder = folder;
     this.servers = Array.from({ length: size }, (_, index) => new Server(index + 1, folder));
   }
@@ -32,7 +42,6 @@ export class Ensemble {
    * @param {import('./requirements.mjs').Installation} installation
    */
   async create(installation) {
-    this.installation = installation;
     const names = this.servers.map(({ address, domainName, name }) => `${address} ${domainName} ${name}\n`);
     for (const server of this.servers) {
       server.install(installation);
@@ -52,20 +61,6 @@ export class Ensemble {
   async start(servers = this.servers) {
     await Promise.all(servers.map((server) => server.start()));
     for (const server of servers) await waitUntil(`${server.name} serves`, () => server.mode());
-  }
-
-  /** Returns a standalone server outside the ensemble, stopped and without data. @returns {Promise<Server>} */
-  async emptySpare() {
-    if (!this.spare) {
-      this.spare = new Server(9, this.folder);
-      this.spare.install(this.installation);
-      await this.spare.boot();
-      this.spare.write('/etc/hosts', `127.0.0.1 localhost ${this.spare.name}\n`);
-    }
-    await this.spare.runOrThrow(`find /srv -name version-2 -prune -exec rm -r {} + && : >${CONFIG}`);
-    for (const [key, value] of Object.entries(SETTINGS)) this.spare.set(key, value);
-    this.spare.set('admin.enableServer', 'false');
-    return this.spare;
   }
 
   /** @param {number} id @returns {Server} */
@@ -101,12 +96,17 @@ export class Ensemble {
       for (const file of [CONFIG, server.get('dynamicConfigFile'), `${DATA}/myid`])
         if (file && existsSync(server.path(file)))
           cpSync(server.path(file), join(target, server.name, basename(file)));
+      if (this.collectsData)
+        cpSync(server.path(`${DATA}/version-2`), join(target, server.name, 'version-2'), { recursive: true });
+    }
+    for (const [name, text] of this.clientLogs) {
+      mkdirSync(join(target, name));
+      writeFileSync(join(target, name, 'app.log'), text);
     }
   }
 
   async destroy() {
     for (const server of this.servers) await server.powerOff();
-    await this.spare?.powerOff();
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

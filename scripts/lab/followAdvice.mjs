@@ -18,7 +18,6 @@ import { poll } from './wait.mjs';
  *   and the caller must run it. Returns `ownCommand` if there is none or it was already taken.
  * @property {(action: () => unknown) => void} defer defers an action until the last step is done
  * @property {import('./dataHandlers.mjs').Notes} notes what the operator has written down so far
- * @property {(server: Server) => Promise<void>} rehearse carries out the steps that risk data on another server
  *
  * @typedef {object} SentenceHandler How to carry out one kind of sentence.
  * @property {RegExp} sentence
@@ -59,11 +58,7 @@ export async function followAdvice(cause, lab, faultHandlers) {
       const servers = (step.servers ?? cause.servers).map(({ node }) => lab.ensemble.serverNamed(node));
       const defer = (action) => deferred.push(action);
       const context = { lab, servers, faulty, defer, notes, since: startedSteps[0].from };
-      const rehearse = async (server) => {
-        for (const repair of cause.steps.filter(({ risk }) => risk === 'data'))
-          await carryOut(repair, { ...context, servers: [server], defer: () => undefined }, handlers);
-      };
-      await carryOut(step, { ...context, rehearse }, handlers);
+      await carryOut(step, context, handlers);
       if (index === cause.steps.length - 1) for (const action of deferred) await action();
     } catch (error) {
       return { startedSteps, failure: `Step ${index + 1}: ${error.message}` };

@@ -26,9 +26,9 @@ const DIAGNOSIS_SECONDS = 40;
  * @returns {Promise<Result>}
  */
 export async function runFault(fault, { installation, folder, keepFolder }) {
-  const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'));
-  const lab = { ensemble, workload: new Workload() };
   const logs = join(keepFolder ?? folder, fault.name);
+  const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'), logs);
+  const lab = { ensemble, workload: new Workload() };
   /** @type {Result} */
   const result = { fault: fault.name, failures: [] };
   try {

@@ -88,10 +88,13 @@ const processHandlers = [
         );
     },
   },
-  { sentence: /^Start (.+), if still down\.$/, act: (task, names) => startIfDown(serversNamed(task, names)) },
+  { sentence: /^Start (.+), if still down\.$/, async act({ servers, takeCommand }) {
+    const command = takeCommand('zkServer.sh start');
+    for (const server of servers) if (!(await server.isRunning())) await server.runOrThrow(command);
+  } },
   {
     sentence: /^Start any other server that is down\.$/,
-    act: (task) => startIfDown(task.lab.ensemble.servers.filter(({ name }) => !task.faulty.includes(name))),
+    act: ({ servers }) => startIfDown(servers),
   },
   {
     sentence: /^Stop .+, and prevent automatic restarts\.$/,

@@ -51,7 +51,7 @@ export const dataFaults = [
     title: 'The same on a standalone server that has a backup',
     cause: 'data-damaged/transaction-log',
     servers: 1,
-    provoke: damage(`cp -a . ${BACKUP} && ${DAMAGE_LOG}`, 'CRC check failed'),
+    provoke: damage(`mkdir ${BACKUP} && cp -a . ${BACKUP}/version-2 && ${DAMAGE_LOG}`, 'CRC check failed'),
   },
   {
     name: 'damaged-log-second-failure',
@@ -149,6 +149,10 @@ export const dataFaults = [
       await waitUntil('snapshots are written', () => workload.writes.length > length + 40);
     },
     handlers: [
+      {
+        sentence: /^Go on only if the former directories still have their files\.$/,
+        act: (task) => runOnEach(task, `ls ${LOG_DIR}/version-2/log.*`),
+      },
       {
         sentence: /^Go back to dataLogDir=(\S+) wherever it was changed\.$/,
         act: ({ servers }, path) => servers.forEach((server) => server.set('dataLogDir', path)),

@@ -6,13 +6,14 @@ import { dropoutFaults } from './dropouts.mjs';
 import { generatedFaults } from './generated.mjs';
 import { networkFaults } from './network.mjs';
 import { startFaults } from './starts.mjs';
+import { znodeFaults } from './znodes.mjs';
 
 /**
  * @typedef {import('../runFault.mjs').Lab} Lab
  * @typedef {object} Fault
  * @property {string} name
  * @property {string} title
- * @property {string} cause the cause id that log-lens must report
+ * @property {string} [cause] the cause id that log-lens must report
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
@@ -36,4 +37,5 @@ export const faults = [
   ...networkFaults,
   ...dropoutFaults,
   ...clientFaults,
+  ...znodeFaults,
 ];

@@ -14,7 +14,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
-import { podCommand, sendSrvr } from './restart.ts';
+import { podCommand } from './restart.ts';
 import { joinCommands, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
@@ -93,35 +93,59 @@ export function copyData(deployment: Deployment, former: readonly string[]): Adv
   };
 }
 
+/** The command that reads and compares the copies in a folder. */
+export const readCopies = (folder: string): Pick<AdviceStep, 'command' | 'powershell'> => ({
+  command: `log-lens znodes ${folder}`,
+  powershell: `log-lens znodes ${folder}`,
+});
+
 /** Has the operator find out what data each server has. `note` says what to conclude from that. */
 export const compareData = (deployment: Deployment, note: string | undefined): AdviceStep => ({
-  ...sendSrvr(
-    deployment,
-    'all',
-    sentences(
-      isStandalone(deployment)
-        ? sentences(
-            t('Note Zxid, Node count and the znodes that matter, to compare them later.'),
-            t('No other server has this data.'),
-          )
-        : t('Compare Zxid, Node count and the znodes that matter on all servers, and note them.'),
-      t('If a server reports no Mode, try its copy in a spare standalone server.'),
-      note,
-    ),
+  text: sentences(
+    isStandalone(deployment)
+      ? sentences(t('Read the copy, and note the znodes to keep.'), t('No other server has this data.'))
+      : t(
+          'Compare the copies, and note the znodes to keep. A higher zxid or more znodes do not prove a copy better.',
+        ),
+    t('The option --list prints the znodes of one copy.'),
+    note,
   ),
+  ...readCopies('FOLDER_OF_COPIES'),
   isComparison: true,
 });
 
 /** The check after a repair. That the servers agree proves nothing, because they may all have lost the same data. */
-export const compareAgain = (deployment: Deployment, targets: Targets = 'all'): AdviceStep =>
-  sendSrvr(
-    deployment,
-    targets,
-    t(
-      'It worked if Zxid, Node count and those znodes on {0} match your notes of the data to keep, apart from newer writes.',
-      formatTargets(deployment, targets),
+export const compareAgain = (deployment: Deployment, targets: Targets = 'all'): AdviceStep => ({
+  text: sentences(
+    t('Once srvr reports a Mode on {0}, copy the data again.', formatTargets(deployment, targets)),
+    isStandalone(deployment)
+      ? t('It worked if the new copy has the znodes that you noted, apart from ephemeral ones.')
+      : t(
+          'It worked if the new copies have not diverged, and have the znodes that you noted, apart from ephemeral ones.',
+        ),
+  ),
+  ...readCopies('FOLDER_OF_NEW_COPIES'),
+});
+
+/** Puts the data that the operator chose in the place of data that was moved aside. */
+export function putChosenData(deployment: Deployment): AdviceStep {
+  const isAlone = isStandalone(deployment);
+  return {
+    text: sentences(
+      isAlone
+        ? t('Put the backup in its place, with the same owner.')
+        : t('On those servers, copy the chosen data into its place, with the same owner.'),
+      t('Writes that it lacks are lost.'),
     ),
-  );
+    command: commonValue(deployment, 'all', (member) => {
+      const folders = directoriesOf(member).map((directory) => fileIn(directory, 'version-2'));
+      if (!isAlone) return shell`ssh CHOSEN_HOST "tar cf - ${joinCommands(folders, ' ')}" | tar xpf - -C /`;
+      const sources = ['BACKUP_OF_DATA_DIR', 'BACKUP_OF_DATA_LOG_DIR'];
+      return joinCommands(folders.map((folder, index) => shell`cp -a ${sources[index]}/version-2/. ${folder}`));
+    }),
+    risk: 'data',
+  };
+}
 
 /** Takes the data of stopped servers out of /tmp, which is the default in the sample configurations. */
 export function leaveTemporaryFolder(

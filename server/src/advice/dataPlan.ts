@@ -10,10 +10,13 @@ import {
   emptyFolderNote,
   leaveTemporaryFolder,
   moveAside,
+  putChosenData,
+  readCopies,
   replacePod,
 } from './data.ts';
 import {
   type Deployment,
+  distributionIn,
   formatTargets,
   isStandalone,
   isUp,
@@ -21,12 +24,16 @@ import {
   serversOf,
   unavailableAmong,
 } from './deployment.ts';
-import { start, stop } from './restart.ts';
+import { sendSrvr, start, stop } from './restart.ts';
 import { type AdviceStep, flatSteps, sentences, type Steps } from './step.ts';
+
+/** The step after the comparison, which checks that the repair is still needed. */
+type FaultCheck = AdviceStep & { readonly isFaultCheck: true };
 
 interface Opening {
   /** What the logs suggest, and when to go on after the comparison. */
   readonly note?: string | undefined;
+  readonly check?: FaultCheck | undefined;
   /** Directories that held the data before a change. */
   readonly former?: readonly string[];
 }
@@ -35,17 +42,23 @@ interface Opening {
 export const dataProcedure = (
   deployment: Deployment,
   repair: Steps,
-  { note, former = [] }: Opening = {},
-): Steps => [copyData(deployment, former), compareData(deployment, note), repair, compareAgain(deployment)];
+  { note, check, former = [] }: Opening = {},
+): Steps => [copyData(deployment, former), compareData(deployment, note), check, repair, compareAgain(deployment)];
 
 /** Offers a smaller repair before that of a procedure, but after its comparison. */
-export const tryFirst = (shortcut: Steps, procedure: Steps): Steps =>
-  flatSteps(procedure).map((step) => (step.isComparison ? [step, shortcut] : step));
+export function tryFirst(shortcut: Steps, procedure: Steps): Steps {
+  const steps = flatSteps(procedure);
+  const opening = steps.findLast((step) => step.isComparison ?? 'isFaultCheck' in step);
+  return steps.map((step) => (step === opening ? [step, shortcut] : step));
+}
 
-const withPreface = (preface: string | undefined, step: AdviceStep): AdviceStep => ({
-  ...step,
-  text: sentences(preface, step.text),
-});
+const NO_COMMAND = { command: undefined, powershell: undefined } as const;
+
+/** Whether the servers run in pods or containers, which have no shell while they are stopped. */
+function isInContainer(deployment: Deployment): boolean {
+  const { runsIn } = distributionIn(deployment, 'all');
+  return runsIn === 'pod' || runsIn === 'container';
+}
 
 /** Advice for servers that were repaired before the logs were collected. */
 export const keepDataAdvice = (deployment: Deployment, servers: readonly Server[]): string =>
@@ -59,8 +72,9 @@ export function ifStillOut(
 ): Steps {
   const out = unavailableAmong(deployment, servers);
   if (servers.length > 0 && out.length === 0) return keepDataAdvice(deployment, servers);
-  const note = t('Go on only if there is still no Mode on {0}.', formatTargets(deployment, out));
-  return referToLostData(deployment) ?? procedure(out, { note });
+  const text = t('Go on only if there is still no Mode on {0}.', formatTargets(deployment, out));
+  const check: FaultCheck = { ...sendSrvr(deployment, out, text), isFaultCheck: true };
+  return referToLostData(deployment) ?? procedure(out, { check });
 }
 
 /** Whether enough other servers can load their data to elect a leader. */
@@ -82,17 +96,26 @@ export const repairData = (
   });
 
 /** The precondition for starting servers empty. The logs show only the past, so the operator must check it. */
-function confirmQuorum(deployment: Deployment, servers: readonly Server[]): string {
+function confirmQuorum(deployment: Deployment, servers: readonly Server[]): Steps {
   const own = membersIn(deployment, servers);
-  const down = serversOf(
-    deployment.members.filter((member) => !own.includes(member) && !isUp(member)),
-  ).filter(({ logs, periods }) => logs.length > 0 && periods.at(-1)?.role !== 'looking');
-  return sentences(
-    down.length > 0 && !deployment.hasQuorumWithout(servers)
-      ? t('Start {0}, if still down.', formatTargets(deployment, down))
-      : t('Start any other server that is down.'),
-    t('Go on only if the other servers have a quorum and all the data to keep.'),
+  const others = deployment.members.filter((member) => !own.includes(member));
+  const down = serversOf(others.filter((member) => !isUp(member))).filter(
+    ({ logs, periods }) => logs.length > 0 && periods.at(-1)?.role !== 'looking',
   );
+  return [
+    down.length > 0 && !deployment.hasQuorumWithout(servers)
+      ? {
+          ...start(deployment, down),
+          ...(isInContainer(deployment) && NO_COMMAND),
+          text: t('Start {0}, if still down.', formatTargets(deployment, down)),
+        }
+      : { text: t('Start any other server that is down.'), isStart: true, servers: serversOf(others) },
+    sendSrvr(
+      deployment,
+      serversOf(others),
+      t('Go on only if the other servers have a quorum and all the data to keep.'),
+    ),
+  ];
 }
 
 /** Starts servers without their data, so that they get the leader's. */
@@ -110,13 +133,14 @@ export function resync(
   const empty = {
     ...(pod ?? moveAside(deployment, servers)),
     // The other servers may have the same fault.
-    ...(!hasOtherLogs && { command: undefined, powershell: undefined }),
+    ...(!hasOtherLogs && NO_COMMAND),
   };
   const condition = confirmQuorum(deployment, servers);
   const steps = pod
-    ? [{ text: condition, isStart: true }, whileStopped, empty]
+    ? [condition, whileStopped, empty]
     : [
-        { ...withPreface(condition, stop(deployment, servers)), isStart: true },
+        condition,
+stop(deployment, servers),
         whileStopped,
         empty,
         leaveTemporaryFolder(deployment, servers),
@@ -137,10 +161,8 @@ export const repairFiles = (
   dataProcedure(
     deployment,
     [
-      withPreface(
-        t('Try the repair below in the spare server first, and note the result.'),
-        stop(deployment, targets),
-      ),
+      (opening.former ?? []).length > 0 && t('Go on only if the former directories still have their files.'),
+      stop(deployment, targets),
       repair,
       targets !== 'all' && leaveTemporaryFolder(deployment, targets),
       start(deployment, targets, targets === 'all' ? restartClients() : undefined),
@@ -148,33 +170,44 @@ export const repairFiles = (
     opening,
   );
 
+interface RestoreOptions {
+  readonly condition?: string;
+  readonly lastResort?: string | undefined;
+  /** Set if any server may have the only right data. No command that moves data is then offered for pasting. */
+  readonly isDisputed?: true;
+}
+
 /** Gives all servers the data that the operator chooses. One that kept other data could win the election. */
 export function restore(
   deployment: Deployment,
   opening: Opening,
-  { condition, lastResort }: { readonly condition?: string; readonly lastResort?: string | undefined } = {},
+  { condition, lastResort, isDisputed }: RestoreOptions = {},
 ): Steps {
   const servers = serversOf(deployment.members);
   const folders = dataFolders(deployment);
-  const [choice, replacement] = isStandalone(deployment)
-    ? [
-        t('Go on only with a backup that has the data to keep, as the spare server shows.'),
-        t('Move {0} aside, and put the backup there with the same owner.', folders),
-      ]
-    : [
-        t(
-          'Choose the server that has the data to keep, or else a backup that you tried in the spare server.',
-        ),
-        t(
-          'On every server but the chosen one, move {0} aside, and copy the chosen data there with the same owner.',
-          folders,
-        ),
-      ];
+  const isAlone = isStandalone(deployment);
+  const choice = isAlone
+    ? t('Go on only with a backup that has the data to keep.')
+    : t('Choose the server that has the data to keep, or else a backup that you compared too.');
+  const move = {
+    ...moveAside(deployment, servers),
+    text: isAlone
+      ? t('Move {0} aside.', folders)
+      : t('On every server but the chosen one, move {0} aside.', folders),
+    // Only the operator knows which servers these are.
+    servers: undefined,
+  };
+  const hasCommands = !isDisputed && !isInContainer(deployment);
   return dataProcedure(
     deployment,
     [
-      withPreface(sentences(condition, choice, lastResort), stop(deployment, 'all')),
-      { text: sentences(replacement, t('Writes that it lacks are lost.')), risk: 'data', servers },
+      condition,
+      {
+        text: sentences(choice, lastResort),
+        ...(isAlone && readCopies('BACKUP_FOLDER')),
+      },
+      stop(deployment, 'all'),
+      [move, putChosenData(deployment)].map((step) => (hasCommands ? step : { ...step, ...NO_COMMAND })),
       leaveTemporaryFolder(deployment, servers),
       // All have the same data by now, so a server with the only copy may join.
       { ...start(deployment, 'all', restartClients()), isStart: false },
@@ -184,7 +217,7 @@ export function restore(
 }
 
 /** For servers whose data differs. Any of them may be the wrong one, also the leader and the majority. */
-export function reconcile(deployment: Deployment, note?: string): Steps {
+export function reconcile(deployment: Deployment, note?: string, check?: FaultCheck): Steps {
   if (isStandalone(deployment))
     return restore(deployment, {
       note: t('Go on only if znodes are still wrong, and the application cannot write them again.'),
@@ -203,8 +236,8 @@ export function reconcile(deployment: Deployment, note?: string): Steps {
       { text: fromLeader, risk: 'data' },
       restore(
         deployment,
-        { note: sentences(t('The logs do not show whose data is right.'), note) },
-        { condition: t('If the leader has that data, skip to the last step.') },
+        { note: sentences(t('The logs do not show whose data is right.'), t('The comparison omits ACLs, and what a server has only in memory.'), note), check },
+        { condition: t('If the leader has that data, skip to the last step.'), isDisputed: true },
       ),
     )
   );

@@ -33,7 +33,7 @@ export const epochAhead = errorRule({
       verbPhraseForAll: () =>
         t("refused to follow because their acceptedEpoch is higher than the leader's epoch"),
       fix: (deployment, servers) =>
-        ifStillOut(deployment, servers, (_out, { note }) => reconcile(deployment, note)),
+        ifStillOut(deployment, servers, (_out, { check }) => reconcile(deployment, undefined, check)),
     };
   },
 });
