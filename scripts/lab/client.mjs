@@ -100,7 +100,10 @@ export class Session {
   /** Creates all znodes in one `multi`, or none. @param {string[]} paths @param {string | Uint8Array} data */
   async createAll(paths, data = '') {
     const header = (type, isLast) => [int(type), Buffer.of(Number(isLast)), int(-1)];
-    const members = paths.flatMap((path) => [...header(OPERATIONS.create, false), ...creation(path, data, false)]);
+    const members = paths.flatMap((path) => [
+      ...header(OPERATIONS.create, false),
+      ...creation(path, data, false),
+    ]);
     await this.#request('multi', [...members, ...header(-1, true)]);
   }
 

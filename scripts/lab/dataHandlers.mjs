@@ -3,13 +3,7 @@
 import { cpSync, existsSync } from 'node:fs';
 import { Session } from './client.mjs';
 import { compareCopies, markersIn, takeCopies } from './copies.mjs';
-import {
-  awaitElectionPort,
-  nothingToDo,
-  readData,
-  runOnEach,
-  serversNamed,
-} from './sentenceHandlers.mjs';
+import { awaitElectionPort, nothingToDo, readData, runOnEach, serversNamed } from './sentenceHandlers.mjs';
 import { DATA, SPARE_DISK } from './server.mjs';
 import { waitUntil } from './wait.mjs';
 
@@ -143,7 +137,8 @@ export const dataHandlers = [
     sentence: /^On every server but the chosen one, move (.+) aside\.$/,
     async act(task, names) {
       const command = task.takeCommand();
-      for (const server of allButChosen(task)) await (command ? server.runOrThrow(command) : moveAside(server, names));
+      for (const server of allButChosen(task))
+        await (command ? server.runOrThrow(command) : moveAside(server, names));
     },
   },
   {

@@ -36,14 +36,10 @@ export const runIncidents = (folder, ...flags) => runLogLens('incidents', ...fla
 
 /** @param {string[]} args @returns {Promise<string>} */
 export async function runLogLens(...args) {
-  const { stdout, stderr } = await promisify(execFile)(
-    process.execPath,
-    [CLI, ...args],
-    {
-      env: { ...process.env, LC_ALL: 'C' },
-      maxBuffer: Infinity,
-    },
-  ).catch((exit) => exit);
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, [CLI, ...args], {
+    env: { ...process.env, LC_ALL: 'C' },
+    maxBuffer: Infinity,
+  }).catch((exit) => exit);
   if (!stdout) throw new Error(`log-lens failed: ${stderr}`);
   return stdout;
 }

@@ -88,10 +88,13 @@ const processHandlers = [
         );
     },
   },
-  { sentence: /^Start (.+), if still down\.$/, async act({ servers, takeCommand }) {
-    const command = takeCommand('zkServer.sh start');
-    for (const server of servers) if (!(await server.isRunning())) await server.runOrThrow(command);
-  } },
+  {
+    sentence: /^Start (.+), if still down\.$/,
+    async act({ servers, takeCommand }) {
+      const command = takeCommand('zkServer.sh start');
+      for (const server of servers) if (!(await server.isRunning())) await server.runOrThrow(command);
+    },
+  },
   {
     sentence: /^Start any other server that is down\.$/,
     act: ({ servers }) => startIfDown(servers),

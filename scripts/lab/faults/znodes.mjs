@@ -63,7 +63,7 @@ export const znodeFaults = [
     checkAnswer: mustSay(/“\/queue”.* Session 0x/),
     handlers: [
       // The writer has stopped, and still needs its znodes.
-      { sentence: /^Stop the growth of \/queue, |^Once a server is available, /, act: nothingToDo },
+      { sentence: /^Stop any growth of \/queue, |^Once a server is available, /, act: nothingToDo },
       {
         sentence: /^Raise .+ above its (\d+) MB/,
         act: ({ servers: [server] }, mb) =>
@@ -105,14 +105,16 @@ export const znodeFaults = [
     async provoke({ ensemble }) {
       const load = { isOn: true };
       const writers = ensemble.servers.map(async ({ address, name }) => {
-        for (let round = 0; load.isOn; round++) await churn(address, `/${name}-${round}`).catch(() => sleep(100));
+        for (let round = 0; load.isOn; round++)
+          await churn(address, `/${name}-${round}`).catch(() => sleep(100));
       });
       const command = `tar cf - ${DATA}/version-2 | ssh ${PLACEHOLDERS.OTHER_HOST} "cat > $(hostname).tar"`;
       try {
         for (let round = 0; round < COPY_ROUNDS; round++) {
           await sleep(1000);
           const { folder } = await takeCopies(ensemble, command);
-          if ((await compareCopies(folder)).includes('diverged')) throw new Error('Healthy copies count as diverged');
+          if ((await compareCopies(folder)).includes('diverged'))
+            throw new Error('Healthy copies count as diverged');
         }
       } finally {
         load.isOn = false;

@@ -141,7 +141,9 @@ export function putChosenData(deployment: Deployment): AdviceStep {
       const folders = directoriesOf(member).map((directory) => fileIn(directory, 'version-2'));
       if (!isAlone) return shell`ssh CHOSEN_HOST "tar cf - ${joinCommands(folders, ' ')}" | tar xpf - -C /`;
       const sources = ['BACKUP_OF_DATA_DIR', 'BACKUP_OF_DATA_LOG_DIR'];
-      return joinCommands(folders.map((folder, index) => shell`cp -a ${sources[index]}/version-2/. ${folder}`));
+      return joinCommands(
+        folders.map((folder, index) => shell`cp -a ${sources[index]}/version-2/. ${folder}`),
+      );
     }),
     risk: 'data',
   };

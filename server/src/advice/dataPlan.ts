@@ -43,7 +43,13 @@ export const dataProcedure = (
   deployment: Deployment,
   repair: Steps,
   { note, check, former = [] }: Opening = {},
-): Steps => [copyData(deployment, former), compareData(deployment, note), check, repair, compareAgain(deployment)];
+): Steps => [
+  copyData(deployment, former),
+  compareData(deployment, note),
+  check,
+  repair,
+  compareAgain(deployment),
+];
 
 /** Offers a smaller repair before that of a procedure, but after its comparison. */
 export function tryFirst(shortcut: Steps, procedure: Steps): Steps {
@@ -140,7 +146,7 @@ export function resync(
     ? [condition, whileStopped, empty]
     : [
         condition,
-stop(deployment, servers),
+        stop(deployment, servers),
         whileStopped,
         empty,
         leaveTemporaryFolder(deployment, servers),
@@ -236,7 +242,14 @@ export function reconcile(deployment: Deployment, note?: string, check?: FaultCh
       { text: fromLeader, risk: 'data' },
       restore(
         deployment,
-        { note: sentences(t('The logs do not show whose data is right.'), t('The comparison omits ACLs, and what a server has only in memory.'), note), check },
+        {
+          note: sentences(
+            t('The logs do not show whose data is right.'),
+            t('The comparison omits ACLs, and what a server has only in memory.'),
+            note,
+          ),
+          check,
+        },
         { condition: t('If the leader has that data, skip to the last step.'), isDisputed: true },
       ),
     )

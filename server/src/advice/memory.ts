@@ -1,5 +1,7 @@
 import { t } from '@vscode/l10n';
+import { WATCH_HEAP_BYTES, ZNODE_HEAP_BYTES } from '../zookeeper/znodes.ts';
 import type { Server } from '../facts/cluster.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
 import { commonValue, isUp, membersIn, formatTargets, type Deployment } from './deployment.ts';
 import { allows, queryServer } from './inspect.ts';
 import { checkServing, restart, sendSrvr } from './restart.ts';
@@ -7,11 +9,13 @@ import { heapName, rolloutNote } from './settings.ts';
 import { type Advice, flatSteps, sentences, type Steps } from './step.ts';
 import { lookForLeak } from './unusual.ts';
 
-/** Rough heap usage of a znode (without its data) and of a watch, in bytes. */
-const ZNODE_BYTES = 400;
-const WATCH_BYTES = 150;
 /** Znodes or watches explain a full heap only if they take at least this share of it. */
-const MIN_HEAP_SHARE = 0.1;
+export const MIN_HEAP_SHARE = 0.1;
+
+/** What the collected files show to fill a heap, or rule out. */
+export type HeapFiller =
+  | { readonly kind: 'znodes'; readonly path: string }
+  | { readonly kind: 'watches' | 'not-znodes' | 'small-data' };
 
 /**
  * Raises the heap size. A running server is inspected first, because a restart drops its watches. `why` is an
@@ -21,6 +25,7 @@ export function growHeap(
   deployment: Deployment,
   servers: readonly Server[],
   heapMb?: number,
+  filler?: HeapFiller,
   why?: string,
 ): Steps {
   const names = formatTargets(deployment, servers);
@@ -35,26 +40,44 @@ export function growHeap(
           heap,
           mb,
         );
-  const raise = [lookForLeak(), { text: sentences(raiseText, rolloutNote(deployment, servers)), servers }];
-  const contents = heapContents(deployment, servers, mb);
+  const raise = [
+    filler?.kind !== 'znodes' && lookForLeak(),
+    { text: sentences(raiseText, rolloutNote(deployment, servers)), servers },
+  ];
+  const contents = heapContents(deployment, servers, mb, filler);
+  const isKnown = filler?.kind === 'znodes' || filler?.kind === 'watches';
   const steps = commonValue(deployment, servers, isUp)
     ? [
         contents,
         raise,
         restart(deployment, servers, t('It worked if a full GC leaves the heap well below its maximum.')),
       ]
-    : [raise, restart(deployment, servers, [contents, checkServing(deployment, servers)])];
+    : [
+        isKnown && contents,
+        raise,
+        restart(deployment, servers, [!isKnown && contents, checkServing(deployment, servers)]),
+      ];
   return flatSteps(steps).map((step, index) =>
     index === 0 ? { ...step, text: sentences(why, step.text) } : step,
   );
 }
 
-/** Says whether znodes or watches fill the heap. Without metrics, says how to find out. */
+/** Says whether znodes or watches fill the heap. If no file shows that, says how to find out. */
 export function heapContents(
   deployment: Deployment,
   servers: readonly Server[],
   heapMb: number | undefined,
+  filler?: HeapFiller,
 ): Steps {
+  if (filler?.kind === 'znodes')
+    return t(
+      'Stop any growth of {0}, which probably fills the heap. Once a server is available, have its application remove what it no longer needs.',
+      quoteLog(filler.path),
+    );
+  if (filler?.kind === 'watches')
+    return t(
+      'Find the client that sets so many watches, which probably fill the heap. Deleting znodes does not help.',
+    );
   const { znodes, watches, dataBytes } =
     membersIn(deployment, servers).find(({ metrics }) => metrics?.znodes)?.metrics ?? {};
   // Allowing mntr takes a restart, after which the heap is no longer full.
@@ -63,6 +86,20 @@ export function heapContents(
     servers,
     (member) => isUp(member) && member.adminPort === false && !allows(member, 'mntr'),
   );
+  if (filler && !watches) {
+    const doubt =
+      filler.kind === 'small-data' &&
+      t('Znodes do not explain the full heap, unless many were deleted since.');
+    if (!hasOnlySrvr)
+      return queryServer(
+        deployment,
+        servers,
+        'mntr',
+        sentences(doubt, t('Find out whether watches fill the heap.')),
+      );
+    const text = t('While the heap is full, list its largest classes. That pauses the server briefly.');
+    return { text: sentences(doubt, text), command: 'jmap -histo PID', servers };
+  }
   if (!znodes || !watches)
     return hasOnlySrvr
       ? sendSrvr(
@@ -71,8 +108,9 @@ export function heapContents(
           t('Find out whether znodes fill the heap. The Node count in srvr shows how many there are.'),
         )
       : queryServer(deployment, servers, 'mntr', t('Find out whether znodes or watches fill the heap.'));
-  const znodeBytes = znodes.value * ZNODE_BYTES + (dataBytes?.value ?? 0);
-  const watchBytes = watches.value * WATCH_BYTES;
+  const znodeBytes =
+    filler?.kind === 'not-znodes' ? 0 : znodes.value * ZNODE_HEAP_BYTES + (dataBytes?.value ?? 0);
+  const watchBytes = watches.value * WATCH_HEAP_BYTES;
   if (Math.max(znodeBytes, watchBytes) < MIN_HEAP_SHARE * (heapMb ?? 0) * 2 ** 20)
     return {
       text: t(

@@ -14,9 +14,9 @@ import type { Finding, ProblemFinding, Rule } from './rule.ts';
 export type EndTexts = Pick<
   Finding,
   'label' | 'verbPhrase' | 'verbPhraseForAll' | 'detail' | 'fix' | 'repair' | 'prevention'
->;
+> & { readonly evidence?: Finding['evidence'] };
 
-type Describe = (report: EndReport, name: string) => Promise<EndTexts> | EndTexts;
+type Describe = (report: EndReport, name: string, cluster: Cluster) => Promise<EndTexts> | EndTexts;
 
 /** Makes evidence from the reports of one process exit. */
 export const reportEvidence = (reports: readonly EndReport[], title: string): (Evidence | undefined)[] => [
@@ -38,7 +38,11 @@ export function fromEndReports(
       if (end?.report.how !== how) return undefined;
       const { server } = outage;
       const name = serverName(server);
-      const texts = await describe({ ...end.report, server, at: end.report.at ?? outage.from }, name);
+      const texts = await describe(
+        { ...end.report, server, at: end.report.at ?? outage.from },
+        name,
+        cluster,
+      );
       const title =
         end.report.isAboutZooKeeper || end.certainty === 'proven'
           ? t('{server} {did}', { server: name, did: texts.verbPhrase })
@@ -48,7 +52,7 @@ export function fromEndReports(
         certainty: end.certainty,
         servers: [server],
         plannedRestart: 'no',
-        evidence: reportEvidence(end.reports, title),
+        evidence: [...reportEvidence(end.reports, title), ...(texts.evidence ?? [])],
       };
     },
     async problems(cluster: Cluster) {
@@ -70,10 +74,15 @@ export function fromEndReports(
         if (!report || from === undefined || to === undefined) continue;
         const { server, pod, isInferred } = report;
         const name = server ? serverName(server) : (pod?.name ?? 'ZooKeeper');
-        const { label, verbPhrase, detail, fix, repair, prevention } = await describe(
-          { ...report, at: to },
-          name,
-        );
+        const {
+          label,
+          verbPhrase,
+          detail,
+          fix,
+          repair,
+          prevention,
+          evidence = [],
+        } = await describe({ ...report, at: to }, name, cluster);
         problems.push({
           certainty: !report.isAboutZooKeeper ? 'possible' : isInferred ? 'likely' : 'proven',
           servers: server ? [server] : [],
@@ -90,7 +99,10 @@ export function fromEndReports(
           to,
           // Reports within 5 s of each other are about the same exit.
           count: times.filter((at, index) => at - (times[index - 1] ?? -Infinity) > 5_000).length,
-          evidence: reportEvidence([report], t('{server} {did}', { server: name, did: verbPhrase })),
+          evidence: [
+            ...reportEvidence([report], t('{server} {did}', { server: name, did: verbPhrase })),
+            ...evidence,
+          ],
         });
       }
       return problems;

@@ -1,4 +1,5 @@
 import { isExcerptName } from '../files/excerpts/excerptName.ts';
+import type { DataCopy } from '../files/znodes/dataCopy.ts';
 import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { PeerSign } from '../log/server.ts';
@@ -142,6 +143,8 @@ export interface Cluster {
   readonly logs: readonly DatedLog[];
   /** The logs of other programs, such as syslogs. */
   readonly otherLogs?: readonly DatedLog[];
+  /** Lists the collected copies of the data. */
+  readonly dataCopies?: () => readonly DataCopy[];
 }
 
 /** Returns the `troubles` that a server logged in a span, including both ends. */

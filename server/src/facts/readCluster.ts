@@ -7,6 +7,7 @@ import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensem
 import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
+import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isAnonymous, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
 import { withLastSightings } from './ends/lastSeen.ts';
@@ -126,6 +127,7 @@ export async function readCluster(
     notesUris: snapshot.notes,
     logs: datedLogs,
     otherLogs: await snapshot.dateOtherLogs(),
+    dataCopies: () => dataCopiesOf(snapshot),
   };
 }
 

@@ -7,6 +7,7 @@ import { copyLink, correlateLink, referencesLink } from '../features/text/markdo
 import { cachedByKey } from '../log/cached.ts';
 import type { Token } from '../log/token.ts';
 import { waitUpTo } from '../reading/promises.ts';
+import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import type { DocumentInLog } from './documents.ts';
 import type { Editor } from './editor.ts';
 
@@ -18,7 +19,7 @@ const MAX_WAIT_IN_MESSAGE_MS = 150;
 const cardOfPath = cachedByKey<ZnodeCard>();
 
 /**
- * Shows what the transaction logs know about the path at a position. Undefined if there is no path, or if they
+ * Shows what the data files know about the path at a position. Undefined if there is no path, or if they
  * do not have it.
  */
 export async function znodeHover(
@@ -31,10 +32,15 @@ export async function znodeHover(
   if (!found) return undefined;
   const { path, start, end, isZnode } = found;
   const snapshot = await editor.workspace.quickSnapshot(log);
-  if (!snapshot.logs.some(({ decoded }) => decoded?.transactions)) return undefined;
+  if (!snapshot.logs.some(({ decoded }) => decoded?.transactions) && dataCopiesOf(snapshot).length === 0)
+    return undefined;
   const lookup = cardOfPath(snapshot, `${log.uri} ${path}`, () => znodeCard(path, snapshot, log.uri));
   const answer = await waitUpTo(token && !isZnode ? MAX_WAIT_IN_MESSAGE_MS : TRANSACTIONS_WAIT_MS, lookup);
-  const { card, key }: ZnodeCard = answer ?? {
+  const {
+    card,
+    key,
+    fullPath = path,
+  }: ZnodeCard = answer ?? {
     card: { rows: [], notes: [t('The logs are still being read.')] },
   };
   const ownRows = token?.kind === 'fact' && token.explanation.znode === path ? token.explanation.rows : [];
@@ -44,12 +50,12 @@ export async function znodeHover(
   const links = [
     `[${t('References')}](${referencesLink(uri, line, start)})`,
     ...(key ? [`[${key.linkText}](${correlateLink(key.event.uri, key.event.line)})`] : []),
-    `[${t('Copy')}](${copyLink(path)})`,
+    `[${t('Copy')}](${copyLink(fullPath)})`,
   ];
   const value = renderCard(
     {
       ...card,
-      title: t('Znode {0}', path),
+      title: t('Znode {0}', fullPath),
       rows: card.rows.length > 0 ? card.rows : ownRows,
       ...(hasLinks && { footer: links.join(' · ') }),
     },

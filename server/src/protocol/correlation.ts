@@ -160,6 +160,8 @@ export interface Writer {
   /** The name of the application whose log has this session. */
   clientName?: string;
   transactions: number;
+  /** Present if `multi` requests make them more than its transactions. */
+  operations?: number;
   bytes: number;
   /**
    * The transactions (`ofAll`) and bytes of all sessions together. Only the first 100,000 transactions are

@@ -31,6 +31,8 @@ export interface SessionAnswer {
   namedBy?: string;
   /** The znodes of others that it deleted in the newest transactions: their number, and the last ten. */
   deleted?: { count: number; latest: (LineLocation & { path: string; instant: number })[] };
+  /** Its ephemeral znodes, as far as transactions and snapshots show them: their number, and the first ten. */
+  owned?: { count: number; paths: string[] };
   timeout?: { requestedMs?: number; negotiatedMs: number };
   /**
    * The session's disruptions, in time order. Absent if the logs were not analysed, because there are none or

@@ -99,7 +99,9 @@ const isOrdinaryEvent: RecordTest = ({ kind, detail, explanation, fields }) =>
     : kind === 'packet' || detail === true;
 
 const isRareRemoval = (record: LogRecord, messages: LogMessages): boolean =>
-  REMOVAL.test(record.message) && (messages.find(record).message?.bursts ?? 0) <= MAX_RARE_BURSTS;
+  REMOVAL.test(record.message) &&
+  !record.message.startsWith('multi failed:') &&
+  (messages.find(record).message?.bursts ?? 0) <= MAX_RARE_BURSTS;
 
 /**
  * Builds the test for records whose message comes steadily, at any level, with its usual numbers and at its usual

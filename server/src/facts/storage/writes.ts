@@ -7,6 +7,7 @@ import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
+import { appliedOperations } from '../znodes/appliedOperations.ts';
 
 /** How many sessions, and how many paths of each, are listed. */
 const MAX_WRITERS = 5;
@@ -77,6 +78,7 @@ export function transactionLogsFor({ from, to }: Span, logs: readonly DatedLog[]
 class WriteCounter {
   bytes = 0;
   #transactions = 0;
+  #operations = 0;
   readonly #bytesByPath = new Map<string, number>();
   readonly #first: Pick<Writer, 'session' | 'first'>;
 
@@ -85,14 +87,17 @@ class WriteCounter {
   }
 
   /** Returns the bytes of the transaction. */
-  add({ fields: { bytes = 0, path } }: LogRecord): number {
+  add(record: LogRecord): number {
+    const bytes = Number(record.fields['bytes'] ?? 0);
+    const { count, listed } = appliedOperations(record);
     this.#transactions++;
-    this.bytes += Number(bytes);
-    if (typeof path === 'string') {
+    this.#operations += Math.max(1, count);
+    this.bytes += bytes;
+    for (const { path } of listed) {
       const pathPattern = path.replace(/\d{1,20}$/, '*');
-      this.#bytesByPath.set(pathPattern, (this.#bytesByPath.get(pathPattern) ?? 0) + Number(bytes));
+      this.#bytesByPath.set(pathPattern, (this.#bytesByPath.get(pathPattern) ?? 0) + bytes / listed.length);
     }
-    return Number(bytes);
+    return bytes;
   }
 
   finish(): Omit<Writer, 'ofAll' | 'allBytes'> {
@@ -100,6 +105,7 @@ class WriteCounter {
     return {
       ...this.#first,
       transactions: this.#transactions,
+      ...(this.#operations > this.#transactions && { operations: this.#operations }),
       bytes: this.bytes,
       paths: paths.map(([path]) => path),
     };
@@ -107,8 +113,11 @@ class WriteCounter {
 }
 
 /** Whether a session wrote most of the bytes under heavy write load. */
-export const isHeavyWriter = ({ ofAll, bytes, allBytes }: Writer, { from, to }: Interval): boolean =>
-  ofAll >= MIN_PER_SECOND * Math.max(1, (to - from) / 1000) && bytes > allBytes / 2;
+export const isHeavyWriter = (
+  { ofAll, operations = 0, bytes, allBytes }: Writer,
+  { from, to }: Interval,
+): boolean =>
+  Math.max(ofAll, operations) >= MIN_PER_SECOND * Math.max(1, (to - from) / 1000) && bytes > allBytes / 2;
 
 /** Whether there are transaction logs for a span. */
 export const hasTransactions = (span: Interval, { logs }: Cluster): boolean =>
@@ -186,9 +195,11 @@ export const clientText = ({ session, client, clientName = client }: SessionOfCl
 export function wroteText(writer: Writer): string {
   const { transactions, ofAll, bytes } = writer;
   const values = [clientText(writer), transactions, ofAll, Math.ceil(bytes / 1000)];
-  return ofAll >= MAX_TRANSACTIONS
-    ? t('session {0} wrote {1} of the first {2} transactions ({3} KB)', ...values)
-    : t('session {0} wrote {1} of {2} transactions ({3} KB)', ...values);
+  const text =
+    ofAll >= MAX_TRANSACTIONS
+      ? t('session {0} wrote {1} of the first {2} transactions ({3} KB)', ...values)
+      : t('session {0} wrote {1} of {2} transactions ({3} KB)', ...values);
+  return writer.operations ? t('{0}, with {1} operations', text, writer.operations) : text;
 }
 
 export const writerText = (writer: Writer): string =>

@@ -4,6 +4,7 @@ import { cachedAsync } from '../../log/cached.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../sessions/clientLogs.ts';
+import { chrootsOf, fullPathsOf } from './chroots.ts';
 import { diagnosedHistory, eachOperationOf, eventOf, type ZnodeEvent } from './transactionHistory.ts';
 
 /** The transaction that left a znode in the state in which a request failed. */
@@ -54,15 +55,11 @@ export const changesBeforeFailures = cachedAsync(
 );
 
 function failedRequestsOf({ notices, events }: ClientLog): FailedRequest[] {
-  // A process may have clients with and without a chroot.
-  const chroots = new Set([
-    '',
-    ...events.flatMap(({ connectString = '' }) => /\/.+/.exec(connectString) ?? []),
-  ]);
+  const chroots = chrootsOf({ events });
   return notices.flatMap((notice) => {
     const { code = '', path, at, resolutionMs } = notice;
     if (!path || !Object.values(CODES).includes(code)) return [];
-    const own = [...chroots].map((chroot) => chroot + path);
+    const own = fullPathsOf(path, chroots);
     const paths = code === 'NoNode' || code === 'NoAuth' ? [...own, ...own.map(parentPath)] : own;
     return { notice, paths, latest: at + resolutionMs };
   });
@@ -85,6 +82,7 @@ class ChangeTracker {
     if (this.#pending.length === 0) return;
     const kind = operation.isCreate ? 'create' : operation.isDelete ? 'delete' : operation.name;
     if (kind === 'closeSession') {
+      for (const path of operation.deletedPaths) this.#record(kind, path, operation, log);
       for (const [path, creation] of this.#ephemerals.get(operation.session) ?? [])
         if (this.#changes.get(path)?.get(CODES.create) === creation) this.#record(kind, path, operation, log);
       this.#ephemerals.delete(operation.session);
@@ -110,7 +108,11 @@ class ChangeTracker {
       ...(kind === 'setACL' && { acl: operation.acl }),
       kind,
       path,
-      isTransient: isEphemeral || isSequential(path) || changes.get(CODES.create)?.isTransient === true,
+      isTransient:
+        isEphemeral ||
+        kind === 'closeSession' ||
+        isSequential(path) ||
+        changes.get(CODES.create)?.isTransient === true,
     };
     this.joinUntil(change.at);
     if (kind !== 'setData' && kind !== 'setACL') changes.clear();

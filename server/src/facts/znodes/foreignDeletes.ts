@@ -12,6 +12,8 @@ export interface ForeignDelete {
   readonly path: string;
   readonly creation: ZnodeEvent;
   readonly deletion: ZnodeEvent;
+  /** Set if another session then created it as its own, while the owner's session was still open. */
+  isTakenOver?: true;
 }
 
 /** ZooKeeper's default for the longest session timeout, assumed if the creation of a session is not logged. */
@@ -47,8 +49,10 @@ class EphemeralTracker {
   readonly #reusable = new Map<string, Creation>();
   readonly #timeouts = new Map<bigint, number>();
   readonly #deletes: (ForeignDelete & { readonly owner: bigint })[] = [];
+  /** The last of those deletions of each path, until it is created again. */
+  readonly #vacant = new Map<string, ForeignDelete & { readonly owner: bigint }>();
   /** When the owners of those znodes expired, and their timeouts. */
-  readonly #owners = new Map<bigint, { readonly timeoutMs: number; expiredAt?: Instant }>();
+  readonly #owners = new Map<bigint, { readonly timeoutMs: number; expiredAt?: Instant; isClosed?: true }>();
 
   add(operation: Operation, log: DatedLog): void {
     if (operation.name === 'createSession') this.#timeouts.set(operation.session, operation.timeoutMs);
@@ -60,6 +64,7 @@ class EphemeralTracker {
   /** Forgets the znodes that another session may have created anew in missing transactions. */
   forgetReusablePaths(): void {
     this.#reusable.clear();
+    this.#vacant.clear();
   }
 
   /** Leaves out owners that expired within their timeout. They were already gone, and someone cleaned up. */
@@ -76,6 +81,12 @@ class EphemeralTracker {
 
   #create(operation: Operation, log: DatedLog): void {
     const { path, isEphemeral, line } = operation;
+    const lost = this.#vacant.get(path);
+    if (lost) {
+      this.#vacant.delete(path);
+      if (isEphemeral && lost.owner !== operation.session && !this.#owners.get(lost.owner)?.isClosed)
+        lost.isTakenOver = true;
+    }
     // The znodes of a closed session stay in the tables, because only a new creation can bring them back.
     if (isEphemeral)
       this.#tableOf(path).set(path, { session: operation.session, time: operation.time, line, log });
@@ -92,17 +103,20 @@ class EphemeralTracker {
     if (owner === operation.session) return;
     const at = creation.log.clock.toInstant(stamp(time));
     this.#owners.set(owner, { timeoutMs: this.#timeouts.get(owner) ?? DEFAULT_MAX_TIMEOUT_MS });
-    this.#deletes.push({
+    const found = {
       path,
       owner,
       creation: { uri: creation.log.log.uri, line, at, session: formatSessionId(owner) },
       deletion: eventOf(operation, log),
-    });
+    };
+    this.#deletes.push(found);
+    this.#vacant.set(path, found);
   }
 
   #closeSession(operation: Operation, log: DatedLog): void {
     const { session, isByServer } = operation;
     const owner = this.#owners.get(session);
+    if (owner) owner.isClosed = true;
     if (owner && isByServer) owner.expiredAt = eventOf(operation, log).at;
     this.#timeouts.delete(session);
   }

@@ -13,6 +13,8 @@ import { transactionLogsFor } from '../storage/writes.ts';
 
 /** How many bytes of transactions a diagnosis reads: a few hundred thousand, in a tenth of a second. */
 const MAX_DIAGNOSED_BYTES = 32 << 20;
+/** How many are read for a question about one path, which takes about a second. */
+export const MAX_SEARCHED_BYTES = 512 << 20;
 /** A file counts as at least this large, because a compressed one has to be unpacked with its padding. */
 const MIN_FILE_BYTES = 2 << 20;
 

@@ -1,5 +1,4 @@
 import { parentPath } from '../../zookeeper/znodes.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
 import type { AclEntry, Operation } from '../../files/binary/binaryKind.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { eachOperationOf, eventOf, type TransactionHistory, type ZnodeEvent } from './transactionHistory.ts';
@@ -25,18 +24,17 @@ export interface ZnodeHistory {
 
 const MAX_ACL_CHANGES = 100;
 
-/** Follows a path through the transactions. Rejects with an I/O error or the signal's reason. */
+/** Follows a path through the transactions. `owner` had the znode before them. Rejects with an I/O error. */
 export async function readZnodeHistory(
   path: string,
   transactions: TransactionHistory,
-  control?: TaskControl,
+  owner?: bigint,
 ): Promise<ZnodeHistory> {
-  const reader = new HistoryReader(path);
+  const reader = new HistoryReader(path, owner);
   await eachOperationOf(
     transactions,
     (operation, log) => reader.add(operation, log),
     () => undefined,
-    control,
   );
   return reader.history;
 }
@@ -56,7 +54,8 @@ class HistoryReader {
   readonly #childOwners = new Map<string, bigint>();
   readonly #childrenByOwner = new Map<bigint, Set<string>>();
 
-  constructor(path: string) {
+  constructor(path: string, owner: bigint | undefined) {
+    this.#owner = owner;
     this.#path = path;
     this.#prefix = Buffer.from(path);
   }
@@ -85,7 +84,7 @@ class HistoryReader {
     } else if (operation.isDelete) {
       history.deletion = eventOf(operation, log);
       this.#owner = undefined;
-    } else if (operation.name === 'setData') {
+    } else if (operation.isWrite) {
       history.writes++;
       history.write = eventOf(operation, log);
     }
@@ -116,12 +115,13 @@ class HistoryReader {
   }
 
   #closeSession(operation: Operation, log: DatedLog): void {
-    const { session, isByServer } = operation;
-    if (session === this.#owner) {
+    const { session, isByServer, deletedPaths } = operation;
+    if (session === this.#owner || deletedPaths.includes(this.#path)) {
       this.history.deletion = { ...eventOf(operation, log), end: isByServer ? 'expired' : 'closed' };
       this.#owner = undefined;
     }
-    for (const path of this.#childrenByOwner.get(session) ?? []) {
+    const listed = deletedPaths.filter((path) => parentPath(path) === this.#path);
+    for (const path of listed.length > 0 ? listed : (this.#childrenByOwner.get(session) ?? [])) {
       this.history.children.deleted++;
       this.#childOwners.delete(path);
     }

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../facts/cluster.ts';
 import { withClientAddresses } from '../../facts/storage/writes.ts';
-import { deletesOfSession } from '../../facts/znodes/sessionDeletes.ts';
+import { znodesOfSession } from '../../facts/znodes/sessionZnodes.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import { only } from '../../log/listsBy.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
@@ -9,22 +9,26 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /** The maximum size of the other programs' logs that are searched for an id. */
 const MAX_SEARCH_BYTES = 16 << 20;
+const MAX_OWNED = 10;
 
-/** Finds a session's logged address, the program that names it, and what it deleted. Never rejects. */
+/** Finds a session's logged address, the program that names it, and its znodes. Never rejects. */
 export async function sessionActivity(
   { id, client }: SessionAnswer,
   cluster: Cluster,
   snapshot: Snapshot,
-): Promise<Pick<SessionAnswer, 'client' | 'namedBy' | 'deleted'>> {
+): Promise<Pick<SessionAnswer, 'client' | 'namedBy' | 'deleted' | 'owned'>> {
   const [logged] = await withClientAddresses(client?.address ? [] : [{ session: id }], cluster);
   // An unreadable log is reported in the list of files.
   const namedBy = client ? undefined : await programThatNames(id, snapshot).catch(() => undefined);
-  const deletes = await deletesOfSession(BigInt(id), cluster).catch(() => undefined);
-  const latest = deletes?.latest.map(({ uri, line, path, at }) => ({ uri, line, path, instant: at })) ?? [];
+  const znodes = await znodesOfSession(BigInt(id), cluster).catch(() => undefined);
+  const latest = znodes?.latest.map(({ uri, line, path, at }) => ({ uri, line, path, instant: at })) ?? [];
   return {
     ...(logged?.client && { client: { ...client, address: logged.client } }),
     ...(namedBy && { namedBy }),
-    ...(deletes?.count && { deleted: { count: deletes.count, latest } }),
+    ...(znodes?.count && { deleted: { count: znodes.count, latest } }),
+    ...(znodes?.owned.length && {
+      owned: { count: znodes.owned.length, paths: znodes.owned.slice(0, MAX_OWNED) },
+    }),
   };
 }
 

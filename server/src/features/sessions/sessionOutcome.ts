@@ -80,6 +80,15 @@ export function deletedText({ deleted }: SessionAnswer): string | undefined {
     : t('Deleted {0} and at least {1} more', path, deleted.count - 1);
 }
 
+/** Names a session's ephemeral znodes: `Owned “/a”`. */
+export function ownedText({ owned }: SessionAnswer): string | undefined {
+  if (!owned) return undefined;
+  const path = quoteLog(owned.paths[0] ?? '');
+  return owned.count === 1
+    ? t('Owned {0}', path)
+    : t('Owned {0} and at least {1} more', path, owned.count - 1);
+}
+
 type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'instant' | 'words' | 'kind' | 'times' | 'doubt'>;
 
 /** Returns the steps of a session's life, with its latest deletions among them. */

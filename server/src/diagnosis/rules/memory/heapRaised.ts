@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { heapContents } from '../../../advice/memory.ts';
+import { heapContents, type HeapFiller } from '../../../advice/memory.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { formatServerTime, serverName } from '../../../facts/names.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
@@ -19,6 +19,7 @@ const MAX_STARTS = 10;
 export async function repairByLargerHeap(
   at: Instant,
   server: Server,
+  filler: HeapFiller | undefined,
 ): Promise<Pick<Finding, 'repair' | 'prevention'>> {
   const oldHeapMb = await maxHeapMb(server, shift(at, -1));
   if (oldHeapMb === undefined) return {};
@@ -42,6 +43,6 @@ export async function repairByLargerHeap(
         formatServerTime(server, from),
       ),
     },
-    prevention: (deployment, servers) => heapContents(deployment, servers, oldHeapMb),
+    prevention: (deployment, servers) => heapContents(deployment, servers, oldHeapMb, filler),
   };
 }

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { growHeap, raiseThreadLimit } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
+import { sentences } from '../../../advice/step.ts';
 import { type Cluster, periodAt, type Server } from '../../../facts/cluster.ts';
 import type { EndReport } from '../../../facts/ends/endReport.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -8,7 +9,7 @@ import { type Message, messagesWith } from '../../../facts/messages/messages.ts'
 import { serverName } from '../../../facts/names.ts';
 import { onsetOf } from '../../../facts/outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../../../facts/outages/outages.ts';
-import { findFullHeap, maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
+import { findFullHeap, fullHeapsOf, maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
 import { isRunning } from '../../../facts/peers/peers.ts';
 import { nextPeriod } from '../../../facts/roles/periods.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
@@ -16,11 +17,12 @@ import { describeError, serverSentence } from '../../errorRule.ts';
 import { collectMessages, problemFields, messageGroupOf } from '../../repeats.ts';
 import { type EndTexts, fromEndReports } from '../../reportedExits.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { explainHeap, type HeapContents } from './heapContents.ts';
 import { heapEvidence } from './heapEvidence.ts';
 import { repairByLargerHeap } from './heapRaised.ts';
 
-const fromConsole = fromEndReports('java-memory', ({ line, server, at }: EndReport, name) =>
-  describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at),
+const fromConsole = fromEndReports('java-memory', ({ line, server, at }: EndReport, name, cluster) =>
+  describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at, cluster),
 );
 
 export const outOfMemory: Rule = {
@@ -47,12 +49,12 @@ export const outOfMemory: Rule = {
       : onset.to;
     const logged = stall
       ? undefined
-      : await findLoggedError({ ...onset, to: instant(Math.max(until, onset.to)) }, outage);
+      : await findLoggedError({ ...onset, to: instant(Math.max(until, onset.to)) }, outage, cluster);
     const finding = logged ?? (await fromConsole.whyDown(outage, cluster));
     return finding && { ...finding, evidence: [...finding.evidence, heapEvidence(heap, serverName(server))] };
   },
   whyNotJoined: async (outage, cluster) =>
-    (await findLoggedError(outage, outage)) ?? leaderOutOfThreads(outage, cluster),
+    (await findLoggedError(outage, outage, cluster)) ?? leaderOutOfThreads(outage, cluster),
   async problems(cluster) {
     const problems = await fromConsole.problems(cluster);
     const repeats = await collectMessages(
@@ -67,15 +69,17 @@ export const outOfMemory: Rule = {
       );
       if (!serverRepeats) continue;
       const name = serverName(server);
-      const { verbPhrase, detail, ...texts } = await describe(
-        errorOf(serverRepeats.first) ?? '',
-        name,
-        server,
-        serverRepeats.last.at,
-      );
+      const {
+        verbPhrase,
+        detail,
+        evidence = [],
+        ...texts
+      } = await describe(errorOf(serverRepeats.first) ?? '', name, server, serverRepeats.last.at, cluster);
       const title = t('{server} {did}', { server: name, did: verbPhrase });
+      const fields = problemFields(serverRepeats, title);
       problems.push({
-        ...problemFields(serverRepeats, title),
+        ...fields,
+        evidence: [...fields.evidence, ...evidence],
         certainty: 'proven',
         ...texts,
         text: t('{0} {1}', serverSentence(name, verbPhrase), detail ?? ''),
@@ -92,18 +96,22 @@ function errorOf({ exceptions }: Message): string | undefined {
 
 const isOutOfMemory = (message: Message): boolean => errorOf(message) !== undefined;
 
-async function findLoggedError(span: Interval, { server }: ServerOutage): Promise<Finding | undefined> {
+async function findLoggedError(
+  span: Interval,
+  { server }: ServerOutage,
+  cluster: Cluster,
+): Promise<Finding | undefined> {
   const errors = (await messagesWith(server, 'MemoryError', span)).filter(isOutOfMemory);
   const [first] = errors;
   if (!first) return undefined;
   const name = serverName(server);
-  const texts = await describe(errorOf(first) ?? '', name, server, first.at);
+  const texts = await describe(errorOf(first) ?? '', name, server, first.at, cluster);
   const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
   return {
     ...texts,
     certainty: 'proven',
     servers: [server],
-    evidence: [asEvidence(first, title, errors.length)],
+    evidence: [asEvidence(first, title, errors.length), ...(texts.evidence ?? [])],
   };
 }
 
@@ -147,6 +155,7 @@ async function describe(
   name: string,
   server: Server | undefined,
   at: Instant | undefined,
+  cluster: Cluster,
 ): Promise<EndTexts> {
   const detail = describeError(error);
   if (error.includes('native thread'))
@@ -162,14 +171,19 @@ async function describe(
       ? '-XX:MaxMetaspaceSize'
       : undefined;
   const heapMb = server && (await maxHeapMb(server, at));
+  const isHeap = option === undefined && server !== undefined && at !== undefined;
+  const contents: HeapContents = isHeap
+    ? await explainHeap(server, at, heapMb ?? (await fullHeapsOf(server, at))[0]?.capacityMb, cluster)
+    : {};
   return {
     label: t('Out of memory'),
     verbPhrase: t('ran out of memory'),
-    detail,
-    ...(option === undefined && server && at !== undefined && (await repairByLargerHeap(at, server))),
+    detail: sentences(detail, contents.text),
+    evidence: [contents.evidence],
+    ...(isHeap && (await repairByLargerHeap(at, server, contents.filler))),
     fix: (deployment, servers) =>
       option === undefined
-        ? growHeap(deployment, servers, heapMb)
+        ? growHeap(deployment, servers, heapMb, contents.filler)
         : [
             t('Raise {1} on {0}. This memory is outside the heap.', name, option),
             restart(deployment, servers),

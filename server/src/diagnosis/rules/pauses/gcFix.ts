@@ -4,11 +4,12 @@ import { commonValue, type Deployment } from '../../../advice/deployment.ts';
 import { growHeap } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
 import { heapName } from '../../../advice/settings.ts';
-import type { Advice, AdviceStep, Steps } from '../../../advice/step.ts';
-import type { Server, ServerPause } from '../../../facts/cluster.ts';
+import { type Advice, type AdviceStep, sentences, type Steps } from '../../../advice/step.ts';
+import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
 import { type GcProfile, gcProfileOf } from '../../../facts/pauses/gcProfile.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
+import { explainHeap, type HeapContents } from '../memory/heapContents.ts';
 
 /** The heap counts as full if this share of it is still in use after a full GC. */
 const NEARLY_FULL_SHARE = 0.8;
@@ -30,10 +31,15 @@ export const stalledThread = ({ title = '' }: ServerPause): string | undefined =
  * Chooses the advice for a GC pause by what made it long: a full heap, a lack of CPU, an explicit GC, or a
  * slow collector.
  */
-export async function gcFix(pause: ServerPause): Promise<Advice> {
+export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advice> {
   const profile = await gcProfileOf(pause);
   const { server, title = '' } = pause;
   const [name, servers] = [serverName(server), [server]];
+  const { usedMb = 0, capacityMb = Infinity } = profile?.heap ?? {};
+  const contents: HeapContents =
+    profile?.isFull && usedMb >= NEARLY_FULL_SHARE * capacityMb
+      ? await explainHeap(server, pause.from, capacityMb, cluster)
+      : {};
   return (deployment) => {
     if (stalledThread(pause) !== undefined)
       return [
@@ -66,7 +72,11 @@ export async function gcFix(pause: ServerPause): Promise<Advice> {
           deployment,
           servers,
           maxMb,
-          t('The heap is full: {0} of {1} MB were still in use after the GC.', heap.usedMb, maxMb),
+          contents.filler,
+          sentences(
+            t('The heap is full: {0} of {1} MB were still in use after the GC.', heap.usedMb, maxMb),
+            contents.text,
+          ),
         ),
       ];
     if (cpuStep) return [cpuStep, checkPauses()];

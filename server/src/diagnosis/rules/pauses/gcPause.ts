@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Server, ServerPause } from '../../../facts/cluster.ts';
+import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
@@ -22,15 +22,15 @@ export const gcPause: Rule = {
   },
   async whyDown(outage, cluster) {
     const pause = await findCausingPause(outage, cluster);
-    return pause?.cause === 'gc' ? describeGcPause(pause, outage.server) : undefined;
+    return pause?.cause === 'gc' ? describeGcPause(pause, outage.server, cluster) : undefined;
   },
   async whySessionsExpired(burst, cluster) {
     const pause = await pauseBeforeBurst(burst, cluster);
-    return pause?.cause === 'gc' ? describeGcPause(pause, burst.server) : undefined;
+    return pause?.cause === 'gc' ? describeGcPause(pause, burst.server, cluster) : undefined;
   },
 };
 
-async function describeGcPause(pause: ServerPause, server: Server): Promise<Finding> {
+async function describeGcPause(pause: ServerPause, server: Server, cluster: Cluster): Promise<Finding> {
   const name = pauseName(pause);
   const thread = stalledThread(pause);
   const verbPhrase =
@@ -53,7 +53,7 @@ async function describeGcPause(pause: ServerPause, server: Server): Promise<Find
       span: formatSpan(pause.to - pause.from),
     }),
     ...(detail !== undefined && { detail }),
-    fix: await gcFix(pause),
+    fix: await gcFix(pause, cluster),
     evidence: [
       asEvidence(pause.location, t('{server} {did}', { server: serverName(server), did: verbPhrase })),
     ],

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { enableGcLog } from '../../../advice/collect.ts';
-import type { Server } from '../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { longestReportedPause } from '../../../facts/excerpts/shortExcerpts.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -33,7 +33,8 @@ export const gcPausesWithoutOutage: ExcerptRule = {
       'The server kept its role, but a GC pause lasted 2 s or more, or five pauses of 0.5 s or more took a tenth of the time.',
     fix: 'The same as for [a long GC pause](#jvm-pausegc).',
   },
-  problems: async ({ servers }) => (await Promise.all(servers.map(findGcPauses))).flat(),
+  problems: async (cluster) =>
+    (await Promise.all(cluster.servers.map((server) => findGcPauses(server, cluster)))).flat(),
   async inExcerpt(server) {
     const pause = await longestReportedPause(server);
     if (!pause?.isGc) return undefined;
@@ -58,7 +59,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
   },
 };
 
-async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
+async function findGcPauses(server: Server, cluster: Cluster): Promise<ProblemFinding[]> {
   const all = (await pausesWithoutOutage(server)).filter(({ cause }) => cause === 'gc');
   const series = new Set(inSeries(all));
   const pauses = all.filter((pause) => series.has(pause) || pause.to - pause.from >= REPORTED_GC_MS);
@@ -80,7 +81,7 @@ async function findGcPauses(server: Server): Promise<ProblemFinding[]> {
               'GC paused {0} {1} times, for {2} in total. The longest pause took {3}.',
               ...[name, pauses.length, formatDuration(totalMs(pauses)), duration],
             ),
-      fix: await gcFix(longest),
+      fix: await gcFix(longest, cluster),
       evidence: [
         asEvidence(longest.location, t('{server} {did}', { server: name, did: verbPhrase }), pauses.length),
       ],

@@ -1,7 +1,11 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { suggestedMaxBuffer } from '../../../advice/settings.ts';
+import { sentences } from '../../../advice/step.ts';
 import { clientEvidence, expiryEvidence } from '../../../facts/sessions/disruption.ts';
+import { chrootsOf } from '../../../facts/znodes/chroots.ts';
+import { findReplySource, type ReplySource } from '../../../facts/znodes/oversizedReply.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
 import { MAX_PLAUSIBLE_BYTES } from '../clients/frameLength.ts';
 
@@ -12,15 +16,18 @@ export const sessionResponseTooLarge: Rule = {
   doc: {
     title: "A response exceeds the client's jute.maxbuffer",
     evidence:
-      "`Packet len N is out of range!` in the client's log, or `exceeds max buffer size` in Go. An absurd length comes from another protocol, and is ignored.",
+      "`Packet len N is out of range!` in the client's log, or `exceeds max buffer size` in Go. An absurd length comes from another protocol, and is ignored. With `version-2`, the finding names the znode that fits the size.",
     fix: 'Read less at once, usually by keeping fewer children under one znode. Otherwise raise `-Djute.maxbuffer` on the client.',
   },
-  whyDisrupted(disruption) {
+  async whyDisrupted(disruption, cluster) {
     const event = disruption.events.find(
       ({ kind, bytes = 0 }) => kind === 'packet-too-large' && bytes > 0 && bytes < MAX_PLAUSIBLE_BYTES,
     );
     if (!event?.bytes) return undefined;
     const { bytes, maxBytes } = event;
+    const chroots = disruption.client ? chrootsOf(disruption.client) : [];
+    const source = await findReplySource(bytes, event.at, chroots, cluster);
+    const limit = suggestedMaxBuffer(bytes);
     return {
       certainty: 'proven',
       servers: [],
@@ -28,16 +35,17 @@ export const sessionResponseTooLarge: Rule = {
       text: maxBytes
         ? t("a response of {0} bytes exceeded the client's buffer of {1} bytes", bytes, maxBytes)
         : t("a response of {0} bytes exceeded the client's jute.maxbuffer", bytes),
+      ...(source && { detail: describeSource(source) }),
       fix: () => [
-        maxBytes
-          ? t(
-              'Read less at once, usually by keeping fewer children under one znode. Otherwise raise the limit that the application passes to zk.WithMaxBufferSize to {0}.',
-              suggestedMaxBuffer(bytes),
-            )
-          : t(
-              'Read less at once, usually by keeping fewer children under one znode. Otherwise restart the client with -Djute.maxbuffer={0}.',
-              suggestedMaxBuffer(bytes),
-            ),
+        sentences(
+          readLess(source),
+          maxBytes
+            ? t(
+                'Otherwise raise the limit that the application passes to zk.WithMaxBufferSize to {0}.',
+                limit,
+              )
+            : t('Otherwise restart the client with -Djute.maxbuffer={0}.', limit),
+        ),
         verifyLogsAreClean(),
       ],
       evidence: [
@@ -47,3 +55,21 @@ export const sessionResponseTooLarge: Rule = {
     };
   },
 };
+
+function describeSource({ znode: { path, children, childListBytes }, match }: ReplySource): string {
+  if (match === 'data') return t('That size matches the data of {0}.', quoteLog(path));
+  const values = [children.toLocaleString('en'), quoteLog(path)];
+  return match === 'children'
+    ? t('That size matches the list of the {0} children of {1}.', ...values)
+    : t(
+        'In the collected data, the list of the {0} children of {1} takes {2} bytes.',
+        ...values,
+        childListBytes,
+      );
+}
+
+function readLess(source: ReplySource | undefined): string {
+  if (source?.match === 'children') return t('Keep fewer children under {0}.', quoteLog(source.znode.path));
+  if (source?.match === 'data') return t('Store less data in {0}.', quoteLog(source.znode.path));
+  return t('Read less at once, usually by keeping fewer children under one znode.');
+}

@@ -1,0 +1,97 @@
+// Finds what logs show about the contents of a full heap.
+import { blockAt } from '../../files/blockCache.ts';
+import { searchLog } from '../../files/searchLog.ts';
+import { cachedAsync } from '../../log/cached.ts';
+import { type Instant, shift } from '../../log/instant.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
+import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
+import { lastPeriod } from '../roles/periods.ts';
+
+/** A number on a line of a log. */
+export interface Reading extends LineLocation {
+  readonly at: Instant;
+  readonly value: number;
+}
+
+/** A reading that is further from a full heap says nothing about it. */
+const MAX_DISTANCE_MS = 300_000;
+
+/**
+ * Finds the other server with the least heap in use, in MB, at its next GC. An earlier GC may precede the growth of
+ * the data. Never rejects.
+ */
+export async function leanestPeer(
+  server: Server,
+  at: Instant,
+  { servers }: Cluster,
+): Promise<(Reading & { readonly server: Server }) | undefined> {
+  const readings: (Reading & { readonly server: Server })[] = [];
+  for (const peer of servers.filter(({ node }) => node !== server.node))
+    for (const log of peer.gcLogs) {
+      // An unreadable log is reported elsewhere.
+      const reading = await nextHeapUse(log, at).catch(() => undefined);
+      const period = reading && periodAt(peer, reading.at);
+      if (!period || period.role === 'standalone' || !isServing(period)) continue;
+      // A server that started since may have been given other data.
+      const isSameProcess = (lastPeriod(peer, 'starting', reading.at)?.from ?? -Infinity) < at;
+      if (isSameProcess && (period.servingFrom ?? period.from) <= reading.at)
+        readings.push({ ...reading, server: peer });
+    }
+  return readings.sort((a, b) => a.value - b.value)[0];
+}
+
+const isDated = ({ log: { dialect } }: DatedLog): boolean =>
+  dialect.timeBase === 'local' || dialect.timeBase === 'utc';
+
+async function nextHeapUse(dated: DatedLog, at: Instant): Promise<Reading | undefined> {
+  if (!isDated(dated)) return undefined;
+  const { log, clock } = dated;
+  const [from, to] = [clock.toStamp(at), clock.toStamp(shift(at, MAX_DISTANCE_MS))];
+  for (const index of blocksWhere(await log.timeIndex(), (min, max) => min <= to && max >= from))
+    for (const { line, stamp, kind, detail, fields } of (await blockAt(log, index)).gcRecords()) {
+      const { afterKb } = fields;
+      if (stamp >= from && stamp <= to && kind === 'pause' && !detail && typeof afterKb === 'number')
+        return { uri: log.uri, line, at: clock.toInstant(stamp), value: Math.ceil(afterKb / 1024) };
+    }
+  return undefined;
+}
+
+/** The metric of `mntr`, as monitoring scripts log it. */
+const WATCH_COUNT = /\b(?:zk_)?watch_count"?[\s=:]{1,3}(\d{1,12})\b/;
+
+const watchCountsIn = cachedAsync(async ({ log, clock }: DatedLog): Promise<Reading[]> => {
+  const readings: Reading[] = [];
+  await searchLog(log, [Buffer.from('watch_count')], (lines) => {
+    for (const { bytes, offset, line } of lines) {
+      const count = WATCH_COUNT.exec(Buffer.from(bytes ?? []).toString())?.[1];
+      const record = bytes && count && parseHeaderLine(bytes, log.dialect, offset, line);
+      if (record)
+        readings.push({ uri: log.uri, line, at: clock.toInstant(record.stamp), value: Number(count) });
+    }
+  }).catch(() => undefined);
+  return readings;
+});
+
+/** Finds the latest rise of the watches in the logs of a server's host, which lasted until `at`. Never rejects. */
+export async function watchGrowth(
+  server: Server,
+  at: Instant,
+  { otherLogs = [] }: Cluster,
+): Promise<{ readonly first: Reading; readonly last: Reading } | undefined> {
+  const start = lastPeriod(server, 'starting', shift(at, -1))?.from ?? -Infinity;
+  const logs = otherLogs.filter((log) => log.node === server.node && isDated(log));
+  const readings = (await Promise.all(logs.map((log) => watchCountsIn(log))))
+    .flat()
+    .filter((reading) => start <= reading.at && reading.at <= at)
+    .sort((a, b) => a.at - b.at);
+  // The counts in a log that has those of several servers fall again and again.
+  const fall = readings.findLastIndex(({ value }, index) => value < 0.9 * (readings[index - 1]?.value ?? 0));
+  const rise = readings.slice(Math.max(0, fall));
+  const [first, last] = [rise.findLast(({ value }) => value <= (rise[0]?.value ?? 0)), rise.at(-1)];
+  if (!first || !last || at - last.at > MAX_DISTANCE_MS) return undefined;
+  const isSteady = fall < 0 || rise.filter(({ value }) => value > first.value).length >= 3;
+  return isSteady && last.value > 2 * first.value ? { first, last } : undefined;
+}
