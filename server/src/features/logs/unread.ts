@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { isNote } from '../../files/discover.ts';
 import type { Unusable } from '../../files/logFile.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -43,7 +44,7 @@ export function unreadAmong(
 ): UnreadFile[] {
   const unread = files.filter(
     ({ uri, problem, isKnown, looksLikeLog = isKnown ?? LOG_FILE_NAME.test(uri) }) =>
-      problem === 'unreadable' || looksLikeLog,
+      problem === 'unreadable' || (looksLikeLog && (isKnown ?? !isNote(uri))),
   );
   const all = [...leftOut, ...[...unread, ...named].map(asUnread)];
   return [...new Map(all.map((file) => [file.uri, file])).values()].sort((a, b) => (a.uri < b.uri ? -1 : 1));
