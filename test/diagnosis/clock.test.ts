@@ -10,6 +10,7 @@ import {
   type Files,
   follows,
   leads,
+  runs,
   serverLog,
   starts,
 } from '../support/diagnosis.ts';
@@ -118,6 +119,16 @@ describe('a clock step', () => {
       words: /by 2 min/,
       evidence: /GC/,
     });
+  });
+
+  it('is not reported for a single server whose unknown host may have slept', async () => {
+    const log = serverLog(1, '10:00:00 INFO ZooKeeperServerMain: Starting server', runs('10:05:00'));
+    await checkNoDiagnosis('clock/step', { 'zk/zookeeper.log': log, 'zk/gc.log': gcLog(120) });
+    await checkDiagnosis(
+      'clock/step',
+      { 'zk/zookeeper.log': log, 'zk/gc.log': gcLog(30) },
+      { certainty: 'likely', words: /by 30 s/, evidence: /GC/ },
+    );
   });
 
   it('is not reported for a constant offset, daylight saving time, a quiet period or a server that catches up', async () => {

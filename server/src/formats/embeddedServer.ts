@@ -4,6 +4,7 @@ import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
 import { isServerClass } from './zookeeper/lineOwner.ts';
+import { withoutLoadedClasses } from './zookeeper/recognise.ts';
 
 // NiFi, Solr and HBase can run a server in their own process, and Kafka's scripts give the broker and ZooKeeper
 // one logging configuration. Only the logger shows which lines are the server's.
@@ -48,7 +49,11 @@ export function splitOffServer(head: FileHead): Recognised | undefined {
   const lines = head.lines.filter((line) => isServerLine(line) && isHeader(line));
   if (lines.length < MIN_LINES) return undefined;
   const server = zookeeper.recognise({ name: head.name, lines });
-  if (!isRecognised(server) || server.parts || !(isKafka || hasKnownMessages(lines, server.dialect)))
+  if (
+    !isRecognised(server) ||
+    server.parts ||
+    !(isKafka || hasKnownMessages(withoutLoadedClasses(lines, head.lines), server.dialect))
+  )
     return undefined;
   const serverPart = createPart('zookeeper', server, isHeader, isServerLine);
   const programPart = createPart(

@@ -30,6 +30,7 @@ export const consoleOutputs = cached(async (cluster: Cluster): Promise<ConsoleOu
     ...(await attachmentsOf(cluster, 'unit-status')),
   ];
   const outputs: ConsoleOutput[] = files
+    .filter((file) => !hasLogs || !isOfAnyCommand(file))
     .map((file) => ({
       ...file,
       lines: file.lines.filter(({ text }) => text !== ''),
@@ -44,6 +45,10 @@ export const consoleOutputs = cached(async (cluster: Cluster): Promise<ConsoleOu
   }
   return outputs;
 });
+
+/** Whether a file is a `nohup.out` that neither its folder nor its text connects with a server. */
+const isOfAnyCommand = ({ name, server, lines }: AttachedFile): boolean =>
+  !server && name.startsWith('nohup') && !lines.some(({ text }) => /zoo|zk|myid/i.test(text));
 
 const isAboutZooKeeper = ({ name, lines }: AttachedFile): boolean =>
   isOutputOfZooKeeper(

@@ -102,7 +102,7 @@ export function recurrenceTexts(
       droppedOthers > 1 &&
         t('{0} was also the leader in {1} unexplained dropouts of other servers.', subject, droppedOthers),
       longest,
-      ...impactSentences(incidents),
+      ...impactSentences(incidents, listed),
     ]),
   };
 }
@@ -182,14 +182,14 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
 }
 
 /** Adds up the time without writes. A sum of wide upper bounds would mean nothing, so it is left out. */
-function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): string {
+function noWritesText(incidents: readonly Incident[], mayBeMore: boolean, areJoined: boolean): string {
   const total = { atLeastMs: 0, atMostMs: 0 };
   for (const { noWrites, noWritesMs, open, outages } of incidents) {
     total.atLeastMs += noWrites?.atLeastMs ?? noWritesMs;
     total.atMostMs +=
       open || !noWrites || outages.some(({ startUnknown }) => startUnknown) ? Infinity : noWrites.atMostMs;
   }
-  const count = mayBeMore ? t('at least {0}', incidents.length) : incidents.length;
+  const count = mayBeMore || areJoined ? t('at least {0}', incidents.length) : incidents.length;
   if (total.atLeastMs < MIN_NOTICEABLE_MS) return t('Writes may have stopped in {0} of them.', count);
   if (mayBeMore || total.atMostMs - total.atLeastMs > STATE_TOLERANCE_MS) total.atMostMs = Infinity;
   return t(
@@ -199,7 +199,11 @@ function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): strin
   );
 }
 
-export function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
+/** Sums up the impact. `statedCount` is what "of them" refers to, which counts each outage of an incident. */
+export function impactSentences(
+  incidents: readonly Incident[],
+  statedCount = incidents.length,
+): (string | false | undefined)[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const mayBeMore = incidents.some(
     (incident) =>
@@ -208,7 +212,7 @@ export function impactSentences(incidents: readonly Incident[]): (string | false
   const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 && noWritesText(blocking, mayBeMore),
+    blocking.length > 0 && noWritesText(blocking, mayBeMore, statedCount > incidents.length),
     incidents.every(({ impact }) => impact?.includes(quorumKeptText)) && quorumKeptText,
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),

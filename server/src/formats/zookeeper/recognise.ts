@@ -29,12 +29,21 @@ const headersAmong = (lines: readonly string[]): { readonly header: Header; read
     return header ? { header, owner: ownerOfLine(line, header) } : [];
   });
 
+/** What a server's classes log in any program that loads them: the banner, and every uncaught exception. */
+const CLASS_LOADED = /Server environment:|Thread Thread\[.{0,200}\] died/;
+
+/** Drops the lines of a server's classes that do not show a running server, if `file` is a client's log. */
+export const withoutLoadedClasses = (lines: readonly string[], file = lines): readonly string[] =>
+  file.some((line) => line.includes('Client environment:'))
+    ? lines.filter((line) => !CLASS_LOADED.test(line))
+    : lines;
+
 /**
  * Whether most of these header lines are from a server. Other programs, including ZooKeeper clients, may
  * share its layout.
  */
 export function isMostlyServer(lines: readonly string[]): boolean {
-  const ownedHeaders = headersAmong(lines);
+  const ownedHeaders = headersAmong(withoutLoadedClasses(lines));
   const count = (wanted: LineOwner): number => ownedHeaders.filter(({ owner }) => owner === wanted).length;
   // A server's startup banner is logged by classes that clients use too, so many lines may be ambiguous.
   return count('server') > count('other') && count('server') * 4 > count('ambiguous');

@@ -17,7 +17,7 @@ export const clockStep: Rule = {
     evidence:
       "The server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or the dates in its GC log leap against the JVM's uptime, or the timestamps of its log go back. A constant offset and a daylight saving change are no steps.",
     lookalike:
-      'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes. On macOS, a leap forward of a minute or more counts as sleep.',
+      'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes. On macOS, and for a single server on an unknown system, a leap forward of a minute or more counts as sleep.',
     fix: 'Let NTP or chrony slew the clock instead of stepping it: limit `makestep` to the first updates after boot, or run `ntpd -x`. Remove `ntpdate` jobs, and turn off time sync by the hypervisor.',
   },
   async problems(cluster) {
@@ -26,6 +26,7 @@ export const clockStep: Rule = {
       const steps = await withoutSleep(
         await serverSteps([...server.logs, ...server.gcLogs], server.periods, server.omissions),
         server,
+        cluster.members.length <= 1,
       );
       const [first] = steps;
       const last = steps.at(-1);
@@ -58,11 +59,17 @@ export const clockStep: Rule = {
 
 const MIN_SLEEP_MS = 60_000;
 
-/** Drops the leaps of a Mac that slept. Its JVM's uptime stops meanwhile. */
-async function withoutSleep(steps: readonly ServerStep[], server: Server): Promise<readonly ServerStep[]> {
+/** Drops the leaps of a host that may have slept: a Mac, or a single server's unknown system. Uptime stops in sleep. */
+async function withoutSleep(
+  steps: readonly ServerStep[],
+  server: Server,
+  isAlone: boolean,
+): Promise<readonly ServerStep[]> {
   const others = steps.filter(({ source, byMs }) => source !== 'uptime' || byMs < MIN_SLEEP_MS);
   if (others.length === steps.length) return steps;
-  return propertyIn(await lastFullBanner(server), 'os.name')?.startsWith('Mac') ? others : steps;
+  const system = propertyIn(await lastFullBanner(server), 'os.name');
+  const mayHaveSlept = system ? system.startsWith('Mac') : isAlone;
+  return mayHaveSlept ? others : steps;
 }
 
 /** Returns the time of the last record before a step, with the clock correction applied. */
