@@ -21,6 +21,10 @@ it("a decimal session id in an application's log has a hover and references", as
     await client.open(uri, text);
     assert.match((await client.hover(uri, 0, 45)) ?? '', new RegExp(`Session ${FIRST_SESSION}`));
     assert.equal(await client.hover(uri, 1, 45), undefined);
+    const isClientText = (line: string): Promise<boolean> =>
+      client.connection.sendRequest('logLens/clientText', { texts: [line] });
+    assert.equal(await isClientText('10:01:00 WARNING: Connection dropped: socket connection broken'), true);
+    assert.equal(await isClientText('10:01:00 INFO Session has expired for user 7'), false);
     const locations = await client.connection.sendRequest<Location[]>('textDocument/references', {
       textDocument: { uri },
       position: { line: 0, character: 45 },

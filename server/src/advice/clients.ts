@@ -24,12 +24,16 @@ export const saveDataFirst = (): string =>
     'If the data was lost by accident, first copy version-2 in dataDir and dataLogDir from all servers to another machine, and check that both are on a persistent volume. Add the logs from before the loss to get the steps for a restore.',
   );
 
-/** Whether a client may have a GC log that was not collected. */
-export function lacksGcLog(client: ClientLog | undefined): boolean {
+/** False if a client's lines show a library for another language. */
+export function mayRunInJvm(client: ClientLog | undefined): boolean {
   const library =
     client?.library ?? client?.knownProgram?.library ?? client?.notices.find((line) => line.library)?.library;
-  return /^(?:Java|Curator)$/.test(library ?? 'Java') && !client?.gcLogs.length;
+  return /^(?:Java|Curator)$/.test(library ?? 'Java');
 }
+
+/** Whether a client may have a GC log that was not collected. */
+export const lacksGcLog = (client: ClientLog | undefined): boolean =>
+  mayRunInJvm(client) && !client?.gcLogs.length;
 
 export const checkClientPauses = (client: ClientLog | undefined): string =>
   lacksGcLog(client)

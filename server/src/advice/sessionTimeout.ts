@@ -1,46 +1,66 @@
 import { t } from '@vscode/l10n';
 import type { Program } from '../zookeeper/programs/program.ts';
+import type { Disruption } from '../facts/sessions/disruption.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Deployment } from './deployment.ts';
 import { type AdviceStep, sentences } from './step.ts';
 
-/** Advises a longer session timeout, for one that ordinary delays exceed. */
-export const raiseSessionTimeout = (program: Program | undefined, deployment: Deployment): AdviceStep => ({
-  isAboutSessionTimeout: true,
-  text: sentences(
-    (!program || program.timeout.setting) &&
-      t(
-        "Raise the application's session timeout, for example to 30 s. A client that dies then keeps its locks that much longer.",
-      ),
-    program && settingText(program),
-    sessionTimeoutCap(deployment),
-  ),
-});
+type Timeouts = Partial<Pick<Disruption, 'timeoutMs' | 'requestedMs'>>;
 
-/** Names a program's session timeout as the last resort. `cappedMs` is what it got, if it asked for more. */
+/** Advises a longer session timeout, for one that ordinary delays exceed. */
+export function raiseSessionTimeout(
+  program: Program | undefined,
+  deployment: Deployment,
+  timeouts: Timeouts,
+): AdviceStep {
+  const capped = cappedText(timeouts);
+  const text = sentences(
+    capped
+      ? t('Raise maxSessionTimeout on the servers.')
+      : (!program || program.timeout.setting) &&
+          t(
+            "Raise the application's session timeout, for example to 30 s. A client that dies then keeps its locks that much longer.",
+          ),
+    program && settingText(program),
+    capped ?? sessionTimeoutCap(deployment),
+  );
+  return { text, isAboutSessionTimeout: true };
+}
+
+/** Names a program's session timeout, which is the last resort unless it is far below its default. */
 export function nameSessionTimeout(
   program: Program | undefined,
   deployment: Deployment,
-  cappedMs?: number,
+  timeouts: Timeouts = {},
 ): string | undefined {
   if (!program) return undefined;
-  if (cappedMs !== undefined)
-    return sentences(
-      settingText(program),
-      t(
-        "Asking for more has no effect while the servers' maxSessionTimeout is {0}.",
-        formatDuration(cappedMs),
-      ),
-    );
+  const { setting, defaultMs } = program.timeout;
+  const { timeoutMs = Infinity } = timeouts;
+  const capped = cappedText(timeouts);
+  const advice =
+    timeoutMs <= defaultMs / 3
+      ? t(
+          'Consider a longer session timeout. It was {0}, and the default in recent releases is {1}.',
+          formatDuration(timeoutMs),
+          formatDuration(defaultMs),
+        )
+      : t(
+          'Raise the session timeout only if such interruptions cannot be avoided, because a failover then takes longer.',
+        );
   return sentences(
-    program.timeout.setting &&
-      t(
-        'Raise the session timeout only if such interruptions cannot be avoided, because a failover then takes longer.',
-      ),
+    !capped && setting && advice,
     settingText(program),
-    sessionTimeoutCap(deployment),
+    (setting && capped) || sessionTimeoutCap(deployment),
   );
 }
+
+const cappedText = ({ timeoutMs, requestedMs = 0 }: Timeouts): string | undefined =>
+  timeoutMs && requestedMs > timeoutMs
+    ? t(
+        "Asking for more has no effect while the servers' maxSessionTimeout is {0}.",
+        formatDuration(timeoutMs),
+      )
+    : undefined;
 
 function settingText({ name, timeout: { setting, unit, defaultMs, note } }: Program): string {
   if (!setting) return t('{0} always asks for a session timeout of {1}.', name, formatDuration(defaultMs));

@@ -1,6 +1,7 @@
 import { sentences } from '../advice/step.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { reactionsIn } from '../facts/sessions/reactions.ts';
+import type { Span } from '../log/instant.ts';
 import type { ProblemFinding } from './rule.ts';
 
 /** Adds to a client's problem what the application logged that it did just after one of `lines`. */
@@ -11,10 +12,10 @@ export function withReactions(
   lines: readonly { readonly at: number }[] = problem.occurrences ?? [],
 ): ProblemFinding {
   const { occurrences, describeOccurrence } = problem;
-  const spans = lines.map(({ at }) => ({ from: at, to: at }));
+  const spansOf = (some: typeof lines): Span[] => some.map(({ at }) => ({ from: at, to: at }));
   const extend = <Texts extends Pick<ProblemFinding, 'text' | 'evidence'>>(
     texts: Texts,
-    during: typeof spans,
+    during: readonly Span[],
   ): Texts => {
     const reactions = reactionsIn(client, during, lost);
     return {
@@ -24,12 +25,12 @@ export function withReactions(
     };
   };
   return {
-    ...extend(problem, spans),
+    ...extend(problem, spansOf(lines)),
     ...(client.reactions.length > 0 &&
       occurrences && {
         describeOccurrence: async (index) => {
           const { text, fix, evidence } = (await describeOccurrence?.(index)) ?? problem;
-          return extend({ text, fix, evidence }, spans.slice(index, index + 1));
+          return extend({ text, fix, evidence }, spansOf(occurrences.slice(index, index + 1)));
         },
       }),
   };

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { showClientLines } from '../advice/clients.ts';
 import { restart } from '../advice/restart.ts';
 import { nameSessionTimeout, sessionTimeoutCap } from '../advice/sessionTimeout.ts';
 import { changeSetting } from '../advice/settings.ts';
@@ -132,14 +133,7 @@ export async function describeDisruption(
     if (flatSteps(cause.fix(deployment, servers)).some((step) => step.isAboutSessionTimeout))
       return ownAdvice;
     return isTimeoutInvolved
-      ? [
-          ownAdvice,
-          nameSessionTimeout(
-            program,
-            deployment,
-            timeoutMs > 0 && requestedMs > timeoutMs ? timeoutMs : undefined,
-          ),
-        ]
+      ? [ownAdvice, nameSessionTimeout(program, deployment, disruption)]
       : ownAdvice.map((text) => joinSentences(text, sessionTimeoutCap(deployment)));
   };
   const fix: Advice = (deployment, servers) => [
@@ -150,6 +144,7 @@ export async function describeDisruption(
         quoteLog(listedPath),
       ),
     cause.fix(deployment, servers),
+    cause.isSymptom && disruption.client && showClientLines(disruption.client),
     timeoutStep(deployment, servers),
     wouldHaveSurvived && [
       changeSetting(deployment, 'all', 'maxSessionTimeout', requestedMs),

@@ -171,7 +171,7 @@ export const CODE_WORDINGS: ReadonlyMap<string, string> = new Map([
   ['asked for a password', 'LoginFailed'],
   ['Authentication failed', 'AuthFailed'],
   ['Expired', 'SessionExpired'],
-  ['lost', 'SessionExpired'],
+  ['expired', 'SessionExpired'],
   ['session expired', 'SessionExpired'],
   ['session has expired', 'SessionExpired'],
   ['XID overflow', 'SessionExpired'],

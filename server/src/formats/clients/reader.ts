@@ -100,7 +100,7 @@ function readMessage(
     ...((exception !== '' || isRepeatedBelow) && { hasException: true as const }),
     ...(timeoutMs && { timeoutMs: Number(timeoutMs) }),
     ...(ms && { ms: Number(ms) - Number(plannedMs) }),
-    ...(state && { state: state as NonNullable<ClientLine['state']> }),
+    ...(state && { state: state.toUpperCase() as NonNullable<ClientLine['state']> }),
     ...(kind === 'paused' && readGcFlag(rest + next)),
     ...(isAmbiguous && { isAmbiguous }),
     text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))

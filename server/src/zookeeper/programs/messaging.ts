@@ -110,7 +110,11 @@ export const MESSAGING: readonly Program[] = [
     sign: /bookkeeper\.bookie\.|\bBookie(?:Impl|Server|StateManager)\b|\bZooKeeperWatcherBase\b/,
     messages: [
       ['ZooKeeper client is disconnected from zookeeper now', /^/, 'not-connected'],
-      ['ZooKeeper client connection to the ZooKeeper server has expired', /^/, 'expired'],
+      [
+        'ZooKeeper client connection to the ZooKeeper server has expired',
+        /(?<code>expired)/,
+        'request-failed',
+      ],
       ['ZooKeeper session ', /^\S+ \S+ (?<hex>[0-9a-f]{1,16}) is expired from/, 'expired'],
     ],
     ids: [['ZooKeeper session ', /ZooKeeper session ([0-9a-f]{13,16}) is /dg, 'hex']],

@@ -26,8 +26,8 @@ export const PROCESSING: readonly Program[] = [
       ['Connection to ZooKeeper suspended', /^(?:\S+ ){3}suspended[.,]/, 'not-connected'],
       [
         'Connection to ZooKeeper lost.',
-        /^(?:\S+ ){3}(?<code>lost)\. (?:The contender|None of the contenders|Can no longer)/,
-        'request-failed',
+        /^(?:\S+ ){3}(?<state>lost)\. (?:The contender|None of the contenders|Can no longer)/,
+        'state-change',
       ],
       ['Connection to ZooKeeper lost.', /^/, 'not-connected'],
     ],

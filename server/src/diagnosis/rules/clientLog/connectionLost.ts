@@ -1,4 +1,6 @@
 import { t } from '@vscode/l10n';
+import { checkClientPauses } from '../../../advice/clients.ts';
+import { raiseSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import { sentences } from '../../../advice/step.ts';
 import { exceptionTexts, type Thrown } from '../../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
@@ -53,11 +55,6 @@ export const clientLost: Rule = {
 
 type SessionTexts = Pick<SessionFinding, 'label' | 'text' | 'detail' | 'fix'>;
 
-const checkPauses = (): string =>
-  t(
-    "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
-  );
-
 function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): SessionTexts | undefined {
   if (loss.kind === 'read-timeout' || isStalledTransfer(loss))
     return describeTimeout(loss, disruption, cluster);
@@ -91,12 +88,11 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   if (loss.kind !== 'expired' && loss.kind !== 'expiry-injected') return undefined;
   return {
     label: t('Session expired'),
-    text:
-      loss.library === 'ClickHouse'
-        ? t('the cause is unknown')
-        : t('the client was out of contact with the servers for too long'),
+    text: disruption.client?.knownProgram?.endsSessionAtAnyError
+      ? t('the cause is unknown')
+      : t('the client was out of contact with the servers for too long'),
     detail: t('These lines do not show why.'),
-    fix: () => [checkPauses(), serverLogStep(disruption, cluster)],
+    fix: () => [checkClientPauses(disruption.client), serverLogStep(disruption, cluster)],
   };
 }
 
@@ -176,12 +172,9 @@ function describeTimeout(
           formatDuration(impliedMs),
         ),
     ),
-    fix: () => [
-      isShort &&
-        t(
-          "Raise the application's session timeout, for example to 30 s. A client that dies then keeps its locks that much longer. The servers grant at most their maxSessionTimeout.",
-        ),
-      checkPauses(),
+    fix: (deployment) => [
+      isShort && raiseSessionTimeout(disruption.client?.knownProgram, deployment, disruption),
+      checkClientPauses(disruption.client),
       serverLogStep(disruption, cluster),
     ],
   };

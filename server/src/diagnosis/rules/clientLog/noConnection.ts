@@ -1,14 +1,22 @@
 import { t } from '@vscode/l10n';
-import { sendSrvrFromClient } from '../../../advice/clients.ts';
+import {
+  checkClientPauses,
+  mayRunInJvm,
+  sendSrvrFromClient,
+  showClientLines,
+} from '../../../advice/clients.ts';
+import { nameSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import { sentences } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { silencesBeforeSuspensions } from '../../../facts/sessions/clientSilence.ts';
 import { FAILURES, MAX_FAILURE_GAP_MS } from '../../../facts/sessions/episodes.ts';
+import { reactionsIn } from '../../../facts/sessions/reactions.ts';
 import { slowStartsOf } from '../../../facts/sessions/slowStarts.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
+import { withReactions } from '../../withReactions.ts';
 import { hasFailed } from '../exceptions/excerptProblems.ts';
 import { clientProblem } from './clientProblem.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -50,7 +58,9 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
   const silences = await silencesBeforeSuspensions(client);
   const duringStart = new Set(slowStartsOf(client).flatMap(({ complaints }) => complaints));
   const isUnexplained = (line: ClientNotice): boolean =>
-    !duringStart.has(line) && !silences.some(({ to }) => to <= line.at && line.at <= to + MAX_FAILURE_GAP_MS);
+    !line.fault &&
+    !duringStart.has(line) &&
+    !silences.some(({ to }) => to <= line.at && line.at <= to + MAX_FAILURE_GAP_MS);
   const all = [...client.notices, ...client.events].sort((a, b) => a.at - b.at || a.line - b.line);
   const lines = all
     .filter(isUnexplained)
@@ -67,6 +77,13 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
     .slice(all.lastIndexOf(lines.at(-1) as ClientNotice))
     .some(({ kind, state }) => kind === 'established' || state === 'RECONNECTED');
   const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
+  const isLost = lines.some(isExpiry);
+  const lost = isLost ? 'session' : 'connection';
+  const reactions = reactionsIn(
+    client,
+    lines.map(({ at }) => ({ from: at, to: at })),
+    lost,
+  );
   return clientProblem(
     client,
     hasExpired ? lines.filter(isExpiry) : lines,
@@ -74,31 +91,34 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
     ({ at }) => ({
       label: hasExpired
         ? t('Session expired')
-        : lines.every(isTimeout)
-          ? t('Client timed out')
-          : t('No connection'),
+        : isLost
+          ? t('Session lost')
+          : lines.every(isTimeout)
+            ? t('Client timed out')
+            : t('No connection'),
       text: sentences(
         hasExpired
           ? t("The client's session had expired.")
-          : lines.every(isTimeout)
-            ? t('A request of the client got no answer in time.')
-            : t('The client had no connection to ZooKeeper.'),
+          : isLost
+            ? t('The client reported that it lost its session.')
+            : lines.every(isTimeout)
+              ? t('A request of the client got no answer in time.')
+              : t('The client had no connection to ZooKeeper.'),
         connectString && t('Its connect string is {0}.', quoteLog(connectString)),
         t('These lines do not show why.'),
         isBack && t('A later attempt succeeded.'),
       ),
-      fix: () => [
-        hasExpired
-          ? t(
-              "Check the client's GC log and its host for a pause at that time, and the network between it and the servers.",
-            )
-          : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
-        lines.every(({ library }) => library !== 'kazoo' && library !== 'ClickHouse') &&
-          t(
-            "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",
-          ),
+      fix: (deployment) => [
+        isLost ? checkClientPauses(client) : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
+        showClientLines(client) ??
+          (mayRunInJvm(client) &&
+            t(
+              "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",
+            )),
         serverLogStep({ from: at, to: at }, cluster),
+        !isLost && reactions.map(({ advice }) => advice?.()),
+        (isLost || reactions.length > 0) && nameSessionTimeout(client.knownProgram, deployment),
       ],
     }),
-  );
+  ).map((problem) => withReactions(problem, client, lost, lines));
 }

@@ -17,7 +17,7 @@ export const applicationPause: Rule = {
   doc: {
     title: 'An application reports its own pause',
     evidence:
-      "There is no server log, or in notes none within an hour, and a ZooKeeper client's log reports a pause of 4 s or more: `We slept …` of HBase, or JvmPauseMonitor. A ZooKeeper server embedded in that JVM pauses with it.",
+      "There is no server log, or in notes none within an hour, and a ZooKeeper client's log reports a pause of 4 s or more: `We slept …`, or JvmPauseMonitor. A ZooKeeper server embedded in that JVM pauses with it.",
     lookalike: "A frozen host. Unless the line names a GC, only the application's GC log decides.",
     fix: "Check the application's GC log, and whether its host swaps or is short of CPU.",
   },

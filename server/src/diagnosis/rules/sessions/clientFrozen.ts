@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { mayRunInJvm } from '../../../advice/clients.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { periodBegunBy } from '../../../facts/roles/periods.ts';
 import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
@@ -67,7 +68,7 @@ export const clientFrozen: Rule = {
           ),
         evidence,
       };
-    const isJava = client.library === 'Java' || client.library === 'Curator';
+    const isJava = mayRunInJvm(client);
     const mayBeGc = isJava && !(await hasClientGcLogAt(from, client));
     const summary = mayBeGc ? t('the client paused or froze') : t('the client froze');
     return {

@@ -1,0 +1,57 @@
+// Writes docs/reference/programs.md from the table of programs (server/src/zookeeper/programs/).
+import { writeFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+import { PROGRAMS } from '../server/src/zookeeper/programs/index.ts';
+
+const INTRODUCTION = `# Programs that depend on ZooKeeper
+
+For these programs, a finding says what the application logged that it did, and advice names its own setting. Their lines work in a log, in notes and pasted. Any other program is read by the lines of its [client library](formats.md#logs-of-zookeeper-clients).
+
+A program is recognised by its messages and loggers. If a log has those of several, none is named. A reaction is reported only if the same log has it during trouble with ZooKeeper, or up to 10 s later.
+
+The servers grant at most their \`maxSessionTimeout\`, whatever a program asks for. That is 20 ticks by default, which is usually 40 s. The defaults below are those of recent releases.
+`;
+
+const UNITS = { ms: 'Milliseconds', s: 'Seconds', duration: 'Written with the number' };
+
+const codes = (texts) => [...new Set(texts)].map((text) => `\`${text.trim()}\``).join(', ');
+
+const timeoutRow = ({ name, timeout: { setting, unit, defaultMs, note } }) =>
+  `| [${name}](#${name.toLowerCase()}) | ${setting ? codes([setting]) : 'None'} | ${setting ? UNITS[unit] : ''} | ${defaultMs / 1_000} s | ${note?.() ?? ''} |`;
+
+function section({
+  name,
+  onLoss,
+  messages = [],
+  commonMessages = [],
+  ids = [],
+  reactions,
+  faults = [],
+  hides,
+}) {
+  const texts = [...messages, ...commonMessages].map(([text]) => text);
+  const items = [
+    texts.length > 0 && `**Messages:** ${codes(texts)}`,
+    ...ids.map(([text, , base]) => `**Session ids:** ${base}, on lines with ${codes([text])}`),
+    hides && `**Hidden by default:** the logger ${codes([hides.logger])}, in ${codes([hides.file])}`,
+    ...reactions.map((reaction) => `**${reaction.did(name)}** Shown by ${codes(reaction.texts)}`),
+    ...faults.map(({ label, explain, fix }) => `**${label()}:** ${explain('`…`')} ${fix().join(' ')}`),
+  ];
+  return [`## ${name}`, '', onLoss(), '', ...items.filter(Boolean).map((item) => `- ${item}`), ''].join('\n');
+}
+
+export function programsPage() {
+  const programs = PROGRAMS.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
+  return [
+    INTRODUCTION,
+    '| Program | Session timeout setting | Unit | Default | Note |',
+    '| --- | --- | --- | --- | --- |',
+    ...programs.map(timeoutRow),
+    '',
+    ...programs.map(section),
+    '<!-- Generated from server/src/zookeeper/programs/ by `npm run docs`. -->\n',
+  ].join('\n');
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  await writeFile(new URL('../docs/reference/programs.md', import.meta.url), programsPage());
