@@ -48,4 +48,17 @@ export const PROCESSING: readonly Program[] = [
     ],
     timeout: { setting: 'high-availability.zookeeper.client.session-timeout', unit: 'ms', defaultMs: 60_000 },
   },
+  {
+    name: 'Spark',
+    sign: /\bZooKeeperLeaderElectionAgent\b|\bspark\.deploy\.master\.|revoked -- master shutting down/,
+    onLoss: () =>
+      t('The active master of a standalone cluster shuts down as soon as its connection is suspended.'),
+    reactions: [
+      {
+        texts: ['Leadership has been revoked -- master shutting down'],
+        did: (who) => t('{0} lost leadership and shut down.', who),
+      },
+    ],
+    timeout: { unit: 'ms', defaultMs: 60_000 },
+  },
 ];
