@@ -10,7 +10,7 @@ import {
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { jsonEntries, MAX_ENTRIES } from '../../decoders/unpack/jsonEntries.ts';
 import { Damaged } from '../../decoders/unpack/limits.ts';
-import { fileHeadOf } from './rearrangedLog.ts';
+import { fileHeadOf, strayTracesText } from './rearrangedLog.ts';
 
 /** The messages of an export. `problem` says why some are missing, for display after the file name. */
 interface ExportedMessages {
@@ -37,19 +37,29 @@ export async function* csvLog(bytes: Buffer, control: TaskControl = {}): AsyncGe
 
 /** For each line that {@link csvLog} writes, the 0-based line of the CSV that it comes from. */
 export async function csvLineOrder(bytes: Buffer, control: TaskControl = {}): Promise<number[]> {
-  return Array.from(exportedLines((await readCsv(bytes, control)).messages), ({ origin }) => origin);
+  const { lines } = exportedLines((await readCsv(bytes, control)).messages);
+  return Array.from(lines, ({ line, index }) => line + index);
+}
+
+/** Like {@link csvLineOrder}, for JSON. Empty if its messages share lines. */
+export async function jsonLineOrder(bytes: Buffer, control: TaskControl = {}): Promise<number[]> {
+  const { messages } = await readJson(bytes, control);
+  if (messages.some(({ line }, at) => line === messages[at - 1]?.line)) return [];
+  return Array.from(exportedLines(messages).lines, ({ line }) => line);
 }
 
 function* logOf({ messages, problem }: ExportedMessages): Generator<Uint8Array> {
   let chunk = '';
-  for (const { text } of exportedLines(messages)) {
+  const { lines, hasStrayTraces } = exportedLines(messages);
+  for (const { text } of lines) {
     chunk += text;
     if (chunk.length < CHUNK_SIZE) continue;
     yield Buffer.from(chunk);
     chunk = '';
   }
   yield Buffer.from(chunk);
-  if (problem !== undefined) throw new Damaged(problem);
+  const problems = [problem, hasStrayTraces && strayTracesText()].filter(Boolean);
+  if (problems.length > 0) throw new Damaged(problems.join(t('; ')));
 }
 
 const tooMany = (messages: readonly ExportedMessage[]): ExportedMessages => ({
@@ -62,10 +72,14 @@ async function readJson(bytes: Buffer, control: TaskControl): Promise<ExportedMe
   const yielder = new Yielder(control);
   const messages: ExportedMessage[] = [];
   let skipped = 0;
+  let line = 0;
+  let lineEnd = bytes.indexOf(LF);
   for (const { start, end } of entries) {
+    for (; lineEnd >= 0 && lineEnd < start; line++) lineEnd = bytes.indexOf(LF, lineEnd + 1);
     for (const message of messagesInJson(bytes.toString('utf8', start, end))) {
       if (!message) skipped++;
-      else if (messages.push(message) > MAX_ENTRIES) return tooMany(messages);
+      else if (messages.push({ ...message, line: line + (message.line ?? 0) }) > MAX_ENTRIES)
+        return tooMany(messages);
       await yielder.yieldIfDue();
     }
   }

@@ -13,7 +13,7 @@ import { parseBundleUri, bundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { LimitReached, mebibytes } from '../../decoders/unpack/limits.ts';
-import { csvLineOrder, csvLog, jsonLog, unknownJsonText } from './exportedLog.ts';
+import { csvLineOrder, csvLog, jsonLineOrder, jsonLog, unknownJsonText } from './exportedLog.ts';
 import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
 
 // An export is a log that must be converted before it is read: JSON, CSV, or lines in another order. It is
@@ -28,18 +28,21 @@ export interface ExportKind {
   /** Returns the name of the log inside an export with this name. */
   readonly logName: (name: string) => string;
   readonly write: (bytes: Buffer, control: TaskControl) => AsyncIterable<Uint8Array>;
+  readonly lineOrder: (bytes: Buffer, control?: TaskControl) => Promise<number[]>;
 }
 
 const JSON_TEXT: ExportKind = {
   matches: isJsonExport,
   logName: (name) => `${name.replace(/\.(?:json|txt|log)$/i, '')}.log`,
   write: jsonLog,
+  lineOrder: jsonLineOrder,
 };
 
 const CSV: ExportKind = {
   matches: (head) => csvTableIn(head) !== undefined,
   logName: (name) => `${name.replace(/\.(?:csv|tsv|txt|log)$/i, '')}.log`,
   write: csvLog,
+  lineOrder: csvLineOrder,
 };
 
 /** A log in reverse order. */
@@ -47,6 +50,7 @@ const REARRANGED: ExportKind = {
   matches: isNewestFirst,
   logName: (name) => name,
   write: rearrangedLog,
+  lineOrder: async (bytes, control) => (await linesInOrder(bytes, control)).order,
 };
 
 /** Recognises the kind of export from its first bytes. Undefined for any other file. */
@@ -100,9 +104,7 @@ async function exportIn(
 /** Maps each line of an export's log to its 0-based line in the export. Rejects like {@link wholeExport}. */
 export async function lineOrderOf(source: ByteSource, control?: TaskControl): Promise<number[]> {
   const bytes = await wholeExport(source);
-  return exportKindOf(bytes) === CSV
-    ? csvLineOrder(bytes, control)
-    : (await linesInOrder(bytes, control)).order;
+  return (exportKindOf(bytes) ?? REARRANGED).lineOrder(bytes, control);
 }
 
 /**

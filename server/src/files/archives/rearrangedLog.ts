@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { HEAD_BYTES, headOf, kindOfLine, type LineKind, oldestFirstOrder } from '../../formats/detect.ts';
 import type { FileHead } from '../../log/format.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
-import { LimitReached } from '../../decoders/unpack/limits.ts';
+import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 
 const MAX_LINES = 5_000_000;
 /** How many bytes of a line are needed to classify it. */
@@ -17,7 +17,7 @@ const LINE_END = Buffer.of(LF);
 export async function linesInOrder(
   bytes: Buffer,
   control: TaskControl = {},
-): Promise<{ order: number[]; starts: number[] }> {
+): Promise<{ order: number[]; starts: number[]; hasStrayTraces: boolean }> {
   const yielder = new Yielder(control);
   const kinds: LineKind[] = [];
   const starts = [0];
@@ -28,14 +28,16 @@ export async function linesInOrder(
     starts.push((start = end));
     if (kinds.length % LINES_PER_BATCH === 0) await yielder.yieldIfDue();
   }
-  return { order: oldestFirstOrder(kinds), starts };
+  const textOf = (line: number): string => bytes.toString('utf8', starts[line], starts[line + 1]).trimEnd();
+  const head = fileHeadOf(bytes);
+  return { ...(await oldestFirstOrder({ head, kinds, textOf, pause: () => yielder.yieldIfDue() })), starts };
 }
 
 const LINES_PER_BATCH = 1_000;
 
-/** Writes a log oldest line first. Rejects like {@link linesInOrder}. */
+/** Writes a log oldest line first. Rejects like {@link linesInOrder}, or with {@link Damaged} at the end. */
 export async function* rearrangedLog(bytes: Buffer, control: TaskControl): AsyncGenerator<Uint8Array> {
-  const { order, starts } = await linesInOrder(bytes, control);
+  const { order, starts, hasStrayTraces } = await linesInOrder(bytes, control);
   for (let from = 0; from < order.length; from += LINES_PER_BATCH) {
     const lines = order.slice(from, from + LINES_PER_BATCH).flatMap((line) => {
       const text = bytes.subarray(starts[line], starts[line + 1]);
@@ -43,7 +45,13 @@ export async function* rearrangedLog(bytes: Buffer, control: TaskControl): Async
     });
     yield Buffer.concat(lines);
   }
+  if (hasStrayTraces) throw new Damaged(strayTracesText());
 }
+
+export const strayTracesText = (): string =>
+  t(
+    "some stack traces could not be matched to their messages, so causes and durations may be wrong. Export again with the pod or host and with nanoseconds, or use the servers' log files",
+  );
 
 /** Returns the head of a file, given all its bytes or its first ones. */
 export const fileHeadOf = (bytes: Uint8Array): FileHead =>

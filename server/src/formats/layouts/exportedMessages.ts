@@ -1,21 +1,19 @@
 import { listsBy } from '../../log/listsBy.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
-import { lineOfFields, findField } from './json.ts';
-import type { JsonValue } from './jsonLine.ts';
+import { areLogLines, lineOfFields, findField } from './json.ts';
+import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { mixesServers, ServerAttribution } from './mixedServers.ts';
+import { byTime, type CollectedEvent, inWrittenOrder } from './splitTraces.ts';
 
 // Converts exports from log collectors, such as Kibana or Grafana, to log lines. In any format, an export is
 // a list of records with named fields, often the newest first.
 
 /** One message of an export. */
-export interface ExportedMessage {
-  readonly text: string;
-  /** The pod, host or stream that it comes from. Empty if unknown. */
-  readonly source: string;
+export interface ExportedMessage extends CollectedEvent {
   /** When it was collected, in ISO 8601, with `Z` only if the export gives a time zone. Empty if unknown. */
   readonly timestamp: string;
-  /** The sort key: the collection time, or else the first date in the text. NaN if it has neither. */
-  readonly time: number;
+  /** Its message field, if `text` was assembled from several fields. That text begins with the timestamp. */
+  readonly bare?: string;
   /** The 0-based line of the export on which it begins, if known. */
   readonly line?: number;
 }
@@ -39,11 +37,26 @@ export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage |
   );
   if (!unwrapped) return undefined;
   const source = unwrapped.source || otherSourceIn(fields);
-  if (unwrapped.collectedAt === undefined)
-    return { text: unwrapped.text, source, timestamp: '', time: firstTimeIn(unwrapped.text) };
+  const nanos = nanosIn(timeField?.text ?? '');
+  if (unwrapped.collectedAt === undefined) {
+    const message = { text: unwrapped.text, source, timestamp: '', time: firstTimeIn(unwrapped.text), nanos };
+    const bare = findField(fields, 'message')?.text ?? '';
+    if (bare.startsWith(message.text) || Number.isNaN(message.time)) return message;
+    return { ...message, timestamp: text ?? new Date(message.time).toISOString(), bare };
+  }
   const timestamp = text ?? new Date(unwrapped.collectedAt).toISOString();
-  return { text: unwrapped.text, source, timestamp, time: isLocal ? wall : unwrapped.collectedAt };
+  const time = isLocal ? wall : unwrapped.collectedAt;
+  // A platform may wrap the JSON of a collector, which knows the pod and the exact time.
+  const inner = unwrapped.text.startsWith('{')
+    ? messageOfFields(jsonValuesIn(unwrapped.text) ?? [])
+    : undefined;
+  if (inner?.timestamp && inner.bare === undefined) return { ...inner, source: inner.source || source };
+  return { text: unwrapped.text, source, timestamp, time, nanos };
 }
+
+/** Reads the digits after the milliseconds of a date or a Unix timestamp. */
+export const nanosIn = (timestamp: string): number =>
+  Number(/(?:^\d{10}\.?|:\d\d[.,])\d{3}(\d{1,6})/.exec(timestamp)?.[1]?.padEnd(6, '0') ?? 0);
 
 function otherSourceIn(fields: readonly JsonValue[]): string {
   const names = fields.map(({ name }) => name.slice(name.lastIndexOf('.') + 1).toLowerCase());
@@ -55,14 +68,40 @@ function otherSourceIn(fields: readonly JsonValue[]): string {
 /** The maximum length of the source name that precedes each line. */
 const MAX_SOURCE_LENGTH = 120;
 
-/**
- * Converts exported messages to log lines, oldest first, each prefixed with its source and collection time.
- * `origin` is the line in the export.
- */
-export function* exportedLines(
-  messages: readonly ExportedMessage[],
-): Generator<{ text: string; origin: number }> {
-  const ordered = withServersAsSources(oldestFirst(messages));
+/** A line of the converted log. */
+interface ExportedLine {
+  readonly text: string;
+  /** The line of the export on which its message begins. */
+  readonly line: number;
+  /** Its 0-based line in that message. */
+  readonly index: number;
+}
+
+/** Converts exported messages to log lines, oldest first, each prefixed with its source and collection time. */
+export function exportedLines(messages: readonly ExportedMessage[]): {
+  lines: Iterable<ExportedLine>;
+  hasStrayTraces: boolean;
+} {
+  const { events, hasStrayTraces } = inWrittenOrder(oldestFirst(inOneFormPerSource(messages)));
+  return { lines: linesOf(withServersAsSources(events)), hasStrayTraces };
+}
+
+/** Decides once for each source whether its messages are log lines, or only a part of each. */
+function inOneFormPerSource(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
+  const assembled = new Set<string>();
+  for (const [source, own] of listsBy(messages, (message) => message.source)) {
+    const sample = own.slice(0, MAX_SAMPLED);
+    const hasParts = sample.some(({ bare }) => bare !== undefined);
+    if (hasParts && !areLogLines(sample.map(({ text, bare = text }) => ({ text: bare }))))
+      assembled.add(source);
+  }
+  return messages.map((message) => {
+    if (assembled.has(message.source)) return { ...message, timestamp: '' };
+    return message.bare === undefined ? message : { ...message, text: message.bare };
+  });
+}
+
+function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine> {
   const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
   for (const { text, source, timestamp, line = NaN } of ordered) {
     const sourcePrefix =
@@ -73,14 +112,14 @@ export function* exportedLines(
           : '';
     const time = timestamp && `${timestamp} `;
     for (const [index, textLine] of text.split(/\r\n?|\n/).entries())
-      if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, origin: line + index };
+      if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, line, index };
   }
 }
 
 /** The source is undefined if it mixes several servers and the message does not identify one. */
 type SeparatedMessage = Omit<ExportedMessage, 'source'> & { readonly source: string | undefined };
 
-/** How many messages of a source are sampled to decide whether it mixes servers. */
+/** How many messages of a source are sampled to decide its form, and whether it mixes servers. */
 const MAX_SAMPLED = 2_000;
 
 /** Separates the messages of each source that mixes several servers. */
@@ -110,7 +149,7 @@ function oldestFirst(messages: readonly ExportedMessage[]): readonly ExportedMes
   const times = messages.map(({ time }) => time).filter((time) => !Number.isNaN(time));
   const direction = times.reduce((sum, time, at) => sum + Math.sign(time - (times[at - 1] ?? time)), 0);
   const oriented = direction < 0 ? messages.toReversed() : messages;
-  return times.length === messages.length ? oriented.toSorted((a, b) => a.time - b.time) : oriented;
+  return times.length === messages.length ? oriented.toSorted(byTime) : oriented;
 }
 
 /** Precedes a line whose server is unknown, so that it is not attributed to any server. */

@@ -1,6 +1,7 @@
+import { listsBy } from '../../log/listsBy.ts';
 import type { LogCollector, UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { loggerTextStart } from './loggerTextStart.ts';
+import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
 
 /**
  * The field names that loggers and collectors use for the parts of a record, with or without a leading `_`.
@@ -42,16 +43,35 @@ export function findField(values: readonly JsonValue[], name: JsonFieldName): Js
 }
 
 /**
- * Extracts a log line from JSON: either the text that a collector wrapped, or the separate fields that a
- * logger wrote.
+ * Learns from some lines how to extract a log line from JSON: either the text that a collector wrapped, or the
+ * separate fields that a logger wrote.
  */
-export const unwrapJsonLine: LogCollector = (line) => {
-  const values = jsonValuesIn(line);
-  return (values && lineOfFields(values)) ?? { text: line, columnOf: (index) => index, source: '' };
-};
+export function learnJsonCollector(lines: readonly string[]): LogCollector {
+  const messages = lines.flatMap((line) => lineOfFields(jsonValuesIn(line) ?? [], () => true) ?? []);
+  const sources = listsBy(messages, ({ source }) => source);
+  const verdicts = new Map([...sources].map(([source, own]) => [source, areLogLines(own)]));
+  // A source may begin after these lines.
+  const areAllWrapped = ![...verdicts.values()].includes(false);
+  const wrapsLines = (source: string): boolean => verdicts.get(source) ?? areAllWrapped;
+  return (line) => {
+    const values = jsonValuesIn(line);
+    return (
+      (values && lineOfFields(values, wrapsLines)) ?? { text: line, columnOf: (index) => index, source: '' }
+    );
+  };
+}
+
+/** Whether most messages of a source are whole log lines. Any level beside them is then the collector's. */
+export function areLogLines(messages: readonly { readonly text: string }[]): boolean {
+  const others = messages.filter(({ text }) => !STACK_TRACE.test(text.trimStart()));
+  return others.filter(({ text }) => loggerTextStart(text) === 0).length * 2 > others.length;
+}
 
 /** The log line in the fields of a record; undefined if none of them is a message. */
-export function lineOfFields(values: readonly JsonValue[]): UnwrappedLine | undefined {
+export function lineOfFields(
+  values: readonly JsonValue[],
+  wrapsLines?: (source: string) => boolean,
+): UnwrappedLine | undefined {
   const message = findField(values, 'message');
   if (!message) return undefined;
   const level = findField(values, 'level');
@@ -61,9 +81,10 @@ export function lineOfFields(values: readonly JsonValue[]): UnwrappedLine | unde
   // The pod identifies the server best: a host may run several pods, or be the collector's own.
   const source =
     (findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance'))?.text ?? '';
+  const isLine = ({ name, text }: JsonValue): boolean =>
+    name === 'textPayload' || loggerTextStart(text) === 0 || STACK_TRACE.test(text.trimStart());
   // A collector may add a level of its own to every line.
-  const isWrapped = !className && (message.name === 'textPayload' || loggerTextStart(message.text) === 0);
-  if (!level || date === undefined || isWrapped) {
+  if (!level || date === undefined || wrapsLines?.(source) || (!className && isLine(message))) {
     const collectedAt = date === undefined ? NaN : Date.parse(date);
     const text = message.text.replace(/\r?\n$/, '');
     return {

@@ -42,7 +42,7 @@ const hasSeveral = (pattern: RegExp, lines: readonly string[]): boolean =>
 
 /**
  * Reads the messages in one entry of an export: an object, a list of fields, or a Loki stream. An
- * unrecognised message is undefined.
+ * unrecognised message is undefined. The `line` of a message in a stream counts from the start of the entry.
  */
 export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
   if (json.startsWith('[')) return [insightsMessage(asArray(tryParse(json)))];
@@ -52,10 +52,14 @@ export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
   const labels = Object.entries(asObject(stream)).flatMap(([name, text]) =>
     typeof text === 'string' && !/level|severity/i.test(name) ? createField(name, text) : [],
   );
-  return asArray(values).map((pair) => {
+  const lines = json
+    .split('\n')
+    .flatMap((text, line) => Array.from(text.matchAll(/(?<!: ?)"\d{19}",/g), () => line));
+  return asArray(values).map((pair, at) => {
     const [time, line] = asArray(pair);
     if (typeof time !== 'string' || typeof line !== 'string') return undefined;
-    return messageOfFields([createField('time', time), createField('message', line), ...labels]);
+    const message = messageOfFields([createField('time', time), createField('message', line), ...labels]);
+    return message && { ...message, line: lines[at] ?? 0 };
   });
 }
 

@@ -1,7 +1,7 @@
 import { countBelow } from '../../log/bisect.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
-import { unwrapJsonLine } from './json.ts';
+import { learnJsonCollector } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
@@ -29,7 +29,7 @@ export function learnCollector(
     const prefix = isJson ? undefined : learnPrefix(headers, startOf, texts);
     if (prefix && isQuoted(texts, prefix)) return undefined;
     const next = isJson
-      ? unwrapJsonLine
+      ? learnJsonCollector(headers)
       : prefix?.opensCell
         ? chainCollectors(prefix.strip, restOfCell)
         : prefix?.strip;

@@ -4,6 +4,9 @@ import { jsonValuesIn } from './jsonLine.ts';
 export const LEVEL = /(?<![\w-])(?:FATAL|ERROR|SEVERE|WARN(?:ING)?|INFO|DEBUG|TRACE)(?![\w-])/;
 /** A stack frame, after any prefix. */
 export const FRAME = /\s(?:at [\w$.<>/@]+\(|\.\.\. \d+ more)/;
+/** A line of a stack trace, without its indent. */
+export const STACK_TRACE =
+  /^(?:(?:Caused by: )?[\w.$]{1,200}(?:Exception|Error)\b|at [\w$.<>/@]+\(|\.\.\. \d+ more)/;
 /** The maximum length of a prefix. */
 const MAX_PREFIX_LENGTH = 400;
 /** The level must appear within this many columns of the date. */

@@ -1,8 +1,10 @@
 import type { Dialect, FileHead } from '../../log/format.ts';
 import { firstTimeIn } from './dates.ts';
-import { messageOfFields } from './exportedMessages.ts';
+import { messageOfFields, nanosIn } from './exportedMessages.ts';
 import { jsonValuesIn } from './jsonLine.ts';
+import { learnCollector } from './learnCollector.ts';
 import { FRAME } from './loggerTextStart.ts';
+import { byTime, type CollectedEvent, inWrittenOrder } from './splitTraces.ts';
 
 // Splunk, Kibana, Grafana and similar tools export a log with its newest record first.
 
@@ -13,8 +15,10 @@ const MIN_STEPS_BACK = 3;
  */
 const MIN_BACKWARD_RATIO = 4;
 
-const parseLineTime = (line: string): number =>
-  (line.startsWith('{') ? messageOfFields(jsonValuesIn(line) ?? [])?.time : undefined) ?? firstTimeIn(line);
+const jsonMessageOn = (line: string): CollectedEvent | undefined =>
+  line.startsWith('{') ? messageOfFields(jsonValuesIn(line) ?? []) : undefined;
+
+const parseLineTime = (line: string): number => jsonMessageOn(line)?.time ?? firstTimeIn(line);
 
 /**
  * Whether the last record in a file's first lines is older than the first. This quick test rules out nearly
@@ -53,12 +57,50 @@ export function kindOfLine(line: string): LineKind {
 
 const isHeader = (kind: LineKind | undefined): boolean => kind === 'record' || kind === 'warning';
 
+/** The lines of a newest-first log. */
+interface ReversedLog {
+  readonly head: FileHead;
+  readonly kinds: readonly LineKind[];
+  readonly textOf: (line: number) => string;
+  /** Lets other work run. */
+  readonly pause: () => Promise<void> | undefined;
+}
+
+/** A line of a stack trace after a collector's prefix, or at the start of a JSON string. */
+const COLLECTED_TRACE =
+  /(?:"(?:\\t)?|\s)(?:at [\w$.<>/@]{1,300}\(|(?:java|org)[\w.$]{1,200}(?:Exception|Error)\b)/;
+const LINES_PER_PAUSE = 1_000;
+
+/** Returns the line numbers of a newest-first log in written order. See {@link inWrittenOrder}. */
+export async function oldestFirstOrder({
+  head,
+  kinds,
+  textOf,
+  pause,
+}: ReversedLog): Promise<{ order: number[]; hasStrayTraces: boolean }> {
+  const order = reversedRecords(kinds);
+  const hasSplitTraces = !kinds.includes('frame') && order.some((line) => COLLECTED_TRACE.test(textOf(line)));
+  const collector = hasSplitTraces ? learnCollector(head.lines) : undefined;
+  if (!collector) return { order, hasStrayTraces: false };
+  const collected: (CollectedEvent & { readonly line: number })[] = [];
+  for (const line of order) {
+    const whole = textOf(line);
+    const { text, source } = collector(whole);
+    const { time, nanos } = jsonMessageOn(whole) ?? { time: firstTimeIn(whole), nanos: nanosIn(whole) };
+    if (collected.push({ text, source, time, nanos, line }) % LINES_PER_PAUSE === 0) await pause();
+  }
+  // JSON may come one stream after another. The dates of other lines may be those of their messages.
+  if (head.lines[0]?.startsWith('{') && collected.every(({ time }) => !Number.isNaN(time)))
+    collected.sort(byTime);
+  const { events, hasStrayTraces } = inWrittenOrder(collected);
+  return { order: events.map(({ line }) => line), hasStrayTraces };
+}
+
 /**
- * Returns the line numbers of a newest-first log in oldest-first order. Records stay intact, and lines before
- * the first record stay in front. If exceptions show that each line was exported separately, all lines are
- * reversed.
+ * Returns the line numbers with the records reversed. Lines before the first record stay in front. If exceptions
+ * show that each line was exported separately, all lines are reversed.
  */
-export function oldestFirstOrder(kinds: readonly LineKind[]): number[] {
+function reversedRecords(kinds: readonly LineKind[]): number[] {
   if (areExceptionsReversed(kinds)) return kinds.map((_, line) => kinds.length - 1 - line);
   const first = kinds.findIndex(isHeader);
   const order = Array.from({ length: first < 0 ? kinds.length : first }, (_, line) => line);

@@ -127,7 +127,7 @@ function disorderOf({ facts, roleChanges, isInterleaved }: LogFacts, name: strin
   if (ids.length < 2 || !(isInterleaved || backwardSteps.some((ms) => ms < -MAX_DISORDER_MS)))
     return undefined;
   return t(
-    "{0} contains logs from servers {1}, so it is not used to detect roles or incidents. Put each server's log in its own file.",
+    "{0} contains logs from servers {1}, so it is not used to detect roles or incidents. Put each server's log in its own file, or export the logs again with the pod or host.",
     name,
     ids.join(t(', ')),
   );
