@@ -20,6 +20,10 @@ export const hasLogLines = (text: string): boolean => LOG_LINE.test(text);
 export const hasKnownKeywords = (text: string): boolean =>
   GC.test(text) || TCPMON.test(text) || (ZOOKEEPER.test(text) && hasLogLines(text));
 
+/** Whether JSON or a table might hold the lines of a server log. */
+export const hasExportedLines = (text: string): boolean =>
+  ZOOKEEPER.test(text) && /\d\d:\d\d:\d\d|\b1\d{12}/.test(text) && /\b(?:ERROR|WARN|INFO)\b/.test(text);
+
 const CLIENT =
   /ClientCnxn|org\.apache\.curator|kazoo\.client|:ZOO_[A-Z]{4,5}@|uthenticated: id=\d|ZooKeeperClient|to ZooKeeper at |from ZooKeeper, aborting|have not heard from server in|ession establishment complete/;
 

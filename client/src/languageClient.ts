@@ -16,9 +16,15 @@ import {
   TextDocumentSyncKind,
   TransportKind,
 } from 'vscode-languageclient/node';
-import { type ChartProgress, type InitializationOptions, notifications, type SettledParams } from '#protocol';
+import {
+  BUNDLE_SCHEME,
+  type ChartProgress,
+  type InitializationOptions,
+  notifications,
+  type SettledParams,
+} from '#protocol';
 import { COPY_FILTER, COPY_TEXT, CORRELATE, FIND_REFERENCES, SESSION_HISTORY } from './commands/ids.ts';
-import { hasKnownKeywords, hasLogLines, quotesLogs } from './contentChecks.ts';
+import { hasExportedLines, hasKnownKeywords, hasLogLines, quotesLogs } from './contentChecks.ts';
 
 export const CHART_PROGRESS = new ProgressType<ChartProgress>();
 
@@ -65,6 +71,15 @@ export function isNotes(document: vscode.TextDocument): boolean {
   }
   return checked.isNotes;
 }
+
+/** Other extensions add languages for tables, such as `csv (semicolon)`. */
+const EXPORT_LANGUAGE = /^(?:json[cl]?|plaintext|log)$|[ct]sv/;
+
+/** Whether a saved document might be an export from a log platform. */
+export const mayBeExport = (document: vscode.TextDocument): boolean =>
+  ['file', BUNDLE_SCHEME].includes(document.uri.scheme) &&
+  EXPORT_LANGUAGE.test(document.languageId) &&
+  hasExportedLines(startAndEndText(document));
 
 const END_CHARACTERS = 128 * 1024;
 

@@ -1,7 +1,13 @@
 import * as vscode from 'vscode';
 import { findTimestamp } from '#protocol';
 import { isClientTextForServer } from './clientLogs.ts';
-import { isNotes, NOTES_LANGUAGES, type ServerProcess, startAndEndText } from './languageClient.ts';
+import {
+  isNotes,
+  mayBeExport,
+  NOTES_LANGUAGES,
+  type ServerProcess,
+  startAndEndText,
+} from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 
 /** Notes are checked again after typing has paused for this long. */
@@ -10,7 +16,7 @@ const TYPING_DELAY_MS = 500;
 const MAX_TYPED_LENGTH = 20;
 
 /**
- * Starts the server when the text in the active editor quotes logs, and offers Correlate there.
+ * Starts the server when the text in the active editor quotes or exports logs, and offers Correlate there.
  *
  * The context key `logLens.notes` holds the paths of such texts. A flag for the active editor would be stale
  * just after a change of tabs. `logLens.datedNotes` holds the texts with any timestamp, which get Correlate
@@ -34,7 +40,9 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
     if (!document) return;
     notes.mark(
       document,
-      isNotes(document) || (NOTES_LANGUAGES.has(document.languageId) && confirmed.has(document)),
+      NOTES_LANGUAGES.has(document.languageId)
+        ? isNotes(document) || confirmed.has(document)
+        : document.languageId !== 'log' && mayBeExport(document),
     );
     datedNotes.mark(document, hasDatedLine(document));
     if (server.started && !isNotes(document) && (datedNotes.has(document) || confirmed.has(document)))

@@ -97,7 +97,7 @@ function foldRoutineGc(rows: (LogHits | FoldedLogs)[], answer: Correlation): (Lo
 export function serverNameOf(uri: string, { pivot, logs }: Correlation): string | undefined {
   const all = [pivot, ...logs];
   const { member, node } = all.find((log) => log.uri === uri) ?? {};
-  const excerptLine = /#L(\d+)$/.exec(uri)?.[1];
+  const excerptLine = /#L(\d+)(?:\.\d+)?$/.exec(uri)?.[1];
   // The row already shows the Markdown line at which the excerpt starts.
   if (member?.myid === undefined && excerptLine && node === t('excerpt at line {0}', excerptLine))
     return undefined;

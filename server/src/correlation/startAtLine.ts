@@ -1,4 +1,6 @@
+import { t } from '@vscode/l10n';
 import { isNote } from '../files/discover.ts';
+import { toLineOfLog } from '../files/excerpts/documentLines.ts';
 import { isLog, type LogFile } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { partAt } from '../files/partAt.ts';
@@ -6,13 +8,15 @@ import type { LogRecord } from '../log/record.ts';
 import { findTimestamp } from '../protocol/enteredTime.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
-import { resolveLine } from '../workspace/resolveLine.ts';
+import { resolveExportLine, resolveLine } from '../workspace/resolveLine.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { CorrelationStart } from './correlateLogs.ts';
+import { CannotAnswer } from './pivot.ts';
 
 /**
  * Finds where a correlation from a 0-based line starts: at its record, or at its timestamp in any other text.
- * `text` replaces the content on disk. Undefined if there is neither.
+ * `text` replaces the content on disk. Undefined if there is neither. Rejects with {@link CannotAnswer} if the
+ * line has many messages of an export.
  */
 export async function startAtLine(
   snapshot: Snapshot,
@@ -21,10 +25,18 @@ export async function startAtLine(
 ): Promise<CorrelationStart | undefined> {
   const file = snapshot.findAny(uri);
   const log = file && isLog(file) ? file : undefined;
+  if (!log && file?.convertedUri !== undefined) {
+    const message = await resolveExportLine(snapshot, file, line, control);
+    if (message) return message;
+    const name = snapshot.nameOf(file.convertedUri);
+    throw new CannotAnswer(t('This line is not a single log message. Correlate from a line of {0}.', name));
+  }
   const start = log && (await resolveLine(snapshot, log, line, control));
   if (start && !log.quoted && !isNote(uri)) return start;
-  const record = log && (await datedRecordAt(await partAt(log, line, control), line, control));
-  if (record?.line === line) return start;
+  const part = log && (await partAt(log, line, control));
+  const ownLine = part ? toLineOfLog(part, line) : line;
+  const record = part && (await datedRecordAt(part, ownLine, control));
+  if (record?.line === ownLine) return start;
   const content = log?.notesText ?? text ?? (await readNotes(uri, snapshot.bundles).catch(() => undefined));
   const lines = content?.split(/\r\n|\n|\r/, line + 1) ?? [];
   const time = line < lines.length ? lastTimestamp(lines.slice(start ? -1 : -MAX_LINES_ABOVE)) : undefined;

@@ -3,7 +3,8 @@ import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import type { LineSource } from '../features/document/lineSource.ts';
 import type { OpenTexts } from '../files/catalogue.ts';
-import { isFromOtherProgram, isLog, type LogFile, orGenericLog } from '../files/logFile.ts';
+import { readOnlyIds } from '../files/excerpts/notesLog.ts';
+import { isFromOtherProgram, isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
 import type { Clock } from '../log/clock.ts';
@@ -99,45 +100,80 @@ export async function notesIn(
   if (document?.languageId !== 'markdown' && document?.languageId !== 'plaintext') return undefined;
   if (document.languageId === 'plaintext' && !documents.plainNotes.has(document)) {
     const file = await workspace.catalogue.find(uri);
-    const isNotes = isLog(file) ? file.quoted : !file.genericLog && quotesIds(document.getText());
-    if (!isNotes) return undefined;
+    if (isLog(file) ? !file.quoted : (file.genericLog ?? !quotesIds(document.getText()))) return undefined;
+    if (!isLog(file) && isAccountedFor(file, document)) return idsIn(document);
     documents.plainNotes.add(document);
   }
   const file = await workspace.catalogue.find(uri);
   return isLog(file) && file.quoted ? file : undefined;
 }
 
+/** Whether answers use a file, or name it as not read. Reading it as notes would then change them. */
+function isAccountedFor(file: Unusable, { uri, version }: TextDocument): boolean {
+  if (!uri.startsWith('file:')) return file.convertedUri !== undefined;
+  const isEdited = version > 1;
+  return Boolean(file.convertedUri ?? file.attachment ?? file.isKnown ?? (file.looksLikeLog && !isEdited));
+}
+
+const idsByDocument = new WeakMap<TextDocument, LogFile>();
+
+/** Reads the ids of a document for its hovers. No analysis sees the result. */
+function idsIn(document: TextDocument): LogFile {
+  const fingerprint = `text:${document.version}`;
+  let log = idsByDocument.get(document);
+  if (log?.fingerprint !== fingerprint)
+    idsByDocument.set(document, (log = readOnlyIds(document.uri, fingerprint, document.getText())));
+  return log;
+}
+
 /**
- * Finds the log of an open document. If the file holds several logs, `line` selects one. Undefined if the
- * document is not a log.
+ * Finds the log of an open document. If the file holds several logs, `line` and `column` select one.
+ * Undefined if the document is not a log.
  */
 export async function documentInLog(
   { documents, workspace }: OpenFiles,
   uri: string,
   line?: number,
+  column = 0,
 ): Promise<DocumentInLog | undefined> {
   const source = documents.lines(uri);
   if (!source) return undefined;
   const notes = await notesIn({ documents, workspace }, uri);
   // Requests without a line (outline, folding) are not answered for notes.
-  if (notes) return line === undefined ? undefined : excerptAt(notes, source, line);
+  if (notes) return line === undefined ? undefined : excerptAt(uri, notes, source, line, column);
   if (line === undefined && documents.all.get(uri)?.languageId === 'markdown') return undefined;
   const slice = parseSliceUri(uri);
   const catalogued = await workspace.catalogue.find(slice?.source ?? uri);
   // Nor are they answered for the log of a program other than ZooKeeper.
   const file = line === undefined ? catalogued : orGenericLog(catalogued);
-  if (!isLog(file)) return undefined;
-  if (file.quoted) return excerptAt(file, source, line ?? 0);
+  if (!isLog(file)) {
+    const exported = file.convertedUri === undefined ? undefined : documents.all.get(uri);
+    return exported && line !== undefined ? excerptAt(uri, idsIn(exported), source, line, column) : undefined;
+  }
+  if (file.quoted) return excerptAt(uri, file, source, line ?? 0, column);
   const log = line === undefined ? file : await partAt(file, line + (slice?.fromLine ?? 0));
   return { uri, source, log, dialect: dialectFor(log, slice) };
 }
 
-/** Returns the log excerpt that contains a line of notes. All other lines read as empty. */
-async function excerptAt(notes: LogFile, { lineCount }: LineSource, line: number): Promise<DocumentInLog> {
-  const log = await partAt(notes, line);
+/** Returns the log excerpt at a position of notes. All other lines read as empty. */
+function excerptAt(
+  uri: string,
+  notes: LogFile,
+  { lineCount }: LineSource,
+  line: number,
+  column: number,
+): DocumentInLog {
+  const pieceOf = ({ joined }: LogFile): { column: number; text: string } | undefined =>
+    joined?.lines.find(
+      (piece) => piece.line === line && piece.column <= column && column <= piece.column + piece.text.length,
+    );
+  const log = notes.parts?.find(pieceOf) ?? notes.parts?.find(({ quoted }) => quoted?.has(line)) ?? notes;
+  const piece = pieceOf(log);
+  const textOn = (at: number): string =>
+    piece && at === line ? '\0'.repeat(piece.column) + piece.text : (log.quoted?.get(at) ?? '');
   const lines = (from: number, to: number): string[] =>
-    Array.from({ length: Math.max(0, to - from) }, (_, index) => log.quoted?.get(from + index) ?? '');
-  return { uri: notes.uri, source: { lineCount, lines }, log, dialect: log.dialect };
+    Array.from({ length: Math.max(0, to - from) }, (_, index) => textOn(from + index));
+  return { uri, source: { lineCount, lines }, log, dialect: log.dialect };
 }
 
 /** How long a request waits for the other logs' clocks if its own log has only JVM uptimes and no dates. */

@@ -31,7 +31,7 @@ export async function hoverAt(request: Context, params: HoverParams): Promise<Ho
 async function explainAt(request: Context, { textDocument, position }: HoverParams): Promise<Hover | null> {
   const { editor } = request;
   const requestedAt = performance.now();
-  const document = await documentInLog(editor, textDocument.uri, position.line);
+  const document = await documentInLog(editor, textDocument.uri, position.line, position.character);
   const located = document && tokenAt(document.source, document.dialect, position);
   const ofZnode = document && (await znodeHover(editor, document, located?.token, position));
   if (ofZnode) return ofZnode;

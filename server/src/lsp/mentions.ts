@@ -33,7 +33,7 @@ export async function referencesAt(
   { textDocument, position, workDoneToken, partialResultToken }: ReferenceParams,
   signal: AbortSignal,
 ): Promise<Location[]> {
-  const document = await documentInLog(editor, textDocument.uri, position.line);
+  const document = await documentInLog(editor, textDocument.uri, position.line, position.character);
   const located = document && tokenAt(document.source, document.dialect, position);
   const path = document && pathAt(document.source, located?.token, position)?.path;
   const target = path === undefined ? located && searchTargetOf(located.token) : searchTargetOfPath(path);
@@ -96,7 +96,7 @@ export async function definitionAt(
   { textDocument, position, workDoneToken }: TextDocumentPositionParams & WorkDoneProgressParams,
   signal: AbortSignal,
 ): Promise<Location[]> {
-  const document = await documentInLog(editor, textDocument.uri, position.line);
+  const document = await documentInLog(editor, textDocument.uri, position.line, position.character);
   const located = document && tokenAt(document.source, document.dialect, position);
   if (!located) return [];
   const { log } = document;
@@ -121,7 +121,7 @@ export async function highlightsAt(
   { textDocument, position }: TextDocumentPositionParams,
   signal: AbortSignal,
 ): Promise<DocumentHighlight[]> {
-  const document = await documentInLog(editor, textDocument.uri, position.line);
+  const document = await documentInLog(editor, textDocument.uri, position.line, position.character);
   const located = document && tokenAt(document.source, document.dialect, position);
   const target = located && searchTargetOf(located.token);
   if (target) return documentHighlights(document.source, document.dialect, target, signal);

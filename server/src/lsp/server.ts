@@ -8,6 +8,7 @@ import {
   ResponseError,
 } from 'vscode-languageserver/node';
 import { CannotAnswer } from '../correlation/pivot.ts';
+import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import type { SystemProblem } from '../protocol/bundle.ts';
 import { TooManyFiles } from '../workspace/workspace.ts';
 import { Background } from './background.ts';
@@ -112,7 +113,12 @@ async function answer(
     if (token.isCancellationRequested) return cancelled();
     // Race against the abort, because a handler that is waiting for the disk cannot check its signal.
     const aborted = new Promise((resolve) => abort.signal.addEventListener('abort', resolve)).then(cancelled);
-    return await Promise.race([(handler as Handler<unknown>)(context, params, abort.signal), aborted]);
+    const result = await Promise.race([
+      (handler as Handler<unknown>)(context, params, abort.signal),
+      aborted,
+    ]);
+    const notes = context.editor.workspace.catalogue.known().filter(({ quoted }) => quoted);
+    return inDocumentLines(result, { logs: notes.flatMap(({ parts = [] }) => parts) });
   } catch (error) {
     if (abort.signal.aborted) return cancelled();
     if (error instanceof CannotAnswer) {

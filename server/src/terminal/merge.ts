@@ -8,6 +8,7 @@ import { namesException, withoutPrefixes } from '../features/merge/rowText.ts';
 import { hasDates, type MergeSource, originalLogs, toMergeSource } from '../features/merge/sources.ts';
 import { searchUndatedText } from '../features/merge/undatedText.ts';
 import { withDataFilesAround } from '../files/captures/dataFilesAround.ts';
+import { toDocumentLine } from '../files/excerpts/documentLines.ts';
 import { readingProblem } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { clockErrorNotes } from '../log/clock.ts';
@@ -165,7 +166,11 @@ function jsonWriter(source: RecordSource): RecordWriter {
  * Formats `2023-10-24 10:32:31.666 +08:00  node9  zookeeper.log:48211  WARN   message`, with continuation
  * lines below. On a screen, the message drops its prefixes.
  */
-function textWriter({ file, clock, node }: RecordSource, zone: string, isOnScreen: boolean): RecordWriter {
+function textWriter(
+  { file, log, clock, node }: RecordSource,
+  zone: string,
+  isOnScreen: boolean,
+): RecordWriter {
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
   return ({ record, lines, servers: serverCount, flood, source }) => {
     const { line, level = '', stamp } = record;
@@ -173,7 +178,7 @@ function textWriter({ file, clock, node }: RecordSource, zone: string, isOnScree
     const moment = formatMoment(clock.toInstant(stamp), zone);
     const end = flood && formatMoment(instant(flood.until), zone).slice(0, 19);
     const until = end && t('until {0}', end.replace(moment.slice(0, 11), ''));
-    const firstLine = `${moment}  ${name}:${line + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
+    const firstLine = `${moment}  ${name}:${toDocumentLine(log, line) + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
     const rest = lines.slice(1).map((continuation) => `    ${visibleText(continuation)}\n`);
     const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
     return `${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;

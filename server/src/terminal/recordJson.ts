@@ -1,4 +1,5 @@
 import { type RecordSource, toProtocolRecord } from '../features/logs/records.ts';
+import { toDocumentLine } from '../files/excerpts/documentLines.ts';
 import type { FieldValue, LogRecord } from '../log/record.ts';
 import { hasChanges, standardZone } from '../log/zone.ts';
 import { visibleJson } from '../protocol/visibleText.ts';
@@ -33,7 +34,7 @@ export function createRecordSerialiser(source: RecordSource): (record: LogRecord
       hasDate && record.eventPeriod
         ? fieldsWithPeriod(source, record, record.eventPeriod)
         : `${fieldsText(record.fields)}}`;
-    return `${prefix}${record.line + 1},"endLine":${record.endLine + 1},${timeFields}${middle ?? middleAt(instant)}${level}${kind}${nodeField},"message":${quoted(record.message)},"fields":${fields}}\n`;
+    return `${prefix}${toDocumentLine(log, record.line) + 1},"endLine":${toDocumentLine(log, record.endLine) + 1},${timeFields}${middle ?? middleAt(instant)}${level}${kind}${nodeField},"message":${quoted(record.message)},"fields":${fields}}\n`;
   };
 }
 

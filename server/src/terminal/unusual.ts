@@ -6,6 +6,7 @@ import { asText } from '../features/render/text.ts';
 import { mostCommonZone } from '../features/servers/cluster.ts';
 import { findingsToAskAbout, findUnusual, MAX_ROWS } from '../features/unusual/unusual.ts';
 import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/unusualBlocks.ts';
+import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
@@ -49,7 +50,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
   );
   const exitCode = isUnreadable ? 2 : Number(found.rows.length === 0);
   if (args.format === 'json') {
-    print(asJson(found));
+    print(asJson(inDocumentLines(found, snapshot)));
     return exitCode;
   }
   const { shown, notes } = await prepareForDisplay(found, snapshot);

@@ -11,7 +11,7 @@ import type { LogLineAnswer } from '../../protocol/merged.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { resolveLine } from '../../workspace/resolveLine.ts';
+import { resolveExportLine, resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { leadIn, logToRead } from '../merge/filteredRecords.ts';
 import { allDatedLogs, hasDates } from '../merge/sources.ts';
@@ -30,8 +30,13 @@ export async function locateRecord(
   control: TaskControl,
 ): Promise<LocatedRecord> {
   const file = snapshot.findAny(uri);
-  if (file && isLog(file)) {
-    const { log, line } = await resolveLine(snapshot, file, requested, control);
+  const found =
+    file &&
+    (await (isLog(file)
+      ? resolveLine(snapshot, file, requested, control)
+      : resolveExportLine(snapshot, file, requested, control)));
+  if (found) {
+    const { log, line } = found;
     const dated = findLogOrDataFile(await allDatedLogs(snapshot, control), log.uri);
     // Editors show an empty line after the last one.
     const record =

@@ -10,9 +10,11 @@ export async function recogniseDocument(
   params: RecogniseParams,
 ): Promise<RecogniseAnswer> {
   const answer = recognise(params);
-  if (answer.languageId !== undefined || params.uri === undefined) return answer;
+  if (params.uri === undefined) return answer;
   const file = await catalogue.find(params.uri);
-  if (!isLog(file) || file.decoded) return answer;
+  if (!isLog(file) && file.convertedUri !== undefined)
+    return { reason: file.reason, convertedUri: file.convertedUri };
+  if (answer.languageId !== undefined || !isLog(file) || file.decoded) return answer;
   return { languageId: file.recognition.format.languageId, reason: file.recognition.reason };
 }
 

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { TemplateCounts } from '../../facts/routine/template.ts';
+import { toDocumentLine } from '../../files/excerpts/documentLines.ts';
 import type { TextMatcher } from '../../files/textMatcher.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
@@ -44,7 +45,9 @@ export class RowBuilder {
     { at, record, lines: [firstLine = ''], servers, source, flood, template }: FoldedRecord,
     text: string,
   ): MergedRow {
-    const { line, endLine, level, landmark } = record;
+    const { level, landmark } = record;
+    const line = toDocumentLine(source.log, record.line);
+    const endLine = toDocumentLine(source.log, record.endLine);
     this.messages.add(record, flood?.count, template);
     const suffix = servers > 1 ? asciiPunctuation(` (${t('on {0} servers', servers)})`) : '';
     return {

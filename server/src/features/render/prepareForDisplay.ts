@@ -1,3 +1,4 @@
+import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { isLog } from '../../files/logFile.ts';
 import { hasSecret, maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
@@ -45,7 +46,7 @@ export async function prepareForDisplay<Answer extends object>(
     for (const entry of entries) entry[1] = await prepare(entry[1], isList ? key : entry[0]);
     return isList ? entries.map(([, item]): unknown => item) : Object.fromEntries(entries);
   }
-  return { shown: (await prepare(answer, '')) as Answer, notes: [...notes] };
+  return { shown: inDocumentLines((await prepare(answer, '')) as Answer, snapshot), notes: [...notes] };
 }
 
 async function withOriginalText(line: IncidentLine, snapshot: Snapshot): Promise<DisplayLine> {

@@ -11,6 +11,8 @@ export interface CleanLine {
   readonly text: string;
   /** The file that a log viewer shows beside the line. */
   readonly source?: string;
+  /** Set if other records are on the same line. */
+  readonly isJoined?: true;
 }
 
 /** Narrows a line to the characters from `start` to `end`. */

@@ -8,6 +8,7 @@ import {
   slice,
   withoutFrame,
 } from './cleanLine.ts';
+import { withLineBreaks } from './lostLineBreaks.ts';
 import { promptOn } from './prompts.ts';
 
 /** Lines that were copied together, from one command or one file. */
@@ -41,11 +42,11 @@ export async function divideText(document: readonly string[]): Promise<DividedTe
       text,
     }));
     if (block.fence) {
-      excerpts.addFenced(texts);
+      excerpts.addFenced(texts.flatMap(withLineBreaks));
       for (const line of texts) fenced.push(line);
     } else if (block.kind === 'heading' && !isLogLine(block.lines[0] ?? ''))
       excerpts.addHeading(lines[block.firstLine] ?? '');
-    else excerpts.addParagraph(withIndent(texts, block, lines));
+    else excerpts.addParagraph(withIndent(texts, block, lines).flatMap(withLineBreaks));
   }
   return { excerpts: excerpts.finish(), fenced, hasProse: excerpts.hasProse };
 }

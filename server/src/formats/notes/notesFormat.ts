@@ -81,11 +81,14 @@ export function excerptDialect(dialect: Dialect, cleaned: ReadonlyMap<string, Cl
 
 const mappingOf = (cleaned: ReadonlyMap<string, CleanLine>): LineMapping => ({
   mapLine(line) {
-    const { text = line, column = 0 } = cleaned.get(line) ?? {};
+    // NULs hide the other records of a line.
+    const { column = line.lastIndexOf('\0') + 1, text = line.slice(column) } = cleaned.get(line) ?? {};
     return { text, columnOf: (index) => index + column };
   },
   mapBytes(bytes, start, end) {
-    const text = cleaned.get(Buffer.from(bytes.subarray(start, end)).toString())?.text;
+    const line = bytes.subarray(start, end);
+    const text = cleaned.get(Buffer.from(line).toString())?.text;
+    if (text === undefined && line[0] === 0) return line.subarray(line.lastIndexOf(0) + 1);
     return text === undefined ? undefined : Buffer.from(text);
   },
 });

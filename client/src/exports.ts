@@ -1,0 +1,32 @@
+import { t } from '@vscode/l10n';
+import * as vscode from 'vscode';
+import { type RecogniseAnswer, requests } from '#protocol';
+import { escapeNotification } from './labels.ts';
+import { mayBeExport, type ServerProcess } from './languageClient.ts';
+import { openLine } from './openAt.ts';
+import { recogniseParamsOf } from './recogniseContent.ts';
+import type { Slices } from './slices.ts';
+
+/** Offers the converted log when a JSON or CSV export is first shown. */
+export function offerConvertedLogs(server: ServerProcess, slices: Slices): vscode.Disposable {
+  const checked = new WeakSet<vscode.TextDocument>();
+  const check = (editor: vscode.TextEditor | undefined): void => {
+    if (!editor || checked.has(editor.document)) return;
+    const { document } = editor;
+    checked.add(document);
+    // A startup error is logged to the output channel.
+    if (mayBeExport(document)) offer(server, slices, document).catch(() => checked.delete(document));
+  };
+  check(vscode.window.activeTextEditor);
+  return vscode.window.onDidChangeActiveTextEditor(check);
+}
+
+async function offer(server: ServerProcess, slices: Slices, document: vscode.TextDocument): Promise<void> {
+  const params = recogniseParamsOf(document);
+  const client = await server.client();
+  const answer = await client.sendRequest<RecogniseAnswer | null>(requests.recognise, params);
+  if (answer?.convertedUri === undefined) return;
+  const message = escapeNotification(t('{0} is a log export.', params.name));
+  if (await vscode.window.showInformationMessage(message, t('Open as Log')))
+    await openLine(slices, { uri: vscode.Uri.parse(answer.convertedUri), line: 0 }, { preview: false });
+}
