@@ -192,8 +192,13 @@ describe('files that are not read in full', () => {
 describe('limits of the analysis', () => {
   it('says that the search for what occurrences have in common gave up, or read only a part', async () => {
     const files = logsWith([500, 1_100, 1_900].map(dropsOut), 2_400);
+    const noteOn = async (logs: AnyFiles): Promise<string> => {
+      const answer = await diagnose(logs);
+      assert.equal(textOf(answer), '');
+      return answer.recurrences[0]?.inCommonNote ?? '';
+    };
     const withSyslog = (count: number, message: (index: number) => string): Promise<string> =>
-      omitted({
+      noteOn({
         ...files,
         'zk-1/messages': syslog(
           times(count, (index) => [(index * 2_400) / count, `app[1]: ${message(index)}`]),
@@ -208,7 +213,10 @@ describe('limits of the analysis', () => {
     const varied = syslog(
       times(6_000, (index) => [index / 20, `app[1]: ${`${word(index % 1_000)} `.repeat(4)}`]),
     );
-    assert.match(await omitted({ ...short, 'zk-1/messages': varied }), /too many different messages/);
+    const folder = new LogFolder({ ...short, 'zk-1/messages': varied });
+    const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC']);
+    assert.match(out, /In common +The logs have too many different messages/);
+    assert.doesNotMatch(out, /Incomplete/);
   });
 
   it('Correlate finds rare messages in a compressed log, also in a dense one', async () => {

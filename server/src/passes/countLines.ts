@@ -36,19 +36,36 @@ export async function countLines(
   }
 }
 
-class LineCounter {
+/** Whether the records of a dialect can be counted from their bytes. */
+export const hasPlainRecords = (dialect: Dialect): boolean =>
+  (dialect.hasUniformHeaders ?? dialect.headerShape) !== undefined &&
+  !(dialect.linesAround ?? dialect.memory ?? dialect.restamp);
+
+/** Takes the records of a log. Only those that `addKnown` refuses are parsed. */
+type RecordSink = Pick<TableBuilder, 'add' | 'addKnown'>;
+
+/** Counts the records whose stamps are wanted, chunk by chunk. */
+export class LineCounter {
   readonly #dialect: Dialect;
-  readonly #builder: TableBuilder;
+  readonly #builder: RecordSink;
+  readonly #isWanted: ((stamp: Stamp) => boolean) | undefined;
   readonly #stamps: QuickStamps;
   /** How many words parsed records had before their message, in ascending order. */
   readonly #layouts: number[] = [];
   #line = 0;
   #isInLongLine = false;
 
-  constructor(dialect: Dialect, builder: TableBuilder) {
+  constructor(dialect: Dialect, builder: RecordSink, isWanted?: (stamp: Stamp) => boolean) {
+    this.#isWanted = isWanted;
     this.#dialect = dialect;
     this.#builder = builder;
     this.#stamps = new QuickStamps(dialect.headerFinder());
+  }
+
+  /** Counts whole records from anywhere in the log. */
+  countBlock(bytes: Buffer, firstLine: number): void {
+    [this.#line, this.#isInLongLine] = [firstLine, false];
+    this.count(bytes, true);
   }
 
   /**
@@ -84,6 +101,7 @@ class LineCounter {
   }
 
   #add(bytes: Buffer, start: number, end: number, stamp: Stamp, line: number): void {
+    if (this.#isWanted?.(stamp) === false) return;
     const isOneLine = this.#line - line === 1 && Number.isFinite(stamp);
     if (isOneLine)
       for (const words of this.#layouts)

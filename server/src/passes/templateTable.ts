@@ -3,7 +3,7 @@ import { PERIOD_BUDGET, TableBuilder, type TemplateTable } from '../log/template
 import { chunksOf, eachRecord } from '../reading/records/eachRecord.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
-import { countLines } from './countLines.ts';
+import { countLines, hasPlainRecords } from './countLines.ts';
 import type { Pass, PassOptions } from './pass.ts';
 
 /** A larger log gets one more period for this many bytes. */
@@ -20,10 +20,7 @@ async function readTable(
   { share = 1 }: PassOptions = {},
 ): Promise<TemplateTable> {
   const builder = new TableBuilder(share * PERIOD_BUDGET + source.size / BYTES_PER_PERIOD, share);
-  const hasPlainRecords =
-    (dialect.hasUniformHeaders ?? dialect.headerShape) &&
-    !(dialect.linesAround ?? dialect.memory ?? dialect.restamp);
-  if (hasPlainRecords) await countLines(source, dialect, builder, control);
+  if (hasPlainRecords(dialect)) await countLines(source, dialect, builder, control);
   else {
     const [yielder, isMeasurement] = [new Yielder(control), hasMeasurements(dialect)];
     for await (const records of eachRecord(chunksOf(source), changesOnly(dialect), control.signal)) {

@@ -98,6 +98,8 @@ export interface Recurrence {
   sentences?: string[];
   /** The traits that most occurrences share, the strongest first. These are correlations, not causes. */
   inCommon: CommonTrait[];
+  /** Says what a limit kept out of the search for `inCommon`. */
+  inCommonNote?: string;
   /** Sentences about the causes that the logs rule out. */
   ruledOut: string[];
 }

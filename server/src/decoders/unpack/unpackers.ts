@@ -4,13 +4,15 @@ import { unpackGzip } from './gzip.ts';
 import { unpackLz4 } from './lz4.ts';
 import { unpackSnappy } from './snappy.ts';
 import { withinLimits } from './withinLimits.ts';
-import { unpackXz } from './xz.ts';
 import { unpackZstd } from './zstd.ts';
 
 const UNPACKERS = {
   gzip: withinLimits(unpackGzip),
   zstd: withinLimits(unpackZstd),
-  xz: withinLimits(unpackXz),
+  // Its library and the web streams that it needs are slow to load.
+  xz: withinLimits(async function* (source, control) {
+    yield* (await import('./xz.ts')).unpackXz(source, control);
+  }),
   bzip2: withinLimits(unpackBzip2),
   lz4: withinLimits(unpackLz4),
   snappy: withinLimits(unpackSnappy),

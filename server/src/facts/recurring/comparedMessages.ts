@@ -7,7 +7,13 @@ import type { Omissions } from '../omissions.ts';
 import { identityOf } from '../routine/acrossLogs.ts';
 import type { LoggedMessage, Occurrence } from '../routine/logMessages.ts';
 import { messagesBefore, type TimedMessage } from '../routine/tables.ts';
-import { candidateTest, type ComparedTimes, maxCandidates, type MessageTimes } from './precursors.ts';
+import {
+  candidateTest,
+  type ComparedTimes,
+  comparedWindows,
+  maxCandidates,
+  type MessageTimes,
+} from './precursors.ts';
 
 /** Events that are known to disturb a server, however they are worded in the log. */
 const KNOWN_EVENTS = ['snapshot', 'purge', 'slow-ping', 'retransmission'] as const;
@@ -41,14 +47,13 @@ export async function comparedMessages(
   const [limit, skipped] = [maxCandidates(comparison), new Set<DatedLog>()];
   // With so few occurrences, no message could stand out from chance.
   if (limit < 1) return { messages: [], skipped };
-  const { starts, otherHours, ordinary } = comparison;
-  const ends = [...starts, ...otherHours, ...ordinary.map(({ to }) => to)].sort((a, b) => a - b);
   const onUnreadable = (error: unknown, { log }: DatedLog): void =>
     omissions.onUnreadable(log, signal)(error);
   const isCandidate = candidateTest(comparison);
   const candidates = new Map<number, ComparedMessage[]>();
   let count = 0;
-  for await (const ofHost of messagesBefore(logs, ends, { select, onUnreadable, signal }, skipped))
+  const counting = { select, varyingKind: 'ping-timed', onUnreadable, signal };
+  for await (const ofHost of messagesBefore(logs, comparedWindows(comparison), counting, skipped))
     for (const [identity, same] of listsBy(ofHost.filter(isSelected), ({ message }) => identityOf(message))) {
       const message = joinParts(same);
       if (!isCandidate(message) || candidates.get(identity)?.some((other) => areSameRuns(message, other)))

@@ -5,9 +5,11 @@ import { reportsChange } from '../../log/templates/families.ts';
 import { keyOf, Shape } from '../../log/templates/shape.ts';
 import { withoutSource } from './withoutSource.ts';
 
+const shape = new Shape();
+
 /** Identifies a message in any log, whichever host, thread or class wrote it. */
 export const identityOf = cached(({ template }: LoggedMessage): number =>
-  keyOf(new Shape().readText(withoutSource(template.text))),
+  keyOf(shape.readText(withoutSource(template.text))),
 );
 
 /** Like {@link identityOf}, but a change to another value is another change. */

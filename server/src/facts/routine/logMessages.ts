@@ -1,4 +1,5 @@
 import { isFromExcerpts } from '../../files/logFile.ts';
+import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import {
@@ -67,31 +68,41 @@ const MIN_SPAN_MS = 60_000;
 export class LogMessages {
   readonly files: readonly CountedLog[];
   readonly messages: readonly LoggedMessage[];
-  readonly activeTime: ActiveTime;
+  #activeTime: ActiveTime | undefined;
   readonly #index = new TemplateIndex<LoggedMessage>();
   readonly #shape = new Shape();
 
   constructor(files: readonly CountedLog[]) {
     this.files = files;
     const { collected, lookalikes } = collect(files);
-    this.activeTime = new ActiveTime(collected.flatMap(({ occurrences }) => occurrences));
-    const showsSteady =
-      this.activeTime.totalMs >= MIN_ACTIVE_MS && !files.some(({ dated }) => isFromExcerpts(dated.log));
+    const hasExcerpts = files.some(({ dated }) => isFromExcerpts(dated.log));
+    const comesSteadily = cached(
+      ({ occurrences, bursts }: LoggedMessage) =>
+        !hasExcerpts &&
+        this.activeTime.totalMs >= MIN_ACTIVE_MS &&
+        isSteady(occurrences, bursts, this.activeTime),
+    );
     this.messages = collected.map((template) => {
       const occurrences = template.occurrences.sort((a, b) => a.from - b.from);
       const bursts = countBursts(occurrences);
-      const message = {
+      const message: LoggedMessage = {
         template,
         count: template.count,
         occurrences,
         writers: template.writers.sort((a, b) => a.from - b.from),
         bursts,
         lookalikes: lookalikes.get(template) ?? 1,
-        isSteady: showsSteady && isSteady(occurrences, bursts, this.activeTime),
+        get isSteady() {
+          return comesSteadily(this);
+        },
       };
       this.#index.set(template, template.masked, message);
       return message;
     });
+  }
+
+  get activeTime(): ActiveTime {
+    return (this.#activeTime ??= new ActiveTime(this.messages.flatMap(({ occurrences }) => occurrences)));
   }
 
   /** Finds the message of a record, and the numbers in it. The next call overwrites those. */
@@ -115,31 +126,43 @@ function collect(files: readonly CountedLog[]): {
   lookalikes: Map<Collected, number>;
 } {
   const index = new TemplateIndex<Collected>();
-  const add = ({ occurrences, writers, ...template }: Collected): void => {
-    const sum = index.get(template, template.masked) ?? {
-      ...template,
+  const sumOf = (template: LoggedMessage['template'], masked = template.masked): Collected => {
+    const known = index.get(template, masked);
+    if (known) return known;
+    const { hashes, length, names, text, kind, level, numberCount } = template;
+    const sum = {
+      hashes,
+      length,
+      names,
+      masked,
+      text,
+      kind,
+      level,
+      numberCount,
       count: 0,
       occurrences: [],
       writers: [],
     };
-    index.set(template, template.masked, sum);
-    sum.count += template.count;
-    for (const occurrence of occurrences) sum.occurrences.push(occurrence);
-    sum.writers.push(...writers);
+    index.set(template, masked, sum);
+    return sum;
+  };
+  const move = (member: Collected, family: Collected): void => {
+    index.delete(member);
+    family.count += member.count;
+    for (const occurrence of member.occurrences) family.occurrences.push(occurrence);
+    family.writers.push(...member.writers);
   };
   for (const { dated, table } of files)
-    for (const { periods, writers = [], ...template } of table.templates)
-      add({
-        ...template,
-        occurrences: periods.map((period) => occurrenceOf(period, dated)),
-        writers: writers.map(({ session, period }) => ({ ...occurrenceOf(period, dated), session })),
-      });
+    for (const template of table.templates) {
+      const sum = sumOf(template);
+      sum.count += template.count;
+      for (const period of template.periods) sum.occurrences.push(occurrenceOf(period, dated));
+      for (const { session, period } of template.writers ?? [])
+        sum.writers.push({ ...occurrenceOf(period, dated), session });
+    }
   const { families, lookalikes } = findFamilies(index.values(), false);
   for (const { masked, members } of families)
-    for (const member of members) {
-      index.delete(member);
-      add({ ...member, masked });
-    }
+    for (const member of members) move(member, sumOf(member, masked));
   const freeTexts = new Map(
     index
       .values()
@@ -148,10 +171,7 @@ function collect(files: readonly CountedLog[]): {
   );
   for (const template of index.values().filter(isOneOfMany)) {
     const family = index.familyOf(template) ?? freeTexts.get(sourceOf(template));
-    if (!family) continue;
-    index.delete(template);
-    const { count, occurrences, writers } = template;
-    add({ ...family, count, occurrences, writers });
+    if (family) move(template, family);
   }
   return { collected: index.values(), lookalikes };
 }

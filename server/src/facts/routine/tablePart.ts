@@ -1,14 +1,17 @@
-import { recordsInSpans } from '../../files/recordsInSpans.ts';
+import { overlaps, recordsInSpans } from '../../files/recordsInSpans.ts';
 import { warningsWithin } from '../../files/warningsWithin.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { boundToStamp } from '../../log/clock.ts';
+import { hasMeasurements } from '../../log/format.ts';
 import { type Span, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { PERIOD_BUDGET, TableBuilder } from '../../log/templates/table.ts';
+import { hasPlainRecords, LineCounter } from '../../passes/countLines.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
-import { bytesOfBlocks } from '../../reading/records/block.ts';
+import { bufferSizeOfBlocks, bytesOfBlocks } from '../../reading/records/block.ts';
+import { bytesAt } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { evenSample } from '../recurring/precursors.ts';
@@ -72,7 +75,13 @@ export function partBefore(
   const lengthMs = lengthsMs.findLast((ms) => ms < cutMs) ?? shortestMs;
   const blocks = fitting.filter(({ backMs }) => backMs <= lengthMs);
   const bytes = blocks.reduce((total, block) => total + bytesOf(block), 0);
-  return { blocks, spans: spansBefore(ends, lengthMs), bytes, lengthMs, cutMs };
+  return {
+    blocks,
+    spans: joinSpans(ends.map((to) => ({ from: to - lengthMs, to }))),
+    bytes,
+    lengthMs,
+    cutMs,
+  };
 }
 
 function blocksBefore(log: IndexedLog, ends: readonly number[], lengthMs: number): PartBlock[] {
@@ -88,34 +97,79 @@ function blocksBefore(log: IndexedLog, ends: readonly number[], lengthMs: number
   }));
 }
 
-function spansBefore(ends: readonly number[], lengthMs: number): Span[] {
-  const spans: Span[] = [];
-  for (const to of ends) {
-    const isJoined = to - lengthMs <= (spans.at(-1)?.to ?? NaN);
-    spans.push({ from: (isJoined ? spans.pop()?.from : undefined) ?? to - lengthMs, to });
+/** Sorts spans, and joins those that overlap or touch. */
+export function joinSpans(spans: readonly Span[]): Span[] {
+  const joined: { from: number; to: number }[] = [];
+  for (const { from, to } of spans.toSorted((a, b) => a.from - b.from)) {
+    const last = joined.at(-1);
+    if (last && from <= last.to) last.to = Math.max(last.to, to);
+    else joined.push({ from, to });
   }
-  return spans;
+  return joined;
 }
 
-/** Reads the records in a part of one log, in file order. Rejects with an I/O error or the signal's reason. */
-export async function* recordsInPart(
+/** Narrows a part to the times that are also in `wanted`, which are in order and apart. */
+export const narrowPart = (part: PartBefore, wanted: readonly Span[]): PartBefore => ({
+  ...part,
+  spans: part.spans.flatMap((span) =>
+    wanted
+      .filter(({ from, to }) => from <= span.to && span.from <= to)
+      .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
+  ),
+});
+
+/** Counts the records in a part of one log, in file order. Rejects with an I/O error or the signal's reason. */
+async function countRun(
   { blocks, spans = [{ from: -Infinity, to: Infinity }] }: LogPart,
-  signal?: AbortSignal,
-): AsyncGenerator<LogRecord[]> {
-  if (!blocks[0]) return;
-  const { dated, timeIndex } = blocks[0].log;
-  const { clock } = dated;
+  builder: TableBuilder,
+  { select = (record) => record, varyingKind, signal }: Counting,
+  yielder: Yielder,
+): Promise<void> {
+  const { dated, timeIndex } = (blocks[0] as PartBlock).log;
+  const { clock, log } = dated;
   const stamps = spans.map(({ from, to }) => ({
     from: boundToStamp(clock, from),
     to: boundToStamp(clock, to),
   }));
-  const indexes = blocks.map(({ index }) => index).sort((a, b) => a - b);
-  yield* recordsInSpans(dated.log, timeIndex, stamps, signal, indexes);
+  const indexes = blocks
+    .map(({ index }) => index)
+    .filter((index) => overlaps(stamps, timeIndex.min[index] ?? NaN, timeIndex.max[index] ?? NaN))
+    .sort((a, b) => a - b);
+  const add = (record: LogRecord): void => {
+    const counted = select(record, dated);
+    if (counted) builder.add(counted);
+  };
+  if (!hasPlainRecords(log.dialect) || hasMeasurements(log.dialect)) {
+    for await (const records of recordsInSpans(log, timeIndex, stamps, signal, indexes)) {
+      records.forEach(add);
+      await yielder.yieldIfDue();
+    }
+    return;
+  }
+  const counter = new LineCounter(
+    log.dialect,
+    {
+      add,
+      addKnown: (bytes, start, end, at, line) => builder.addKnown(bytes, start, end, at, line, varyingKind),
+    },
+    (at) => overlaps(stamps, at, at),
+  );
+  for (const index of indexes) {
+    signal?.throwIfAborted();
+    const [offset = 0, size] = [timeIndex.offsets[index], bufferSizeOfBlocks(timeIndex, index)];
+    counter.countBlock(
+      await log.read((source) => bytesAt(source, offset, size)),
+      timeIndex.lines[index] ?? 0,
+    );
+    await yielder.yieldIfDue();
+  }
 }
 
 export interface Counting extends TaskControl {
-  /** Says as what a record counts, if at all. */
+  /** Says as what a record counts, if at all. Except in a search, it may not be asked again for the same message. */
   readonly select?: (record: LogRecord, dated: DatedLog) => LogRecord | undefined;
+  /** The kind of message for which `select` is always asked, because the answer depends on its numbers. */
+  readonly varyingKind?: string;
   /** Gets the errors of reading a log. Without it, they are thrown. */
   readonly onUnreadable?: (error: unknown, dated: DatedLog) => void;
   /**
@@ -134,8 +188,9 @@ const SEARCH_BLOCKS = 32;
  */
 export async function countPart(
   part: LogPart,
-  { select = (record) => record, onUnreadable, maxWarnings, signal }: Counting = {},
+  counting: Counting = {},
 ): Promise<{ tables: CountedLog[]; cutMs: number }> {
+  const { select = (record) => record, onUnreadable, maxWarnings, signal } = counting;
   const yielder = new Yielder({ signal });
   const newBuilder = (): TableBuilder => new TableBuilder(part.spans ? undefined : PERIOD_BUDGET);
   // A search gives errors their own table, so that warnings cannot fill it.
@@ -150,18 +205,16 @@ export async function countPart(
     const ofLog = builders.get(log) ?? [isSearch ? newBuilder() : undefined, newBuilder()];
     builders.set(log, ofLog);
     try {
-      const batches = isSearch
-        ? [await searchRun(blocks, minLevel, signal)]
-        : recordsInPart({ ...part, blocks }, signal);
-      for await (const records of batches) {
-        for (const record of records) {
-          const isError = isSearch && record.level !== 'WARN';
-          [found, errors] = [found + 1, errors + Number(isError)];
+      if (isSearch) {
+        for (const record of await searchRun(blocks, minLevel, signal)) {
+          const isError = record.level !== 'WARN';
+          found++;
+          if (isError) errors++;
           const counted = select(record, log.dated);
           if (counted) ofLog[isError ? 0 : 1]?.add(counted);
         }
         await yielder.yieldIfDue();
-      }
+      } else await countRun({ ...part, blocks }, ofLog[1], counting, yielder);
     } catch (error) {
       signal?.throwIfAborted();
       if (!onUnreadable) throw error;

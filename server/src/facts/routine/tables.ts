@@ -11,13 +11,15 @@ import { BURST_MS, type Template, type TemplateTable } from '../../log/templates
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { MINUTE_MS, WINDOWS_MS } from '../recurring/precursors.ts';
+import { type ComparedWindows, MINUTE_MS } from '../recurring/precursors.ts';
 import { identityOf } from './acrossLogs.ts';
 import { type CountedLog, type LoggedMessage, LogMessages } from './logMessages.ts';
 import {
   type Counting,
   countPart,
   type IndexedLog,
+  joinSpans,
+  narrowPart,
   partBefore,
   type PartBefore,
   partThroughout,
@@ -186,18 +188,21 @@ export interface TimedMessage {
 }
 
 /**
- * Returns the messages before some instants, which are in order, for one host after another. Earlier logs in the
+ * Returns the messages in the windows before some instants, for one host after another. Earlier logs in the
  * list take priority. Logs that a limit leaves out, in whole or in part, are added to `skipped`. Rejects with the
  * signal's reason.
  */
 export async function* messagesBefore(
   logs: readonly DatedLog[],
-  ends: readonly number[],
+  { ends, lengthsMs, windows }: ComparedWindows,
   counting: Counting,
   skipped: Set<DatedLog>,
 ): AsyncGenerator<TimedMessage[]> {
   const planned: PlannedLog[] = [];
   let bytesLeft = MAX_BYTES;
+  const wantedUpTo = new Map(
+    lengthsMs.map((ms) => [ms, joinSpans(windows.filter(({ from, to }) => Math.round(to - from) <= ms))]),
+  );
   for (const dated of logs) {
     if (planned.length === MAX_LOGS) {
       skipped.add(dated);
@@ -206,10 +211,13 @@ export async function* messagesBefore(
     const log = await indexed(dated, counting);
     if (!log) continue;
     // A job that takes minutes to do harm is in another program's log. Server logs are too dense for that window.
-    const lengthsMs = WINDOWS_MS.filter((ms) => ms <= MINUTE_MS || isFromOtherProgram(dated.log));
-    const near = partBefore([log], ends, lengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft));
+    const ownLengthsMs = lengthsMs.filter((ms) => ms <= MINUTE_MS || isFromOtherProgram(dated.log));
+    const near = partBefore([log], ends, ownLengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft));
     if (near.cutMs < Infinity) skipped.add(dated);
-    const part = near.bytes > 0 && near.lengthMs < near.cutMs ? near : undefined;
+    const part =
+      near.bytes > 0 && near.lengthMs < near.cutMs
+        ? narrowPart(near, wantedUpTo.get(near.lengthMs) ?? [])
+        : undefined;
     bytesLeft -= part?.bytes ?? 0;
     if (part ?? countedTable(dated.log)) planned.push({ log, part });
   }

@@ -46,7 +46,7 @@ export async function findCommonTraits(
   server: Server | undefined,
   { cluster, otherLogs }: { readonly cluster: Cluster; readonly otherLogs: readonly DatedLog[] },
   control: TaskControl,
-): Promise<{ traits: CommonTrait[]; omitted: string[] }> {
+): Promise<{ traits: CommonTrait[]; omitted: string | undefined }> {
   const starts = occurrences.map(({ from }) => from);
   const comparison = planComparison(starts, ensembleIncidents, cluster.span ?? { from: 0, to: 0 });
   const logs = comparableLogs([...cluster.logs, ...otherLogs], server, cluster);
@@ -92,15 +92,13 @@ export async function findCommonTraits(
   ];
   const names = [...skipped].map(({ log, node }) => [node, nameOf(log)].filter(Boolean).join('/'));
   const omitted = gaveUp
-    ? [t('The logs have too many different messages to find what so few occurrences have in common.')]
+    ? t('The logs have too many different messages to find what so few occurrences have in common.')
     : names.length > 0
-      ? [
-          t(
-            'These logs were too large or too many to search in full for what the occurrences have in common: {0}.',
-            shortList(names),
-          ),
-        ]
-      : [];
+      ? t(
+          'These logs were too large or too many to search in full for what the occurrences have in common: {0}.',
+          shortList(names),
+        )
+      : undefined;
   return { traits: traits.filter((trait) => trait !== undefined), omitted };
 }
 

@@ -5,7 +5,6 @@ import { isStandalone } from '../../advice/deployment.ts';
 import { sentences } from '../../advice/step.ts';
 import { isUnexplainedFreeze, lacksRootCause, mayBePlanned } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
-import type { Omission } from '../../facts/omissions.ts';
 import { outagesOf } from '../../facts/outages/outages.ts';
 import { countTables } from '../../facts/routine/tables.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
@@ -99,7 +98,7 @@ const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serve
 const MAX_COMPARED = 3;
 
 /**
- * Adds what the occurrences have in common and what is ruled out. `omissions` say what was not compared.
+ * Adds what the occurrences have in common and what is ruled out. `notes` say if some were not compared.
  * Rejects with the signal's reason.
  */
 export async function withComparisons(
@@ -107,8 +106,7 @@ export async function withComparisons(
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
   control: TaskControl,
-): Promise<{ recurrences: Recurrence[]; omissions: Omission[] }> {
-  const notes = new Set<string>();
+): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const enriched = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
     if (rank >= MAX_COMPARED || mayBePlanned(recurrence.cause))
       return { ...recurrence, cause: await withRecordingStep(recurrence.cause, cluster) };
@@ -119,19 +117,19 @@ export async function withComparisons(
       { cluster, snapshot },
       control,
     );
-    for (const note of omitted) notes.add(note);
     return {
       ...recurrence,
       cause: await followFindings(recurrence.cause, findings, cluster),
       inCommon: findings.inCommon,
+      ...(omitted !== undefined && { inCommonNote: omitted }),
       ruledOut: Object.values(findings.ruledOut).filter((text) => text !== undefined),
     };
   });
-  if (recurrences.length > MAX_COMPARED)
-    notes.add(
-      t('Only the {0} most frequent recurrences were searched for what they have in common.', MAX_COMPARED),
-    );
-  return { recurrences: enriched, omissions: [...notes].map((note) => ({ note })) };
+  const note = t(
+    'Only the {0} most frequent recurrences were searched for what they have in common.',
+    MAX_COMPARED,
+  );
+  return { recurrences: enriched, notes: recurrences.length > MAX_COMPARED ? [note] : [] };
 }
 
 /**
@@ -179,7 +177,7 @@ async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promis
 
 type ComparisonResult = Pick<Recurrence, 'inCommon'> & {
   readonly ruledOut: Awaited<ReturnType<typeof findRuledOut>>;
-  readonly omitted: readonly string[];
+  readonly omitted: string | undefined;
 };
 
 /**
@@ -200,7 +198,7 @@ async function compareOccurrences(
   const otherLogs = await snapshot.dateOtherLogs();
   const tables = countTables([...cluster.logs, ...otherLogs]);
   const known = comparisons(cluster).get(key);
-  if (known && (known.result.omitted.length === 0 || known.tables === tables)) return known.result;
+  if (known && (known.result.omitted === undefined || known.tables === tables)) return known.result;
   const server = cluster.members.find(({ node }) => occurrences.every(({ first }) => first.node === node));
   const { traits, omitted } = await findCommonTraits(
     occurrences,

@@ -127,7 +127,6 @@ async function incidentsOfEnsemble(
       : await findPatterns(cluster, { incidents: described, problems }, { from, to }, control);
   const omissions = omissionNotes(requested, { from, to }, [
     ...unreadNotes,
-    ...recurring.omissions,
     ...problemOmissions,
     ...patternResult.omissions,
   ]);
@@ -157,6 +156,7 @@ async function incidentsOfEnsemble(
       ...omissions,
       ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []),
       ...notes,
+      ...recurring.notes,
       ...(skipsWarnings
         ? [
             t(

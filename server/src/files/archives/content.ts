@@ -10,7 +10,7 @@ import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../decoder
 import { entrySource, type TarEntry } from '../../decoders/unpack/tar.ts';
 import { type CompressionFormat, unpackStream } from '../../decoders/unpack/unpackers.ts';
 import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
-import { checkedBytes, compressedBytesOf, type ZipEntry } from '../../decoders/unpack/zip.ts';
+import type { ZipEntry } from '../../decoders/unpack/zip.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
 import type { UnpackInto, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
 
@@ -168,9 +168,13 @@ export function zipContent(
   limits = BUNDLE_LIMITS,
 ): Content {
   const { name, offset, size } = entry;
-  const locateCompressed = (source: ByteSource): Promise<ByteSource> => compressedBytesOf(source, entry);
-  const unpack: Unpacker = (source, sizeLimits, control) =>
-    checkedBytes(entry.isDeflated ? unpackDeflate(source, sizeLimits, control) : chunksOf(source), entry);
+  const zip = import('../../decoders/unpack/zip.ts');
+  const locateCompressed = async (source: ByteSource): Promise<ByteSource> =>
+    (await zip).compressedBytesOf(source, entry);
+  const unpack: Unpacker = async function* (source, sizeLimits, control) {
+    const bytes = entry.isDeflated ? unpackDeflate(source, sizeLimits, control) : chunksOf(source);
+    yield* (await zip).checkedBytes(bytes, entry);
+  };
   return storedContent(`${parent.key}\n${offset} ${name}`, parent, locateCompressed, unpack, {
     store,
     size,

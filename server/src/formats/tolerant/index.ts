@@ -16,6 +16,7 @@ import type { Recognised } from '../recognised.ts';
 import { genericLog } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { type Paste, readPaste } from './paste.ts';
+import { readLine } from './readLine.ts';
 import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
 
 // The fallback for short texts that no layout fits: it finds known messages wherever they are on a line.
@@ -45,6 +46,40 @@ function isPartOfAttachment(name: string, lines: readonly string[], { records, w
   return !isMostlyLog && (recogniseAttachment(name, lines)?.kind ?? 'output') !== 'output';
 }
 
+/** A shorter text is always searched line by line. */
+const MIN_SAMPLED_LINES = 30;
+const SAMPLES = 6;
+const SERVER_WORD = /zookeeper\.server|\.z\.s\.|myid|Quorum|Learner|ServerCnxn|ZooKeeperServer/;
+
+/**
+ * Whether a long text names no class of a server, and a sample of its lines has no message of one.
+ * A folder may have hundreds of such files, and searching each line for a server's message is slow.
+ */
+const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
+  const timed = lines.filter((line) => line.length <= MAX_LINE_LENGTH && /\d:\d\d:\d\d/.test(line));
+  if (timed.length < MIN_SAMPLED_LINES || lines.some((line) => SERVER_WORD.test(line))) return false;
+  return Array.from(
+    { length: SAMPLES },
+    (_, at) => timed[Math.floor((at * (timed.length - 1)) / (SAMPLES - 1))],
+  )
+    .map((text = '') => readLine(text))
+    .every((line) => line.kind !== 'header' || (line.header.writer !== 'server' && !line.header.isKnown));
+});
+
+/** Whether the tolerant reading could find lines of a client that `dialect` does not. */
+function mayHideClient(head: FileHead, dialect: Dialect): boolean {
+  const text = head.lines.join('\n');
+  const namesLibrary = LIBRARY_PACKAGES.some((name) => text.includes(name));
+  return isIntact(head, dialect)
+    ? namesLibrary && !head.lines.some(isKnownClientLine)
+    : namesLibrary || clientReader.texts.some((known) => text.includes(known));
+}
+
+function isKnownClientLine(line: string): boolean {
+  const parsed = clientReader.parseLine(line, '');
+  return parsed !== undefined && !parsed.isAmbiguous;
+}
+
 const hasDates = ({ records }: Paste): boolean => records.some(({ header }) => header.date && header.writer);
 
 /**
@@ -55,6 +90,7 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
   if (detected && (detected.format !== zookeeper || detected.parts || !detected.dialect.catalogue))
     return detected;
   if (detected && (detected.dialect.clients || isIntact(head, detected.dialect))) return detected;
+  if (!detected && head.isWhole && isOfOtherProgram(head.lines)) return undefined;
   const paste = pasteIn(head);
   if (paste?.writer !== 'server' || !hasDates(paste)) return detected;
   if (detected && partsIn(head, detected).length > 0) return detected;
@@ -80,6 +116,8 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
  * tolerant reading finds more in the text.
  */
 export function asOtherPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
+  if (detected && head.isWhole && isOfOtherProgram(head.lines) && !mayHideClient(head, detected.dialect))
+    return detected;
   const paste = pasteIn(head);
   if (!paste || (detected && paste.writer === 'server' && hasDates(paste))) return detected;
   const isDated = paste.records.some(({ header }) => header.date);
@@ -97,10 +135,7 @@ export function asOtherPaste(head: FileHead, detected: Recognised | undefined): 
 
 const hasOnlyUnknownErrors = ({ records, lines }: Paste): boolean =>
   records.some(({ header }) => weightOf(header.level) >= weightOf('WARN')) &&
-  !lines.some(({ fullText }) => {
-    const parsed = clientReader.parseLine(fullText, '');
-    return parsed !== undefined && !parsed.isAmbiguous;
-  });
+  !lines.some(({ fullText }) => isKnownClientLine(fullText));
 
 const isMissedHeader = (
   line: number,
@@ -197,6 +232,7 @@ function asClientDialect(dialect: Dialect, normaliser?: LineNormaliser): Dialect
     ids: clientIdsOn,
     sessions: clientSessionReader,
     clients: {
+      ...clientReader,
       texts: [...clientReader.texts, ...LIBRARY_PACKAGES],
       parseLine: (line, next) =>
         clientReader.parseLine(line, normaliseFollowing(next)) ??

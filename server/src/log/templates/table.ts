@@ -64,8 +64,8 @@ export class TableBuilder {
   #room: number;
 
   /**
-   * Without a budget, each distinct time is a period of its own. The caller must then limit the records. `share` is
-   * the part of a log's templates that one of its rotated files may have.
+   * Without a budget, each distinct time is a period, which has no peaks. The caller must then limit the records.
+   * `share` is the part of a log's templates that one of its rotated files may have.
    */
   constructor(periodBudget?: number, share = 1) {
     this.#periodBudget = periodBudget;
@@ -87,18 +87,27 @@ export class TableBuilder {
     return this.#uncounted;
   }
 
-  /** Counts a record whose whole message is `bytes[start, end)`, if that has a template already. Returns whether it has. */
-  addKnown(bytes: Uint8Array, start: number, end: number, stamp: Stamp, line: number): boolean {
+  /**
+   * Counts a record whose whole message is `bytes[start, end)`, if that has a template already, and not one of
+   * `exceptKind`. Returns whether it did.
+   */
+  addKnown(
+    bytes: Uint8Array,
+    start: number,
+    end: number,
+    stamp: Stamp,
+    line: number,
+    exceptKind = '',
+  ): boolean {
     const template = this.#index.find(this.#shape.readBytes(bytes, start, end));
-    if (template) this.#count(template, stamp, line);
-    return template !== undefined;
+    if (!template || template.kind === exceptKind) return false;
+    this.#count(template, stamp, line);
+    return true;
   }
 
   #count(template: OpenTemplate, stamp: Stamp, line: number): void {
     const shape = this.#shape;
     const sinceLastMs = Math.abs(stamp - (template.periods.at(-1)?.to ?? -Infinity));
-    template.rate =
-      1 + (sinceLastMs === 0 ? template.rate : template.rate * Math.exp(-sinceLastMs / RATE_MS));
     template.count++;
     const period = this.#periodAt(template, stamp, line);
     period.count++;
@@ -106,6 +115,9 @@ export class TableBuilder {
       period.to = stamp;
       period.lastLine = line;
     }
+    if (this.#periodBudget === undefined) return;
+    template.rate =
+      1 + (sinceLastMs === 0 ? template.rate : template.rate * Math.exp(-sinceLastMs / RATE_MS));
     notePeak(period, RATE, template.rate, stamp, line);
     if (shape.numberCount === template.numberCount)
       for (let at = 0; at < shape.numberCount; at++)
