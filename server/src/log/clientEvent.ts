@@ -51,7 +51,7 @@ export type ClientEventKind =
   | 'reaction'
   /** A line of a paste names a class of the client library, but has no known message. */
   | 'library-code'
-  /** The line only looks like a failure, as does the exception below it. */
+  /** The line is no failure, even if it or the exception below it looks like one. */
   | 'routine';
 
 /**
@@ -125,7 +125,7 @@ export interface ClientReader {
   /** ASCII texts to search for. Each client line contains one. */
   readonly texts: readonly string[];
   /** Returns the names of the known programs whose loggers a text has. */
-  programsIn?(text: string): string[];
+  programsIn(text: string): string[];
   /** `below` has the following lines, which may hold an exception. */
   parseLine(line: string, below: string): ParsedClientLine | undefined;
 }

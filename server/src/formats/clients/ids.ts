@@ -19,8 +19,11 @@ const MIN_HEX_LENGTH = '0x'.length + 15;
 const NOTATIONS = PROGRAMS.flatMap(({ ids = [] }) => ids);
 
 /** The session ids on a line of any program. */
-export function clientIdsOn(line: string): Token[] {
-  const tokens = labelledIdsOn(line);
+export const clientIdsOn = (line: string): Token[] => withProgramIds(labelledIdsOn(line), line);
+
+/** Adds to the tokens of a line the ids in the notations of known programs. */
+export function withProgramIds(others: readonly Token[], line: string): Token[] {
+  const tokens = [...others];
   for (const [text, pattern, base] of NOTATIONS)
     for (const { 1: digits = '', indices } of line.includes(text) ? line.matchAll(pattern) : []) {
       const [start = 0, end = 0] = indices?.[1] ?? [];

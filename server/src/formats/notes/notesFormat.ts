@@ -4,6 +4,7 @@ import type { Colour } from '../../log/colour.ts';
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
+import { withProgramIds } from '../clients/ids.ts';
 import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import { ownLinesOnly } from '../ownLinesOnly.ts';
 import type { Recognised } from '../recognised.ts';
@@ -51,7 +52,7 @@ function bareIdsOn(line: string): Token[] {
   const [start = 0, end = 0] = payload?.indices?.[1] ?? [];
   if (touches?.every(({ timeoutMs }) => timeoutMs > 0 && timeoutMs <= MAX_TIMEOUT_MS))
     return [{ kind: 'touches', touches, start, end }];
-  const values = valuesIn(line);
+  const values = withProgramIds(valuesIn(line), line);
   if (values.length > 0 || !ROLE_NAME.test(line)) return values;
   return [...line.matchAll(BARE_ZXID)].flatMap(({ 0: text, index }): Token[] => {
     const zxid = parseZxid(text, 16);

@@ -133,6 +133,7 @@ export const DATABASES: readonly Program[] = [
     messages: [
       ['Our previous ZooKeeper session was expired', /^/, 'expired'],
       ['zkClient has connected', /^/, 'established', true],
+      ['Overseer (id=', /^/, 'routine'],
       ['zkClient has disconnected', /^/, 'not-connected'],
       ['Cannot talk to ZooKeeper', /^/, 'not-connected'],
     ],

@@ -7,6 +7,7 @@ export const MESSAGING: readonly Program[] = [
     sign: /(?<![\w.])kafka\.(?:server|controller|cluster|zookeeper|zk)\.[A-Z]/,
     messages: [
       ['[ZooKeeperClient', /^[^\]]+\] Session expired/, 'expired'],
+      ['Stat of the created znode', /^/, 'routine'],
       ['Timed out waiting for connection while in state', /^/, 'not-connected'],
       [
         'Error while creating ephemeral at ',

@@ -100,7 +100,7 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         hasExpired
           ? t("The client's session had expired.")
           : isLost
-            ? t('The client reported that it lost its session.')
+            ? t('The client had no connection to ZooKeeper, and reported that it lost its session.')
             : lines.every(isTimeout)
               ? t('A request of the client got no answer in time.')
               : t('The client had no connection to ZooKeeper.'),
