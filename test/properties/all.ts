@@ -5,6 +5,7 @@ import { exportProperties } from './exports.ts';
 import { logProperties } from './logs.ts';
 import type { Property } from './property.ts';
 import { textParserProperties } from './writtenTexts.ts';
+import { znodeProperties } from './znodes.ts';
 
 /** All property tests. */
 export const properties: readonly Property[] = [
@@ -13,5 +14,6 @@ export const properties: readonly Property[] = [
   ...logProperties,
   ...exportProperties,
   ...binaryProperties,
+  ...znodeProperties,
   ...answerProperties,
 ];

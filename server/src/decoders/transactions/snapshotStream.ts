@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { ByteSource } from '../../reading/source/byteSource.ts';
+import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { archiveFormatOf, MAGIC_BYTES } from '../unpack/archiveFormat.ts';
 import { BUNDLE_LIMITS, Damaged } from '../unpack/limits.ts';
@@ -7,7 +7,9 @@ import { isCompressionFormat, unpackStream } from '../unpack/unpackers.ts';
 import { extendAdler32 } from './adler32.ts';
 import { viewOf } from './znode.ts';
 
-/** The read size, small enough to stay in the CPU cache while it is parsed. */
+/** The read size, large enough for another thread to read it. */
+const READ_BYTES = 1 << 20;
+/** How much is parsed at once, small enough to stay in the CPU cache. */
 const CHUNK_BYTES = 1 << 18;
 /** The most bytes that can be asked for at once. A request, and so a path, has at most 1 MiB by default. */
 const MAX_NEEDED_BYTES = 2 << 20;
@@ -81,15 +83,30 @@ export class SnapshotStream {
 
 /** Yields the uncompressed bytes. Each chunk is valid until the next. */
 async function* chunksOf(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
-  const chunk = Buffer.allocUnsafeSlow(CHUNK_BYTES);
-  const format = archiveFormatOf(chunk.subarray(0, await source.read(chunk.subarray(0, MAGIC_BYTES), 0)));
-  if (isCompressionFormat(format)) {
-    for await (const piece of unpackStream(format)(source, LIMITS, control))
-      for (let at = 0; at < piece.length; at += CHUNK_BYTES) yield piece.subarray(at, at + CHUNK_BYTES);
-    return;
-  }
-  for (let position = 0; position < source.size; position += CHUNK_BYTES) {
-    control.progress?.(position);
-    yield chunk.subarray(0, await source.read(chunk, position));
+  const format = archiveFormatOf(await bytesAt(source, 0, MAGIC_BYTES));
+  const pieces = isCompressionFormat(format)
+    ? unpackStream(format)(source, LIMITS, control)
+    : readAhead(source, control);
+  for await (const piece of pieces)
+    for (let at = 0; at < piece.length; at += CHUNK_BYTES) yield piece.subarray(at, at + CHUNK_BYTES);
+}
+
+/** Reads the next piece while one is parsed. */
+async function* readAhead(source: ByteSource, control: TaskControl): AsyncGenerator<Uint8Array> {
+  const size = Math.min(READ_BYTES, source.size);
+  let [current, next] = [Buffer.allocUnsafeSlow(size), Buffer.allocUnsafeSlow(size)];
+  let reading = source.read(current, 0);
+  try {
+    for (let position = 0; position < source.size; position += size) {
+      const count = await reading;
+      reading = source.read(next, position + count);
+      // Its error counts only once it is awaited.
+      reading.catch(() => undefined);
+      control.progress?.(position);
+      yield current.subarray(0, count);
+      [current, next] = [next, current];
+    }
+  } finally {
+    await reading.catch(() => undefined);
   }
 }

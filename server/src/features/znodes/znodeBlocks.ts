@@ -5,6 +5,7 @@ import { instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import { formatMoment, offsetLabel } from '../../log/zone.ts';
+import { formatDataSize } from '../../protocol/dataSize.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { Subtree, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
 import { type Cell, type CodeCell, linkedText, type OutputBlock } from '../render/blocks.ts';
@@ -25,14 +26,6 @@ export interface ZnodeStyle {
   readonly linkTo?: (path: string) => string;
   /** The index of the copy whose subtrees are listed. */
   readonly copy?: number | undefined;
-}
-
-/** Formats a size in units of 1,000: `244 kB`, `1.2 MB`. */
-export function formatDataSize(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB'];
-  const power = units.findLastIndex((_, index) => index === 0 || bytes >= 0.9995 * 1_000 ** index);
-  const amount = bytes / 1_000 ** power;
-  return `${amount.toFixed(power > 0 && amount < 9.95 ? 1 : 0)} ${units[power]}`;
 }
 
 export function pathText(path: string, { masksSecrets }: ZnodeStyle): string {

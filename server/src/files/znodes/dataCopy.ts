@@ -97,7 +97,7 @@ function joinLogFolders(folders: readonly DataCopy[]): DataCopy[] {
 
 /** Words that say what a folder holds or which disk it is on, but not whose it is. */
 const CONTENT_WORDS =
-  /version-2|%21|(?:disk|ssd|hdd|nvme|vol|mnt|data(?=\d))\d*|zookeeper|zk|data|logs?|txn?|transactions?|snap(?:shots?)?|dir|wal/g;
+  /version-2|%21|(?:disk|ssd|hdd|nvme|vol|mnt|(?:data|logs?)(?=\d))\d*|zookeeper|zk|data|logs?|txn?|transactions?|snap(?:shots?)?|dir|wal/g;
 
 /** Scores how well two folders fit one server. Negative if they are named after different servers. */
 function similarity(first: string, second: string): number {
@@ -110,7 +110,13 @@ function similarity(first: string, second: string): number {
       .replace(CONTENT_WORDS, '/')
       .match(/[a-z]+|\d+/g) ?? [];
   const [ofA, ofB] = [wordsOf(a), wordsOf(b)];
-  if (ofA.join() === ofB.join()) return 1_000 + shared;
+  const digitsOf = (names: readonly string[]): string => names.join().replace(/\D/g, '');
+  if (ofA.join() === ofB.join()) return 1_000 + shared + (digitsOf(a) === digitsOf(b) ? 0.5 : 0);
+  // Two names side by side, with nothing that says "data" or "log", are those of two servers.
+  const isPlainName = (name = ''): boolean => !/data|log|txn|snap|wal|disk|ssd|nvme|mnt/.test(name);
+  const restOf = (names: readonly string[]): string => names.slice(shared + 1).join();
+  const isInArchive = a.slice(0, shared).some((name) => name.endsWith('%21'));
+  if (!isInArchive && restOf(a) === restOf(b) && isPlainName(a[shared]) && isPlainName(b[shared])) return -1;
   const numbersOf = (words: readonly string[]): string => words.filter((word) => /^\d/.test(word)).join();
   const hasOtherNumber = numbersOf(ofA) !== '' && numbersOf(ofB) !== '' && numbersOf(ofA) !== numbersOf(ofB);
   return hasOtherNumber ? -1 : shared;

@@ -3,7 +3,7 @@ import { addTo } from '../../log/listsBy.ts';
 import { parentPath } from '../../zookeeper/znodes.ts';
 import type { PathChange, Replay, Write } from './replay.ts';
 
-const FILTER_MASK = (1 << 22) - 1;
+const FILTER_BYTES_PER_PATH = 16;
 
 /** The paths that transactions created below a znode. */
 interface NewChildren {
@@ -21,7 +21,8 @@ export class Overlay {
   readonly #replay: Replay;
   readonly #visit: (znode: Znode) => void;
   /** Marks the hashes of the paths that matter, so that the others need not be decoded. */
-  readonly #filter = new Uint8Array(FILTER_MASK + 1);
+  readonly #filter: Uint8Array;
+  readonly #mask: number;
   readonly #createdBelow = new Map<string, string[]>();
   readonly #inSnapshot = new Set<PathChange>();
   /** New children are visited last, once it is known which of them the snapshot has. */
@@ -32,6 +33,8 @@ export class Overlay {
   constructor(replay: Replay, visit: (znode: Znode) => void) {
     this.#replay = replay;
     this.#visit = visit;
+    this.#filter = new Uint8Array(2 ** (32 - Math.clz32(FILTER_BYTES_PER_PATH * replay.changes.size)));
+    this.#mask = this.#filter.length - 1;
     for (const [path, { creation }] of replay.changes) {
       this.#mark(path);
       if (creation && path !== '/') addTo(this.#createdBelow, parentPath(path), path);
@@ -44,7 +47,7 @@ export class Overlay {
     if (znode.depth > this.#deletedDepth) return;
     if (this.#waiting.length > 0) this.flush(znode.depth);
     const { changes } = this.#replay;
-    const path = changes.size > 0 && this.#filter[znode.pathHash(0) & FILTER_MASK] ? znode.path : undefined;
+    const path = changes.size > 0 && this.#filter[znode.pathHash(0) & this.#mask] ? znode.path : undefined;
     const change = path === undefined ? undefined : changes.get(path);
     const isDeleted = change?.isDeleted === true || this.#replay.isClosed(znode.owner);
     this.#deletedDepth = isDeleted ? znode.depth : Infinity;
@@ -86,7 +89,7 @@ export class Overlay {
 
   #mark(path: string): void {
     const bytes = encodePath(path);
-    this.#filter[hashBytes(viewOf(bytes), 0, bytes.length, 0) & FILTER_MASK] = 1;
+    this.#filter[hashBytes(viewOf(bytes), 0, bytes.length, 0) & this.#mask] = 1;
   }
 }
 

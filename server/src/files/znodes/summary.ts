@@ -1,12 +1,10 @@
 import { listsBy } from '../../log/listsBy.ts';
 import type { Subtree } from '../../protocol/znodes.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import { parentPath } from '../../zookeeper/znodes.ts';
+import { parentPath, ZNODE_HEAP_BYTES } from '../../zookeeper/znodes.ts';
 import type { DataCopy } from './dataCopy.ts';
 import { type CopyState, scanCopy, type ScanOptions, type Znode, type ZnodeVisitor } from './scanCopy.ts';
 
-/** Roughly what a znode takes in the heap besides its data. It only ranks subtrees. */
-const ZNODE_BYTES = 300;
 /** A reply header, and the count of the children. */
 const EMPTY_REPLY_BYTES = 20;
 /** From this size on, one znode ranks among the subtrees. */
@@ -47,7 +45,8 @@ export async function summariseCopy(
   return { state, ...visitor.finish() };
 }
 
-const weightOf = ({ descendants, dataBytes }: Subtree): number => (descendants + 1) * ZNODE_BYTES + dataBytes;
+const weightOf = ({ descendants, dataBytes }: Subtree): number =>
+  (descendants + 1) * ZNODE_HEAP_BYTES + dataBytes;
 
 /** Keeps the subtrees with the highest scores. */
 class Ranking {
@@ -111,7 +110,7 @@ export class SubtreeCounter implements ZnodeVisitor {
     const mayBeListed =
       level === 0 ||
       dataBytes >= LARGE_DATA_BYTES ||
-      (level === 1 && ZNODE_BYTES + dataBytes > this.#children.threshold);
+      (level === 1 && ZNODE_HEAP_BYTES + dataBytes > this.#children.threshold);
     subtree.path = mayBeListed ? znode.path : '';
     subtree.children = subtree.descendants = 0;
     subtree.dataBytes = dataBytes;
