@@ -18,8 +18,19 @@ import { references } from './references.mjs';
 import { requestParts } from './requests.mjs';
 import { timeline } from './timeline.mjs';
 import { unusual } from './unusual.mjs';
+import { znodes } from './znodes.mjs';
 import { captures, transactions } from './binaryFiles.mjs';
-import { backups, dropouts, followUp, otherPrograms, rotated, small, storm, weeks } from './workloads.mjs';
+import {
+  backups,
+  clientFloods,
+  dropouts,
+  followUp,
+  otherPrograms,
+  rotated,
+  small,
+  storm,
+  weeks,
+} from './workloads.mjs';
 
 /** The parts that can be measured separately, in the order of the report. */
 const PARTS = {
@@ -29,6 +40,7 @@ const PARTS = {
   storm,
   dropouts,
   backups,
+  'client-floods': clientFloods,
   'follow-up': followUp,
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
@@ -42,6 +54,7 @@ const PARTS = {
   raw,
   captures,
   transactions,
+  znodes,
   timeline,
 };
 

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeBackups } from './backups.mjs';
+import { clientFlood } from './clientFlood.mjs';
 import { otherProgramLog } from './otherPrograms.mjs';
 import { outagesIn, SERVERS, stormLog } from './stormLog.mjs';
 import { writeWeeks } from './weeksLog.mjs';
@@ -92,6 +93,16 @@ export function otherProgramsFolder(size, isEveryLineDifferent, dir = join(tmpdi
   });
   warmPageCache(logs);
   return { folder, logs };
+}
+
+/** Generates the log of a client with a flood of one kind, once. */
+export function clientFloodFolder(kind, size, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, `${GENERATION}-${size}-client-${kind}`);
+  const path = join(folder, 'app.log');
+  mkdirSync(folder, { recursive: true });
+  if (!existsSync(path)) write(path, clientFlood(kind, size));
+  warmPageCache([path]);
+  return folder;
 }
 
 /** Generates five server logs with recurring outages, `size` bytes each, and lists the outages. */

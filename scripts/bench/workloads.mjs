@@ -2,9 +2,16 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, linkSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { FLOODS } from './clientFlood.mjs';
 import { isInstalled, measure, shellQuote } from './commands.mjs';
 import { MAX_PEAK, median, ratioFigure, runFigure } from './figures.mjs';
-import { backupsFolder, otherProgramsFolder, stormFolder, weeksFolder } from './folders.mjs';
+import {
+  backupsFolder,
+  clientFloodFolder,
+  otherProgramsFolder,
+  stormFolder,
+  weeksFolder,
+} from './folders.mjs';
 import { SPAN_MS, START } from './otherPrograms.mjs';
 import { sessionId } from './weeksLog.mjs';
 
@@ -92,6 +99,26 @@ export function storm(run) {
   const { folder, outages } = stormFolder(run.size, run.dir);
   checkCount(run, folder, outages.length);
   return timeCommands(run, { 'Storm logs: `incidents`': ['incidents', folder] });
+}
+
+/** Times `incidents` on each kind of flood in a client's log, against a tenth of it. */
+export async function clientFloods(run) {
+  const rows = [];
+  for (const kind of FLOODS) {
+    const commands = [run.size, run.size / 10].map((size) => [
+      'incidents',
+      clientFloodFolder(kind, size, run.dir),
+    ]);
+    const [whole, part] = await medianRuns({ ...run, against: undefined }, commands);
+    const label = `A client's flood of ${kind}: \`incidents\``;
+    rows.push(
+      ratioFigure(label, whole.seconds / part.seconds, 'a tenth of the log', 12, {
+        ...whole,
+        maxPeak: MAX_PEAK,
+      }),
+    );
+  }
+  return rows;
 }
 
 /** Shows whether the time of `incidents` grows linearly with the number of dropouts. */

@@ -137,7 +137,7 @@ describe('a client during an outage of two servers', () => {
   it('learns of both, and is not told to list more servers', async () => {
     const found = await findingAt(files, 'shop/app.log:1');
     assert.match(found?.words ?? '', /had no quorum.* Server 2 .* also lacked server 1\./);
-    assert.doesNotMatch(found?.cause.fix ?? '', /List all servers/);
+    assert.doesNotMatch(found?.cause.fix ?? '', /connect string/);
   });
 
   it('gets another cause if it still fails after the outage', async () => {
@@ -216,7 +216,10 @@ describe('a request that failed with NoNode', () => {
 
   it('is not joined to a later deletion, or to one that was undone', async () => {
     for (const line of [5, 8])
-      assert.match((await findingAt(files, `shop/app.log:${line}`))?.words ?? '', /usually normal/);
+      assert.match(
+        (await findingAt(files, `shop/app.log:${line}`))?.words ?? '',
+        /was never created, was deleted, or/,
+      );
   });
 
   it('leads to a session whose history has the deletion, its address and its program', async () => {

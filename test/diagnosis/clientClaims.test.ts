@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { endAlike } from '../../server/src/grouping/activity.ts';
 import {
   FIRST_SESSION,
   gcLogUntil,
@@ -75,6 +76,15 @@ describe('a gap in a steady log', () => {
         words: /froze for 1\sh.*every 2\ss/,
         evidence: /SUSPENDED|Unable to read/,
       }));
+
+  it('is found between rotated files', async () =>
+    assert.match(
+      await said({
+        'app/app.log.1': hbaseLog(...beats),
+        'app/app.log': hbaseLog('11:00:58 State change: SUSPENDED', '11:01:00 Sent heartbeat 25'),
+      }),
+      /froze for 1 h/,
+    ));
 
   it('proves nothing if the application stays idle', async () =>
     assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/));
@@ -233,6 +243,20 @@ describe('harmless lines', () => {
       /paused for 40 s/,
     ));
 
+  it('do not hide a client in the same text', async () =>
+    assert.match(
+      await said({
+        'pasted.log':
+          hbaseLog(expires('10:01:00')) +
+          serverLog(
+            1,
+            '10:01:05 INFO QuorumPeer: tickTime set to 2000',
+            '10:01:05 INFO QuorumPeer: initLimit set to 10',
+          ),
+      }),
+      /session expired/,
+    ));
+
   it('do not deny an expiry', async () => {
     const text = await said(
       { 'notes.md': fenced(expires('')) + fenced('Opening socket connection to server zk1/10.0.0.1:2181.') },
@@ -270,18 +294,11 @@ describe('the writer of a line', () => {
     assert.doesNotMatch(text, /The client (?:logged|failed)/);
   });
 
-  it('is one server if two files end with the same record', async () => {
-    const onHost = (host: string): string[] => [
-      ...STANDALONE.map((line) => line.replace('0.0.0.0/0.0.0.0', `/10.0.0.${host.length}`)),
-      `10:00:00.300 INFO ZooKeeperServer: Server environment:host.name=${host}`,
-    ];
-    const files = (last: string): Files => ({
-      'server.log.1': standaloneLog(...onHost('alpha')).replaceAll(' 10:00:00', ' 08:07:11'),
-      'server.log': standaloneLog(serves('10:03:00.123'), serves('10:05:00.456')),
-      'zookeeper.out': standaloneLog(...onHost('beta'), serves('10:03:00.123'), serves(last)),
-    });
-    assert.equal((await diagnose(files('10:05:00.456'))).servers, 1);
-    assert.equal((await diagnose(files('10:05:07.001'))).servers, 2);
+  it('is one standalone server if two logs end in the same millisecond', () => {
+    const log = { from: 0, to: 60_456, changes: [], lastStart: -Infinity, hostValues: [] };
+    assert.ok(endAlike(log, { ...log, isStandalone: true }));
+    assert.ok(!endAlike(log, log));
+    assert.ok(!endAlike(log, { ...log, isStandalone: true, to: 60_457 }));
   });
 });
 

@@ -308,7 +308,7 @@ describe('pasted lines of a client', () => {
         "2026-03-02 10:01:00,100 [myid:] - ERROR [main-SendThread(zk1:2181):ZooKeeperSaslClient@247] - SASL authentication failed using login context 'Client'.",
         /failed to authenticate/,
       ],
-      ['KeeperErrorCode = BadVersion for /jobs', /changed after the client read it/],
+      ['KeeperErrorCode = BadVersion for /jobs', /version that the client expected/],
       ['Code: 999. DB::Exception: Session expired (Session expired). (KEEPER_EXCEPTION)', /had expired/],
       ['Code: 372. DB::Exception: Session expired. (SESSION_NOT_FOUND)', /No line of/],
       [

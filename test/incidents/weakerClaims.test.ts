@@ -114,9 +114,14 @@ it('does not tell a client that moved to list more servers', async () => {
   });
   const config = [1, 2, 3].map((myid) => `server.${myid}=10.0.0.${myid}:2888:3888;2181\n`).join('');
   const adviceAfter = async (myid: number): Promise<string> => {
-    const lines = [connected('10:00:10', FIRST, 1), closed('10:01:00'), connected('10:01:07', FIRST, myid)];
-    return (await findingAt(2, lines, { ...servers, 'zk-1/zoo.cfg': config }))?.cause.fix ?? '';
+    const lines = [
+      '10:00:10 INFO Initiating client connection, connectString=zk:2181 sessionTimeout=30000',
+      connected('10:00:10', FIRST, 1),
+      closed('10:01:00'),
+      connected('10:01:07', FIRST, myid),
+    ];
+    return (await findingAt(3, lines, { ...servers, 'zk-1/zoo.cfg': config }))?.cause.fix ?? '';
   };
-  assert.match(await adviceAfter(1), /List all servers/);
+  assert.match(await adviceAfter(1), /list them all/);
   assert.equal(await adviceAfter(2), 'Fix the cause of that outage.');
 });

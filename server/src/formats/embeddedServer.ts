@@ -1,5 +1,6 @@
 import type { Dialect, FileHead, HeaderFinder, LogPart } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
+import { clientReader } from './clients/reader.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
@@ -78,6 +79,34 @@ export function withBroker(head: FileHead, detected: Recognised): Recognised {
     hasKafkaLayout(head) &&
     head.lines.some((line) => BROKER_LOGGER.test(line) && !line.includes('Log4jControllerRegistration'));
   return (isShared ? splitOffServer(head) : undefined) ?? detected;
+}
+
+const MAX_PASTED_LINES = 300;
+const hasServerLayout = (line: string): boolean => /\[myid:\d{0,19}\]/.test(line);
+
+/** Splits a short text that was detected as a server's log, if a client's lines in another layout are among it. */
+export function withPastedClient(head: FileHead, detected: Recognised): Recognised {
+  const { format, parts, dialect, repaired, standIn } = detected;
+  if (format !== zookeeper || !head.isWhole || head.lines.length > MAX_PASTED_LINES) return detected;
+  if ((parts ?? dialect.clients ?? repaired ?? standIn) || !head.lines.some(hasServerLayout)) return detected;
+  const isForeign = (line: string): boolean =>
+    /^.{0,40}\d\d:\d\d:\d\d/.test(line) && !line.includes('[myid:') && !isServerLine(line);
+  const lines = head.lines.filter(isForeign);
+  const hasClient = lines.some((line) => {
+    const parsed = clientReader.parseLine(line, '');
+    return (
+      parsed && (parsed.reaction !== undefined || (!parsed.isAmbiguous && !line.includes('KeeperErrorCode')))
+    );
+  });
+  const program =
+    hasClient && [{ ...head, lines }, head].map((part) => genericLog.recognise(part)).find(isRecognised);
+  if (!program) return detected;
+  const isHeader = (line: string): boolean => hasServerLayout(line) || isForeign(line);
+  const serverPart = createPart('zookeeper', detected, isHeader, (line) => !isForeign(line));
+  return {
+    ...serverPart.recognition,
+    parts: [serverPart, createPart('application', program, isHeader, isForeign)],
+  };
 }
 
 const decoder = new TextDecoder();

@@ -23,12 +23,15 @@ const predecessorsIn = cached(
     ),
 );
 
+export const eventBefore = ({ uri, line }: ClientEvent, client: ClientLog): ClientEvent | undefined =>
+  predecessorsIn(client).get(uri)?.get(line);
+
 /** Finds the failed connection attempts in a client's log during a disruption. */
 export const failedAttempts = cached(({ events, client }: Disruption): readonly FailedAttempt[] => {
   // `events` starts at the first failure, so the event before that must be looked up in the client's whole
   // log.
   const [first] = events;
-  const precedingEvent = client && first && predecessorsIn(client).get(first.uri)?.get(first.line);
+  const precedingEvent = client && first && eventBefore(first, client);
   return events.flatMap((event, index) => {
     // An excerpt may begin with an attempt, whose session is then assumed to have been connected.
     const isAttempt = !event.wasConnected || event.kind === 'connect-timeout' || event.failure === 'tls';
@@ -36,7 +39,7 @@ export const failedAttempts = cached(({ events, client }: Disruption): readonly 
       isAttempt && !isStalledTransfer(event)
         ? failureOf(event, events[index - 1] ?? precedingEvent)
         : undefined;
-    return how ? [{ ...event, how }] : [];
+    return how ? [{ how, ...event }] : [];
   });
 });
 

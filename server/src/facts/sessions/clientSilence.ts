@@ -1,9 +1,12 @@
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { isFromExcerpts } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { eventBefore } from './attempts.ts';
 import type { ClientEvent, ClientLog } from './clientLogs.ts';
 import { FAILURES } from './episodes.ts';
 import { eventsBetween } from './eventsBetween.ts';
@@ -33,6 +36,10 @@ export async function silenceEndingAt(
   timeoutMs = MIN_SILENCE_MS,
 ): Promise<ClientSilence | undefined> {
   if (isFromExcerpts(client.log) || client.log.path === undefined) return undefined;
+  const previous = eventBefore(loss, client);
+  // Too few lines since an earlier event cannot be steady.
+  if (previous && previous.at < loss.at - RESUMING_MS && loss.line - previous.line < STEADY_FACTOR)
+    return undefined;
   const recent = eventsBetween(client, loss.at - RESUMING_MS, loss.at - 1);
   // A new process follows a gap too.
   if (
@@ -73,6 +80,15 @@ export const silencesBeforeSuspensions = cached(async (client: ClientLog): Promi
   return silences;
 });
 
+/** Returns all files of a client's log, oldest first. */
+const allPartsOf = cached(async ({ parts, otherParts }: ClientLog): Promise<DatedLog[]> => {
+  const all = await mapConcurrently([...parts, ...otherParts], 1, async (part) => ({
+    ...part,
+    first: (await firstStampOf(part.log)) ?? 0,
+  }));
+  return all.sort((a, b) => a.first - b.first);
+});
+
 interface TimedMessage {
   readonly at: Instant;
   readonly message: string;
@@ -84,9 +100,10 @@ const wordingOf = ({ message }: TimedMessage): string =>
 /** Reads the records around a line in time order, also from the previous file. Empty if they leave no room for a gap. */
 async function recordsAround(
   { uri, line, at }: ClientEvent,
-  { parts }: ClientLog,
+  client: ClientLog,
   gapMs: number,
 ): Promise<TimedMessage[]> {
+  const parts = await allPartsOf(client);
   const position = parts.findIndex(({ log }) => log.uri === uri);
   const blocks: (DatedLog & { readonly cachedBlock: Awaited<ReturnType<typeof blockAt>> })[] = [];
   for (const part of [parts[position], parts[position - 1]]) {

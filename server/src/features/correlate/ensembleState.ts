@@ -25,7 +25,7 @@ export function ensembleStateAt(answer: Correlation, history: History): Ensemble
   const distanceOf = ({ from, to }: Span): number => Math.max(0, from - moment.to, moment.from - to);
   const [stop] = runsWhere(
     phases,
-    ({ writes, isPresumedStopped }) => writes === 'no' || isPresumedStopped,
+    (phase) => phase.writes === 'no' || (phase.isPresumedStopped && !mayBeOnlyQuiet(phase)),
   ).sort((a, b) => distanceOf(a) - distanceOf(b));
   if (stop) return stoppedState(stop, moment);
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
@@ -40,6 +40,9 @@ export function ensembleStateAt(answer: Correlation, history: History): Ensemble
     answer.writers?.[0]?.first,
   );
 }
+
+/** Whether the only server is presumed down just because it logged nothing more before its next start. */
+const mayBeOnlyQuiet = ({ states }: Phase): boolean => only(states)?.absence?.start === 'earliest';
 
 const isServingThroughout = (phases: readonly Phase[], { from, to }: Span): boolean =>
   phases[0]?.from === from && phases.at(-1)?.to === to && phases.every(({ writes }) => writes === 'yes');
@@ -61,13 +64,20 @@ function stoppedState({ from, to, phases }: Span & { phases: Phase[] }, moment: 
   const text = stopText({ from, to }, moment);
   const down = states.filter(({ process }) => process === 'down').map(({ server }) => server);
   const names = capitalised(formatServerList(down));
+  // After a period that is over, a plain "was down" would read as the state at the line.
+  const whoWasDown =
+    to <= moment.from
+      ? t('Down in that period: {0}.', formatServerList(down))
+      : down.length === 1
+        ? t('{0} was down.', names)
+        : t('{0} were down.', names);
   const [latest] = states
     .flatMap(({ period, serving }) => (serving === 'no' && period?.location ? period : []))
     .sort((a, b) => b.from - a.from);
   return stateOf(
     writes,
     writes === 'no' ? t('{0}.', text) : t('{0} (probably).', text),
-    down.length === 0 ? [] : [down.length === 1 ? t('{0} was down.', names) : t('{0} were down.', names)],
+    [down.length > 0 && whoWasDown],
     latest?.location,
   );
 }

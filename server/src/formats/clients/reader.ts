@@ -72,12 +72,18 @@ function readMessage(
   const session = parseSessionId(id ?? owner ?? `0x${hex}`);
   const server = addressOf(groups['server'] ?? socket ?? endpoints?.[2]) ?? groups['host'];
   const client = addressOf(groups['client'] ?? endpoints?.[1]);
-  const firstWord = /(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '';
+  const firstWord = before.endsWith(' ')
+    ? ''
+    : (/(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '');
   const thrown =
     library === 'Java' && (!kind || kind === 'auth-failed')
       ? thrownIn([rest, ...exceptionLinesIn(below)])
       : undefined;
+  // An object literal that begins with a spread is much slower to extend.
   return {
+    text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))
+      .trim()
+      .slice(0, MAX_TEXT_LENGTH),
     ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
     ...(thrown && { thrown: thrown.frame ? [thrown.text, `at ${thrown.frame}()`] : [thrown.text] }),
     ...(library && { library }),
@@ -103,9 +109,6 @@ function readMessage(
     ...(state && { state: state.toUpperCase() as NonNullable<ClientLine['state']> }),
     ...(kind === 'paused' && readGcFlag(rest + next)),
     ...(isAmbiguous && { isAmbiguous }),
-    text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))
-      .trim()
-      .slice(0, MAX_TEXT_LENGTH),
   };
 }
 

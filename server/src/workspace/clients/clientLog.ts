@@ -10,6 +10,8 @@ export interface ClientLog extends DatedLog {
   readonly name: string;
   /** All parts of the log, oldest first. */
   readonly parts: readonly DatedLog[];
+  /** Its rotated files that have no line of the client. */
+  readonly otherParts: readonly DatedLog[];
   readonly library: ClientLibrary | undefined;
   /** Undefined if it is not in the table of programs, or if the log has lines of several. */
   readonly knownProgram: Program | undefined;
