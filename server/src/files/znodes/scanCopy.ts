@@ -130,7 +130,7 @@ function stateOf(
     doubts.push(t('No transaction log was found, so later changes may be missing. Add dataLogDir.'));
   else if (ahead)
     doubts.push(
-      t('The transactions after {0} are missing, although {1} is newer.', formatZxid(zxid), ahead.name),
+      t('Transactions after {0} may be missing, because {1} is newer.', formatZxid(zxid), ahead.name),
     );
   else if (snapshot && !last && zxid > 0n)
     doubts.push(t('The transaction logs do not reach {0}, so later changes may be missing.', snapshot.name));
