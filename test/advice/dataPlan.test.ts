@@ -53,13 +53,13 @@ describe('the plan for damaged data', () => {
   it('starts an intact server first', async () =>
     assert.match(
       await adviceFor(DAMAGED, endingWith(waits('10:01:00'), [runs('10:02:00')], damaged)),
-      /\nStart server 2, if still down\. Go on only if .* Stop server 3/,
+      /\nStart server 2, if still down\.\nGo on only if .*\nStop server 3/,
     ));
 
   it('lets the operator choose the source if no quorum is left, and names both folders', async () =>
     assert.match(
       await adviceFor(DAMAGED, endingWith(waits('10:02:00'), damaged, damaged)),
-      /Choose the server that has the data to keep.*\n.*move version-2 in both dataDir and dataLogDir aside/,
+      /Choose the server that has the data to keep.*\n\[outage\] Stop all servers.*\n.*move version-2 in both dataDir and dataLogDir aside\. \$ mv .*\n.*\$ ssh CHOSEN_HOST /,
     ));
 
   it('offers to move a log aside only if it may hold nothing but zeros', async () => {
@@ -71,7 +71,7 @@ describe('the plan for damaged data', () => {
           `Transaction log: /srv/txn/version-2/log.2f has invalid magic number ${magic} != 1514884167`,
         ),
       );
-    assert.match(await adviceOn(0), /\nCompare .*\n.* only zeros, move only that file .*\$ od .*\/log\.2f /);
+    assert.match(await adviceOn(0), /\nCompare .*\n.*still no Mode.*\n.* only zeros, move only that file .*\$ od .*\/log\.2f /);
     assert.doesNotMatch(await adviceOn(77), /only zeros/);
   });
 
@@ -134,7 +134,7 @@ describe('a start without a quorum', () => {
   it('begins with the last leader if another server is empty', async () =>
     assert.match(
       await adviceFor(FULL, endingWith(backWith('0x0'), stale, last)),
-      /^Before you stop.*\n.*empty database on server 1\. .* missing on server 2\.[^]*\nStart server 3 first.*\nRestart server 2\.[^]*match your notes/,
+      /^Before you stop.*\n.*empty database on server 1\. .* missing on server 2\.[^]*\nStart server 3 first.*\nRestart server 2\.[^]*znodes that you noted/,
     ));
 
   it('does so if the log of the leader falls quiet early', async () =>

@@ -158,7 +158,7 @@ describe('no step can lose data before the copy and the comparison', () => {
           checkDataSafety(id, steps);
           assert.match(
             steps.map(({ words }) => words).join('\n'),
-            /^Before you stop[^]*match your notes/m,
+            /^Before you stop[^]*znodes that you noted/m,
             id,
           );
         }

@@ -17,18 +17,21 @@ describe('advice to resync a server from the leader', () => {
     assert.equal(
       await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
       `Before you stop anything, copy version-2 in dataDir (“/srv/zk”) and dataLogDir (“/srv/txn”) from all servers to another machine. $ tar cf - /srv/zk/version-2 /srv/txn/version-2 | ssh OTHER_HOST "cat > $(hostname)-$(date +%s).tar"
-Compare Zxid, Node count and the znodes that matter on all servers, and note them. If a server reports no Mode, try its copy in a spare standalone server. Go on only if there is still no Mode on server 1. $ printf srvr | nc -w 5 localhost 2181
-Start any other server that is down. Go on only if the other servers have a quorum and all the data to keep. Stop server 1, and prevent automatic restarts.
+Compare the copies, and note the znodes to keep. A higher zxid or more znodes do not prove a copy better. The option --list prints the znodes of one copy. $ log-lens znodes FOLDER_OF_COPIES
+Go on only if there is still no Mode on server 1. $ printf srvr | nc -w 5 localhost 2181
+Start any other server that is down.
+Go on only if the other servers have a quorum and all the data to keep. $ printf srvr | nc -w 5 localhost 2181
+Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in both dataDir and dataLogDir on server 1 aside. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
 Start server 1. It gets the data from the leader.
-It worked if Zxid, Node count and those znodes on all servers match your notes of the data to keep, apart from newer writes. $ printf srvr | nc -w 5 localhost 2181`,
+Once srvr reports a Mode on all servers, copy the data again. It worked if the new copies have not diverged, and have the znodes that you noted, apart from ephemeral ones. $ log-lens znodes FOLDER_OF_NEW_COPIES`,
     ));
 
   it('removes no data if too few other servers are up, and names all failing servers', async () => {
     const advice = await adviceFor(EPOCH_CAUSE, failingServers([1, 2, 3], OLD_EPOCH_ERROR, '3.9.5'));
     assert.match(
       advice,
-      /\nTry the repair below in the spare server.* Stop servers 1, 2 and 3.*\n.*Rename version-2\/currentEpoch /,
+      /\nStop servers 1, 2 and 3.*\n.*Rename version-2\/currentEpoch /,
     );
     assert.doesNotMatch(advice, /aside/);
   });

@@ -46,7 +46,7 @@ describe('the rule for lost writes', () => {
       words:
         /^Committed data was lost\. Server 3 had reached at least zxid 0x100000200, but became the leader with an empty database\. Server 1 then discarded/,
       evidence: /Truncating log/,
-      fix: /copy version-2.* Stop all servers.* copy the chosen data there/,
+      fix: /copy version-2.* Stop all servers.* copy the chosen data into its place/,
     });
   });
 

@@ -84,6 +84,13 @@ describe("the deletion of another session's ephemeral znode", () => {
     assert.ok(problems.some(({ cause }) => cause.id === ID));
   });
 
+  const handOver = (path: string): string[] => [LOCKED, DELETED].map((line) => line.replace('/locks/a', path));
+
+  it('counts for a registration, and for any znode that another session takes over', async () => {
+    for (const lines of [handOver('/brokers/ids/1'), [...handOver('/shards/7'), `10:03:31 ${OTHER} create /shards/7 ephemeral`]])
+      assert.equal((await diagnose(logsWith(lines))).problems[0]?.cause.id, ID);
+  });
+
   const queue = Array.from({ length: 25 }, (_, index) => [
     `10:03:${10 + index} ${OWNER} create /queue/item-${index} ephemeral`,
     `10:03:${10 + index} ${OTHER} delete /queue/item-${index}`,
@@ -106,6 +113,9 @@ describe("the deletion of another session's ephemeral znode", () => {
     'the owner was already gone, and expires': [LOCKED, DELETED, `10:03:34 ${OWNER} expire`],
     'missing transactions may have changed its owner': [LOCKED, 'gap', DELETED],
     'the znodes are the items of a queue': queue.flat(),
+    'it hands work over': handOver('/workers/loadQueue/master-1:8083/part_7'),
+    'nothing shows harm': handOver('/blocks/7'),
+    'its multi failed': [LOCKED, `10:03:30 ${OTHER} multi delete=/locks/a error=-103`],
   };
   for (const [name, lines] of Object.entries(harmless))
     it(`is no problem if ${name}`, () =>
