@@ -179,7 +179,13 @@ export const dataHandlers = [
     async act(task, names) {
       const servers = serversNamed(task, names);
       for (const server of servers) await readData(server);
-      task.notes.copies = await takeCopies(task.lab.ensemble, task.notes.copyCommand, servers);
+      const isWanted = (folder) =>
+        !task.words.includes('Leave out the directories') ||
+        foldersOf(servers[0], 'dataLogDir').includes(folder);
+      const command = task.notes.copyCommand.replace(/\/\S+version-2/g, (folder) =>
+        isWanted(folder) ? folder : '',
+      );
+      task.notes.copies = await takeCopies(task.lab.ensemble, command, servers);
     },
   },
   {
@@ -221,7 +227,8 @@ export const dataHandlers = [
   { sentence: /^Do not start .+ yet: /, act: nothingToDo },
   // An earlier sentence or the command of the same step covers these.
   {
-    sentence: /^(?:Include the former|For that, stop it,|If version-2 is still there, leave it) /,
+    sentence:
+      /^(?:Include the former|Leave out the directories|For that, stop it,|If version-2 is still there, leave it) /,
     act: nothingToDo,
   },
   // The lab knows why data is missing, has a backup, and its clients remember no zxid.

@@ -29,10 +29,7 @@ Once srvr reports a Mode on all servers, copy the data again. It worked if the n
 
   it('removes no data if too few other servers are up, and names all failing servers', async () => {
     const advice = await adviceFor(EPOCH_CAUSE, failingServers([1, 2, 3], OLD_EPOCH_ERROR, '3.9.5'));
-    assert.match(
-      advice,
-      /\nStop servers 1, 2 and 3.*\n.*Rename version-2\/currentEpoch /,
-    );
+    assert.match(advice, /\nStop servers 1, 2 and 3.*\n.*Rename version-2\/currentEpoch /);
     assert.doesNotMatch(advice, /aside/);
   });
 
@@ -99,7 +96,9 @@ describe('a suggested command', () => {
   it('is for PowerShell on Windows', async () =>
     assert.deepEqual(await commandsWith({}, config('dataDir=D:/zk data\n')), [
       `tar cf "NETWORK_SHARE\\$(hostname)-$((Get-Date).Ticks).tar" 'D:\\zk data\\version-2'`,
+      'log-lens znodes FOLDER_OF_COPIES',
       "Rename-Item 'D:\\zk data\\version-2' ('version-2.old-' + (Get-Date).Ticks)",
+      'log-lens znodes FOLDER_OF_NEW_COPIES',
     ]));
 
   it('quotes a path with a space, and is omitted if the path has a command substitution', async () => {
@@ -108,8 +107,10 @@ describe('a suggested command', () => {
       /,mv '\/srv\/my zk\/version-2' /,
     );
     assert.deepEqual(await commandsWith({}, config('dataDir=/srv/$(id)\n')), [
+      'log-lens znodes FOLDER_OF_COPIES',
       'printf srvr | nc -w 5 localhost 2181',
       'printf srvr | nc -w 5 localhost 2181',
+      'log-lens znodes FOLDER_OF_NEW_COPIES',
     ]);
   });
 
@@ -145,9 +146,9 @@ describe('a suggested command', () => {
     };
     assert.match(
       (await runCli(['incidents', '.'], { cwd })).out,
-      /4\. ⚠ Data at risk\. Move[^$]*\n +\$ mv \/srv\/zk\/version-2 /,
+      /7\. ⚠ Data at risk\. Move[^$]*\n +\$ mv \/srv\/zk\/version-2 /,
     );
-    assert.match(await report('report.md'), /4\. ⚠ Data at risk\. Move.* `mv \/srv\/zk\/version-2 .*`\n/);
+    assert.match(await report('report.md'), /7\. ⚠ Data at risk\. Move.* `mv \/srv\/zk\/version-2 .*`\n/);
     assert.match(
       await report('report.html'),
       /<li>⚠ Data at risk\. Move.*<pre><code>mv \/srv\/zk.* &#38;&#38; mv /,

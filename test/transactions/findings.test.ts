@@ -16,7 +16,9 @@ const serverAt = (time: string): DataServer =>
   Object.assign(new DataServer(), { time: Date.parse(`2026-03-02T${time}Z`) }).snapshot();
 
 const creates = (parent: string, count: number, bytes = 0): string =>
-  Array.from({ length: count }, (_, index) => `create ${parent}/n${1000 + index} ${'x'.repeat(bytes)}`).join(' + ');
+  Array.from({ length: count }, (_, index) => `create ${parent}/n${1000 + index} ${'x'.repeat(bytes)}`).join(
+    ' + ',
+  );
 
 /** Returns the statement and the advice of the finding with a cause. */
 async function answerOf(id: string, files: AnyFiles): Promise<string> {
@@ -50,20 +52,52 @@ describe('a full heap', () => {
 
   it('names the subtree and its writer', async () =>
     assert.match(
-      await answerWith(serverAt('10:00:30').run(...filling).files(DATA)),
+      await answerWith(
+        serverAt('10:00:30')
+          .run(...filling)
+          .files(DATA),
+      ),
       /“\/jobs” holds 30 of 35 znodes, with 2\.7 MB\. Session 0x7 created 30 there .* Stop any growth of “\/jobs”/,
     ));
 
   it('prefers the subtree that grew to a larger, older one', async () => {
-    const server = serverAt('10:00:30').run('create /old', creates('/old', 35, 90_000)).snapshot();
+    const server = serverAt('10:00:30')
+      .run('create /old', creates('/old', 35, 90_000))
+      .snapshot();
     assert.match(await answerWith(server.run(...filling).files(DATA, /[23]$/)), /growth of “\/jobs”/);
   });
 
   it('does not blame znodes that were created afterwards', async () =>
-    assert.doesNotMatch(await answerWith(serverAt('10:04:00').run(...filling).files(DATA)), /\/jobs/));
+    assert.doesNotMatch(
+      await answerWith(
+        serverAt('10:04:00')
+          .run(...filling)
+          .files(DATA),
+      ),
+      /\/jobs/,
+    ));
+
+  it('names the subtree if the error has no date, and the log was quiet long before it', async () =>
+    assert.match(
+      await answerOf('memory/out-of-memory', {
+        'zk-1/zookeeper.log': serverLog(
+          1,
+          '10:00:00 INFO ZooKeeperServerMain: Starting server',
+          environment('10:00:01', 'zookeeper.version=3.8.4', 'os.memory.max=8MB'),
+          '10:00:02 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181',
+          runs('10:00:05'),
+        ),
+        'zk-1/zookeeper.out': 'Terminating due to java.lang.OutOfMemoryError: Java heap space\n',
+        ...serverAt('10:04:00')
+          .run(...filling)
+          .files(DATA),
+      }),
+      /growth of “\/jobs”/,
+    ));
 
   it('says that the data is small, unless the copy is old', async () => {
-    const answerAt = (time: string): Promise<string> => answerWith(serverAt(time).run('create /a data').files(DATA));
+    const answerAt = (time: string): Promise<string> =>
+      answerWith(serverAt(time).run('create /a data').files(DATA));
     assert.match(await answerAt('10:00:30'), /only 5 znodes with 4 B\..* Find out whether watches/);
     assert.match(await answerAt('03:00:30'), /Find out whether znodes or watches/);
   });
@@ -82,10 +116,16 @@ describe('a full heap', () => {
     const answerOn = (host: string, ...counts: readonly number[]): Promise<string> =>
       answerWith({
         [`${host}/syslog`]: counts
-          .map((count, index) => `2026-03-02T10:00:${index + 1}0+00:00 ${host} probe[7]: zk_watch_count=${count}\n`)
+          .map(
+            (count, index) =>
+              `2026-03-02T10:00:${index + 1}0+00:00 ${host} probe[7]: zk_watch_count=${count}\n`,
+          )
           .join(''),
       });
-    assert.match(await answerOn('zk-1', 3, 9000, 30_000), /watches on server 1 grew from 3 to 30,000 in 20 s/);
+    assert.match(
+      await answerOn('zk-1', 3, 9000, 30_000),
+      /watches on server 1 grew from 3 to 30,000 in 20 s/,
+    );
     assert.doesNotMatch(await answerOn('zk-2', 3, 9000, 30_000), /grew/);
     assert.doesNotMatch(await answerOn('zk-1', 3, 90, 300), /grew/);
     assert.doesNotMatch(await answerOn('zk-1', 3, 30_000, 3, 30_000), /grew/);
@@ -93,13 +133,17 @@ describe('a full heap', () => {
 });
 
 describe('an oversized reply', () => {
-  const server = serverAt('10:00:30').run('create /jobs', creates('/jobs', 1000), `create /blob ${'x'.repeat(200_000)}`);
-  const answerFor = (bytes: number): Promise<string> =>
+  const server = serverAt('10:00:30').run(
+    'create /jobs',
+    creates('/jobs', 1000),
+    `create /blob ${'x'.repeat(200_000)}`,
+  );
+  const answerFor = (bytes: number, chroot = ''): Promise<string> =>
     answerOf('packet-too-large/session-response', {
       ...serversWithSessions(),
       ...server.files(DATA),
       'billing/app.log': kafkaLog(
-        javaConnects('10:01:00'),
+        javaConnects('10:01:00').replace('/app', chroot),
         `10:02:00 Session ${FIRST_SESSION} for server zk1/10.0.0.1:2181, unexpected error, closing socket connection and attempting reconnect\njava.io.IOException: Packet len ${bytes} is out of range!`,
       ),
     });
@@ -110,7 +154,8 @@ describe('an oversized reply', () => {
     assert.match(await answerFor(200_088), /matches the data of “\/blob”/);
   });
 
-  it('only states a list of another size, and omits a short one', async () => {
+  it('only states a list of another size, and omits one that is short or outside the chroot', async () => {
+    assert.doesNotMatch(await answerFor(9020, '/app'), /jobs/);
     assert.match(await answerFor(8000), /“\/jobs” takes 9020 bytes\..* Read less at once/);
     assert.doesNotMatch(await answerFor(90_000), /“\//);
   });
@@ -122,7 +167,9 @@ describe('the hover on a path', () => {
       ...serversWithSessions(),
       ...data,
       'billing/app.log': kafkaLog(
-        ...(hosts ? [`10:00:59 Initiating client connection, connectString=${hosts} sessionTimeout=6000 watcher=w`] : []),
+        ...(hosts
+          ? [`10:00:59 Initiating client connection, connectString=${hosts} sessionTimeout=6000 watcher=w`]
+          : []),
         `10:01:00 Session establishment complete on server zk1/10.0.0.1:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
       ),
     });
@@ -142,7 +189,9 @@ describe('the hover on a path', () => {
 
   it('follows the chroot, or else offers the only match', async () => {
     const paths = ['/a', '/b', '/ids', '/a/ids', '/a/only', '/a/both', '/b/both'];
-    const data = serverAt('10:01:00').run(...paths.map((path) => `create ${path}`)).files(DATA);
+    const data = serverAt('10:01:00')
+      .run(...paths.map((path) => `create ${path}`))
+      .files(DATA);
     assert.match(await cardOf('/ids', data, 'zk1:2181/a'), /^\/a\/ids\n/);
     assert.equal(await cardOf('/ids', data, 'zk1:2181/b'), '');
     assert.equal(await cardOf('/only', data, 'zk1:2181'), '');
@@ -159,8 +208,14 @@ describe('the hover on a path', () => {
 
   it('knows znodes that are older than the transaction logs', async () => {
     const data = purged(false, /[23]$/);
-    assert.match(await cardOf('/config', data), /Created: .*:01\nsnapshot\.100000002: 6 B of data · children: 0$/);
-    assert.match(await cardOf('/leader', data), /\(ephemeral\): .*\(billing\)\nDeleted: .*session was closed/);
+    assert.match(
+      await cardOf('/config', data),
+      /Created: .*:01\nsnapshot\.100000002: 6 B of data · children: 0$/,
+    );
+    assert.match(
+      await cardOf('/leader', data),
+      /\(ephemeral\): .*\(billing\)\nDeleted: .*session was closed/,
+    );
     assert.match(await cardOf('/leader', purged(true, /3$/)), /^\/leader\nDeleted: .*session was closed$/);
   });
 

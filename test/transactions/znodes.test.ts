@@ -38,6 +38,8 @@ function transactions(...lines: readonly string[]): Buffer {
   return transactionLog(rows.join('\n'), 1000);
 }
 
+const withoutChroot = (lines: string): string => lines.replace('2181/app', '2181');
+
 const clients = {
   'billing/app.log': kafkaLog(javaConnects('10:01:00')),
   'reports/app.log': kafkaLog(javaConnects('10:03:00', OTHER)),
@@ -84,10 +86,14 @@ describe("the deletion of another session's ephemeral znode", () => {
     assert.ok(problems.some(({ cause }) => cause.id === ID));
   });
 
-  const handOver = (path: string): string[] => [LOCKED, DELETED].map((line) => line.replace('/locks/a', path));
+  const handOver = (path: string): string[] =>
+    [LOCKED, DELETED].map((line) => line.replace('/locks/a', path));
 
   it('counts for a registration, and for any znode that another session takes over', async () => {
-    for (const lines of [handOver('/brokers/ids/1'), [...handOver('/shards/7'), `10:03:31 ${OTHER} create /shards/7 ephemeral`]])
+    for (const lines of [
+      handOver('/brokers/ids/1'),
+      [...handOver('/shards/7'), `10:03:31 ${OTHER} create /shards/7 ephemeral`],
+    ])
       assert.equal((await diagnose(logsWith(lines))).problems[0]?.cause.id, ID);
   });
 
@@ -134,7 +140,7 @@ describe('a request that an ACL denied', () => {
   const denied = {
     ...clients,
     'billing/app.log': kafkaLog(
-      javaConnects('10:01:00'),
+      withoutChroot(javaConnects('10:01:00')),
       '10:04:00 Claim failed\norg.apache.zookeeper.KeeperException$NoAuthException: KeeperErrorCode = NoAuth for /claims/c-',
     ),
   };
@@ -179,7 +185,7 @@ describe('the path of a znode in a log', () => {
     ...serversWithSessions(),
     ...clients,
     'reports/app.log': kafkaLog(
-      javaConnects('10:03:00', OTHER),
+      withoutChroot(javaConnects('10:03:00', OTHER)),
       '10:03:30 Removed /locks/a.',
       '10:03:31 Listed /locks, but not /locks/ab or /var/locks/a',
     ),

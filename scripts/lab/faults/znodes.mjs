@@ -65,6 +65,19 @@ export const znodeFaults = [
       // The writer has stopped, and still needs its znodes.
       { sentence: /^Stop any growth of \/queue, |^Once a server is available, /, act: nothingToDo },
       {
+        sentence: /^It worked if a full GC leaves the heap well below its maximum\.$/,
+        async act({ servers: [server] }) {
+          await waitUntil('the server serves', () => server.mode());
+          const [, maxMb] = /-Xmx(\d+)m/.exec(server.read(JAVA_ENV));
+          const usedMb =
+            server
+              .read(`${LOGS}/gc.log`)
+              .match(/(?<=->)\d+(?=M)/g)
+              ?.at(-1) ?? 0;
+          if (usedMb > maxMb / 2) throw new Error(`${usedMb} MB are still in use`);
+        },
+      },
+      {
         sentence: /^Raise .+ above its (\d+) MB/,
         act: ({ servers: [server] }, mb) =>
           server.edit(JAVA_ENV, (text) => `${text}JVMFLAGS="$JVMFLAGS -Xmx${4 * mb}m"\n`),

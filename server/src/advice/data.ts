@@ -115,9 +115,14 @@ export const compareData = (deployment: Deployment, note: string | undefined): A
 });
 
 /** The check after a repair. That the servers agree proves nothing, because they may all have lost the same data. */
-export const compareAgain = (deployment: Deployment, targets: Targets = 'all'): AdviceStep => ({
+export const compareAgain = (
+  deployment: Deployment,
+  targets: Targets = 'all',
+  hasFormer = false,
+): AdviceStep => ({
   text: sentences(
     t('Once srvr reports a Mode on {0}, copy the data again.', formatTargets(deployment, targets)),
+    hasFormer && t('Leave out the directories that are no longer used.'),
     isStandalone(deployment)
       ? t('It worked if the new copy has the znodes that you noted, apart from ephemeral ones.')
       : t(

@@ -48,7 +48,7 @@ export const dataProcedure = (
   compareData(deployment, note),
   check,
   repair,
-  compareAgain(deployment),
+  compareAgain(deployment, 'all', former.length > 0),
 ];
 
 /** Offers a smaller repair before that of a procedure, but after its comparison. */
@@ -116,11 +116,14 @@ function confirmQuorum(deployment: Deployment, servers: readonly Server[]): Step
           text: t('Start {0}, if still down.', formatTargets(deployment, down)),
         }
       : { text: t('Start any other server that is down.'), isStart: true, servers: serversOf(others) },
-    sendSrvr(
-      deployment,
-      serversOf(others),
-      t('Go on only if the other servers have a quorum and all the data to keep.'),
-    ),
+    {
+      ...sendSrvr(
+        deployment,
+        'all',
+        t('Go on only if the other servers have a quorum and all the data to keep.'),
+      ),
+      servers: serversOf(others),
+    },
   ];
 }
 

@@ -4,7 +4,7 @@ import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import type { Certainty } from '../../protocol/incidents.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { outagesOf, type ServerOutage } from '../outages/outages.ts';
-import { findFullHeap } from '../pauses/fullHeap.ts';
+import { findFullHeap, fullHeapsOf } from '../pauses/fullHeap.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import { outputAtEnd } from './consoleOutput.ts';
 import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
@@ -163,7 +163,11 @@ export async function timeOfReport(report: EndReport, cluster: Cluster): Promise
   const down = server?.periods.findLast(
     (period) => period.role === 'down' && matchesEnd(report, server, period, false),
   );
-  return down?.from ?? at ?? server?.periods.at(-1)?.to ?? cluster.span?.to ?? modified ?? instant(0);
+  // A JVM with a full heap writes its GC log for longer than its server log.
+  const heaps = server && at === undefined && report.how === 'java-memory' ? await fullHeapsOf(server) : [];
+  const lastLine = server?.periods.at(-1)?.to;
+  const end = lastLine && instant(Math.max(lastLine, ...heaps.map(({ to }) => to)));
+  return down?.from ?? at ?? end ?? cluster.span?.to ?? modified ?? instant(0);
 }
 
 /**

@@ -2,13 +2,14 @@
 import { blockAt } from '../../files/blockCache.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import { cachedAsync } from '../../log/cached.ts';
-import { type Instant, shift } from '../../log/instant.ts';
+import { type Instant, instant, shift } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
-import { lastPeriod } from '../roles/periods.ts';
+import { lastPeriod, nextPeriod } from '../roles/periods.ts';
+import { collectedData, instantInData } from '../znodes/collectedData.ts';
 
 /** A number on a line of a log. */
 export interface Reading extends LineLocation {
@@ -18,6 +19,17 @@ export interface Reading extends LineLocation {
 
 /** A reading that is further from a full heap says nothing about it. */
 const MAX_DISTANCE_MS = 300_000;
+
+/** Returns until when a process may have run on, if `at` is only the last line of its quiet log. */
+export async function latestEnd(server: Server, at: Instant, cluster: Cluster): Promise<Instant> {
+  const down = nextPeriod(server, 'down', shift(at, -1));
+  if (down?.startsAtLastRecord && down.from <= at) return instant(Math.max(at, down.downBy ?? down.to));
+  const last = server.periods.at(-1);
+  if (last?.role !== 'standalone' || last.to > at) return at;
+  return instant(
+    Math.max(at, instantInData((await collectedData(cluster))?.state.lastTime ?? 0, cluster.logs)),
+  );
+}
 
 /**
  * Finds the other server with the least heap in use, in MB, at its next GC. An earlier GC may precede the growth of

@@ -4,6 +4,7 @@ import type { LogRecord } from '../../log/record.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { Cluster } from '../cluster.ts';
+import { appliedOperations } from '../znodes/appliedOperations.ts';
 import type { Disruption } from './disruption.ts';
 
 /** The ephemeral znodes that an expiry deleted. */
@@ -56,10 +57,11 @@ export async function deletedZnodes(
           omit();
           return deleted;
         }
-        const path = String(fields['path']);
-        if (!String(fields['operation']).startsWith('create')) continue;
-        hasCreations = true;
-        if (!deleted.paths.includes(path)) continue;
+        const created = appliedOperations(record).listed.filter(({ name }) => name.startsWith('create'));
+        hasCreations ||= created.length > 0;
+        const { paths } = deleted;
+        const path = created.find((znode) => paths.includes(znode.path))?.path;
+        if (path === undefined) continue;
         const session = String(fields['sessionId']);
         return { ...deleted, successor: { uri: log.uri, line, path, session, at: clock.toInstant(stamp) } };
       }

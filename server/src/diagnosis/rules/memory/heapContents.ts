@@ -27,11 +27,15 @@ export interface HeapContents {
   readonly evidence?: Evidence | undefined;
 }
 
-/** Znodes that take this share of a heap can fill it, because a server also keeps its last transactions. */
-const LARGE_SHARE = 0.25;
-/** An error without a date gets the time of the line before it, so the data may seem to grow this much later. */
+/** A subtree with this share of a heap fills it. */
+const LARGE_SHARE = 0.5;
+/** So does recent growth of this share, because a server also keeps several copies of its last transactions. */
+const GROWTH_SHARE = 0.15;
+/** The data does not fill a heap if another server needs less than this share of it. */
+const LEAN_SHARE = 0.25;
+/** Writes may go on for this long after a heap first counts as full. */
 const LATE_MS = 60_000;
-/** Data that was last written longer before says nothing about the heap. */
+/** Writes from longer before are not recent. */
 const MAX_AGE_MS = 3_600_000;
 
 const formatCount = (count: number): string => count.toLocaleString('en');
@@ -47,7 +51,7 @@ export async function explainHeap(
   const heapBytes = (heapMb ?? NaN) * 2 ** 20;
   const peer = await leanestPeer(server, at, cluster);
   const znodes: HeapContents =
-    peer && peer.value * 2 ** 20 < LARGE_SHARE * heapBytes
+    peer && peer.value * 2 ** 20 < LEAN_SHARE * heapBytes
       ? {
           text: capitalised(
             t('{0} held the same znodes in {1} MB of heap.', serverName(peer.server), peer.value),
@@ -95,10 +99,10 @@ async function explainByData(
     };
   }
   const isLate = (time?: number): boolean => dated(time) > at + LATE_MS;
-  const addedBytes = (growth: SubtreeGrowth): number =>
+  const addedBytes = (growth: SubtreeGrowth, since = -Infinity): number =>
     (Math.max(
       0,
-      countAdded(growth, (time) => !isLate(time)),
+      countAdded(growth, (time) => dated(time) >= since && !isLate(time)),
     ) *
       heapBytesOf(growth.subtree)) /
     (growth.subtree.descendants + 1);
@@ -110,6 +114,8 @@ async function explainByData(
   const { path, descendants, dataBytes, lastCreated } = growth.subtree;
   // Of a subtree that went on growing, only what the transactions show before that moment counts.
   const bytesThen = isLate(lastCreated) ? addedBytes(growth) : heapBytesOf(growth.subtree);
+  const isFiller =
+    bytesThen >= LARGE_SHARE * heapBytes || addedBytes(growth, at - MAX_AGE_MS) >= GROWTH_SHARE * heapBytes;
   const writer = await describeWriter(growth, server, at, cluster);
   return {
     ...writer,
@@ -123,7 +129,7 @@ async function explainByData(
       ),
       writer.text,
     ),
-    ...(bytesThen >= LARGE_SHARE * heapBytes && { filler: { kind: 'znodes', path } }),
+    ...(isFiller && { filler: { kind: 'znodes', path } }),
   };
 }
 

@@ -10,6 +10,7 @@ import { serverName } from '../../../facts/names.ts';
 import { onsetOf } from '../../../facts/outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findFullHeap, fullHeapsOf, maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
+import { latestEnd } from '../../../facts/pauses/heapUse.ts';
 import { isRunning } from '../../../facts/peers/peers.ts';
 import { nextPeriod } from '../../../facts/roles/periods.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
@@ -22,7 +23,7 @@ import { heapEvidence } from './heapEvidence.ts';
 import { repairByLargerHeap } from './heapRaised.ts';
 
 const fromConsole = fromEndReports('java-memory', ({ line, server, at }: EndReport, name, cluster) =>
-  describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at, cluster),
+  describe(/OutOfMemory(?:Error| encountered).*/.exec(line.text)?.[0] ?? '', name, server, at, cluster, true),
 );
 
 export const outOfMemory: Rule = {
@@ -156,6 +157,7 @@ async function describe(
   server: Server | undefined,
   at: Instant | undefined,
   cluster: Cluster,
+  isUndated = false,
 ): Promise<EndTexts> {
   const detail = describeError(error);
   if (error.includes('native thread'))
@@ -173,7 +175,12 @@ async function describe(
   const heapMb = server && (await maxHeapMb(server, at));
   const isHeap = option === undefined && server !== undefined && at !== undefined;
   const contents: HeapContents = isHeap
-    ? await explainHeap(server, at, heapMb ?? (await fullHeapsOf(server, at))[0]?.capacityMb, cluster)
+    ? await explainHeap(
+        server,
+        isUndated ? await latestEnd(server, at, cluster) : at,
+        heapMb ?? (await fullHeapsOf(server, at))[0]?.capacityMb,
+        cluster,
+      )
     : {};
   return {
     label: t('Out of memory'),
