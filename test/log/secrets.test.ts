@@ -175,6 +175,7 @@ const SECRETS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const HARMLESS = [
+  'tcpdump -U -i eth0 -w quorum.pcap',
   'maxClientCnxns changed from 60 to 10',
   'changed password expiry for web from 90 to 30',
   'token accepted, and pool.size changed from 10 to 20',

@@ -83,6 +83,19 @@ describe("Correlate from an application's line", () => {
     );
   });
 
+  it('masks secrets in the rows themselves, and in their labels', async () => {
+    const messages = syslog([
+      ...every(10, (at) => `app[7]: connecting with password=${at === 1_790 ? 55_443_322 : 1_000}`),
+      [1_750, 'confd[8]: db.password changed from tulip to daisy'],
+    ]);
+    const { before } = await answerAt({ ...ensemble(), 'zk-1/messages': messages }, timeAt(1_800));
+    assert.deepEqual(
+      before?.rows.map(({ label, text }) => `${label} · ${text}`),
+      ['new · confd: db.password changed from *** to ***', 'other value · app: connecting with password=***'],
+    );
+    assert.doesNotMatch(JSON.stringify(before), /tulip|daisy|55,?443/);
+  });
+
   it('masks secrets', async () => {
     const text = await textAt(
       { ...LOGS, 'mail-1/syslog': LOGS['mail-1/syslog']?.replace('reload', 'password=hunter22') ?? '' },

@@ -36,7 +36,7 @@ export function refusalOf(head: FileHead, refusals: readonly Recognition[], isDa
   if (specific) return specific;
   const isMostlyTimed = lines.filter(hasTime).length >= lines.length / 2;
   // The commands of a shell transcript are read as changes.
-  const isLog = ((isMostlyTimed || hasTimedEntries(lines)) && !hasPrompt(lines)) || undefined;
+  const isLog = ((isMostlyTimed || (!isDated && hasTimedEntries(lines))) && !hasPrompt(lines)) || undefined;
   const partialMatch = refusals.find(({ isPartialMatch }) => isPartialMatch);
   const serverLines = hasPrompt(lines) ? [] : lines.filter((line) => SERVER_LINE.test(line));
   if (partialMatch && (isDated || !FIELD.test(serverLines[0] ?? '')))

@@ -100,7 +100,7 @@ function isValueOfSecret(match: RegExpExecArray): boolean {
 }
 
 const COMMAND_END = /[\n“”|;]|&&/;
-const USER_OPTION = /\s(?:-[uU]|-D ["']?\w{1,8}=|--?(?:[a-z]{1,20}-)?(?:user(?:name)?|login)\b)/;
+const USER_OPTION = /\s(?:-[uU](?! -)|-D ["']?\w{1,8}=|--?(?:[a-z]{1,20}-)?(?:user(?:name)?|login)\b)/;
 /** The `-u` of these is a unit, or the account that runs another command. */
 const NO_LOGIN =
   /\b(?:sudo|runuser|journalctl|systemd-run|(?:docker|podman) (?:run|exec|create))(?: -\S{1,80}(?: [^\s-]\S{0,80})?){0,12}/g;
