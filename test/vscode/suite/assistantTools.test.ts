@@ -14,7 +14,7 @@ describe('Tools for assistants', function () {
     const ours = (): unknown[] => vscode.lm.tools.filter(({ name }) => name.startsWith('logLens_'));
     // They are offered once the log has started the server.
     await until('the tools', () => ours().length > 0, 30_000);
-    assert.equal(ours().length, 8);
+    assert.equal(ours().length, 9);
     const { content } = await vscode.lm.invokeTool('logLens_incidents', {
       input: {},
       toolInvocationToken: undefined,

@@ -17,7 +17,7 @@ const MAX_ANCESTORS = 20;
 const linkTo = (target: ZnodesTarget): string => commandLink(PAGE_COMMANDS.showPage, target);
 
 /** The answers for the paths that were opened, so that going back reads nothing. */
-const answersOf = cached((_: Snapshot) => new Map<string, RunOnce<Znodes>>());
+const answersOf = cached(() => new Map<string, RunOnce<Znodes>>());
 
 /** Stands in for the page while the data is read, or after that was cancelled. */
 export const znodesPlaceholder = (target: ZnodesTarget, isCancelled: boolean): Page => ({

@@ -45,7 +45,7 @@ const FIRST_ZXIDS: readonly (bigint | undefined)[] = [1n, 0x1_0000_0001n];
 const EMPTY_TREE = ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'];
 
 /** Why each snapshot of a copy is damaged, so that it is read only once. */
-const damageIn = cached((_: DataCopy) => new Map<CopyFile, string>());
+const damageIn = cached(() => new Map<CopyFile, string>());
 
 /**
  * Visits what a server would load: the newest valid snapshot, and the transactions after it. Each snapshot that
