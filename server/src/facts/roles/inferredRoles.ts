@@ -57,8 +57,8 @@ class RoleInference {
   #searchRound: number | undefined;
   /** The time between its last two votes, if they belong to one search for a leader. */
   #voteGapMs = 0;
-  /** The round in which it was elected, while it leads. */
-  #round: number | undefined;
+  /** The vote that showed its election, while it leads. */
+  #election: PeerObservation['vote'];
   /** True if it may have served unobserved since the current outage began. */
   #mayHaveServed = false;
   /** The last time in the current outage in which it was not heard, and no log is from the leader. */
@@ -77,7 +77,17 @@ class RoleInference {
     if (current?.role === role && isServing(current)) {
       // Neither a follower's vote nor its next join shows that it was following all the time.
       if (startBound && role === 'following') return;
-      if (role === 'leading' && !differ(vote?.round, this.#round) && !differ(epoch, current.epoch)) {
+      // Rounds begin anew when all servers restart, but the epoch in their votes has grown.
+      const isElectedAgain =
+        vote?.kind === 'looking' &&
+        at > current.knownUntil &&
+        Number(vote.epoch) > Number(this.#election?.epoch);
+      if (
+        role === 'leading' &&
+        !isElectedAgain &&
+        !differ(vote?.round, this.#election?.round) &&
+        !differ(epoch, current.epoch)
+      ) {
         current.knownUntil = Math.max(current.knownUntil, until);
         return;
       }
@@ -105,7 +115,7 @@ class RoleInference {
     }
     this.#mayHaveServed = false;
     this.#lastGap = undefined;
-    this.#round = vote?.round;
+    this.#election = vote;
     const period = this.#begin(observation);
     Object.assign(period, { servingFrom: period.from, startBound }, epoch !== undefined && { epoch });
   }
@@ -195,7 +205,7 @@ class RoleInference {
   /** Whether a vote was sent before its sender won an election, or before the join that was just logged. */
   #isQueuedVote({ at, vote }: PeerObservation, service: InferredPeriod): boolean {
     const isOld =
-      (vote?.round ?? NaN) <= (this.#round ?? NaN) || (vote?.epoch ?? NaN) < (service.epoch ?? NaN);
+      (vote?.round ?? NaN) <= (this.#election?.round ?? NaN) || (vote?.epoch ?? NaN) < (service.epoch ?? NaN);
     if (service.role === 'leading' && isOld && at <= service.knownUntil) return true;
     return (
       vote !== undefined &&

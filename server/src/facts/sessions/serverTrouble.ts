@@ -58,7 +58,13 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
       losses.some((event) => {
         const isDuring =
           event.at >= outage.from - OUTAGE_SLACK_MS - event.resolutionMs && event.at <= outage.to;
-        if (!isDuring) return false;
+        // A client of a single server cannot reconnect while that server is down.
+        const isOverBefore =
+          cluster.size <= 1 &&
+          event.at < outage.from &&
+          events.at(-1)?.kind === 'established' &&
+          disruption.to < outage.to - OUTAGE_SLACK_MS;
+        if (!isDuring || isOverBefore) return false;
         const target = serverOfEvent(event, cluster);
         // One server that has long been out does not explain a failure at an unknown address.
         return target

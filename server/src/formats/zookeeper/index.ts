@@ -12,7 +12,7 @@ import { coloursOf } from './colours.ts';
 import { connectionReader } from './connections.ts';
 import { headerFinder, headerShape, levelAt } from './header.ts';
 import { idsOn } from './ids.ts';
-import { isMostlyServer, isClientLog, recogniseLayout } from './recognise.ts';
+import { isMostlyServer, isClientLog, recogniseLayout, withoutLoadedClasses } from './recognise.ts';
 import { readRecords } from './records.ts';
 import { searchTexts } from './searchTexts.ts';
 import { messageReader } from './serverMessages/index.ts';
@@ -89,7 +89,9 @@ const usualLevel: UsualLevel = (className, message) =>
  * unread.
  */
 function unknownLayout({ lines }: FileHead): Recognition | undefined {
-  const candidates = lines.filter((line) => /\d/.test(line) && !/\sat [\w.$/]+\(/.test(line));
+  const candidates = withoutLoadedClasses(lines).filter(
+    (line) => /\d/.test(line) && !/\sat [\w.$/]+\(/.test(line),
+  );
   const marked = candidates.filter((line) => MARKS.some((mark) => line.includes(mark))).length;
   if (marked < MIN_MARKED_LINES || marked * 3 < candidates.length) return undefined;
   const reason = t(

@@ -88,9 +88,12 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   if (loss.kind !== 'expired' && loss.kind !== 'expiry-injected') return undefined;
   return {
     label: t('Session expired'),
-    text: disruption.client?.knownProgram?.endsSessionAtAnyError
-      ? t('the cause is unknown')
-      : t('the client was out of contact with the servers for too long'),
+    // Curator may also reset a client that has just connected.
+    text:
+      disruption.client?.knownProgram?.endsSessionAtAnyError ||
+      (loss.kind === 'expiry-injected' && loss.wasConnected && disruption.timeoutMs)
+        ? t('the cause is unknown')
+        : t('the client was out of contact with the servers for too long'),
     detail: t('These lines do not show why.'),
     fix: () => [checkClientPauses(disruption.client), serverLogStep(disruption, cluster)],
   };

@@ -77,6 +77,8 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
     .slice(all.lastIndexOf(lines.at(-1) as ClientNotice))
     .some(({ kind, state }) => kind === 'established' || state === 'RECONNECTED');
   const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
+  // The Java client fails a request on a closed handle with the same code. A real expiry has more lines.
+  const mayBeClosed = lines.every(({ text }) => text.includes('KeeperErrorCode = Session expired'));
   const isLost = lines.some(isExpiry);
   const lost = isLost ? 'session' : 'connection';
   const reactions = reactionsIn(
@@ -98,7 +100,9 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
             : t('No connection'),
       text: sentences(
         hasExpired
-          ? t("The client's session had expired.")
+          ? mayBeClosed
+            ? t("The client's session had expired, or the application had closed it, as it does at shutdown.")
+            : t("The client's session had expired.")
           : isLost
             ? t('The client had no connection to ZooKeeper, and reported that it lost its session.')
             : lines.every(isTimeout)

@@ -59,6 +59,20 @@ async function ttlAdvice(cluster: Cluster): Promise<string | false> {
   return mayUseTtl && t('From ZooKeeper 3.5.4, a TTL znode needs extendedTypesEnabled=true on all servers.');
 }
 
+/** A program that fails logs the same exception again until it has shut down. */
+const RETHROWN_MS = 10_000;
+
+/** Drops the faults that another rule explains, and their repetitions without a path. */
+function withoutFaults(notices: readonly ClientNotice[]): ClientNotice[] {
+  let last: ClientNotice | undefined;
+  return notices.filter((line) => {
+    if (line.fault) last = line;
+    return (
+      !line.fault && !(last && !line.path && line.code === last.code && line.at - last.at <= RETHROWN_MS)
+    );
+  });
+}
+
 export const clientRequestFailed: Rule = {
   id: 'client-request/failed',
   kind: 'clients',
@@ -79,12 +93,7 @@ export const clientRequestFailed: Rule = {
       return `${line.code} ${change?.kind === 'delete' && !change.isTransient}`;
     };
     const groups = clientsOf(cluster).flatMap((client) =>
-      [
-        ...listsBy(
-          client.notices.filter(({ fault }) => !fault),
-          keyOf,
-        ).values(),
-      ]
+      [...listsBy(withoutFaults(client.notices), keyOf).values()]
         .filter((lines) => lines[0] && textsOf(lines[0]))
         .map((lines) => ({ client, lines, title: t('a request failed') })),
     );
