@@ -24,7 +24,7 @@ import {
   backups,
   clientFloods,
   dropouts,
-  followUp,
+  firstIncidents, followUp,
   otherPrograms,
   rotated,
   small,
@@ -41,6 +41,7 @@ const PARTS = {
   dropouts,
   backups,
   'client-floods': clientFloods,
+  incidents: firstIncidents,
   'follow-up': followUp,
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
@@ -64,7 +65,7 @@ const HELP = `npm run bench [-- OPTIONS]
   --rounds 3        how often each part is measured; medians are printed
   --only NAME,NAME  measure only these parts: ${Object.keys(PARTS).join(', ')}
   --dir FOLDER      where the logs are written, once; default: the temporary folder
-  --folder FOLDER   real logs for "small", "follow-up" and "requests-folder"; default: samples/incident
+  --folder FOLDER   real logs for "small", "incidents", "follow-up" and "requests-folder"; default: samples/incident
   --against FOLDER  bundles of another build, to compare the terminal's times with
   --dist FOLDER     bundles to measure; default: build them first
 

@@ -54,6 +54,23 @@ export async function rotated(run) {
   });
 }
 
+/** Times only the first `incidents`: on the three weeks in all three forms, and on the given folder. */
+export async function firstIncidents(run) {
+  const weeksWith = (options) => weeksFolder({ size: run.size, ...options }, run.dir).folder;
+  const folders = {
+    'Three weeks': weeksWith({}),
+    'Three weeks as `.gz`': weeksWith({ gzip: true }),
+    'Three weeks in 2,520 hourly files': weeksWith({ files: 21 * 24 }),
+    [`\`${run.folder}\``]: run.folder,
+  };
+  const figures = [];
+  for (const [name, folder] of Object.entries(folders))
+    figures.push(
+      ...(await timeCommands(run, { [`${name}: the first \`incidents\``]: ['incidents', folder] })),
+    );
+  return figures;
+}
+
 /** Times `incidents` on folders of typical size. */
 export function small(run) {
   const { folder } = weeksFolder({ size: 2.5e6, hours: 1, files: 3, debugServer: 1 }, run.dir);

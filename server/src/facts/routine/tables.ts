@@ -127,23 +127,24 @@ export async function warningsIn(
 ): Promise<Warnings> {
   const tables = wholeWarnings(logs, span);
   if (tables) return { tables, unreadUntil: -Infinity };
-  const uriByRecord = new Map<string, string>();
-  const select = (record: LogRecord, { log, clock }: DatedLog): LogRecord | undefined => {
-    const at = clock.toInstant(record.stamp);
-    // A zookeeper.out may repeat the zookeeper.log next to it.
-    const key = `${at} ${record.message.trim()}`;
-    if (!(at >= span.from && at <= span.to) || (uriByRecord.get(key) ?? log.uri) !== log.uri)
-      return undefined;
-    uriByRecord.set(key, log.uri);
-    return record;
-  };
-  // An unreadable log is reported elsewhere.
-  const counting = { select, onUnreadable: () => undefined, maxWarnings: MAX_WARNINGS, signal };
   const newestFirst = (
-    await mapConcurrently(logs, 1, async (dated) => (await indexed(dated, counting)) ?? [])
+    await mapConcurrently(logs, 1, async (dated) => (await indexed(dated, { signal })) ?? [])
   )
     .flat()
     .sort((a, b) => spanOf(b).to - spanOf(a).to);
+  // A zookeeper.out may repeat the zookeeper.log next to it.
+  const mayRepeat = newestFirst.map(spanOf).some(({ to }, at, all) => to >= (all[at - 1]?.from ?? Infinity));
+  const uriByRecord = new Map<string, string>();
+  const select = (record: LogRecord, { log, clock }: DatedLog): LogRecord | undefined => {
+    const at = clock.toInstant(record.stamp);
+    if (!(at >= span.from && at <= span.to)) return undefined;
+    if (!mayRepeat) return record;
+    const key = `${at} ${record.message.trim()}`;
+    if (!uriByRecord.has(key)) uriByRecord.set(key, log.uri);
+    return uriByRecord.get(key) === log.uri ? record : undefined;
+  };
+  // An unreadable log is reported elsewhere.
+  const counting = { select, onUnreadable: () => undefined, maxWarnings: MAX_WARNINGS, signal };
   const end = Math.min(span.to, newestFirst[0] ? spanOf(newestFirst[0]).to : 0);
   const part = partBefore(newestFirst, [end], [end - span.from], MAX_WARNING_BYTES);
   const counted = await countPart(part, counting);

@@ -5,7 +5,7 @@ import { areDisjoint } from '../../grouping/activity.ts';
 import type { GroupingResult } from '../../grouping/groupByServer.ts';
 import { type Group, idOf } from '../../grouping/groups.ts';
 import { hasNumber, hostWords, withoutCopyMark } from '../../grouping/hostWords.ts';
-import { cachedByKey } from '../../log/cached.ts';
+import { cached, cachedByKey, cachedByText } from '../../log/cached.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import type { LogFacts } from './logFacts.ts';
@@ -45,12 +45,10 @@ export async function findCopies(
     const { group, reason } = owners.get(uri) ?? {};
     return group && (reason?.by === 'user' || isIdentified(group)) ? group : undefined;
   };
+  const hostsIn = cachedByText((name) => hostWords(name).filter((word) => HOST_WORD.test(word)));
   const hosts = new Map(
     groups.flatMap(({ names, logs: files }) =>
-      files.map(({ uri, name = '' }) => [
-        uri,
-        names.includes(name) ? hostWords(name).filter((word) => HOST_WORD.test(word)) : [],
-      ]),
+      files.map(({ uri, name = '' }) => [uri, names.includes(name) ? hostsIn(name) : []]),
     ),
   );
   /** Logs that the user filed under two hosts both stay, so that neither host seems to have none. */
@@ -77,6 +75,8 @@ export async function findCopies(
   };
   const copies = new Map<string, string>();
   for (const candidates of byStart.values()) {
+    // Servers that rotate by the hour begin many files at the same time.
+    if (candidates.every(serverOf) && new Set(candidates.map(serverOf)).size === candidates.length) continue;
     const originals: LogFile[] = [];
     for (const log of candidates.sort(byMerit)) {
       for (const other of originals.slice(-MAX_COMPARED))
@@ -89,8 +89,10 @@ export async function findCopies(
 }
 
 /** Whether a group is a particular server, and not just a folder such as `backup`. */
-const isIdentified = (group: Group): boolean =>
-  idOf(group) !== undefined || group.names.some((name) => hostWords(name).some(hasNumber));
+const isIdentified = cached(
+  (group: Group): boolean =>
+    idOf(group) !== undefined || group.names.some((name) => hostWords(name).some(hasNumber)),
+);
 
 const comparisons = cachedByKey<boolean>();
 

@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { detectAny } from '../../server/src/formats/detect.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { dropsOut, logsWith, syslog, timeAt } from '../support/recurringDropouts.ts';
+import { countAsyncSteps, countSteps } from '../support/steps.ts';
+import { runCli } from '../support/terminal.ts';
+
+const stepsIn = (steps: ReadonlyMap<string, number>, name: string): number =>
+  [...steps].reduce((sum, [place, count]) => sum + (place.startsWith(`${name} at `) ? count : 0), 0);
+
+describe('the budget of work for the logs of other programs', () => {
+  it('holds for In common, which parses only new messages in the compared windows', async () => {
+    const starts = [410, 1_130, 1_420, 2_110];
+    const noise = Array.from(
+      { length: 4_800 },
+      (_, at) => [at / 2, `proxy[7]: request ${at} served`] as const,
+    );
+    const job = starts.map((start) => [start - 3, 'archiver[9]: copying the volume'] as const);
+    const { path } = new LogFolder({
+      ...logsWith(starts.map(dropsOut), 2_400),
+      'zk-1/messages': syslog([...noise, ...job]),
+    });
+    const steps = await countAsyncSteps(async () => {
+      const { out } = await runCli(['incidents', path, '--zone', 'UTC', '--no-cache']);
+      assert.match(out, /In common .*copying the volume/);
+    });
+    const parsing = stepsIn(steps, 'readTimedLine');
+    assert.ok(parsing > 0 && parsing < noise.length, `${parsing} steps`);
+  });
+
+  const linesOf = (length: number, message: (at: number) => string): string[] =>
+    Array.from({ length }, (_, at) => `2026-03-02 ${timeAt(at)}.120 INFO [pool-1] ${message(at)}`);
+
+  for (const second of [
+    'shop.Cart - started',
+    'org.apache.zookeeper.ClientCnxn - Opening socket connection to server zk-1/10.0.0.1:2181.',
+  ])
+    it(`holds for a small rotated file, which is not searched as a paste: ${second}`, () => {
+      const stepsFor = (length: number): number => {
+        const lines = linesOf(length, (at) => (at === 1 ? second : `shop.Cart - order ${at} stored`));
+        const head = { name: 'shop-2026-03-02.log', lines, isWhole: true };
+        return stepsIn(
+          countSteps(() => assert.equal(detectAny(head)?.format.id, 'other')),
+          'readHeaderLine',
+        );
+      };
+      assert.ok(stepsFor(400) < stepsFor(20));
+    });
+
+  it('still finds the messages of a server in a long text without classes', () => {
+    const lines = linesOf(
+      60,
+      (at) => `Expiring session 0x100000a4c1e00${10 + at}, timeout of 4000ms exceeded`,
+    );
+    assert.equal(detectAny({ name: '', lines, isWhole: true })?.format.id, 'zookeeper');
+  });
+});
