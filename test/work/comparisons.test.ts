@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { mayBeNotes } from '../../server/src/files/excerpts/notesLog.ts';
 import { detectAny } from '../../server/src/formats/detect.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { dropsOut, logsWith, syslog, timeAt } from '../support/recurringDropouts.ts';
@@ -47,6 +48,19 @@ describe('the budget of work for the logs of other programs', () => {
       };
       assert.ok(stepsFor(400) < stepsFor(20));
     });
+
+  it('holds for a thread dump and a short syslog, which are not searched as notes', () => {
+    const dump =
+      '2026-03-02 10:00:00\nFull thread dump OpenJDK 64-Bit Server VM:\n\nThreads class SMR info:\n';
+    const log = syslog(Array.from({ length: 60 }, (_, at) => [at, 'systemd[1]: Started the daily cleanup.']));
+    for (const text of [dump, log]) {
+      assert.equal(mayBeNotes('saved', Buffer.from(text)), false);
+      assert.equal(
+        mayBeNotes('saved', Buffer.from(`${text}\nThen:\n${linesOf(1, () => 'LOOKING').join()}\n`)),
+        true,
+      );
+    }
+  });
 
   it('still finds the messages of a server in a long text without classes', () => {
     const lines = linesOf(

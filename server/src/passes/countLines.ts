@@ -52,6 +52,8 @@ export class LineCounter {
   readonly #stamps: QuickStamps;
   /** How many words parsed records had before their message, in ascending order. */
   readonly #layouts: number[] = [];
+  /** The column of the last parsed message. Another one in that column has no new layout. */
+  #messageColumn = -1;
   #line = 0;
   #isInLongLine = false;
 
@@ -114,7 +116,14 @@ export class LineCounter {
   }
 
   #learnLayout(text: string, message: string): void {
-    if (this.#layouts.length === MAX_LAYOUTS || !text.endsWith(` ${message}`)) return;
+    const column = text.length - message.length;
+    if (
+      this.#layouts.length === MAX_LAYOUTS ||
+      column === this.#messageColumn ||
+      !text.endsWith(` ${message}`)
+    )
+      return;
+    this.#messageColumn = column;
     const words = text.slice(0, -message.length).match(/ +/g)?.length ?? 0;
     if (this.#layouts.includes(words)) return;
     this.#layouts.push(words);
@@ -156,7 +165,7 @@ class QuickStamps {
       this.#minute = stamp - millisecondsAt(bytes, seconds);
       // Otherwise the stamp comes from another time on the line.
       this.#beforeSeconds =
-        this.#minute % 60_000 === 0 ? Uint8Array.from(bytes.subarray(start, seconds)) : undefined;
+        this.#minute % 60_000 === 0 ? new Uint8Array(bytes.subarray(start, seconds)) : undefined;
     }
     return stamp;
   }

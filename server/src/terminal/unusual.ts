@@ -18,6 +18,9 @@ import { reportReadProgress } from './progress.ts';
 import { parseTimeRange } from './timeOptions.ts';
 import { limitOptimiser } from './v8Flags.ts';
 
+/** Smaller logs are counted before inlining pays off. */
+const MIN_OPTIMISED_BYTES = 12 << 20;
+
 /**
  * `log-lens unusual PATH…`: prints what is unusual before and during the findings. Returns the exit code: 2 for
  * unreadable input, 1 if nothing is unusual, and otherwise 0.
@@ -29,7 +32,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
     withoutAtText(await openForDiagnosis(pathsWithAtFile(args), args.settings), args),
   );
   const { snapshot } = opened;
-  limitOptimiser(false);
+  if (opened.logs.reduce((sum, { size }) => sum + size, 0) > MIN_OPTIMISED_BYTES) limitOptimiser(false);
   snapshot.context.reader?.waitsFor(opened.logs);
   await readServerLogs(snapshot, reportReadProgress);
   const unread = opened.unread.filter(

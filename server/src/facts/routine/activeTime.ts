@@ -15,7 +15,12 @@ export class ActiveTime {
   readonly #elapsed: Float64Array;
 
   constructor(periods: readonly Span[]) {
-    const edges = Float64Array.from(new Set(periods.flatMap(({ from, to }) => [from, to]))).sort();
+    const all = new Float64Array(2 * periods.length);
+    periods.forEach(({ from, to }, index) => {
+      all[2 * index] = from;
+      all[2 * index + 1] = to;
+    });
+    const edges = all.sort().filter((at, index) => at !== all[index - 1]);
     const gaps = edges.map((at, index) => at - (edges[index - 1] ?? at));
     const maxGapMs = Math.max(MAX_SILENCE_MS, MAX_SILENCE_GAPS * (gaps.toSorted()[gaps.length >> 1] ?? 0));
     let totalMs = 0;
