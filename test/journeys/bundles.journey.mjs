@@ -60,7 +60,9 @@ export default async (open) => {
     await workbench.press('Control+Alt+k');
     await eventually(
       workbench.pickItems,
-      ([first]) => / 0 ms {2}server 9 \(zk-78\) {2}zookeeper\.log:\d+$/.test(first.label),
+      ([state, first]) =>
+        state.separator === 'state' &&
+        / 0 ms {2}server 9 \(zk-78\) {2}zookeeper\.log:\d+$/.test(first?.label),
       'the same line in the other folder',
     );
     await workbench.press('Enter');

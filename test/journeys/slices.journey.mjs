@@ -27,7 +27,7 @@ export default async (open) => {
     await workbench.screenshot('line-number-menu');
     await chooseFromMenu(workbench, 'Correlate Around This Line');
     await assertEventually(async () => {
-      const [other] = await workbench.pickItems();
+      const other = (await workbench.pickItems()).find(({ separator }) => separator !== 'state');
       assert.match(other?.label ?? '', /server 1 \(zk-2\) +zookeeper\.log:/);
       assert.match(other?.label ?? '', /^\s*0 ms/);
     });
@@ -67,7 +67,7 @@ export default async (open) => {
     // Correlating from the slice starts at the cursor's line, which has another number in the whole log.
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
-      const [landing] = await workbench.pickItems();
+      const landing = (await workbench.pickItems()).find(({ separator }) => separator !== 'state');
       assert.match(landing?.label ?? '', /server 1 \(zk-2\) +zookeeper\.log:2000/);
     });
     await workbench.press('Enter');
