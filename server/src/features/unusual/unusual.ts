@@ -1,4 +1,5 @@
 import { mayBePlanned } from '../../diagnosis/traits.ts';
+import { isSameLine } from '../../facts/evidence.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
