@@ -136,6 +136,19 @@ describe('the folders of a copy', () => {
       );
     });
 
+  it('prefers the current dataLogDir to a former one with a better name', async () => {
+    const server = started().snapshot().run('create /b').snapshot().run('create /c');
+    const { copies } = await answerTo({
+      ...server.files('srv/zk/data/version-2', /snapshot/),
+      ...server.files('srv/zk/datalog/version-2', /log.*1$/),
+      ...server.files('srv/disk2/version-2', /log.*[^1]$/),
+    });
+    assert.deepEqual(
+      copies.map((copy) => copy.znodes),
+      [9, 6],
+    );
+  });
+
   it('does not join the folders of two servers', async () => {
     for (const [a, b] of [
       ['zk-1', 'zk-2'],

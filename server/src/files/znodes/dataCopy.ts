@@ -79,12 +79,24 @@ const readerOf =
     return content.withSource(({ source }) => use(source), { signal });
   };
 
+/** Each snapshot starts a new log, but one may come late, and one at a restart. */
+const MAX_SNAPSHOTS_AFTER_LOG = 2;
+/** Ranks a former dataLogDir below any other that fits. */
+const OUTDATED_FACTOR = 1e-4;
+
+/** Whether a folder's transaction logs ended long before another's snapshots did. */
+const isOutdated = ({ logs }: DataCopy, { snapshots }: DataCopy): boolean =>
+  snapshots.filter(({ zxid }) => zxid > (logs.at(-1)?.zxid ?? zxid)).length > MAX_SNAPSHOTS_AFTER_LOG;
+
 /** Joins a dataDir and a dataLogDir if each is the other's only best match. */
 function joinLogFolders(folders: readonly DataCopy[]): DataCopy[] {
   const dataDirs = folders.filter(({ logs }) => logs.length === 0);
   const logDirs = folders.filter(({ snapshots }) => snapshots.length === 0);
   const bestMatch = (folder: DataCopy, candidates: readonly DataCopy[]): DataCopy | undefined => {
-    const byScore = listsBy(candidates, ({ uri }) => similarity(folder.uri, uri));
+    const byScore = listsBy(candidates, (other) => {
+      const score = similarity(folder.uri, other.uri);
+      return isOutdated(folder, other) || isOutdated(other, folder) ? score * OUTDATED_FACTOR : score;
+    });
     return only(byScore.get(Math.max(0, ...byScore.keys())));
   };
   return folders.flatMap((folder) => {
