@@ -158,6 +158,7 @@ describe('records that lost their line breaks', () => {
       assert.match((await runCli(['incidents', path])).out, new RegExp(`9\\.3 s[^]*${name}:${line}\\b`));
       const { problems } = JSON.parse((await runCli(['incidents', path, '--json'])).out) as IncidentsAnswer;
       assert.equal(problems[0]?.lines[0]?.line, line);
+      assert.match((await runCli(['sessions', path])).out, new RegExp(`${name}:${line}\\b`));
       assert.match((await runCli(['merge', path])).out, new RegExp(`${name}:${line} +WARN`));
     });
 

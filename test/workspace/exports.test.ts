@@ -162,8 +162,9 @@ describe('the command line, given a JSON export', () => {
   });
 
   it('does not treat a line number of the JSON as a line number of the converted log', async () => {
-    const { err } = await runCli(['correlate', '.', '--at', 'export.json:3'], { cwd });
-    assert.match(err, /its messages are read as the log export\.json!\/export\.log/);
+    const { out } = await runCli(['correlate', '.', '--at', 'export.json:9', '--json'], { cwd });
+    const { uri, line } = (JSON.parse(out) as Correlation).pivot;
+    assert.match(`${uri}:${line}`, /\/export\.log:1$/);
   });
 
   it('reports an export of an unknown shape, and reads none of it', async () => {
