@@ -48,8 +48,13 @@ export default async (open) => {
 async function checkExport(workbench, file, text) {
   const line = text.split('\n').findIndex((row) => row.includes(`Expiring session ${SESSION}`)) + 1;
   await workbench.openFile(file, line);
-  await eventually(workbench.notifications, (all) => all.includes(`${file} is a log export.`), 'the offer');
-  await workbench.clickNotificationButton('Open as Log');
+  // The toast may be gone by now.
+  const { page } = workbench;
+  await page.locator('#status\\.notifications').click();
+  const offer = page.locator('.notifications-center .notification-list-item', {
+    hasText: `${file} is a log export.`,
+  });
+  await offer.getByRole('button', { name: 'Open as Log' }).click();
   await eventually(workbench.activeTab, (tab) => tab?.name === 'download.log', 'the converted log');
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.screenshot(`${file}-as-log`);

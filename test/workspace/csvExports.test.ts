@@ -65,6 +65,7 @@ describe('a CSV export becomes a log with the oldest line first', () => {
       'unknown',
       text,
     ]),
+    'a space after each delimiter': [HEADER, ...ROWS].map((row) => `${row.join('| ')}\n`).join(''),
     'no quotation marks': [HEADER, ...ROWS].map((row) => `${row.join(';')}\n`).join(''),
   };
   for (const [name, text] of Object.entries(forms))
@@ -91,6 +92,15 @@ describe('a CSV export becomes a log with the oldest line first', () => {
 });
 
 describe('a CSV file', () => {
+  it('is not taken for notes because of its title', async () => {
+    const rows = Array.from({ length: 60 }, () => [isoTime(1), 'zk-1', record(1, 'LOOKING')]);
+    const text = `# Search results\n${csv([HEADER, ...rows])}`;
+    for (const name of ['found.csv', 'found.txt']) {
+      const { out } = await runCli(['merge', new LogFolder({ [name]: text }).at(name), '--json']);
+      assert.match(out, /!\/found\.log/);
+    }
+  });
+
   it('reports a truncated cell, and rows that do not match the header', async () => {
     assert.equal(
       await logOf(`${PLAIN}${isoTime(0)},zk-1,"2023`),

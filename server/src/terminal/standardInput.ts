@@ -61,7 +61,7 @@ export async function asOnlyInput(file: LogFile | Unusable): Promise<LogFile | U
   const isPlain = isLog(file) ? !(file.quoted ?? file.decoded) : !(file.attachment ?? file.isKnown);
   if (path === undefined || !isPlain || hasLogName(basename(path))) return file;
   const text = (await readText(path, HEAD_BYTES).catch(() => undefined)) ?? '';
-  if (file.convertedUri && !mayBeNotes('', Buffer.from(text))) return file;
+  if (file.convertedUri && !mayBeNotes(basename(path), Buffer.from(text))) return file;
   const notes = await readAsNotes(file.uri, file.fingerprint, withPlainSpaces(text), 'paste');
   return typeof notes === 'string' ? file : notes;
 }
