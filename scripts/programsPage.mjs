@@ -1,5 +1,5 @@
 // Writes docs/reference/programs.md from the table of programs (server/src/zookeeper/programs/).
-import { writeFile } from 'node:fs/promises';
+import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { PROGRAMS } from '../server/src/zookeeper/programs/index.ts';
 
@@ -54,4 +54,4 @@ export function programsPage() {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url))
-  await writeFile(new URL('../docs/reference/programs.md', import.meta.url), programsPage());
+  writeFileSync(new URL('../docs/reference/programs.md', import.meta.url), programsPage());

@@ -98,7 +98,7 @@ export const requests: Readonly<Record<string, Request>> = {
     null,
   ),
   [customRequests.clientText]: request(
-    async (_, params: { texts: string[] }) => hasClientText(params),
+    (_, params: { texts: string[] }) => Promise.resolve(hasClientText(params)),
     false,
   ),
   [customRequests.detection]: request(detect, null),
