@@ -34,6 +34,13 @@ describe("a program that loads the server's classes", () => {
     assert.deepEqual(unread, []);
   });
 
+  it('is no server by the banner of its client, in a layout without classes', async () => {
+    const log = banner('ZooKeeper', 'Client')
+      .join('')
+      .replaceAll('o.a.z.ZooKeeper [INFO]', '[ main:7 ] - [ INFO ]');
+    assert.equal((await diagnose({ 'app.log': log.repeat(400), ...ensemble() })).servers, 3);
+  });
+
   it('is a server if it grants sessions', async () => {
     const sessions = [1, 2, 3].map((second) =>
       line(
@@ -133,6 +140,28 @@ describe("an application's errors", () => {
       'ERROR Exiting Kafka. (kafka.Kafka$)\norg.apache.zookeeper.KeeperException$NodeExistsException: KeeperErrorCode = NodeExists',
     );
     assert.equal(problems.length, 1);
+  });
+
+  it('are no reaction to a socket that closed later', async () => {
+    const connected =
+      'INFO zookeeper.ClientCnxn: Session establishment complete on server zk-1/10.0.0.1:2181, sessionid = 0x10000aa00000001, negotiated timeout = 9000';
+    const closed =
+      'INFO zookeeper.ClientCnxn: Unable to read additional data from server sessionid 0x10000aa00000001, likely server has closed socket, closing socket connection and attempting reconnect';
+    const abort =
+      'ERROR org.apache.hadoop.hbase.master.HMaster: ABORTING master app-1,16000,1: Unhandled exception';
+    assert.match((await problemsIn(connected, closed, abort)).join(), /HBase aborted/);
+    assert.doesNotMatch((await problemsIn(connected, abort, closed)).join(), /aborted/);
+  });
+
+  it('do not include a registration from before the silence', async () => {
+    const problems = await problemsIn(
+      'INFO Registered broker 4 at path /brokers/ids/4 with addresses: PLAINTEXT://app-1:9092 (kafka.zk.KafkaZkClient)',
+      ...Array.from({ length: 6 }, () => 'INFO Rolled a segment (kafka.log.Log)'),
+      'WARN Client session timed out, have not heard from server in 7000ms for sessionid 0x10000aa00000001 (org.apache.zookeeper.ClientCnxn)',
+      'WARN Unable to reconnect to ZooKeeper service, session 0x10000aa00000001 has expired (org.apache.zookeeper.ClientCnxn)',
+    );
+    assert.match(problems.join(), /session expired/);
+    assert.doesNotMatch(problems.join(), /register again/);
   });
 
   it('show no loss of contact if Curator resets a connected client', async () => {

@@ -27,6 +27,7 @@ export function reactionsIn(
   spans: readonly Span[],
   lost: Reaction['after'],
   lateMs = REACTION_MS,
+  earliestOf: (reaction: Reaction) => number = () => -Infinity,
 ): LoggedReaction[] {
   if (!client?.knownProgram) return [];
   const { knownProgram: program, reactions: lines } = client;
@@ -41,7 +42,7 @@ export function reactionsIn(
     );
     for (; next < lines.length && timeOf(next) <= to + lateMs; next++) {
       const reaction = reactionOf(program, lines[next]?.reaction);
-      if (!reaction || found.has(reaction)) continue;
+      if (!reaction || found.has(reaction) || timeOf(next) < earliestOf(reaction)) continue;
       if (reaction.after && lost !== 'session' && lost !== reaction.after) continue;
       const evidence = clientEvidence(lines[next], { client }, t('the application reacted'));
       found.set(reaction, {
@@ -62,5 +63,19 @@ export function reactionsTo(disruption: Disruption): LoggedReaction[] {
   // Without a line of the client, what its log has may be of a later process.
   if (outcome === 'closed' || !events[0]) return [];
   const lost = outcome === 'expired' ? 'session' : events[0].wasConnected ? 'connection' : undefined;
-  return reactionsIn(client, [disruption], lost, outcome === 'survived' ? AT_ONCE_MS : REACTION_MS);
+  const { kind, at, wasConnected } = events[0];
+  // An application may react during a silence, but not before a socket closes or its session is in doubt.
+  const earliestOf = ({ after }: Reaction): number =>
+    kind === 'connection-closed' && wasConnected && !events.some((event) => event.kind === 'expired')
+      ? at
+      : after === 'session'
+        ? at - AT_ONCE_MS
+        : -Infinity;
+  return reactionsIn(
+    client,
+    [disruption],
+    lost,
+    outcome === 'survived' ? AT_ONCE_MS : REACTION_MS,
+    earliestOf,
+  );
 }

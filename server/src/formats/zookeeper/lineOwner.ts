@@ -93,7 +93,8 @@ export function ownerOf({
 export function ownerOfLine(line: string, header: Header): LineOwner {
   if (header.className !== NO_CLASS) return ownerOf(header);
   const row = classify(NO_CLASS, line.slice(header.messageStart).trimEnd(), header.level)?.row;
-  if (!row) return 'ambiguous';
+  // A client's banner shares its rows with the server's.
+  if (!row || line.startsWith('Client environment:', header.messageStart)) return 'ambiguous';
   // A short message such as "Shutting down" could come from any program.
   const isDistinctive = row.distinctive ?? line.length - header.messageStart > MAX_GENERIC_LENGTH;
   return isDistinctive && row.classes.some((name) => ownerOfClass(name) === 'server')
