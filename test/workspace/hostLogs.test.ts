@@ -36,6 +36,8 @@ describe("a host's log", () => {
     'Mar  2 10:00:0# zk-1 agent[7]: {"ts":169824346#.1,"msg":"probed"}',
     '2026-03-02T10:00:0#+00:00 zk-1 kernel: audit(169824346#.100:7): allowed',
     '2026-03-02T10:00:0#Z INFO probed',
+    '\x1b[31m3月 02 10:00:0# zk-1 agent[7]: probed\x1b[0m',
+    '3\ufffd\ufffd 02 10:00:0# zk-1 agent[7]: probed',
     '{"level":"INFO","time":177244560#000,"msg":"probed"}',
     ...['3月 02', ' 3月 02', '三月 02', '3월 02', 'Mär 02', 'mars 02', 'мар 02', 'Mar 2'].map(
       (day) => `${day} 10:00:0# zk-1 agent[7]: probed`,
@@ -55,7 +57,7 @@ describe("a host's log", () => {
     '2026-03-02 10:00:0# ERROR failed\nTraceback (most recent call last):\n  File "a.py"\nqueue.Full\nRetrying',
     '2026/03/02 10:00:0# panic\ngoroutine 1 [running]:\nmain.probe()\n\t/a.go:1\nmain.main()\n\t/a.go:9',
   ])
-    it(`is dated: ${entry.split('\n', 1).join()}`, async () =>
+    it(`is dated: ${JSON.stringify(entry.slice(0, 60))}`, async () =>
       assert.equal(await listed(sixOf(entry)), READ));
 
   it('may cover one second, or be one record with its stack trace', async () => {
@@ -119,7 +121,7 @@ describe('a file that is not read as a log', () => {
   for (const [entry, expected] of [
     [`top - 10:00:0# up 3 days${TABLE}`, /^unread .*\(10:00:00\) are incomplete/],
     ['2026-03-02 10:0# INFO probed', /^unread .*\(2026-03-02 10:00\) are incomplete/],
-    ['maalis 02 10:00:0# zk-1 kernel: link is up', /^evidence .*dates were not understood/],
+    ['maalis 02 10:00:0# zk-1 kernel: up since 2025-01-01 08:00:0#', /^evidence .*dates were not understood/],
     [
       `---\nid: a\npod: b\nkind: c\ntext: 2026-03-02 10:00:0#,000 [myid:1] - INFO  probed`,
       /^unread .*JSON, CSV/,

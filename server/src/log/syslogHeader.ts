@@ -1,5 +1,5 @@
-/** An abbreviated month in any locale: `Okt`, `déc.`, `окт`, `10月`, `十月`. */
-export const LOCAL_MONTH = String.raw`(?:\d\d?[月월]|[一二三四五六七八九十]{1,2}月|[A-Za-z\u00c0-\u04ff]{3,5}\.?)`;
+/** An abbreviated month in any locale: `Okt`, `déc.`, `окт`, `10月`, `十月`. In GBK, `月` is two invalid bytes. */
+export const LOCAL_MONTH = String.raw`(?:\d\d?(?:[月월]|\ufffd{2})|[一二三四五六七八九十]{1,2}月|[A-Za-z\u00c0-\u04ff]{3,5}\.?)`;
 /** The day of a syslog line. The journal follows the locale, and pads some months. */
 export const SYSLOG_DAY = String.raw`(?:[A-Z][a-z]{2}|^ ?${LOCAL_MONTH}) {1,2}\d\d?`;
 

@@ -46,7 +46,7 @@ const CHINESE_MONTHS = '一 二 三 四 五 六 七 八 九 十 十一 十二'.s
 export const monthOf = cachedByText((text): number => {
   const chinese = CHINESE_MONTHS.indexOf(text);
   if (chinese >= 0) return chinese + 1;
-  const number = /^(\d{1,2})[月월]?$/.exec(text);
+  const number = /^(\d{1,2})[月월\ufffd]{0,2}$/.exec(text);
   if (number) return Number(number[1]);
   return MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1 || (text.length > 2 && monthNamed(text)) || 0;
 });

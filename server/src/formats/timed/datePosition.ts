@@ -10,7 +10,7 @@ import {
   PLACEHOLDER_YEAR,
 } from '../layouts/dates.ts';
 import { LEVEL } from '../layouts/loggerTextStart.ts';
-import { type DateMatch, findDate, MAX_DATE_COLUMN } from './findDate.ts';
+import { type DateMatch, findDate, MAX_DATE_COLUMN, withoutLeadingColours } from './findDate.ts';
 
 /** Where the dates of a log appear on its lines. */
 export interface DatePosition {
@@ -65,6 +65,8 @@ export function learnPositions(
   // The date that begins the lines wins over any time in their messages.
   const leading = largestGroup(dates.filter(({ line, start }) => LINE_START.test(line.slice(0, start))));
   if (leading.length >= minCount) return positionsOf(leading);
+  // If a syslog's own dates are not understood, those in some of its messages would hide all other lines.
+  if (hasUnknownSyslogDates(unindented, dates)) return [];
   if (epoch) return [epoch];
   const commonest = largestGroup(dates);
   if (commonest.length >= minCount) return positionsOf(commonest);
@@ -72,6 +74,14 @@ export function learnPositions(
     ? areSparseRecords(leading, lines)
     : leading.length >= MIN_HEADINGS && leading[0]?.start === 0;
   return areHeadings ? positionsOf(leading).filter((position) => isInOrder(leading, position)) : [];
+}
+
+/** The start of a syslog line, up to its time, whatever its month is called. */
+const SYSLOG_START = /^\S{1,12} {1,2}\d\d? (?=\d\d:\d\d:\d\d [\w.-]{1,255} \S{1,80}: )/;
+
+function hasUnknownSyslogDates(lines: readonly string[], dates: readonly DateMatch[]): boolean {
+  const known = dates.filter(({ line, start }) => start < (SYSLOG_START.exec(line)?.[0].length ?? 0));
+  return lines.filter((line) => SYSLOG_START.test(line)).length - known.length > lines.length * MIN_SHARE;
 }
 
 /** What may precede a date that begins its line: a bracket, glog's level, or the priority of a syslog. */
@@ -215,17 +225,19 @@ function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateSt
     ...(order && { dayOrder: { name: order, example: firstValid, first: stamp(firstWall) } }),
     hasFractions: group.some(({ text }) => /:\d\d(?:[.,]\d|:\d{3})/.test(text)),
     find(line) {
-      const [, prefix = '', text] = expression.exec(line) ?? [];
+      const plain = withoutLeadingColours(line);
+      const [, prefix = '', text] = expression.exec(plain) ?? [];
       if (text === undefined) return undefined;
       const date = style.read(text);
       if (Number.isNaN(date.wall)) return undefined;
-      let end = prefix.length + text.length;
+      const column = line.length - plain.length + prefix.length;
+      let end = column + text.length;
       const mayHaveZone = date.offset === undefined && (offset ?? zoneAbbreviation) !== undefined;
       const zone = mayHaveZone ? zoneOf({ text, after: line.slice(end) }) : undefined;
       if (zone !== undefined && line.startsWith(zone, end + 1)) end += zone.length + 1;
       const minutes = offset === undefined ? 0 : (date.offset ?? offsetNear(zone, offset) ?? offset);
       const at = date.wall - minutes * 60_000;
-      return { start: prefix.length, end, stamp: stamp(inOrder?.(at) ?? at) };
+      return { start: column, end, stamp: stamp(inOrder?.(at) ?? at) };
     },
   };
 }

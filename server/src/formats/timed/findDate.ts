@@ -72,9 +72,16 @@ const HOST_STYLES: readonly DateStyle[] = [
 
 const HOST_DATE = new RegExp(HOST_STYLES.map(({ source }) => `(${source})`).join('|'));
 
+const COLOUR = '\x1b\\[[\\d;]{0,40}[mK]';
+const LEADING_COLOURS = new RegExp(`^(?:${COLOUR})+`);
+
+/** Removes the codes with which a terminal colours a whole line. */
+export const withoutLeadingColours = (line: string): string =>
+  line.startsWith('\x1b') ? line.replace(LEADING_COLOURS, '') : line;
+
 /** Finds the first date on a line, in any style. */
 export function findDate(wholeLine: string): DateMatch | undefined {
-  const line = wholeLine.slice(0, MAX_DATE_COLUMN + MAX_DATE_LENGTH);
+  const line = withoutLeadingColours(wholeLine).slice(0, MAX_DATE_COLUMN + MAX_DATE_LENGTH);
   const common = FIRST_DATE.exec(line);
   const host = common?.index === 0 ? null : HOST_DATE.exec(line);
   const match = host && host.index < (common?.index ?? Infinity) ? host : common;
