@@ -60,7 +60,7 @@ export function znodeBlocks(answer: Znodes, style: ZnodeStyle): OutputBlock[] {
     ...(isAbsent ? [{ text: t('No copy has the znode {0}.', quoted) }] : []),
     ...(path === '/' || isAbsent ? [] : [{ text: t('Only {0} and its descendants count here.', quoted) }]),
     ...(isAbsent ? [] : verdictsOf(answer)).flatMap((verdict, index) => [
-      linkedText({ text: verdict.text }),
+      index === 0 ? { heading: verdict.text } : linkedText({ text: verdict.text }),
       ...(index < MAX_DETAILED_VERDICTS ? differenceTable(verdict, style) : []),
     ]),
     ...(comparisons.some(({ verdict }) => verdict === 'diverged')
