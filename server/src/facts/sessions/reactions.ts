@@ -33,7 +33,8 @@ export function reactionsIn(
   const { knownProgram: program, reactions: lines } = client;
   const timeOf = (index: number): number => lines[index]?.at ?? Infinity;
   const found = new Map<Reaction, LoggedReaction>();
-  const who = isUnnamedClient(client) || client.log.quoted ? program.name : client.name;
+  const isFileName = /\.(?:log|out|txt)\b/.test(client.name);
+  const who = isUnnamedClient(client) || isFileName || client.log.quoted ? program.name : client.name;
   let next = 0;
   for (const { from, to } of spans) {
     next = Math.max(

@@ -247,7 +247,7 @@ async function describeIncident(
     ensemble: cluster.ensemble.name,
     cause: await convertCause(cause),
     alsoSeen: await Promise.all(alsoSeen.filter(({ isRemark }) => !isRemark).map(convertCause)),
-    ...(remark && { remark: { words: remark.words, fix: remark.fix, steps: remark.steps ?? [] } }),
+    ...(remark && { remark: { words: remark.words, fix: remark.fix ?? '', steps: remark.steps ?? [] } }),
     outages: outages
       .toSorted((a, b) => Number(b === primary) - Number(a === primary))
       .map((outage) => toProtocolOutage(outage, cluster)),

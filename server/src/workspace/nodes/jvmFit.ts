@@ -159,8 +159,11 @@ async function fitOfLifetime(
     (await loggedWithin(logs, { from: startedAt + SOON_MS, to: firstLineOf(start, logs) - SOON_MS }))
   )
     return 'no';
-  // A standalone server logs its start twice.
-  if (starts.some((at) => at > (start ?? startedAt) + 2 * SOON_MS && at < to)) return 'no';
+  // A standalone server logs its start twice before it serves, on a busy host several seconds apart.
+  const began = start ?? startedAt;
+  const changes = [...timesOf('role', logs), ...timesOf('end', logs)].filter((at) => at > began);
+  const startupEnd = changes.reduce((a, b) => Math.min(a, b), began + USUAL_STARTUP_MS * 2);
+  if (starts.some((at) => at > Math.max(began + 2 * SOON_MS, startupEnd) && at < to)) return 'no';
   const restart = starts.find((at) => at > to);
   if (
     hasExited &&
