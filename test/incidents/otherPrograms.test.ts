@@ -203,3 +203,24 @@ describe('a client that connected just before the last line of a standalone serv
     assert.doesNotMatch(out, /was down/);
   });
 });
+
+describe('an application that logs in UTC', () => {
+  it('is recognised by the start of its JVM, although its host slept later', async () => {
+    const pause = (time: string, uptime: number): string =>
+      `[2026-03-02T${time}.000+0300][${uptime}.000s][info][gc] GC(${uptime}) Pause Young (Normal) (G1 Evacuation Pause) 24M->4M(256M) 3.000ms\n`;
+    const lines = [
+      '08:33,000] INFO Session establishment complete on server zk/10.0.0.1:2181, sessionid = 0x10000aa00000001, negotiated timeout = 9000',
+      '20:00,000] WARN Unable to reconnect to ZooKeeper service, session 0x10000aa00000001 has expired',
+    ];
+    const { problems } = await diagnose(
+      {
+        'app/app.log': lines
+          .map((line) => `[2026-03-02 10:${line} (org.apache.zookeeper.ClientCnxn)\n`)
+          .join(''),
+        'app/gc.log': pause('13:08:32', 2) + pause('13:08:40', 10) + pause('13:21:00', 99),
+      },
+      [],
+    );
+    assert.equal(problems[0]?.to, Date.parse('2026-03-02T10:20:00Z'));
+  });
+});

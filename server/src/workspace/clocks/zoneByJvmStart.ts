@@ -82,7 +82,7 @@ async function findJvmStartedAt(
   for (const gcLog of times.length > 0 ? gcLogs : []) {
     const first = (await firstStampOf(gcLog)) ?? Infinity;
     if (times.every((at) => Math.abs(at - first) > FIRST_GC_MS)) continue;
-    const startedAt = (await jvmRunOf(gcLog))?.startedAt ?? Infinity;
+    const startedAt = (await jvmRunOf(gcLog))?.firstStartedAt ?? Infinity;
     if (times.some((at) => startedAt <= at && at <= startedAt + FIRST_LINE_MS)) return gcLog;
   }
   return undefined;

@@ -11,6 +11,8 @@ import { lineEnd } from '../../reading/records/block.ts';
 export interface JvmRun extends Span {
   /** When the JVM started. Undefined if the log does not show that, or holds several runs. */
   readonly startedAt: number | undefined;
+  /** The start that its first record implies, even if the host later slept or its clock was set. */
+  readonly firstStartedAt: number | undefined;
   /** Whether it exited where the log ends. */
   readonly hasExited: boolean;
   /** The pauses near both ends of the log. */
@@ -46,6 +48,7 @@ export const jvmRunOf = cachedAsync(async (log: LogFile): Promise<JvmRun | undef
     from: range.min,
     to: range.max,
     startedAt: isOneRun ? starts[0] : undefined,
+    firstStartedAt: starts[0],
     hasExited:
       isOneRun && headers.some((at) => log.dialect.stepAt?.(bytes, at, lineEnd(bytes, at)) === ENDING),
     pauses: longest(
