@@ -190,7 +190,7 @@ export async function countPart(
   part: LogPart,
   counting: Counting = {},
 ): Promise<{ tables: CountedLog[]; cutMs: number }> {
-  const { select = (record) => record, onUnreadable, maxWarnings, signal } = counting;
+  const { select = (record: LogRecord) => record, onUnreadable, maxWarnings, signal } = counting;
   const yielder = new Yielder({ signal });
   const newBuilder = (): TableBuilder => new TableBuilder(part.spans ? undefined : PERIOD_BUDGET);
   // A search gives errors their own table, so that warnings cannot fill it.
