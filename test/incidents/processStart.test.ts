@@ -40,14 +40,26 @@ describe('a process begins with its first line', () => {
       );
     });
 
-  it('so a slow start keeps its GC log', async () => {
-    const { incidents } = await diagnose({
-      'zk-1/zookeeper.log': agent('10:00:02') + start('10:00:05') + probe('10:02:00'),
-      'zk-1/gc.log': `[2026-03-02T10:00:00.010+0000][0.010s][info][gc] Using G1
+  for (const [what, first] of [
+    ['any line', agent('10:00:02')],
+    [
+      'a first reading of the configuration',
+      line('10:00:01', 'main:QuorumPeerConfig', 'Reading configuration from: /conf/zoo.cfg') +
+        line(
+          '10:00:02',
+          'main:QuorumPeerMain',
+          'Either no config or no quorum defined in config, running in standalone mode',
+        ),
+    ],
+  ] as const)
+    it(`so a slow start after ${what} keeps its GC log`, async () => {
+      const { incidents } = await diagnose({
+        'zk-1/zookeeper.log': first + start('10:00:05') + probe('10:02:00'),
+        'zk-1/gc.log': `[2026-03-02T10:00:00.010+0000][0.010s][info][gc] Using G1
 [2026-03-02T10:01:00.000+0000][60.000s][info][gc] GC(0) Pause Full (G1 Compaction Pause) 60M->20M(64M) 15000.000ms\n`,
+      });
+      assert.match(incidents[0]?.words ?? '', /paused for 15 s/);
     });
-    assert.match(incidents[0]?.words ?? '', /paused for 15 s/);
-  });
 });
 
 it('an expiry that a server logged is no effect of its later stop', async () => {
