@@ -10,7 +10,15 @@ import {
   logWriter,
   serversWithSessions,
 } from '../support/clientLogs.ts';
-import { checkDiagnosis, diagnose, type Files, follows, serverLog, starts } from '../support/diagnosis.ts';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  type Files,
+  follows,
+  serverLog,
+  starts,
+} from '../support/diagnosis.ts';
 import { explainSession } from '../support/sessionDiagnosis.ts';
 
 const app = (...lines: readonly string[]): Files => ({
@@ -86,8 +94,10 @@ describe('a gap in a steady log', () => {
       /froze for 1 h/,
     ));
 
-  it('proves nothing if the application stays idle', async () =>
-    assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/));
+  it('proves nothing if the application stays idle', async () => {
+    await checkNoDiagnosis('client-frozen/silent-log', log('11:00:58 State change: SUSPENDED'));
+    assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/);
+  });
 });
 
 describe('a slow first attempt', () => {
@@ -106,7 +116,10 @@ describe('a slow first attempt', () => {
       words: /waited 15\ss/,
       evidence: /Initiating/,
     }));
-  it('is not seen in a prompt one', async () => assert.doesNotMatch(await said(log('10:01:01')), /DNS/));
+  it('is not seen in a prompt one', async () => {
+    await checkNoDiagnosis('dns/client-slow-start', log('10:01:01'));
+    assert.doesNotMatch(await said(log('10:01:01')), /DNS/);
+  });
 });
 
 describe('a refused port', () => {
@@ -121,8 +134,10 @@ describe('a refused port', () => {
       words: /2281.*client port is 2181/,
       evidence: /binding to port/,
     }));
-  it('is not wrong if the server opened it', async () =>
-    assert.doesNotMatch(await said(files(2181)), /wrong port/));
+  it('is not wrong if the server opened it', async () => {
+    await checkNoDiagnosis('unreachable-port/client-wrong-port', files(2181));
+    assert.doesNotMatch(await said(files(2181)), /wrong port/);
+  });
 });
 
 describe('a general sentence', () => {

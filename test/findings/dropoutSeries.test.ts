@@ -45,11 +45,17 @@ describe('a follower that drops out again and again', () => {
   const mixed = [freezes(1), isCutOff(1), freezes(1)];
 
   it('is one entry with the total, the causes and the short timeout', async () => {
-    for (const tickTime of [200, 1_000])
+    for (const [tickTime, timeout] of [
+      [200, /syncLimit is too short/],
+      [1_000, /syncLimit is 2 s/],
+    ] as const) {
+      const summary = await summaryOf(logsOf(tickTime, mixed));
       assert.match(
-        await summaryOf(logsOf(tickTime, mixed)),
-        /^Server 1 dropped out 3 times\. Causes: 2× Freeze \(probably\), 1× Network timeout \(probably\)\. The timeout .* too short.*$/,
+        summary,
+        /^Server 1 dropped out 3 times\. Causes: 2× Freeze \(probably\), 1× Network timeout \(probably\)\. The timeout .*$/,
       );
+      assert.match(summary, timeout);
+    }
   });
 
   it('keeps the advice for each cause, and gets that for the timeout once', async () => {

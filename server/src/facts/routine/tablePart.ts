@@ -1,17 +1,15 @@
-import { overlaps, recordsInSpans } from '../../files/recordsInSpans.ts';
+import { countInSpans } from '../../files/countInSpans.ts';
+import { overlaps } from '../../files/recordsInSpans.ts';
 import { warningsWithin } from '../../files/warningsWithin.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { boundToStamp } from '../../log/clock.ts';
-import { hasMeasurements } from '../../log/format.ts';
 import { type Span, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { PERIOD_BUDGET, TableBuilder } from '../../log/templates/table.ts';
-import { hasPlainRecords, LineCounter } from '../../passes/countLines.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
-import { bufferSizeOfBlocks, bytesOfBlocks } from '../../reading/records/block.ts';
-import { bytesAt } from '../../reading/source/byteSource.ts';
+import { bytesOfBlocks } from '../../reading/records/block.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { evenSample } from '../recurring/precursors.ts';
@@ -139,30 +137,15 @@ async function countRun(
     const counted = select(record, dated);
     if (counted) builder.add(counted);
   };
-  if (!hasPlainRecords(log.dialect) || hasMeasurements(log.dialect)) {
-    for await (const records of recordsInSpans(log, timeIndex, stamps, signal, indexes)) {
-      records.forEach(add);
-      await yielder.yieldIfDue();
-    }
-    return;
-  }
-  const counter = new LineCounter(
-    log.dialect,
+  await countInSpans(
+    { log, timeIndex, indexes, stamps },
     {
       add,
       addKnown: (bytes, start, end, at, line) => builder.addKnown(bytes, start, end, at, line, varyingKind),
     },
-    (at) => overlaps(stamps, at, at),
+    yielder,
+    signal,
   );
-  for (const index of indexes) {
-    signal?.throwIfAborted();
-    const [offset = 0, size] = [timeIndex.offsets[index], bufferSizeOfBlocks(timeIndex, index)];
-    counter.countBlock(
-      await log.read((source) => bytesAt(source, offset, size)),
-      timeIndex.lines[index] ?? 0,
-    );
-    await yielder.yieldIfDue();
-  }
 }
 
 export interface Counting extends TaskControl {

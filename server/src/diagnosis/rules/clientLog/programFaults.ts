@@ -16,6 +16,7 @@ export const clientZnodeOwned: Rule = {
   doc: {
     title: "Another session owns an application's znode",
     evidence: '`NodeExists` for the znode with which a [known program](programs.md) registers.',
+    lookalike: 'A lost election, which also gives `NodeExists`. The path decides.',
     fix: 'Start it again after one session timeout. If it still fails, another process has the same id.',
   },
   problems: (cluster) => findFaults(cluster, ({ code }) => code === 'NodeExists'),
