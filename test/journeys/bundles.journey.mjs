@@ -60,9 +60,10 @@ export default async (open) => {
     await workbench.press('Control+Alt+k');
     await eventually(
       workbench.pickItems,
-      ([state, first]) =>
-        state.separator === 'state' &&
-        / 0 ms {2}server 9 \(zk-78\) {2}zookeeper\.log:\d+$/.test(first?.label),
+      (rows) =>
+        / 0 ms {2}server 9 \(zk-78\) {2}zookeeper\.log:\d+$/.test(
+          rows.find(({ separator }) => separator === 'other logs')?.label,
+        ),
       'the same line in the other folder',
     );
     await workbench.press('Enter');

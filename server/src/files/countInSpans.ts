@@ -1,5 +1,4 @@
 import { hasMeasurements } from '../log/format.ts';
-import type { Span } from '../log/instant.ts';
 import type { TableBuilder } from '../log/templates/table.ts';
 import { hasPlainRecords, LineCounter } from '../passes/countLines.ts';
 import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
@@ -7,13 +6,13 @@ import { bufferSizeOfBlocks } from '../reading/records/block.ts';
 import { bytesAt } from '../reading/source/byteSource.ts';
 import type { Yielder } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
-import { overlaps, recordsInSpans } from './recordsInSpans.ts';
+import { overlaps, recordsInSpans, type TimeRanges } from './recordsInSpans.ts';
 
 interface BlocksInSpans {
   readonly log: LogFile;
   readonly timeIndex: TimeIndex;
   readonly indexes: number[];
-  readonly stamps: readonly Span[];
+  readonly stamps: TimeRanges;
 }
 
 /** Counts the records of some blocks within spans of timestamps. Rejects with an I/O error or the signal's reason. */
