@@ -102,7 +102,14 @@ function servingState(
   const { witness, states, from } = phases.at(-1) as Phase;
   const [written, at] = [transactionsText(answer), answer.writers?.[0]?.first ?? witness?.period?.location];
   if (witness?.period?.role === 'standalone')
-    return stateOf('yes', t('The standalone ZooKeeper server was running.'), [written], at);
+    return stateOf(
+      'yes',
+      isKept
+        ? t('The standalone ZooKeeper server was running.')
+        : t('The standalone ZooKeeper server was running at this time.'),
+      [written],
+      at,
+    );
   const voters = votersAt(from, cluster);
   const servings = states.flatMap(({ server }, index) =>
     voters.includes(server)

@@ -57,7 +57,7 @@ export const portInUse: Rule = {
             )
           : findListener(
               t(
-                'Find the process that uses {0}. If it is this ZooKeeper, already running, leave it alone. Otherwise move that program to another port, or stop it.',
+                'Find the process that uses {0}. If it is this ZooKeeper, already running, leave it alone and skip any restart. Otherwise move that program to another port, or stop it.',
                 portText,
               ),
               port,
