@@ -168,6 +168,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     'textDocument/implementation',
     'textDocument/semanticTokens/full',
     'textDocument/semanticTokens/range',
+    ourRequests.clientText,
     ourRequests.slice,
     ourRequests.recordText,
     ourRequests.noteEntry,

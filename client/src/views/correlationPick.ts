@@ -100,6 +100,8 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const preview = createPreviewer(services, column);
   let current = initial ?? pick.items.find(isSelectable);
   let initialKey = current?.key;
+  const matchingRow = (): PickRow | undefined =>
+    [current, ...pick.items].find((row) => row && isSelectable(row) && hasText(row, pick.value));
   // VS Code fires no event for the active row while the rows are replaced, or when one becomes active again.
   const updateRows = (key = current?.key): void => {
     const latest = correlations.current?.answer ?? answer;
@@ -130,12 +132,15 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     let accepted: PickRow | undefined;
     let sliceRow: PickRow | undefined;
     pick.onDidChangeActive(([active]) => {
-      if (!active) return;
-      current = active;
-      preview.show(active.location);
+      // Rows that arrive during typing can select one that the filter hides, which leaves none selected.
+      const row = active ?? (pick.value === '' ? undefined : matchingRow());
+      if (!row) return;
+      if (!active) pick.activeItems = [row];
+      current = row;
+      preview.show(row.location);
     });
     pick.onDidAccept(() => {
-      accepted = pick.activeItems[0] ?? (pick.value === '' ? current : undefined);
+      accepted = pick.activeItems[0] ?? matchingRow();
       if (accepted?.folded !== undefined) {
         const index = pick.items.indexOf(accepted);
         expandedKeys.add(accepted.folded);
@@ -196,6 +201,9 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
 }
 
 const isSelectable = ({ kind }: PickRow): boolean => kind !== vscode.QuickPickItemKind.Separator;
+
+const hasText = ({ label, description = '' }: PickRow, text: string): boolean =>
+  [label, description].some((part) => part.toLowerCase().includes(text.toLowerCase()));
 
 /**
  * Returns the row to select first: the cause or first key line, but never the starting line.
