@@ -33,8 +33,13 @@ export default async (open) => {
         (items) => items[0].separator === 'state' && items[row + 1]?.label.includes(node),
         `both landings, with ${node} in row ${row + 1} below the state`,
       );
-      if (row > 0) await workbench.press('ArrowDown');
-      await eventually(() => textsInView(page), hasLine, `the line of ${node} in the preview`);
+      await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'zk-2' }).waitFor();
+      // An update of the rows can undo a key press.
+      await eventually(
+        () => workbench.selectPickItem(node).then(() => textsInView(page)),
+        hasLine,
+        `the line of ${node} in the preview`,
+      );
       assert.equal(await placeholder.count(), 0);
       await workbench.press('Enter');
       await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });

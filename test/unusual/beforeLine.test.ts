@@ -51,6 +51,20 @@ describe("Correlate from an application's line", () => {
     ]);
   });
 
+  it('lists an error with which a syslog begins, but no ordinary first line', async () => {
+    for (const [text, count] of [
+      ['kernel: sdb: I/O timeout', 1],
+      ['kernel: sdb: cache is on', 0],
+    ] as const) {
+      const messages = syslog([
+        [100, text],
+        [200, 'kernel: sdb: ready'],
+      ]);
+      const { before } = await answerAt({ ...ensemble(), 'zk-1/messages': messages }, timeAt(130));
+      assert.equal(before?.rows.length, count, text);
+    }
+  });
+
   it('covers all of a typed minute', async () => {
     assert.match(
       await textAt(LOGS, '10:05'),

@@ -203,14 +203,20 @@ function appearance(message: LoggedMessage, { log, focus, burstsOf }: Surroundin
   const { activeTime } = log;
   const leadMs = ({ from }: Occurrence): number => activeTime.shareAt(from) * activeTime.totalMs;
   const atLogStart = (occurrence: Occurrence): boolean => leadMs(occurrence) < LOG_START_MS;
-  const { isChange, factor } = traitsOf(message);
+  const { isChange, factor, program } = traitsOf(message);
+  // A syslog that was cut to the time in question may begin with the trigger.
+  const mayBeTrigger =
+    focus.moment && program !== '' && focus.isRecent(first.from) && reportsTrouble(message);
   // A message that begins late and then keeps coming matters as much as a single line.
   const hasBegun = bursts >= MIN_PRECURSOR_BURSTS && leadMs(first) > GAPS * longestGapMs(occurrences);
   const times = isChange ? Math.sqrt(burstsOf(message)) : burstsOf(message);
   const rarity = (occurrence: Occurrence): number => {
     if (isSteady) return isPrecursor ? 1 : FACTORS.job;
     if (occurrence !== first) return isJustBefore(occurrence) ? FACTORS.job : FACTORS.notFirst / times;
-    return (hasBegun || isPrecursor ? 1 : 1 / times) * (atLogStart(occurrence) ? FACTORS.atLogStart : 1);
+    return (
+      (hasBegun || isPrecursor ? 1 : 1 / times) *
+      (atLogStart(occurrence) && !mayBeTrigger ? FACTORS.atLogStart : 1)
+    );
   };
   const cited = maxBy(wanted, (occurrence) => rarity(occurrence) * focus.nearness(occurrence.from));
   if (!cited) return undefined;
