@@ -46,7 +46,7 @@ export const znodeFaults = [
   {
     name: 'heap-filled',
     title: 'One session fills the heap of a standalone server under one parent',
-    cause: 'memory/out-of-memory',
+    cause: 'memory/heap-full',
     servers: 1,
     prepare({ ensemble }) {
       ensemble.collectsData = true;

@@ -15,7 +15,7 @@ export type RecordTest = (record: LogRecord) => boolean;
 /** The commands that monitoring sends. Others, such as `dump`, can load a server. */
 const PROBE = /\b(?:ruok|srvr|stat|mntr|isro|conf|envi)(?: command|$)/;
 /** Marks a warning in a log without levels, such as a syslog. */
-const TROUBLE_WORD = /\b(?:warn|error|fail|fatal|panic|kill|timed out|out of memory)/i;
+const TROUBLE_WORD = /\b(?:warn|error|fail|fatal|panic|kill|timed out|I\/O timeout|out of memory)/i;
 /** The classes of ZooKeeper's client, and of Curator. */
 const CLIENT_CLASS = /\b(?:o\w*\.a\w*\.(?:zookeeper|curator|z)\.|ClientCnxn\b|SendThread\b)/;
 /** The steps between a client's attempt to connect and its result. */
