@@ -82,7 +82,7 @@ describe('the sample incident in Chinese', () => {
   it('correlates all logs around a line', async () => {
     const text = await runInChinese('correlate', '.', '--at', 'zk-8-node-141/zookeeper.log:373');
     assert.equal(
-      text.replace(/(?<=处理建议 {2}).*网络.*(?:\n {12}.*)*/, '…'),
+      text.replace(/(?<=处理建议 {2}).*网络.*(?:\n {10}.*)*/, '…'),
       `2023-10-25 14:42:17.247 +08:00 前后，8 · 10.20.0.141 · looking · zk-8-node-141/zookeeper.log:373（向前 10 s：tickTime 2000 × syncLimit 5；因 …:42652 → …:2888 上的 TCP 重传扩大到 10.2 s）
   时区 +08:00（取自同目录的 JVM GC 日志 gc.log.0.current）
   10.20.0.141:42652 → 10.20.0.143:2888 从 10.2 s 前开始重传
@@ -90,11 +90,11 @@ describe('the sample incident in Chinese', () => {
 
 发生了什么
   服务器 8 因丢包与服务器 9 的连接中断。
-  影响      它在 ~13 s 后重新加入。保持了 quorum。
-  处理建议  …
+  影响  它在 ~13 s 后重新加入。保持了 quorum。
+  ZooKeeper 保持了 quorum。此时前后掉线：服务器 8。leader 是服务器 9。
 
-停顿情况
-  这些日志中没有发现。
+此行之前
+  −44.9 s  服务器 9  Purge task started.  (zk-9-node-143/zookeeper.log:547)
 
 关键行
     −9.247 s  服务器 8 与服务器 9 之间的首次 TCP 重传
@@ -106,9 +106,10 @@ describe('the sample incident in Chinese', () => {
     +3.029 s  服务器 8 重新加入
               zk-8-node-141/zookeeper.log:429  FOLLOWING
 
+处理建议  …
+
 其他日志
-  7 个日志在时间窗口内共 58 行
-  4 个日志在此时间附近没有记录
+  7 个日志在时间窗口内共 58 行 · 4 个日志在此时间附近没有记录 · --all 可列出全部
 `,
     );
   });
