@@ -71,7 +71,10 @@ describe('the plan for damaged data', () => {
           `Transaction log: /srv/txn/version-2/log.2f has invalid magic number ${magic} != 1514884167`,
         ),
       );
-    assert.match(await adviceOn(0), /\nCompare .*\n.*still no Mode.*\n.* only zeros, move only that file .*\$ od .*\/log\.2f /);
+    assert.match(
+      await adviceOn(0),
+      /\nCompare .*\n.*still no Mode.*\n.* only zeros, move only that file .*\$ od .*\/log\.2f /,
+    );
     assert.doesNotMatch(await adviceOn(77), /only zeros/);
   });
 

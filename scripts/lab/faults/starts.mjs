@@ -53,6 +53,11 @@ export const startFaults = [
     },
     // The first incident is that of the stale server, whose start can lose the later markers.
     chooseCause: ({ incidents }) => incidents[0]?.cause,
-    handlers: [{ sentence: /^If this was not planned, collect |^They show what ended|^Leave out a server that runs/, act: nothingToDo }],
+    handlers: [
+      {
+        sentence: /^If this was not planned, collect |^They show what ended|^Leave out a server that runs/,
+        act: nothingToDo,
+      },
+    ],
   },
 ];
