@@ -166,8 +166,8 @@ describe('a copy', () => {
 
   it('is not listed in a correlation, but can start one', async () => {
     const files = { 'a.log': FIRST, 'a (1).log': FIRST, 'b.log': PEER };
-    assert.doesNotMatch(await output(files, 'correlate', '--at', 'b.log:5', '--all'), /\(1\)/);
-    assert.match(await output(files, 'correlate', '--at', 'a (1).log:5', '--all'), /b\.log/);
+    assert.doesNotMatch(await output(files, 'correlate', '--at', 'b.log:5'), /\(1\)/);
+    assert.match(await output(files, 'correlate', '--at', 'a (1).log:5'), /b\.log/);
   });
 
   it("is none if it lies in another server's folder", async () => {

@@ -26,6 +26,7 @@ import { ticketPageOf } from './ticket.ts';
 const MAX_LINES = 10;
 /** The maximum number of listed logs that have nothing near the pivot. The others are only counted. */
 const MAX_SILENT = 5;
+const MAX_NEAREST = 5;
 /** The level of the title in Markdown, which is pasted into notes. */
 const TITLE_LEVEL = 3;
 
@@ -85,7 +86,10 @@ function correlationPage(
   if (summary.length > 0 && !all && Math.max(lines, answer.logs.length) > MAX_LINES)
     return {
       title,
-      blocks: [...headerBlocks, ...listSection(t('Other logs'), otherLogRows(answer, format))],
+      blocks: [
+        ...headerBlocks,
+        ...listSection(t('Other logs'), [...nearestLogRows(answer, style), ...otherLogRows(answer, format)]),
+      ],
     };
   const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
   const folded = new Set(silent.length > MAX_SILENT ? silent : []);
@@ -106,6 +110,17 @@ function correlationPage(
     ...silentSection([...folded], format, style),
   ];
   return { title, blocks };
+}
+
+/** Names the nearest lines and the role changes, if the summary has no line to go on from. */
+function nearestLogRows(answer: Correlation, style: OutputStyle): string[] {
+  const { incident, keyLines = [], before } = answer;
+  if (incident || keyLines.length > 0 || before?.rows.length) return [];
+  const shownServers = new Set<string>();
+  return rankLogs(answer)
+    .filter(({ hits }) => hits.length > 0)
+    .slice(0, MAX_NEAREST)
+    .flatMap((log) => [logHeading(log, style), ...roleChangesNote(log, shownServers)]);
 }
 
 function silentSection(logs: readonly LogHits[], format: EvidenceFormat, style: OutputStyle): OutputBlock[] {
