@@ -14,6 +14,7 @@ import {
   checkDiagnosis,
   checkNoDiagnosis,
   diagnose,
+  ensemble,
   type Files,
   follows,
   serverLog,
@@ -95,7 +96,10 @@ describe('a gap in a steady log', () => {
     ));
 
   it('proves nothing if the application stays idle', async () => {
-    await checkNoDiagnosis('client-frozen/silent-log', log('11:00:58 State change: SUSPENDED'));
+    await checkNoDiagnosis('client-frozen/silent-log', {
+      ...ensemble(),
+      ...log('11:00:58 State change: SUSPENDED'),
+    });
     assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/);
   });
 });
@@ -117,7 +121,7 @@ describe('a slow first attempt', () => {
       evidence: /Initiating/,
     }));
   it('is not seen in a prompt one', async () => {
-    await checkNoDiagnosis('dns/client-slow-start', log('10:01:01'));
+    await checkNoDiagnosis('dns/client-slow-start', { ...ensemble(), ...log('10:01:01') });
     assert.doesNotMatch(await said(log('10:01:01')), /DNS/);
   });
 });
