@@ -1,8 +1,8 @@
 import type { Uri } from 'vscode';
-import type { BundleView } from './bundles.ts';
-import type { Correlations } from './correlations.ts';
-import type { ServerProcess } from './languageClient.ts';
-import type { Slices } from './slices.ts';
+import type { BundleView } from './bundles/bundles.ts';
+import type { Correlations } from './correlation/correlations.ts';
+import type { ServerProcess } from './connection/languageClient.ts';
+import type { Slices } from './documents/slices.ts';
 import type { AllLogs } from './views/allLogs/view.ts';
 import type { CompactView } from './views/compact/view.ts';
 import type { Follow } from './views/follow.ts';

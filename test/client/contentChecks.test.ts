@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { hasKnownKeywords, hasPastedLines, quotesLogs } from '../../client/src/contentChecks.ts';
+import { hasKnownKeywords, hasPastedLines, quotesLogs } from '../../client/src/detection/contentChecks.ts';
 import { detect, HEAD_BYTES, headOf } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 

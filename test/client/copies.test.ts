@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { findCopies } from '../../client/src/copies.ts';
+import { findCopies } from '../../client/src/correlation/copies.ts';
 import type { LogHits, PivotHit } from '../../server/src/protocol/correlation.ts';
 
 const zone = { name: 'UTC', reason: '', assumed: false };

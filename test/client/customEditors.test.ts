@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { it } from 'node:test';
-import { compressedLogName, isArchive } from '../../client/src/archiveNames.ts';
+import { compressedLogName, isArchive } from '../../client/src/bundles/archiveNames.ts';
 
 interface Manifest {
   readonly contributes: {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, describe, it, mock } from 'node:test';
-import { withDelayedProgress } from '../../client/src/delayedProgress.ts';
+import { withDelayedProgress } from '../../client/src/scheduling/delayedProgress.ts';
 
 describe('withDelayedProgress', () => {
   beforeEach(() => mock.timers.enable({ apis: ['setTimeout'] }));

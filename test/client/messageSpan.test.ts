@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { messageSpan } from '../../client/src/messageSpan.ts';
+import { messageSpan } from '../../client/src/navigation/messageSpan.ts';
 
 describe('the part of a line that is scrolled into view', () => {
   const shown = (line: string, message?: string): string => line.slice(...messageSpan(line, message));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { correlationTitleWithWindow, memberText, roleChangeText } from '../../client/src/labels.ts';
+import { correlationTitleWithWindow, memberText, roleChangeText } from '../../client/src/views/labels.ts';
 import { children, type NodeBranch } from '../../client/src/views/nodes/branches.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, describe, it, mock } from 'node:test';
-import { type RefreshReason, RefreshTimer } from '../../client/src/refreshTimer.ts';
+import { type RefreshReason, RefreshTimer } from '../../client/src/scheduling/refreshTimer.ts';
 
 /** Counts the simulated seconds from one refresh to the next, while the reasons keep coming. */
 async function secondsBetween(costMs: number, reasons: RefreshReason[], isFirst = false): Promise<number> {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import type { CurrentCorrelation } from '../../client/src/correlations.ts';
-import { UpdateQueue } from '../../client/src/updateQueue.ts';
+import type { CurrentCorrelation } from '../../client/src/correlation/correlations.ts';
+import { UpdateQueue } from '../../client/src/scheduling/updateQueue.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 
 /** A fake `Correlations` whose answer is a plain string, to which updates are appended. */

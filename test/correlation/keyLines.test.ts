@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
-import { correlationTitle } from '../../client/src/labels.ts';
+import { correlationTitle } from '../../client/src/views/labels.ts';
 import {
   causeLinesOf,
   groupOtherLogs,

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type NoteEntryParams, requests } from '#protocol';
-import { escapeLabel } from '../labels.ts';
+import { escapeLabel } from '../views/labels.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
 import { type LineArgument, lineOfArgument, requestLogLine } from './logLine.ts';

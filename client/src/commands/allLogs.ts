@@ -9,7 +9,7 @@ import type { Anchor } from '../views/allLogs/layout.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { leadingFinding } from '../views/page/subjects.ts';
-import { watchUser } from '../watchUser.ts';
+import { watchUser } from '../navigation/watchUser.ts';
 import { type LineArgument, requestLogLine } from './logLine.ts';
 
 /** Where to open All Logs: at a line, a row of the Incidents view, the subject of a page, or an instant. */

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { Node } from '#protocol';
-import { escapeLabel, fileAndLine, serverName } from '../labels.ts';
-import { requestNodes, withProgress } from '../serverRequests.ts';
+import { escapeLabel, fileAndLine, serverName } from '../views/labels.ts';
+import { requestNodes, withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { keepOrder } from '../views/keepOrder.ts';
 import { chooseFiles, type FilesArgument } from './chooseFiles.ts';

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type DaysParams, requests, type TimeOnDay } from '#protocol';
-import { sendOpenTabs } from '../openTabs.ts';
-import { withProgress } from '../serverRequests.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 
 /** Asks for the day of a typed time, if the logs have it on several. Undefined if the user cancels. */

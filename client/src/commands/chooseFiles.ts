@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type FileSelection, type NamedLog, requests } from '#protocol';
-import { countText } from '../labels.ts';
-import { withProgress } from '../serverRequests.ts';
+import { countText } from '../views/labels.ts';
+import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
 import { chooseLog, logItem } from './chooseLog.ts';

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type NamedLog, requests } from '#protocol';
-import { escapeLabel } from '../labels.ts';
-import { activeFile } from '../openTabs.ts';
-import { withProgress } from '../serverRequests.ts';
+import { escapeLabel } from '../views/labels.ts';
+import { activeFile } from '../connection/openTabs.ts';
+import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
-import { locationInLog } from '../slices.ts';
+import { locationInLog } from '../documents/slices.ts';
 
 /**
  * Returns the log that a command applies to: the given file, or else the active one, whatever its size.

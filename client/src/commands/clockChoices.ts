@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type ClocksAnswer, formatDelta, formatSpan, type NodeClock, zoneLabel } from '#protocol';
-import { escapeLabel } from '../labels.ts';
+import { escapeLabel } from '../views/labels.ts';
 import type { ChosenFiles } from './chooseFiles.ts';
 import { type LogSettings, omitKeys, serverSettingsKeys, type SettingsChange } from './logSettings.ts';
 

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { requests } from '#protocol';
-import { requestCorrelation } from '../serverRequests.ts';
+import { requestCorrelation } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
-import { locationOfHit } from '../correlations.ts';
-import { openAt } from '../openAt.ts';
+import { locationOfHit } from '../correlation/correlations.ts';
+import { openAt } from '../navigation/openAt.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import { columnBeside } from '../views/layout.ts';
 import { noCorrelationMessage } from './jump.ts';

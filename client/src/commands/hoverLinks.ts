@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type LineLocation, wiresharkFilter } from '#protocol';
-import { openAt } from '../openAt.ts';
+import { openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 
 /** A position in a document. Line and column are 0-based, and columns count UTF-16 units. */

@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type ReportParams, requests } from '#protocol';
-import { fileOf } from '../correlations.ts';
-import { openAt } from '../openAt.ts';
-import { sendOpenTabs } from '../openTabs.ts';
+import { fileOf } from '../correlation/correlations.ts';
+import { openAt } from '../navigation/openAt.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';

@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import type { PageTarget } from '#protocol';
-import type { BundleBranch } from '../bundles.ts';
+import type { BundleBranch } from '../bundles/bundles.ts';
 import type { Services } from '../services.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';

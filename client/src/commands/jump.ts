@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import type { EditorLocation } from '../correlations.ts';
-import { editorLineOf, isInView, openAt, openLine } from '../openAt.ts';
+import type { EditorLocation } from '../correlation/correlations.ts';
+import { editorLineOf, isInView, openAt, openLine } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
-import { locationInLog } from '../slices.ts';
+import { locationInLog } from '../documents/slices.ts';
 import { editorIn } from '../views/layout.ts';
 import { groupForOtherLogs } from '../views/otherLogsGroup.ts';
 

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type LineLocation, type LogLineAnswer, requests } from '#protocol';
-import { sendOpenTabs } from '../openTabs.ts';
-import { withProgress } from '../serverRequests.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
 

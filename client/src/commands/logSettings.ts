@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { parseBundleUri } from '#protocol';
-import { escapeNotification } from '../labels.ts';
+import { escapeNotification } from '../views/labels.ts';
 import type { Services } from '../services.ts';
 import { repeatCorrelation } from './correlatedLogs.ts';
 

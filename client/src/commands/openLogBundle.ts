@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import type { BundleBranch } from '../bundles.ts';
+import type { BundleBranch } from '../bundles/bundles.ts';
 import type { Services } from '../services.ts';
 
 /** Opens the given archives as read-only folders. Without any, asks the user to pick some. */

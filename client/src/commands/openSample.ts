@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type InventoryAnswer, requests } from '#protocol';
-import { openDocument } from '../openDocument.ts';
-import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from '../samples.ts';
+import { openDocument } from '../navigation/openDocument.ts';
+import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from '../bundles/samples.ts';
 import type { Services } from '../services.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { highlightJumpTarget } from '../views/jumpDecorations.ts';

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type ReportParams, type ReportSubject, requests } from '#protocol';
-import { withProgress } from '../serverRequests.ts';
+import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { ListedFile } from '#protocol';
-import { escapeLabel } from '../labels.ts';
-import { requestClocks } from '../serverRequests.ts';
+import { escapeLabel } from '../views/labels.ts';
+import { requestClocks } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { chooseFiles, type ChosenFiles, type FilesArgument, isSelection } from './chooseFiles.ts';
 import { type ClockChoice, measuredChoices, offsetChoice, zoneChange, zoneChoices } from './clockChoices.ts';

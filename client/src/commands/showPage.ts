@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { EditorPage, LineLocation, PageTarget } from '#protocol';
-import { openAt } from '../openAt.ts';
+import { openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 import { type IncidentBranch, timeFormatOf } from '../views/incidents/branches.ts';
 import { findingsOf, indexOfTarget, SUMMARY } from '../views/page/subjects.ts';

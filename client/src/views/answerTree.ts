@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
-import { isNotes, type ServerProcess } from '../languageClient.ts';
-import { sendOpenTabs } from '../openTabs.ts';
-import { type RefreshReason, RefreshTimer } from '../refreshTimer.ts';
+import { isNotes, type ServerProcess } from '../connection/languageClient.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+import { type RefreshReason, RefreshTimer } from '../scheduling/refreshTimer.ts';
 
 /** Describes a view, and how it shows an answer of the server as a tree. */
 export interface TreeOptions<Answer, Branch> {

@@ -17,7 +17,7 @@ import {
   zoneLabel,
 } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
-import type { Correlations, CurrentCorrelation } from '../correlations.ts';
+import type { Correlations, CurrentCorrelation } from '../correlation/correlations.ts';
 import {
   correlationTitleWithWindow,
   fileAndLine,
@@ -26,7 +26,7 @@ import {
   timeWithOffsetText,
   unlistedUnreadFiles,
   unreadText,
-} from '../labels.ts';
+} from './labels.ts';
 import { gcItem } from './gcItem.ts';
 import { formatIcon, levelIcon, WARNING } from './icons.ts';
 import { centerJumpEditors } from './jumpDecorations.ts';

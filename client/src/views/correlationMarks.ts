@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { formatDelta, parseSliceUri, visibleText } from '#protocol';
-import type { Correlations } from '../correlations.ts';
-import { fileAndLine } from '../labels.ts';
-import { firstLineShown } from '../slices.ts';
+import type { Correlations } from '../correlation/correlations.ts';
+import { fileAndLine } from './labels.ts';
+import { firstLineShown } from '../documents/slices.ts';
 import { registerJumpDecorations } from './jumpDecorations.ts';
 
 /**

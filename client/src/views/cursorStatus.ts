@@ -11,8 +11,8 @@ import {
   zoneLabel,
 } from '#protocol';
 import { ASSIGN_SERVER, SET_CLOCK } from '../commands/ids.ts';
-import { escapeLabel, memberText, ownerReasonText, serverName } from '../labels.ts';
-import { isHandledLog, type ServerProcess } from '../languageClient.ts';
+import { escapeLabel, memberText, ownerReasonText, serverName } from './labels.ts';
+import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 import { timeWithSecondsText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
 

@@ -10,9 +10,9 @@ import {
   zoneLabel,
 } from '#protocol';
 import { SET_CLOCK } from '../commands/ids.ts';
-import { escapeLabel } from '../labels.ts';
-import { isHandledLog, type ServerProcess } from '../languageClient.ts';
-import { mayBeSupportedLog, recogniseParamsOf } from '../recogniseContent.ts';
+import { escapeLabel } from './labels.ts';
+import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
+import { mayBeSupportedLog, recogniseParamsOf } from '../detection/recogniseContent.ts';
 import { hasZooKeeperLogs } from './inventoryStatus.ts';
 
 /** The status item's command. It is not in the command palette. */

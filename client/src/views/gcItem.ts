@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type GcVerdict, type LogHits, type Pause, visibleText } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
-import { fileAndLine } from '../labels.ts';
+import { fileAndLine } from './labels.ts';
 import { formatIcon, WARNING } from './icons.ts';
 
 /** Builds a row with a server's GC verdict. A click opens its longest pause. */

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type InventoryAnswer, requests } from '#protocol';
-import { countText } from '../labels.ts';
-import { isHandledLog, type ServerProcess } from '../languageClient.ts';
+import { countText } from './labels.ts';
+import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 import { statusText } from './incidents/labels.ts';
 import { INCIDENTS_VIEW, type IncidentsView } from './incidents/view.ts';
 

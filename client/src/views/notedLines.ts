@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { type NotedLine, type NotesAnswer, type NotesParams, requests, visibleText } from '#protocol';
-import { fileOf } from '../correlations.ts';
-import type { ServerProcess } from '../languageClient.ts';
-import { editorLineOf } from '../openAt.ts';
+import { fileOf } from '../correlation/correlations.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
+import { editorLineOf } from '../navigation/openAt.ts';
 import { showsRecord } from './allLogs/layout.ts';
 import { type AllLogs, isAllLogs } from './allLogs/view.ts';
 import { archiveLinks } from './archiveLinks.ts';

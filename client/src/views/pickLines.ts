@@ -13,7 +13,7 @@ import {
   rankLogs,
   displayText,
 } from '#protocol';
-import { fileAndLine } from '../labels.ts';
+import { fileAndLine } from './labels.ts';
 
 /** The key of the quick pick row that represents all logs without a row of their own. */
 export const HIDDEN_LOGS = 'hidden logs';

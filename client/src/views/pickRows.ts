@@ -12,9 +12,9 @@ import {
   type LogHits,
   neededLabelOf,
 } from '#protocol';
-import { type EditorLocation, fileOf, locationOfHit } from '../correlations.ts';
+import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
 import { SHOW_FILES, SHOW_PAGE } from '../commands/ids.ts';
-import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from '../labels.ts';
+import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
 import { gcTextFor, serversWithoutGcLog } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
 import { loggedLevel } from './loggedLevel.ts';

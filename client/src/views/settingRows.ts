@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Correlation, IncidentsWithUnassigned } from '#protocol';
 import { ASSIGN_SERVER, SET_CLOCK, SHOW_FILES } from '../commands/ids.ts';
-import { escapeLabel, fileAndLine } from '../labels.ts';
+import { escapeLabel, fileAndLine } from './labels.ts';
 import type { PickRow } from './pickRows.ts';
 
 /** Returns the quick pick rows that say what is unknown about the logs, and let the user set it. */

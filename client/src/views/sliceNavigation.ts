@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { SLICE_SCHEME, sourceUriOf, visibleText } from '#protocol';
 import { EARLIER, FILTER_LOGS, LATER, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
-import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../slices.ts';
+import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../documents/slices.ts';
 
 /**
  * Adds Earlier and Later code lenses to a slice, a document that shows part of a log. Also shows the cursor's

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { requests, type TroubleLines } from '#protocol';
-import { isHandledLog, type ServerProcess } from '../languageClient.ts';
+import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 
 /** The delay before a whole log is read, so that a passing preview costs nothing. */
 const DELAY_MS = 700;

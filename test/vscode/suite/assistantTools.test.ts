@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { registerAssistantTools } from '../../../client/src/assistantTools.ts';
+import { registerAssistantTools } from '../../../client/src/connection/assistantTools.ts';
 import { knownEvent, logUri, openLog, until } from './incident';
 
 describe('Tools for assistants', function () {

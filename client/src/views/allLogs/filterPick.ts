@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { LogFilter } from '#protocol';
-import { escapeLabel } from '../../labels.ts';
+import { escapeLabel } from '../labels.ts';
 import { keepOrder } from '../keepOrder.ts';
 import type { CheckBox } from './checkBoxes.ts';
 import { parsePattern, shortQuote } from './filters.ts';

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { isError, toRegExp } from '#protocol';
 import { FILTER_LOGS } from '../../commands/ids.ts';
-import { escapeLabel } from '../../labels.ts';
+import { escapeLabel } from '../labels.ts';
 import { type AllLogs, isAllLogs } from './view.ts';
 
 const SERVER_COLOURS = [

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type LineLocation, requests, visibleText } from '#protocol';
-import { OTHER_LOG_LANGUAGES } from '../../clientLogs.ts';
+import { OTHER_LOG_LANGUAGES } from '../../detection/clientLogs.ts';
 import { FILTER_LOGS, GROW_ALL_LOGS, OPEN_LINE, SHOW_FILES, UNDO_FILTER } from '../../commands/ids.ts';
-import { escapeLabel } from '../../labels.ts';
-import type { ServerProcess } from '../../languageClient.ts';
-import type { Slices } from '../../slices.ts';
+import { escapeLabel } from '../labels.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import type { Slices } from '../../documents/slices.ts';
 import { conditionsOf } from './filters.ts';
 import { originalPosition } from './originalPosition.ts';
 import { outlineOf, type Section } from './outline.ts';

@@ -1,12 +1,12 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { LineLocation, LogFilter, MergedLog, MergedParams } from '#protocol';
-import type { ServerProcess } from '../../languageClient.ts';
-import { serveReadOnly } from '../../readOnlyFiles.ts';
-import { requestMerged } from '../../serverRequests.ts';
-import { encodeWithBom } from '../../sliceFiles.ts';
-import { IN_BACKGROUND } from '../../openDocument.ts';
-import { watchUser } from '../../watchUser.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import { serveReadOnly } from '../../documents/readOnlyFiles.ts';
+import { requestMerged } from '../../connection/serverRequests.ts';
+import { encodeWithBom } from '../../documents/sliceFiles.ts';
+import { IN_BACKGROUND } from '../../navigation/openDocument.ts';
+import { watchUser } from '../../navigation/watchUser.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { DEFAULT_FILTER, effectiveFilter } from './filters.ts';
 import { type Anchor, findingsToMark, type Layout, layOut, lineOf, withRow } from './layout.ts';

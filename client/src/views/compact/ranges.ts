@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import { type CompactParams, type CompactRange, requests } from '#protocol';
-import type { ServerProcess } from '../../languageClient.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
 
 /** Lines are requested in blocks. One more on each side of the view keeps scrolling from flickering. */
 const BLOCK_LINES = 100;

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { isHandledLog, type ServerProcess } from '../../languageClient.ts';
+import { isHandledLog, type ServerProcess } from '../../connection/languageClient.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { type Blocks, CompactEditor } from './compactEditor.ts';
 import { blocksInView, CompactRanges } from './ranges.ts';

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type Step, stepText, visibleText } from '#protocol';
 import { SHOW_PAGE } from '../../commands/ids.ts';
-import { fileOf } from '../../correlations.ts';
+import { fileOf } from '../../correlation/correlations.ts';
 import { type CauseMark, causeMarksOf, underlineRange } from './marks.ts';
 import type { IncidentsView } from './view.ts';
 

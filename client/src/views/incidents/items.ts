@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type LineLocation, type PageTarget, pageTargetOf, visibleText } from '#protocol';
 import { OPEN_EVIDENCE, SHOW_ALL_LOGS, SHOW_PAGE, SHOW_TIMELINE } from '../../commands/ids.ts';
-import { countText, fileAndLine, unreadText } from '../../labels.ts';
+import { countText, fileAndLine, unreadText } from '../labels.ts';
 import { WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
 import { createRow, sentenceRow, withAssignCommand, withFilesCommand } from '../rows.ts';

@@ -8,7 +8,7 @@ import {
   dayText,
   offsetText,
 } from '#protocol';
-import { countText, timeText } from '../../labels.ts';
+import { countText, timeText } from '../labels.ts';
 import { type TimeFormat, timeFormatOf } from './branches.ts';
 
 /** Formats `2 incidents · 5 servers · 2023-10-25 14:00 to 15:00 +08:00`. Undefined if nothing was found. */

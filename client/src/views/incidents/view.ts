@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { IncidentsAnswer } from '#protocol';
-import type { ServerProcess } from '../../languageClient.ts';
-import { requestIncidents } from '../../serverRequests.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import { requestIncidents } from '../../connection/serverRequests.ts';
 import { AnswerTree } from '../answerTree.ts';
 import { children, type IncidentBranch } from './branches.ts';
 import { treeItem } from './items.ts';

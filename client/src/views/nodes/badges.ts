@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { fileOf } from '../../correlations.ts';
+import { fileOf } from '../../correlation/correlations.ts';
 import {
   type LogOwner,
   type OwnersAnswer,
@@ -8,7 +8,7 @@ import {
   sourceUriOf,
   visibleText,
 } from '#protocol';
-import type { ServerProcess } from '../../languageClient.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
 import { badgeOf } from './badgeText.ts';
 
 /**

@@ -12,7 +12,7 @@ import {
   type NodesAnswer,
 } from '#protocol';
 
-import { commonStartDay, unreadText } from '../../labels.ts';
+import { commonStartDay, unreadText } from '../labels.ts';
 
 /** A row of the view of the servers. */
 export type NodeBranch =

@@ -8,7 +8,7 @@ import {
   offsetText,
   visibleText,
 } from '#protocol';
-import { commonStartDay, fileAndLine, timeWithOffsetText } from '../../labels.ts';
+import { commonStartDay, fileAndLine, timeWithOffsetText } from '../labels.ts';
 import { createRow, withOpenCommand } from '../rows.ts';
 import type { NodeBranch } from './branches.ts';
 

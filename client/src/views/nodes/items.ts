@@ -11,7 +11,7 @@ import {
   visibleText,
   zoneLabel,
 } from '#protocol';
-import { commonStartDay, countText, fileAndLine, ownerReasonText, timeWithOffsetText } from '../../labels.ts';
+import { commonStartDay, countText, fileAndLine, ownerReasonText, timeWithOffsetText } from '../labels.ts';
 import { formatIcon, WARNING } from '../icons.ts';
 import { startText } from '../incidents/labels.ts';
 import {

@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import type { NodesAnswer } from '#protocol';
-import { countText } from '../../labels.ts';
-import type { ServerProcess } from '../../languageClient.ts';
-import { requestNodes } from '../../serverRequests.ts';
+import { countText } from '../labels.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import { requestNodes } from '../../connection/serverRequests.ts';
 import { AnswerTree } from '../answerTree.ts';
 import { children, type NodeBranch } from './branches.ts';
 import { treeItem } from './items.ts';

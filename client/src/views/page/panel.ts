@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type EditorPage, PAGE_COMMANDS, type PageParams, type PageTarget, requests } from '#protocol';
-import type { ServerProcess } from '../../languageClient.ts';
-import { sendOpenTabs } from '../../openTabs.ts';
-import { requestWithProgress } from '../../serverRequests.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import { sendOpenTabs } from '../../connection/openTabs.ts';
+import { requestWithProgress } from '../../connection/serverRequests.ts';
 import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { groupForOtherLogs } from '../otherLogsGroup.ts';

@@ -21,8 +21,8 @@ import type {
   ToExtension,
   ToPage,
 } from '../../webview/messages.ts';
-import { CHART_PROGRESS, isHandledLog } from '../../languageClient.ts';
-import { openAt } from '../../openAt.ts';
+import { CHART_PROGRESS, isHandledLog } from '../../connection/languageClient.ts';
+import { openAt } from '../../navigation/openAt.ts';
 import type { Services } from '../../services.ts';
 import { timelineHtml } from './html.ts';
 

@@ -7,8 +7,8 @@ import {
   NOTES_LANGUAGES,
   type ServerProcess,
   startAndEndText,
-} from './languageClient.ts';
-import { sendOpenTabs } from './openTabs.ts';
+} from '../connection/languageClient.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
 
 /** Notes are checked again after typing has paused for this long. */
 const TYPING_DELAY_MS = 500;

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { requests } from '#protocol';
 import { hasClientLines, hasLogLines, hasPastedLines } from './contentChecks.ts';
-import { isHandledLog, type ServerProcess, startAndEndText } from './languageClient.ts';
-import { sendOpenTabs } from './openTabs.ts';
-import { MERGED_SCHEME } from './views/allLogs/view.ts';
+import { isHandledLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+import { MERGED_SCHEME } from '../views/allLogs/view.ts';
 
 /** The languages that VS Code gives an application's log. */
 export const OTHER_LOG_LANGUAGES = new Set(['log', 'plaintext']);

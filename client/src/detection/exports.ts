@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type RecogniseAnswer, requests } from '#protocol';
-import { escapeNotification } from './labels.ts';
-import { mayBeExport, type ServerProcess } from './languageClient.ts';
-import { openLine } from './openAt.ts';
+import { escapeNotification } from '../views/labels.ts';
+import { mayBeExport, type ServerProcess } from '../connection/languageClient.ts';
+import { openLine } from '../navigation/openAt.ts';
 import { recogniseParamsOf } from './recogniseContent.ts';
-import type { Slices } from './slices.ts';
+import type { Slices } from '../documents/slices.ts';
 
 /** Offers the converted log when a JSON or CSV export is first shown. */
 export function offerConvertedLogs(server: ServerProcess, slices: Slices): vscode.Disposable {

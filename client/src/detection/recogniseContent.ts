@@ -8,7 +8,7 @@ import {
   requests,
 } from '#protocol';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
-import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from './languageClient.ts';
+import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
 import { watchNotes } from './notes.ts';
 
 /** The languages that VS Code falls back to for an unknown file. */

@@ -2,10 +2,10 @@ import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, parseBundleUri, bundleUri, visibleText } from '#protocol';
-import { compressedLogName, isArchive } from './archiveNames.ts';
-import type { BundleView } from './bundles.ts';
-import { openLine } from './openAt.ts';
-import { IN_BACKGROUND, type OpenOptions } from './openDocument.ts';
+import { compressedLogName, isArchive } from '../bundles/archiveNames.ts';
+import type { BundleView } from '../bundles/bundles.ts';
+import { openLine } from '../navigation/openAt.ts';
+import { IN_BACKGROUND, type OpenOptions } from '../navigation/openDocument.ts';
 import type { Slices } from './slices.ts';
 
 export const BINARY_FILE_EDITOR = 'logLens.capture';

@@ -12,10 +12,10 @@ import {
   type SliceState,
   type SliceStateParams,
 } from '#protocol';
-import { withProgress } from './serverRequests.ts';
-import type { ServerProcess } from './languageClient.ts';
-import { opensAsSlice, tabShowsText } from './largeFiles.ts';
-import { openDocument, type OpenOptions } from './openDocument.ts';
+import { withProgress } from '../connection/serverRequests.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
+import { opensAsSlice, tabShowsText } from '../detection/largeFiles.ts';
+import { openDocument, type OpenOptions } from '../navigation/openDocument.ts';
 
 /** The server's answer for a slice, without its text. */
 export type SliceInfo = Omit<SliceAnswer, 'text'> & { readonly state?: SliceState };

@@ -20,7 +20,7 @@ import {
 } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
-import { withDelayedProgress } from './delayedProgress.ts';
+import { withDelayedProgress } from '../scheduling/delayedProgress.ts';
 
 /**
  * Requests a correlation, and shows progress if that is slow, including the server's startup.

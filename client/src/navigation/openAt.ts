@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
 import { messageSpan } from './messageSpan.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
-import { locationInLog, type LogLine, type Slices } from './slices.ts';
-import type { CompactView } from './views/compact/view.ts';
-import { highlightJumpTarget } from './views/jumpDecorations.ts';
+import { locationInLog, type LogLine, type Slices } from '../documents/slices.ts';
+import type { CompactView } from '../views/compact/view.ts';
+import { highlightJumpTarget } from '../views/jumpDecorations.ts';
 import { watchUser } from './watchUser.ts';
 
 /** A jump that takes less time than this is still what the user expects. */

@@ -9,9 +9,13 @@ import {
   type Unusual,
 } from '#protocol';
 import type { Correlations, CurrentCorrelation } from './correlations.ts';
-import type { ServerProcess } from './languageClient.ts';
-import { requestCorrelationSilently, requestMembers, requestRowsBefore } from './serverRequests.ts';
-import { UpdateQueue } from './updateQueue.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
+import {
+  requestCorrelationSilently,
+  requestMembers,
+  requestRowsBefore,
+} from '../connection/serverRequests.ts';
+import { UpdateQueue } from '../scheduling/updateQueue.ts';
 
 /**
  * Replaces the current correlation with a better one when the server has new information.

@@ -10,8 +10,8 @@ import {
   type BundleStat,
   type SystemProblem,
 } from '#protocol';
-import type { ServerProcess } from './languageClient.ts';
-import { type ReadOnlyFiles, serveReadOnly } from './readOnlyFiles.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
+import { type ReadOnlyFiles, serveReadOnly } from '../documents/readOnlyFiles.ts';
 
 const CHUNK_BYTES = 4 << 20;
 /** The largest file that is served whole. Larger ones open as slices. */

@@ -1,5 +1,5 @@
 import type { Correlation } from '#protocol';
-import type { Correlations, CurrentCorrelation } from './correlations.ts';
+import type { Correlations, CurrentCorrelation } from '../correlation/correlations.ts';
 
 /**
  * Requests updates of the current correlation one after another, each based on the previous result. If they

@@ -9,7 +9,7 @@ import {
   rankLogs,
 } from '#protocol';
 import { findCopies } from './copies.ts';
-import { escapeLabel } from './labels.ts';
+import { escapeLabel } from '../views/labels.ts';
 
 /** A range of lines in a file, as an editor shows it. */
 export interface EditorLocation {

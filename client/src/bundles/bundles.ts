@@ -7,13 +7,13 @@ import {
   type OpenedBundle,
   visibleText,
 } from '#protocol';
-import { OPEN_AROUND } from './commands/ids.ts';
-import { countText, escapeNotification } from './labels.ts';
-import { isHandledLog, isNotes, type ServerProcess } from './languageClient.ts';
-import { opensAsSlice } from './largeFiles.ts';
+import { OPEN_AROUND } from '../commands/ids.ts';
+import { countText, escapeNotification } from '../views/labels.ts';
+import { isHandledLog, isNotes, type ServerProcess } from '../connection/languageClient.ts';
+import { opensAsSlice } from '../detection/largeFiles.ts';
 import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from './samples.ts';
-import { withProgress } from './serverRequests.ts';
-import { WARNING } from './views/icons.ts';
+import { withProgress } from '../connection/serverRequests.ts';
+import { WARNING } from '../views/icons.ts';
 
 export const BUNDLES_VIEW = 'logLens.bundles';
 
