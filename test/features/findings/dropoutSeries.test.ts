@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../../support/diagnosis.ts';
+import { LogFolder } from '../../support/logFolder.ts';
+import { dropsOut, logsWith, syslog, timeAt } from '../../support/recurringDropouts.ts';
+import { runCli } from '../../support/terminal.ts';
+
+const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
+const BROKEN_PIPE = 'java.net.SocketException: Broken pipe';
+
+/** A follower, how many ms after the leader's timeout it reacts, and with which error. */
+type Dropout = readonly [myid: number, lateMs: number, error: string];
+const freezes = (myid: number): Dropout => [myid, 350, BROKEN_PIPE];
+const isCutOff = (myid: number): Dropout => [myid, 20, TIMED_OUT];
+
+/** Server 3 leads with a syncLimit of 2, and drops a follower every 100 s. */
+function logsOf(tickTime: number, dropouts: readonly Dropout[], isLeaderQuiet = false): Files {
+  const start = starts('10:00:00').replace(
+    '10:00:00.400',
+    `10:00:00.300 INFO QuorumPeer: tickTime set to ${tickTime}\n10:00:00.301 INFO QuorumPeer: syncLimit set to 2\n$&`,
+  );
+  const linesOf = (writer: number): string[] =>
+    dropouts.flatMap(([myid, lateMs, error], index) => {
+      const time = timeAt(100 * (index + 1));
+      const late = `${time}.${String(lateMs).padStart(3, '0')}`;
+      if (writer === 3 && !isLeaderQuiet)
+        return `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}
+${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
+      if (writer !== myid) return [];
+      return `${late} WARN Learner: Exception when following the leader\n${error}
+${late} INFO QuorumPeer: LOOKING\n${follows(timeAt(100 * (index + 1) + 1))}`;
+    });
+  return Object.fromEntries(
+    [1, 2, 3].map((myid) => [
+      `zk-${myid}/zookeeper.log`,
+      serverLog(myid, start, (myid === 3 ? leads : follows)('10:00:02'), ...linesOf(myid), runs('10:15:00')),
+    ]),
+  );
+}
+
+const summaryOf = async (files: Files): Promise<string> =>
+  (await diagnose(files)).summary.map(({ words }) => words).join('\n');
+
+describe('a follower that drops out again and again', () => {
+  const mixed = [freezes(1), isCutOff(1), freezes(1)];
+
+  it('is one entry with the total, the causes and the short timeout', async () => {
+    for (const [tickTime, timeout] of [
+      [200, /syncLimit is too short/],
+      [1_000, /syncLimit is 2 s/],
+    ] as const) {
+      const summary = await summaryOf(logsOf(tickTime, mixed));
+      assert.match(
+        summary,
+        /^Server 1 dropped out 3 times\. Causes: 2× Freeze \(probably\), 1× Network timeout \(probably\)\. The timeout .*$/,
+      );
+      assert.match(summary, timeout);
+    }
+  });
+
+  it('keeps the advice for each cause, and gets that for the timeout once', async () => {
+    const { out } = await runCli(['incidents', '.'], { cwd: new LogFolder(logsOf(200, mixed)).path });
+    assert.match(out, /host of server 1[^]*syncLimit=50[^]*Check firewalls/);
+    assert.equal(out.match(/syncLimit=50/g)?.length, 1);
+  });
+
+  it('has reacted at once by the standard of a usual timeout, which is not mentioned', async () => {
+    const summary = await summaryOf(logsOf(5_000, mixed));
+    assert.match(summary, /^Server 1 dropped out 3 times\. Causes: 2× Packets lost one way/);
+    assert.doesNotMatch(summary, /syncLimit/);
+  });
+
+  it('is named alone, although all servers need the setting', async () => {
+    assert.match(
+      await summaryOf(logsOf(200, [1, 1, 1].map(isCutOff), true)),
+      /^Server 1 dropped out 3 times.*too short/,
+    );
+  });
+
+  it('shares its entry only if a short timeout hits the others as often', async () => {
+    const inTurn = [1, 2, 1, 2].map(isCutOff);
+    assert.match(await summaryOf(logsOf(200, inTurn)), /^Servers 1 and 2 dropped out 4 times\..*$/);
+    assert.doesNotMatch(await summaryOf(logsOf(5_000, inTurn)), /Servers/);
+    assert.match(
+      await summaryOf(logsOf(200, [...mixed, freezes(2)])),
+      /^Server 1 dropped out 3 times.*\nServer 2/,
+    );
+  });
+
+  it('may wait for an fsync that is too short for a warning', async () => {
+    const ruledOut = async (tickTime: number): Promise<string> =>
+      (await diagnose(logsOf(tickTime, [1, 1, 1].map(isCutOff)))).recurrences[0]?.ruledOut.join() ?? '';
+    assert.match(await ruledOut(5_000), /Not a slow fsync/);
+    assert.equal(await ruledOut(200), '');
+  });
+});
+
+describe('a line of another program during each dropout', () => {
+  const times = [410, 1_130, 1_420, 2_610, 3_050];
+  const during = times.map((seconds) => seconds + 1);
+  const steady = Array.from({ length: 180 }, (_, index) => index * 20);
+  const UNREACHABLE = 'ntpd[7]: sendto failed: Network is unreachable';
+  async function inCommon(text: string, at: readonly number[]): Promise<string> {
+    const messages = syslog([
+      ...steady.map((seconds) => [seconds, 'monitor[5]: all checks passed'] as const),
+      ...at.map((seconds) => [seconds, text] as const),
+    ]);
+    const { recurrences } = await diagnose({
+      ...logsWith(times.map(dropsOut), 3_600),
+      'zk-1/messages': messages,
+    });
+    return recurrences.flatMap((recurrence) => recurrence.inCommon.map(({ words }) => words)).join();
+  }
+
+  it('is what they have in common', async () => {
+    assert.match(await inCommon(UNREACHABLE, during), /Network is unreachable” came during all 5\./);
+  });
+
+  it('is left out if it also comes at other times, or is about ZooKeeper', async () => {
+    assert.equal(await inCommon(UNREACHABLE, [...during, 800, 2_000, 2_200]), '');
+    assert.equal(await inCommon('shop[9]: lost the connection to ZooKeeper', during), '');
+  });
+});
