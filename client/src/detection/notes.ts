@@ -19,8 +19,8 @@ const MAX_TYPED_LENGTH = 20;
  * Starts the server when the text in the active editor quotes or exports logs, and offers Correlate there.
  *
  * The context key `logLens.notes` holds the paths of such texts. A flag for the active editor would be stale
- * just after a change of tabs. `logLens.datedNotes` holds the texts with any timestamp, which get Correlate
- * only beside server logs.
+ * just after a change of tabs. `logLens.datedNotes` holds the texts with any timestamp, whose menu offers
+ * Correlate only beside server logs. The key does not wait for either, once the server runs.
  */
 export function watchNotes(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
