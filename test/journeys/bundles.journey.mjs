@@ -45,14 +45,14 @@ export default async (open) => {
     await eventually(
       async () => {
         await workbench.clickTreeRow('Log Bundles', 'zookeeper.log');
-        await page.waitForTimeout(2_000);
+        await workbench.waitUntilStill();
         return workbench.activeTab();
       },
       (tab) => tab?.name === 'zookeeper.log',
       'the log in an editor',
     );
     await workbench.waitForLanguageMode('ZooKeeper Log');
-    await page.waitForTimeout(500);
+    await workbench.waitUntilStill();
     await workbench.screenshot('bundle');
 
     // The Log Bundles view still has the focus, so click into the editor first.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { assertEventually, eventually } from './eventually.mjs';
+import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
 
 export const name = 'Each format is readable as it opens, and one button shows the whole lines';
@@ -26,10 +26,8 @@ export default async (open) => {
   await workbench.screenshot('compact-server-log');
 
   // Neither a click nor moving up and down changes a line. An expansion would come within this time.
-  const assertStaysCompact = async () => {
-    await page.waitForTimeout(1_500);
-    assert.match(await workbench.drawnLine(line), compactLine);
-  };
+  const assertStaysCompact = () =>
+    assertThroughout(1_500, async () => assert.match(await workbench.drawnLine(line), compactLine));
   await workbench.clickText(line, 'Unexpected');
   await assertStaysCompact();
   await workbench.press('ArrowUp');
@@ -96,7 +94,7 @@ export default async (open) => {
   await workbench.runCommand('View: Toggle Word Wrap');
   await waitForLine(line, wrappedLine);
   for (let press = 0; press < 3; press++) await workbench.press('Alt+z');
-  await page.waitForTimeout(1_000);
+  await workbench.waitUntilStill();
   await waitForLine(line, compactLine);
   await waitUntilReadable(MESSAGE);
   assert.deepEqual(await workbench.notifications(), []);

@@ -14,7 +14,7 @@ export default async (open) => {
   assert.match(hover, /2023-10-25 14:17:48\.213 \+08:00 · Wednesday/);
   assert.match(hover, /06:17:48\.213 UTC/);
   assert.match(hover, /Correlate around this line/);
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('hover-timestamp');
   await workbench.press('Escape');
 
@@ -30,7 +30,7 @@ export default async (open) => {
     (editors) => editors.length === 2 && editors.some(({ name }) => name === 'gc.log.0.current'),
     'the preview of the GC log',
   );
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('pick');
   await workbench.selectPickItem(/Expiring session/);
   await eventually(
@@ -64,7 +64,7 @@ export default async (open) => {
     'the verdict on the pause',
   );
   assert.match(verdict?.description ?? '', /covers this time \(from 9\.999 s before/);
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('landings');
 
   await workbench.press('Control+Alt+BracketLeft');
@@ -72,6 +72,3 @@ export default async (open) => {
   await workbench.press('Control+Alt+h');
   await eventually(workbench.cursorPosition, (cursor) => cursor?.line === timeout.line, 'the way back');
 };
-
-/** Waits for animations to end before a screenshot. */
-const waitForAnimations = (workbench) => workbench.page.waitForTimeout(700);

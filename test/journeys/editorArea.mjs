@@ -1,4 +1,5 @@
 import { eventually, waitLimitMs } from './eventually.mjs';
+import { waitUntilStill } from './waitUntilStill.mjs';
 
 const activeEditor = '.editor-group-container.active > .editor-container .editor-instance .monaco-editor';
 const contentHover = '.monaco-resizable-hover .monaco-hover:visible .hover-contents';
@@ -23,7 +24,7 @@ export function editorArea(page, input) {
       // The compact view shows hidden text once the cursor moves sideways in it.
       if (attempt % 10 === 7 && text && line) await page.keyboard.press('ArrowLeft');
       if (attempt % 5 === 4) await scrollDownFromTop();
-      await page.waitForTimeout(100);
+      await waitUntilStill(page, 6);
       line = await findLine(lineNumber, text);
     }
     if (line?.[part]) return line[part];

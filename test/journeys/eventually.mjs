@@ -24,8 +24,8 @@ export async function eventually(read, condition, description, limitMs = waitLim
 }
 
 /**
- * Repeats assertions until they hold, for a part of the window that may update late. Do not use it to check
- * that something never appears: it returns at the first success.
+ * Repeats assertions until they hold, for a part of the window that may update late. It returns at the first
+ * success, so use `assertThroughout` to check that something never appears.
  * @template T
  * @param {() => Promise<T>} check reads the window, and asserts
  * @returns {Promise<T>}
@@ -40,4 +40,18 @@ export async function assertEventually(check) {
     }
     await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
+}
+
+/**
+ * Repeats assertions for a period, to check that something does not happen. A slow machine cannot fail it.
+ * @param {number} periodMs
+ * @param {() => Promise<void>} check reads the window, and asserts
+ */
+export async function assertThroughout(periodMs, check) {
+  const end = Date.now() + periodMs;
+  const isOver = async () => {
+    await check();
+    return Date.now() > end;
+  };
+  await eventually(isOver, Boolean, 'the end of the period');
 }

@@ -5,7 +5,7 @@ import zlib from 'node:zlib';
 import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
-import { assertEventually, eventually } from './eventually.mjs';
+import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
 
 export const name = 'Is not noticed in a project without ZooKeeper, and opens archives of its logs';
 
@@ -49,9 +49,10 @@ export default async (open) => {
         `the text of ${file}`,
       );
     }
-    // Give the language server time to answer: a status bar item would appear only after that.
-    await page.waitForTimeout(5_000);
-    assert.deepEqual(await ourStatusItems.evaluateAll((items) => items.map(({ id }) => id)), []);
+    // A status bar item would appear only after the language server had answered.
+    await assertThroughout(5_000, async () => {
+      assert.deepEqual(await ourStatusItems.evaluateAll((items) => items.map(({ id }) => id)), []);
+    });
     // VS Code shows its own language status, so check only that it mentions no log.
     const languageStatus = await page
       .locator('#status\\.languageStatus')

@@ -32,7 +32,7 @@ async function checkJumpBelow(open, folder) {
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
   await workbench.goToLine(line);
-  await page.waitForTimeout(700);
+  await workbench.waitUntilStill();
   const before = await workbench.editorGroups();
   const waitUntilReadable = (text) =>
     eventually(() => workbench.isReadable(text, LOWER), Boolean, `${text} in view`);
@@ -69,7 +69,7 @@ async function checkJumpBelow(open, folder) {
   await workbench.fillInput('Exception when following');
   await waitUntilReadable('Exception when following the leader');
   await workbench.press('Enter');
-  await page.waitForTimeout(700);
+  await workbench.waitUntilStill();
   await waitUntilReadable('17:49:53,336');
   await waitUntilReadable('Exception when following the leader');
   await waitUntilReadable('java.net.SocketException: Broken pipe');
@@ -176,7 +176,7 @@ async function checkJumpBeside(open, folder) {
   await workbench.page.locator('[role="tree"][aria-label="Correlated Logs"]').waitFor();
   await eventually(() => workbench.isReadable('Shutting down', 0), Boolean, 'the message of the landing');
   assert.equal((await workbench.visibleEditors()).length, 2, 'no third column');
-  await workbench.page.waitForTimeout(700);
+  await workbench.waitUntilStill();
   await workbench.screenshot('landing-beside');
 
   await workbench.runCommand('View: Focus Next Editor Group');

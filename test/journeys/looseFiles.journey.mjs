@@ -94,13 +94,13 @@ async function checkCauses(workbench, files, incidents, prefix) {
       );
     });
     await eventually(workbench.visibleEditors, (editors) => editors.length === 2, 'the preview');
-    await page.waitForTimeout(700);
+    await workbench.waitUntilStill();
     await workbench.screenshot(`${prefix}-${id}-pick`);
     await workbench.fillInput(keyLine);
     await eventually(() => workbench.isReadable(readable, 1), Boolean, `${readable} in view`);
     await workbench.press('Enter');
     // The focus returns to the starting editor for a moment.
-    await page.waitForTimeout(700);
+    await workbench.waitUntilStill();
     await assertEventually(async () => {
       const [tab, cursor] = [await workbench.activeTab(), await workbench.cursorPosition()];
       assert.equal(`${tab?.name}:${cursor.line}`, keyLine);

@@ -59,7 +59,7 @@ export default async (open) => {
   });
   await workbench.expandTreeRow('Nodes', '8 · 10.20.0.141 · follower');
   await eventually(labels, (rows) => rows.includes('Roles'), 'the details of the node');
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('nodes');
 
   // Collapse the Leaders row, so that the row below comes into view.
@@ -90,7 +90,7 @@ export default async (open) => {
   });
 
   await workbench.expandTreeRow('Nodes', '9 · 10.9.9.9 · looking');
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('nodes-in-conflict');
 
   await page.locator('.monaco-editor .view-line').nth(5).click();
@@ -102,12 +102,12 @@ export default async (open) => {
     'the nodes in the pick',
   );
   assert.ok(rows.length > 5);
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('nodes-in-pick');
   await workbench.press('Enter');
   await workbench.showCorrelatedLogs();
   await eventually(atCursor, (text) => /\d · .*(?:leader|follower)/.test(text), 'the node landed on');
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.screenshot('nodes-beside-correlated-logs');
 };
 
@@ -137,6 +137,3 @@ function writeExtraLogs(folder) {
       '2023-10-24 10:30:00,000 [myid:] - INFO  [main:ZooKeeperServer@1] - Reading snapshot /data/version-2/snapshot.1\n',
     );
 }
-
-/** Waits for animations to end before a screenshot. */
-const waitForAnimations = (workbench) => workbench.page.waitForTimeout(900);

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { colourOf } from './colourOf.mjs';
-import { assertEventually, eventually } from './eventually.mjs';
+import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
 
 export const name = 'Hovers, correlates and explains in Markdown notes and pasted text';
 
@@ -57,9 +57,10 @@ async function leavesOtherTextsAlone(workbench) {
   await workbench.openFile('gc.log');
   await workbench.waitForLanguageMode('Plain Text');
   // The extension has reset the language of gc.log by now, so it has examined all three files.
-  await workbench.page.waitForTimeout(1_500);
-  assert.deepEqual(languageServersIn(workbench.folder), []);
-  assert.doesNotMatch(await workbench.statusBarText(), /server|Log Lens/);
+  await assertThroughout(1_500, async () => {
+    assert.deepEqual(languageServersIn(workbench.folder), []);
+    assert.doesNotMatch(await workbench.statusBarText(), /server|Log Lens/);
+  });
 }
 
 /** Returns the pids of our language servers that run in a folder. */

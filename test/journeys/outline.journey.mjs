@@ -23,7 +23,7 @@ export default async (open) => {
     'an event within a role in the outline',
   );
   assert.ok(rows.some(({ label, level }) => /^Became follower/.test(label) && level === 1));
-  await waitForAnimations(page);
+  await workbench.waitUntilStill();
   await workbench.screenshot('outline');
 
   // The breadcrumbs name the role that a line is in, so sticky scroll need not show any line.
@@ -37,13 +37,13 @@ export default async (open) => {
   const goodbye = event('first.goodbye');
   await workbench.openFile(inIncident(goodbye.file), goodbye.line);
   await workbench.hoverText(goodbye.line, 'LearnerHandler-', /Leader's handler for one learner/);
-  await waitForAnimations(page);
+  await workbench.waitUntilStill();
   await workbench.screenshot('hover-thread');
   await workbench.press('Escape');
   const [address] = /10[.\d]+:\d+ \*/.exec(await workbench.lineText(goodbye.line)) ?? [];
   const addressHover = await workbench.hoverText(goodbye.line, address, /\d+ \(ephemeral port\)/);
   assert.match(addressHover, /a learner of this leader/);
-  await waitForAnimations(page);
+  await workbench.waitUntilStill();
   await workbench.screenshot('hover-address');
   await workbench.press('Escape');
 
@@ -54,7 +54,7 @@ export default async (open) => {
     (text) => /ZooKeeper server log/.test(text) && /\+08:00/.test(text),
     'the format of the log',
   );
-  await waitForAnimations(page);
+  await workbench.waitUntilStill();
   await workbench.screenshot('language-status');
   await status.getByText('Details').first().click();
   await assertEventually(async () => {
@@ -62,7 +62,7 @@ export default async (open) => {
     assert.ok(items.some(({ label }) => /3\.5/.test(label)));
     assert.ok(items.some(({ description }) => /Set the Clock/.test(description)));
   });
-  await waitForAnimations(page);
+  await workbench.waitUntilStill();
   await workbench.screenshot('language-status-details');
   await workbench.press('Escape');
 
@@ -80,7 +80,7 @@ export default async (open) => {
       (text) => text === 'folded',
       'the lines of a collection to be folded',
     );
-    await waitForAnimations(page);
+    await workbench.waitUntilStill();
     await workbench.screenshot('folded-collection');
     await workbench.openFile(path.join(folder, 'notes.txt'), 1);
     await page.locator('#status\\.languageStatus').hover();
@@ -89,7 +89,7 @@ export default async (open) => {
       (text) => /Not a supported log format/.test(text),
       'the status of a file that is not a log',
     );
-    await waitForAnimations(page);
+    await workbench.waitUntilStill();
     await workbench.screenshot('language-status-foreign');
   } finally {
     fs.rmSync(folder, { recursive: true });
@@ -113,6 +113,3 @@ const outlineRows = (page) =>
       level: Number(row.getAttribute('aria-level')),
     })),
   );
-
-/** Waits for animations to end before a screenshot. */
-const waitForAnimations = (page) => page.waitForTimeout(700);

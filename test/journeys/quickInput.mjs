@@ -1,4 +1,5 @@
 import { eventually } from './eventually.mjs';
+import { waitUntilStill } from './waitUntilStill.mjs';
 
 const widget = '.quick-input-widget:visible';
 const rows = `${widget} .quick-input-list .monaco-list-row`;
@@ -121,7 +122,7 @@ export function quickInput(page) {
         async () => {
           await input.fill('');
           await input.fill(text);
-          await page.waitForTimeout(500);
+          await waitUntilStill(page);
           return page.locator(`${rows}.focused`, { hasText: text }).count();
         },
         Boolean,
@@ -147,7 +148,7 @@ export function quickInput(page) {
         // On a busy machine, the dialog may still be closing after the previous attempt.
         if (attempt > 0 && (await closesWithin(100))) return;
         await input.fill(file, { timeout: 3_000 }).catch(() => undefined);
-        await page.waitForTimeout(300);
+        await waitUntilStill(page);
         if ((await input.inputValue({ timeout: 3_000 }).catch(() => '')) !== file) continue;
         await page.keyboard.press('Enter');
         if (await closesWithin(3_000)) return;

@@ -45,7 +45,7 @@ export default async (open) => {
       await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
       await eventually(tabName, isSlice, `the slice of ${node}`);
       await eventually(() => textsInView(page), hasLine, `the line of ${node}`);
-      await page.waitForTimeout(700);
+      await workbench.waitUntilStill();
       await workbench.screenshot(`remote-landing-${node}`);
       assert.equal(await placeholder.count(), 0);
     }

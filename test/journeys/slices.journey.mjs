@@ -60,7 +60,7 @@ export default async (open) => {
     assert.ok(line < 20_000, `line ${line} of the slice`);
     const hover = await workbench.hoverText(line, '06:49:59', /UTC/);
     assert.match(hover, /2023-10-25 06:49:59\.990/);
-    await waitForAnimations(workbench);
+    await workbench.waitUntilStill();
     await workbench.screenshot('slice-hover');
     await workbench.press('Escape');
 
@@ -78,7 +78,7 @@ export default async (open) => {
       ([pivot]) => /Around 06:49:59\.990 UTC · (?:server 1|zk-1)/.test(pivot?.label ?? ''),
       'the answer around the line of the slice',
     );
-    await waitForAnimations(workbench);
+    await workbench.waitUntilStill();
     await workbench.screenshot('slice-correlated');
     await workbench.press('Control+Alt+h');
     await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'the way back to the slice');
@@ -92,7 +92,7 @@ export default async (open) => {
       (titles) => titles.includes('Earlier'),
       'the lens of its start',
     );
-    await waitForAnimations(workbench);
+    await workbench.waitUntilStill();
     await workbench.screenshot('slice-start');
     await workbench.page.locator('.codelens-decoration a', { hasText: 'Earlier' }).first().click();
     await eventually(
@@ -112,7 +112,7 @@ export default async (open) => {
     await workbench.page.locator('.quick-input-title', { hasText: 'Enter searches' }).waitFor();
     await workbench.press('Enter');
     await eventually(workbench.statusBarText, (text) => /\b2 of [\d,]+ records/.test(text), 'both matches');
-    await waitForAnimations(workbench);
+    await workbench.waitUntilStill();
     await workbench.screenshot('slice-search');
     await workbench.press('Escape');
 
@@ -125,7 +125,7 @@ export default async (open) => {
       'the text of the raw data',
     );
     await workbench.waitForLanguageMode('tcpmon Export');
-    await waitForAnimations(workbench);
+    await workbench.waitUntilStill();
     assert.deepEqual(await watcher.stop(), []);
     await workbench.screenshot('slice-raw');
     const tabs = await workbench.page.locator('.tab').evaluateAll((all) => all.map((tab) => tab.textContent));
@@ -134,9 +134,6 @@ export default async (open) => {
     fs.rmSync(folder, { recursive: true });
   }
 };
-
-/** Waits for animations to end before a screenshot. */
-const waitForAnimations = (workbench) => workbench.page.waitForTimeout(700);
 
 /**
  * Reopens the context menu of a line number until it has the item `label`. An open menu does not update when
@@ -155,7 +152,7 @@ const openMenu = (workbench, line, label) =>
 
 /** Clicks a context menu item. Waits first, because a menu ignores clicks just after it has opened. */
 async function chooseFromMenu(workbench, label) {
-  await waitForAnimations(workbench);
+  await workbench.waitUntilStill();
   await workbench.chooseContextMenuItem(label);
 }
 
@@ -172,7 +169,7 @@ const lineInView = async (workbench) => {
   return Number(numbers[Math.floor(numbers.length / 2)]);
 };
 
-/** Checks every 20 ms whether the editor shows its placeholder for binary files. */
+/** Checks in every frame whether the editor shows its placeholder for binary files. */
 function watchForBinaryPage({ page }) {
   const texts = new Set();
   let isWatching = true;
@@ -180,7 +177,7 @@ function watchForBinaryPage({ page }) {
     while (isWatching) {
       const shown = await page.locator('.monaco-editor-pane-placeholder:visible').allInnerTexts();
       for (const text of shown) texts.add(text);
-      await page.waitForTimeout(20);
+      await page.evaluate(() => new Promise((resolve) => window.requestAnimationFrame(resolve)));
     }
   })();
   return {

@@ -6,6 +6,7 @@ import { editorArea } from './editorArea.mjs';
 import { startEditorHost } from './editorHost.mjs';
 import { eventually, waitLimitMs } from './eventually.mjs';
 import { quickInput } from './quickInput.mjs';
+import { waitUntilStill } from './waitUntilStill.mjs';
 import { workbenchParts } from './workbenchParts.mjs';
 
 const artefacts = path.join(projectRoot, 'test/artefacts');
@@ -86,6 +87,8 @@ export async function openWindow(
         await input.runCommand('Reload Window');
         await loaded;
       },
+
+      waitUntilStill: () => waitUntilStill(page),
 
       /** @param {string} key in Playwright's notation, such as Control+Shift+P */
       press: (key) => page.keyboard.press(key),
