@@ -3,7 +3,7 @@ import { describe, it } from 'node:test';
 import { messageOf } from '../../server/src/facts/messages/logMessage.ts';
 import { findTroubles, TROUBLE_KINDS } from '../../server/src/facts/messages/troubleMessage.ts';
 import { readOnce } from '../../server/src/files/passResults.ts';
-import { rowsOf } from '../../server/src/passes/messageTable.ts';
+import { rowsOf } from '../../server/src/passes/scanTable.ts';
 import { datedLogOf } from '../support/datedLog.ts';
 
 /** Checks what `findTroubles` finds in a log, formatted as `second: category (server, duration, count)`. */

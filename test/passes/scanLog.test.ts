@@ -5,12 +5,7 @@ import { describe, it } from 'node:test';
 import { detect } from '../../server/src/formats/detect.ts';
 import { searchTexts } from '../../server/src/formats/zookeeper/searchTexts.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
-import {
-  MAX_ROWS,
-  MAX_SAMPLED_ROWS,
-  type MessageTable,
-  rowsOf,
-} from '../../server/src/passes/messageTable.ts';
+import { MAX_ROWS, MAX_SAMPLED_ROWS, type ScanTable, rowsOf } from '../../server/src/passes/scanTable.ts';
 import { scanLog } from '../../server/src/passes/scanLog.ts';
 import { sectionOf } from '../../server/src/reading/records/block.ts';
 import { manyTexts } from '../../server/src/reading/search/manyTexts.ts';
@@ -36,7 +31,7 @@ const repeated = (count: number, lineAt: (index: number) => string): string =>
 const dialectOf = (text: string): Dialect | undefined =>
   detect({ name: 'zookeeper.log', lines: text.slice(0, 60_000).split('\n') })?.dialect;
 
-async function tableOf(text: string): Promise<MessageTable> {
+async function tableOf(text: string): Promise<ScanTable> {
   const dialect = dialectOf(text);
   assert.ok(dialect);
   return (await scanLog.read(textSource(text), dialect)).table;

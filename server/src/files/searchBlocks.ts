@@ -1,5 +1,5 @@
 import type { SearchText } from '../log/catalogue.ts';
-import type { MessageTable } from '../passes/messageTable.ts';
+import type { ScanTable } from '../passes/scanTable.ts';
 import { searchMessages } from '../passes/searchMessages.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
@@ -15,9 +15,9 @@ export async function searchBlocks(
   blocks: readonly number[],
   texts: readonly SearchText[],
   control: TaskControl = {},
-): Promise<MessageTable[]> {
+): Promise<ScanTable[]> {
   const { offsets, lines, count } = await log.timeIndex(control);
-  const tables: MessageTable[] = [];
+  const tables: ScanTable[] = [];
   for (const { first, last } of runsOf(blocks)) {
     // The last line of the file may have no line end.
     const endLine = last + 1 < count ? lines[last + 1] : undefined;

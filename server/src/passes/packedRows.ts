@@ -1,9 +1,9 @@
 import { stamp } from '../log/instant.ts';
 import type { FieldValue, Fields, Level } from '../log/record.ts';
-import type { KindColumn, MessageTable, TableRow } from './messageTable.ts';
+import type { KindColumn, ScanTable, TableRow } from './scanTable.ts';
 
 /**
- * A compact form of a {@link MessageTable}, for the cache and for transfer between threads. The rows of each
+ * A compact form of a {@link ScanTable}, for the cache and for transfer between threads. The rows of each
  * kind are unpacked on first use.
  */
 export type PackedTable = ReadonlyMap<string, Omit<KindColumn, 'rows'> & { readonly rows: PackedRows }>;
@@ -26,7 +26,7 @@ interface Contents {
 
 const NUMBERS_PER_ROW = 6;
 
-export const packTable = (table: MessageTable): PackedTable =>
+export const packTable = (table: ScanTable): PackedTable =>
   new Map(
     [...table].map(([name, { mode, truncation, rows }]) => [
       name,
@@ -34,7 +34,7 @@ export const packTable = (table: MessageTable): PackedTable =>
     ]),
   );
 
-export const unpackTable = (table: PackedTable): MessageTable =>
+export const unpackTable = (table: PackedTable): ScanTable =>
   new Map(
     [...table].map(([name, { mode, truncation, rows: packed }]) => {
       let rows: readonly TableRow[] | undefined;

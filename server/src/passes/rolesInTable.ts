@@ -1,6 +1,6 @@
 import type { Dialect } from '../log/format.ts';
 import { weightOf } from '../log/record.ts';
-import type { TableRow } from './messageTable.ts';
+import type { TableRow } from './scanTable.ts';
 import { MissingLineDetector } from './missingLines.ts';
 import type { ProcessBoundary } from './processStart.ts';
 import { type CollectedRoleChanges, RoleChangeCollector } from './roleChangeCollector.ts';
@@ -14,7 +14,7 @@ export interface RolesInTable extends CollectedRoleChanges {
 }
 
 /**
- * Derives the role changes of a server from the rows of its message table, given in file order.
+ * Derives the role changes of a server from the rows of its scan table, given in file order.
  * `boundaries` has the boundary of each process start, by its byte offset.
  */
 export function rolesInTable(

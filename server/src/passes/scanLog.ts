@@ -6,14 +6,7 @@ import { mayBeginRun } from '../log/roleChangeFilter.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type CommitSample, NO_COMMITS, sampleCommits } from './commits.ts';
-import {
-  addCounts,
-  joinTables,
-  type MessageTable,
-  rowsOf,
-  tableBefore,
-  type TextCounts,
-} from './messageTable.ts';
+import { addCounts, joinTables, type ScanTable, rowsOf, tableBefore, type TextCounts } from './scanTable.ts';
 import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
 import { type ProcessBoundary, readBoundary } from './processStart.ts';
@@ -27,7 +20,7 @@ import { factsIn, type FoundFact, isReadInFull } from './serverFacts.ts';
  * `serverFacts` pass reads all of it and finds the rest.
  */
 export interface ScannedLog extends CommitSample {
-  readonly table: MessageTable;
+  readonly table: ScanTable;
   readonly counts: TextCounts;
   readonly roles: RolesInTable;
   /** The facts in the table, such as the addresses of learners. */
@@ -139,7 +132,7 @@ async function truncatedTable(
   source: ByteSource,
   dialect: Dialect,
   texts: readonly SearchText[],
-): Promise<MessageTable> {
+): Promise<ScanTable> {
   if (texts.length === 0) return new Map();
   const byte = source.size;
   const truncation = { byte, stamp: (await stampBefore(source, dialect, byte)) ?? NO_STAMP };

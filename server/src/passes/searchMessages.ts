@@ -14,11 +14,11 @@ import {
   joinTables,
   laterTruncation,
   MAX_ROWS,
-  type MessageTable,
+  type ScanTable,
   rowLimit,
   type TableRow,
   type TextCounts,
-} from './messageTable.ts';
+} from './scanTable.ts';
 import { type FoundHeader, searchRecords } from './searchRecords.ts';
 
 /** Whole records of a log: the bytes `[from, to)`. */
@@ -52,7 +52,7 @@ export async function searchMessages(
   range: RecordRange,
   { signal, progress }: TaskControl = {},
   floods = 0,
-): Promise<{ readonly table: MessageTable; readonly counts: TextCounts; readonly line: number }> {
+): Promise<{ readonly table: ScanTable; readonly counts: TextCounts; readonly line: number }> {
   const prepared = prepare(texts, dialect.catalogue?.beforeMessage ?? '');
   const { modes } = prepared;
   let searches = prepared.sorted.map(({ text, needle }) => new TextSearch(text, needle));
@@ -251,7 +251,7 @@ class PartTable {
   }
 
   /** Returns the table, now that the true first line of the part is known. */
-  finish(firstLine: number): MessageTable {
+  finish(firstLine: number): ScanTable {
     const shift = firstLine - this.#firstLine;
     for (const { rows } of this.#columns.values())
       for (const row of rows) {

@@ -33,7 +33,7 @@ export interface JavaException {
   readonly message: string;
 }
 
-/** Converts a parsed record, or a row of a log's message table, to a message. */
+/** Converts a parsed record, or a row of a log's scan table, to a message. */
 export function messageOf(record: LogRecord & { readonly count?: number }, datedLog: DatedLog): LogMessage {
   const { line, byteOffset, stamp, kind, level, message, fields, causes, count = 1 } = record;
   // Some messages have their exception on the same line.

@@ -43,7 +43,7 @@ export const ALL_TIME: Interval = { from: instant(-Infinity), to: instant(Infini
 /**
  * Finds a server's messages of the given kinds, or all its warnings and errors.
  *
- * Scanned kinds (catalogue rows with `scan`) are collected in advance into each log's message table, and need
+ * Scanned kinds (catalogue rows with `scan`) are collected in advance into each log's scan table, and need
  * no span. Other kinds are parsed from the part of the log that covers the span, which is slower. A rule that
  * runs for every outage should therefore prefer scanned kinds.
  */
@@ -124,7 +124,7 @@ async function findMessages(
       server.omissions?.add(longSpanNote(), inSpan.unread);
     }
   const all = matches.flat().sort((a, b) => a.at - b.at || a.line - b.line);
-  // A record may have been found twice: in a message table, and by parsing the log.
+  // A record may have been found twice: in a scan table, and by parsing the log.
   const distinct =
     logsToRead.size > 0 ? all.filter((message, index) => !isSame(message, all[index - 1])) : all;
   return Object.assign(
@@ -161,7 +161,7 @@ function between(messages: readonly Message[], { from, to }: Interval): readonly
   );
 }
 
-/** The messages of one kind or exception in a server's message tables. */
+/** The messages of one kind or exception in a server's scan tables. */
 interface ScannedMessages {
   /** In time order. */
   readonly messages: readonly Message[];

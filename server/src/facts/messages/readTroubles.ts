@@ -1,7 +1,7 @@
 import { readOnce } from '../../files/passResults.ts';
 import { searchBlocks } from '../../files/searchBlocks.ts';
 import { type Instant, shift } from '../../log/instant.ts';
-import { truncationOf, type MessageTable, rowsOf, type TableRow } from '../../passes/messageTable.ts';
+import { truncationOf, type ScanTable, rowsOf, type TableRow } from '../../passes/scanTable.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -58,7 +58,7 @@ const outageStarts = ({ members }: Ensemble): Instant[] =>
 async function rowsAround(
   moments: readonly Instant[],
   { log, clock }: DatedLog,
-  table: MessageTable,
+  table: ScanTable,
   control: TaskControl,
 ): Promise<TableRow[]> {
   const truncationByte = (kind = ''): number => table.get(kind)?.truncation?.byte ?? 0;

@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import { type Truncation, truncationOf, rowsOf, type TableRow } from '../../passes/messageTable.ts';
+import { type Truncation, truncationOf, rowsOf, type TableRow } from '../../passes/scanTable.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Omissions } from '../omissions.ts';
 import type { ScannedKind } from './logMessage.ts';
 
 /**
- * Returns the timestamped rows of the given kinds from a log's message table, in file order. An unreadable
+ * Returns the timestamped rows of the given kinds from a log's scan table, in file order. An unreadable
  * log yields none, and is reported elsewhere.
  */
 export async function scannedRows(
@@ -22,7 +22,7 @@ export async function scannedRows(
   return rowsOf(table, kinds).filter(({ stamp }) => Number.isFinite(stamp));
 }
 
-/** Returns the period at the start of a log for which its message table keeps only a sample of the rows. */
+/** Returns the period at the start of a log for which its scan table keeps only a sample of the rows. */
 export function spanBefore({ stamp }: Truncation, { log, clock }: DatedLog): Interval {
   const first = log.timeIndexIfBuilt?.()?.range?.min ?? log.compressed?.firstStamp;
   const to = clock.toInstant(stamp);

@@ -2,7 +2,7 @@ import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { BatchedFile } from '../../files/batchedFile.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { planReading, readOnce } from '../../files/passResults.ts';
-import { addCounts, fullTexts, type TextCounts } from '../../passes/messageTable.ts';
+import { addCounts, fullTexts, type TextCounts } from '../../passes/scanTable.ts';
 import { isReadInFull } from '../../passes/serverFacts.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';

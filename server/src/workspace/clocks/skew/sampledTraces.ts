@@ -1,7 +1,7 @@
 import type { LogFile } from '../../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../../files/passResults.ts';
 import type { MessageTrace } from '../../../log/message.ts';
-import { truncationOf, rowsOf, type TableRow } from '../../../passes/messageTable.ts';
+import { truncationOf, rowsOf, type TableRow } from '../../../passes/scanTable.ts';
 import { searchMessages } from '../../../passes/searchMessages.ts';
 import { isReadInFull } from '../../../passes/serverFacts.ts';
 import { lineAfter } from '../../../reading/records/nearbyHeaders.ts';
@@ -24,7 +24,7 @@ const END_BYTES = 256 << 10;
 
 /**
  * Finds the lines about messages that servers sent each other, from which clock skew is measured. It returns
- * all of them if the log's message table is complete, otherwise those around the first and last role changes.
+ * all of them if the log's scan table is complete, otherwise those around the first and last role changes.
  * The results have no line numbers. Rejects with the signal's reason or an I/O error.
  */
 export async function sampledTraces(

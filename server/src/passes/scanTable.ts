@@ -29,7 +29,7 @@ export interface KindColumn {
  * The matches of a search in a log, by message kind or exception text. A name that was not found has no
  * entry. It is plain data, so that it can be sent between threads.
  */
-export type MessageTable = ReadonlyMap<string, KindColumn>;
+export type ScanTable = ReadonlyMap<string, KindColumn>;
 
 /** How many of the newest records of one kind a table keeps. */
 export const MAX_ROWS = 5_000;
@@ -97,7 +97,7 @@ export const laterTruncation = (
 ): Truncation | undefined => (a && b && a.byte > b.byte ? a : (b ?? a));
 
 /** Joins the tables of consecutive parts of a log, given in file order, and applies the limit. */
-export function joinTables(tables: readonly MessageTable[], earlierFloods = 0): MessageTable {
+export function joinTables(tables: readonly ScanTable[], earlierFloods = 0): ScanTable {
   const names = new Set(tables.flatMap((table) => [...table.keys()]));
   const joined = [...names].sort().map((name): [string, KindColumn] => {
     const columns = tables.flatMap((table) => table.get(name) ?? []);
@@ -134,7 +134,7 @@ function withinLimit(column: KindColumn, limit: number): KindColumn {
 }
 
 /** Returns the part of a table before a byte. */
-export const tableBefore = (table: MessageTable, byte: number): MessageTable =>
+export const tableBefore = (table: ScanTable, byte: number): ScanTable =>
   new Map(
     [...table].flatMap(([name, column]) => {
       const rows = column.rows.filter(({ byteOffset }) => byteOffset < byte);
@@ -143,7 +143,7 @@ export const tableBefore = (table: MessageTable, byte: number): MessageTable =>
   );
 
 /** Returns the rows of the given kinds, or of all kinds, in file order. */
-export function rowsOf(table: MessageTable, kinds: Iterable<string> = table.keys()): TableRow[] {
+export function rowsOf(table: ScanTable, kinds: Iterable<string> = table.keys()): TableRow[] {
   const columns = [...kinds].flatMap((kind) => {
     const rows = table.get(kind)?.rows ?? [];
     // Skip columns that are keyed by exception text. Their records have another kind, or none.
@@ -156,5 +156,5 @@ export function rowsOf(table: MessageTable, kinds: Iterable<string> = table.keys
  * Finds the position from which the table has all records of the given kinds. Undefined if it has them from
  * the start.
  */
-export const truncationOf = (table: MessageTable, kinds: Iterable<string>): Truncation | undefined =>
+export const truncationOf = (table: ScanTable, kinds: Iterable<string>): Truncation | undefined =>
   [...kinds].map((kind) => table.get(kind)?.truncation).reduce(laterTruncation, undefined);
