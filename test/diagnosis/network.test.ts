@@ -105,7 +105,8 @@ describe('a server and its leader that time out', () => {
 });
 
 describe('a capture of the quorum port', () => {
-  const [LEADER, FOLLOWER] = ['10.0.0.3:2999', '10.0.0.1:40001'];
+  const LEADER = '10.0.0.3:2999';
+  const FOLLOWER = '10.0.0.1:40001';
   const CONFIG = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2999:3999\n`).join('');
   const packet = (second: number, from: string, rest: string): string =>
     `10:01:${second.toFixed(6).padStart(9, '0')} ${from} > ${from === LEADER ? FOLLOWER : LEADER} ${rest}`;

@@ -48,7 +48,8 @@ function clientLines(port: number, ...failures: [time: string, exception: string
   ].join('');
 }
 
-const [RESET, REFUSED] = ['SocketException: Connection reset', 'ConnectException: Connection refused'];
+const RESET = 'SocketException: Connection reset';
+const REFUSED = 'ConnectException: Connection refused';
 
 const ask = async (files: Texts, ...command: string[]): Promise<string> =>
   (await runCli([...command, new LogFolder(files).path, '--zone', 'UTC'])).out.replace(/\s+/g, ' ');

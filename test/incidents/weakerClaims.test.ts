@@ -71,7 +71,8 @@ it('prints no range whose ends read the same', () =>
     'about 1 d 3 h',
   ));
 
-const [FIRST, SECOND] = ['0x300000a00010000', '0x300000a00010001'];
+const FIRST = '0x300000a00010000';
+const SECOND = '0x300000a00010001';
 const connected = (time: string, id: string, myid = 3): string =>
   `${time} INFO Session establishment complete on server zk-${myid}/10.0.0.${myid}:2181, session id = ${id}, negotiated timeout = 18000`;
 const closed = (time: string): string =>

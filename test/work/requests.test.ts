@@ -10,7 +10,8 @@ import { busyLogs } from '../support/work.ts';
 
 const SESSIONS_PER_DAY = 100;
 /** Three times the input takes three times the steps in linear code, and nine times in quadratic code. */
-const [SCALE, MAX_GROWTH] = [3, 7];
+const SCALE = 3;
+const MAX_GROWTH = 7;
 const NEGLIGIBLE_STEPS = 200_000;
 
 /** Five servers that log about every three minutes, and a client whose sessions keep expiring. */

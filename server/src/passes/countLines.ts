@@ -7,7 +7,10 @@ import { byteOrderMark } from '../reading/text/lines.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 
 const CHUNK_BYTES = 256 << 10;
-const [LF, CR, SPACE, ZERO] = [0x0a, 0x0d, 0x20, 0x30];
+const LF = 0x0a;
+const CR = 0x0d;
+const SPACE = 0x20;
+const ZERO = 0x30;
 /** The time of a header is within this many bytes. */
 const MAX_HEADER_BYTES = 400;
 const TIME = /\d:\d\d:(?=\d\d)/;

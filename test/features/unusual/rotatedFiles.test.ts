@@ -8,7 +8,8 @@ import { snapshotIn } from '../merge/support.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { randomFrom, wordFrom } from '../../support/noisyLogs.mjs';
 
-const [FILES, LINES_PER_FILE] = [33, 1_100];
+const FILES = 33;
+const LINES_PER_FILE = 1_100;
 const START = Date.parse('2026-03-02T00:00:00Z');
 const PLANTED = new Map([
   [20_007, 'Flushed the queue in 9000 ms'],

@@ -39,7 +39,9 @@ export function ipStart(bytes: Uint8Array, start: number, end: number, link: num
 }
 
 const ETHERNET = 1;
-const [IP_IN_IP, UDP, IPV6_IN_IP] = [4, 17, 41];
+const IP_IN_IP = 4;
+const UDP = 17;
+const IPV6_IN_IP = 41;
 /** The standard port, and the default of Linux, which Flannel and Cilium use. */
 const VXLAN_PORTS = [4789, 8472];
 const GENEVE_PORT = 6081;

@@ -7,7 +7,8 @@ import type { Observation } from './observations.ts';
 
 const START_KINDS = new Set(['process-started', 'banner', 'environment', 'configuration-read']);
 /** A process logs its start from this long before one of those messages until this long after it. */
-const [BEFORE_START_MS, AFTER_START_MS] = [10_000, 20_000];
+const BEFORE_START_MS = 10_000;
+const AFTER_START_MS = 20_000;
 
 /**
  * Builds the test for the observations about a server's logs that add something to the findings. What a server logs

@@ -35,13 +35,15 @@ const MAX_TEMPLATES = 5_000;
  * The table of one of many rotated files makes room at its share of the limit, but not below this. It then joins only
  * large families, which the other files will have too, and no free text, which would hide a program's rare messages.
  */
-const [MIN_SHARED_TEMPLATES, MIN_SHARED_FAMILY] = [200, 100];
+const MIN_SHARED_TEMPLATES = 200;
+const MIN_SHARED_FAMILY = 100;
 const MAX_TEXT_LENGTH = 300;
 const MAX_WRITERS = 16;
 /** Records of one template within this time are a burst, which counts as one occurrence. */
 export const BURST_MS = 2_000;
 /** The templates of a log share a budget of periods. Each gets between these many. */
-const [MIN_PERIODS, MAX_PERIODS] = [16, 128];
+const MIN_PERIODS = 16;
+const MAX_PERIODS = 128;
 /** The budget for a log of a few MB. */
 export const PERIOD_BUDGET = 8_000;
 /** The rate of a template is about the number of its records in this much of the past. */
