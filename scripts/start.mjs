@@ -116,7 +116,7 @@ async function serve(folders, port, openBrowser) {
     payload: [['extensionDevelopmentPath', server.uriFor(projectRoot)], ...samplePayload(folders, server)],
   });
   console.log(
-    `\nVS Code ${installed.version} with ZooKeeper Log Lens, on ${folders.join(', ')}:\n\n${address}\n`,
+    `\nVS Code ${installed.version} with Log Lens for Apache ZooKeeper, on ${folders.join(', ')}:\n\n${address}\n`,
   );
   console.log('Keep this URL secret: anyone who has it can use this machine as you. Press Ctrl-C to stop.');
   if (openBrowser) openInBrowser(address);

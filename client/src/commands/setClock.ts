@@ -69,7 +69,7 @@ async function pickChoice(
       show(
         [
           {
-            label: `$(info) ${t('The clocks could not be compared. See the ZooKeeper Log Lens output for details.')}`,
+            label: `$(info) ${t('The clocks could not be compared. See the Log Lens output for details.')}`,
           },
         ],
         false,
