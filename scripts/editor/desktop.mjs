@@ -1,6 +1,8 @@
 import { spawn } from 'node:child_process';
+import os from 'node:os';
 import path from 'node:path';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
+import { downloadedExecutable, editorCommands, spawnArguments, startProfile } from './desktopLaunch.mjs';
 import { SetupError, findOnPath } from './programs.mjs';
 import { cacheFolder, projectRoot, releases, isServerSupported, startView } from './releases.mjs';
 
@@ -10,33 +12,47 @@ import { cacheFolder, projectRoot, releases, isServerSupported, startView } from
  * @returns {Promise<number>} the exit code of the editor's command
  */
 export async function openDesktop(folders) {
-  const installed = findOnPath('code') ?? findOnPath('codium');
-  const editor = installed ? { file: installed, args: [] } : await downloadDesktop();
+  const editor = await chooseEditor();
   const extensions = [projectRoot, startView].map((folder) => `--extensionDevelopmentPath=${folder}`);
-  const args = [...editor.args, '--new-window', ...extensions, ...folders];
-  const needsShell = /\.cmd$/i.test(editor.file);
-  const quoted = (text) => (needsShell ? `"${text}"` : text);
-  const child = spawn(quoted(editor.file), args.map(quoted), { stdio: 'inherit', shell: needsShell });
+  const { command, args, shell } = spawnArguments(editor.file, [
+    ...editor.args,
+    '--new-window',
+    ...extensions,
+    ...folders,
+  ]);
+  const child = spawn(command, args, { stdio: 'inherit', shell });
   return new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('exit', (code) => resolve(code ?? 1));
   });
 }
 
-async function downloadDesktop() {
+/**
+ * Downloads desktop VS Code, once.
+ * @param {string} version
+ * @returns {Promise<string>} its executable
+ */
+export async function downloadDesktop(version) {
+  try {
+    return downloadedExecutable(await downloadAndUnzipVSCode({ version, cachePath: cacheFolder }));
+  } catch (error) {
+    throw new SetupError(`VS Code ${version} could not be downloaded (${error.message}).`);
+  }
+}
+
+async function chooseEditor() {
+  const home = os.homedir();
+  const installed = editorCommands(process.platform, home).map(findOnPath).find(Boolean);
+  if (installed) return { file: installed, args: [] };
   if (isServerSupported()) {
     throw new SetupError(
       'Neither code nor codium is on PATH: install VS Code, or leave out --editor to use the embedded one.',
     );
   }
-  const version = releases['1.100'].vscode;
-  const profile = path.join(cacheFolder, 'start-profile-desktop');
-  const args = [`--user-data-dir=${profile}`, `--extensions-dir=${path.join(profile, 'extensions')}`];
-  try {
-    return { file: await downloadAndUnzipVSCode({ version, cachePath: cacheFolder }), args };
-  } catch (error) {
-    throw new SetupError(
-      `Neither code nor codium is on PATH, and VS Code ${version} could not be downloaded (${error.message}).`,
-    );
-  }
+  console.log('Neither code nor codium is on PATH. Using a downloaded VS Code instead.');
+  const profile = startProfile(process.platform, { home, cacheFolder });
+  return {
+    file: await downloadDesktop(releases['1.100'].vscode),
+    args: [`--user-data-dir=${profile}`, `--extensions-dir=${path.join(profile, 'extensions')}`],
+  };
 }

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
+import { relativePath } from '../../support/platform';
 
 const workspace = process.env['LOG_LENS_TEST_WORKSPACE'] ?? assert.fail('no workspace');
 
@@ -75,5 +76,5 @@ export async function hoverAt(uri: vscode.Uri, position: vscode.Position): Promi
 export function activeLine(): string {
   const editor = vscode.window.activeTextEditor;
   if (!editor) return 'no editor';
-  return `${path.relative(path.join(workspace, 'incident'), editor.document.uri.fsPath)}:${editor.selection.active.line + 1}`;
+  return `${relativePath(path.join(workspace, 'incident'), editor.document.uri.fsPath)}:${editor.selection.active.line + 1}`;
 }
