@@ -4,6 +4,7 @@ import { type ReportParams, type ReportSubject, requests } from '#protocol';
 import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
+import { isMarkdown, reportViewer } from './reportViewer.ts';
 
 /** Saves a report on one incident, or on all of them. */
 export const saveReport = (
@@ -24,7 +25,7 @@ export async function saveReportAbout(
   const params: ReportParams = {
     about,
     notesUri: notes.file?.toString(),
-    format: isMarkdown(file) ? 'markdown' : 'html',
+    format: isMarkdown(file.path) ? 'markdown' : 'html',
   };
   const text = await withProgress(t('Writing the report…'), async (token) => {
     const client = await server.client();
@@ -40,8 +41,6 @@ export async function saveReportAbout(
   // The command ends without waiting for the user's answer.
   void offerToOpen(file);
 }
-
-const isMarkdown = ({ path }: vscode.Uri): boolean => path.toLowerCase().endsWith('.md');
 
 const baseName = ({ path }: vscode.Uri): string => path.slice(path.lastIndexOf('/') + 1);
 
@@ -69,7 +68,8 @@ function folderOfOpenFile(): vscode.Uri | undefined {
 async function offerToOpen(file: vscode.Uri): Promise<void> {
   const open = t('Open');
   if ((await vscode.window.showInformationMessage(t('Saved {0}', baseName(file)), open)) !== open) return;
-  // A browser cannot open a file on a remote machine.
-  const isForBrowser = !isMarkdown(file) && vscode.env.remoteName === undefined;
-  await (isForBrowser ? vscode.env.openExternal(file) : vscode.commands.executeCommand('vscode.open', file));
+  const isRemote = vscode.env.remoteName !== undefined;
+  const viewer = reportViewer(file.path, { platform: process.platform, isRemote });
+  if (viewer === 'browser') await vscode.env.openExternal(file);
+  else await vscode.commands.executeCommand(viewer === 'editor' ? 'vscode.open' : 'revealFileInOS', file);
 }
