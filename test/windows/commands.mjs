@@ -30,6 +30,10 @@ correlate logs --at ZK-5\zookeeper.log:286
 correlate logs\zk-5\zookeeper.log logs\zk-4\gc.log --at zookeeper.log:286
 correlate logs.zip --at logs.zip!/zk-4/zookeeper.log:150
 correlate logs.zip --at zk-4\zookeeper.log:150
+correlate logs --at 17:49
+incidents logs --from 17:50 --to 17:51
+znodes logs
+znodes logs\zk-1\version-2 logs\zk-2\version-2 --path /locks --json
 clocks logs
 sessions logs
 detect logs\zk-4\*.log logs.zip!\zk-5\zookeeper.log
