@@ -109,7 +109,7 @@ export const OPTIONS: readonly (readonly [
     ['incidents', 'unusual', 'report', 'correlate', 'session', 'znodes', 'mcp'],
     'do not mask passwords and other secrets',
   ],
-  ['--no-cache', ALL_COMMANDS, 'do not read or write the cache of large logs'],
+  ['--no-cache', ALL_COMMANDS, 'do not read or write the cache of logs and answers'],
   ['--timings', ALL_COMMANDS, 'print the time and the bytes read of each pass and rule to standard error'],
   ['--language zh-cn', ALL_COMMANDS, 'print output, reports and this help in Simplified Chinese'],
   ['--json', TEXT_COMMANDS, 'print JSON instead of text'],
