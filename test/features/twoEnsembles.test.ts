@@ -23,8 +23,9 @@ const snapshotOf = (folder: Pick<LogFolder, 'uri'>): Promise<Snapshot> =>
 describe('two ensembles in one folder', () => {
   const NAMES = ['failedStarts', 'lateJoin'];
   const folder = new LogFolder();
-  for (const name of NAMES)
-    cpSync(join(import.meta.dirname, '../fixtures', name), folder.at(name), { recursive: true });
+  // Without a filter, Windows Node 22 can crash on a path that is not ASCII.
+  const options = { recursive: true, filter: () => true };
+  for (const name of NAMES) cpSync(join(import.meta.dirname, '../fixtures', name), folder.at(name), options);
   const uri = folder.uri('lateJoin/zk1/zookeeper.log');
   const line = readFileSync(folder.at('lateJoin/zk1/zookeeper.log'), 'utf8')
     .split('\n')

@@ -8,6 +8,9 @@ const sample = require('./sample.cjs');
 
 const run = vscode.commands.executeCommand;
 
+/** Compares paths as VS Code spells them, with a lower-case drive letter. */
+const hasPath = (uri, path) => uri?.fsPath === vscode.Uri.file(path).fsPath;
+
 exports.activate = (context) => {
   // Not awaited, so that other extensions can start meanwhile.
   void arrange(context);
@@ -15,7 +18,7 @@ exports.activate = (context) => {
 
 async function arrange({ workspaceState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
-  const currentSample = [sample, sample.tcpmon].find((candidate) => candidate.folder === folder?.uri.fsPath);
+  const currentSample = [sample, sample.tcpmon].find((candidate) => hasPath(folder?.uri, candidate.folder));
   if (currentSample && others.length === 0) return showSample(currentSample);
   // LOG_LENS_START identifies this run of `npm start`. If it is unchanged, the window was only reloaded, and
   // its tabs are kept.
@@ -67,7 +70,7 @@ async function showOwnLogs() {
 /** Closes the tabs from an earlier start, except unsaved work and `file` in the first group. */
 async function closeTabs(file = '') {
   const isKept = ({ isDirty, input, group }) =>
-    isDirty || (group.viewColumn === vscode.ViewColumn.One && input?.uri?.fsPath === file);
+    isDirty || (group.viewColumn === vscode.ViewColumn.One && hasPath(input?.uri, file));
   const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs);
   await vscode.window.tabGroups.close(tabs.filter((tab) => !isKept(tab)));
 }
