@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
   countPart,
+  countWarnings,
   type IndexedLog,
   type LogPart,
   partBefore,
@@ -28,7 +29,7 @@ async function indexedLogs(...levels: string[]): Promise<IndexedLog[]> {
 
 /** Returns for each table how many records it has, and the seconds of the first and the last one. */
 async function counted(part: LogPart, maxWarnings?: number): Promise<number[][]> {
-  const { tables } = await countPart(part, maxWarnings === undefined ? {} : { maxWarnings });
+  const { tables } = await (maxWarnings === undefined ? countPart(part) : countWarnings(part, maxWarnings));
   return tables
     .flatMap(({ table }) => table.templates)
     .map(({ count, periods }) => [

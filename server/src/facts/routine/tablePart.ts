@@ -155,61 +155,88 @@ export interface Counting extends TaskControl {
   readonly varyingKind?: string;
   /** Gets the errors of reading a log. Without it, they are thrown. */
   readonly onUnreadable?: (error: unknown, dated: DatedLog) => void;
-  /**
-   * If set, only warnings and errors count, which a fast search finds. After this many, only errors are searched
-   * for. After as many errors, the search ends.
-   */
-  readonly maxWarnings?: number;
+}
+
+/** Tables of messages. `cutMs` says how far back something is missing, and is infinite if nothing is. */
+interface CountedPart {
+  readonly tables: CountedLog[];
+  readonly cutMs: number;
+}
+
+/**
+ * Builds the tables of messages for a part of some logs. Within spans, they have the time of every record. Rejects
+ * with the signal's reason.
+ */
+export async function countPart(part: LogPart, counting: Counting = {}): Promise<CountedPart> {
+  const yielder = new Yielder({ signal: counting.signal });
+  const tables: CountedLog[] = [];
+  let cutMs = Infinity;
+  for (const blocks of runsOf(part, Infinity)) {
+    const { log, backMs } = blocks[0] as PartBlock;
+    const builder = new TableBuilder(part.spans ? undefined : PERIOD_BUDGET);
+    await unlessUnreadable(countRun({ ...part, blocks }, builder, counting, yielder), log, counting);
+    if (builder.uncounted > 0) cutMs = Math.min(cutMs, backMs);
+    const share = part.spans ? 1 : part.blocks.length / log.timeIndex.count;
+    tables.push({ dated: log.dated, table: builder.finish(), share });
+  }
+  return { tables, cutMs };
 }
 
 /** How many blocks are searched for warnings at once. */
 const SEARCH_BLOCKS = 32;
 
 /**
- * Builds the tables of messages for a part of some logs. Within spans, they have the time of every record. `cutMs`
- * says how far back something is missing, and is infinite if nothing is. Rejects with the signal's reason.
+ * Builds the tables of the warnings and errors in a part, which a fast search finds. After `limit` of them, it
+ * searches only for errors, and after as many errors it ends. Rejects with the signal's reason.
  */
-export async function countPart(
+export async function countWarnings(
   part: LogPart,
+  limit: number,
   counting: Counting = {},
-): Promise<{ tables: CountedLog[]; cutMs: number }> {
-  const { select = (record: LogRecord) => record, onUnreadable, maxWarnings, signal } = counting;
+): Promise<CountedPart> {
+  const { select = (record: LogRecord) => record, signal } = counting;
   const yielder = new Yielder({ signal });
-  const newBuilder = (): TableBuilder => new TableBuilder(part.spans ? undefined : PERIOD_BUDGET);
-  // A search gives errors their own table, so that warnings cannot fill it.
-  const builders = new Map<IndexedLog, [errors: TableBuilder | undefined, others: TableBuilder]>();
-  const isSearch = maxWarnings !== undefined;
-  let [found, errors, cutMs] = [0, 0, Infinity];
-  for (const blocks of runsOf(part, isSearch ? SEARCH_BLOCKS : Infinity)) {
+  // Errors have their own table, so that warnings cannot fill it.
+  const builders = new Map<IndexedLog, [errors: TableBuilder, warnings: TableBuilder]>();
+  let found = 0;
+  let errors = 0;
+  let cutMs = Infinity;
+  for (const blocks of runsOf(part, SEARCH_BLOCKS)) {
     const { log, backMs } = blocks[0] as PartBlock;
-    const minLevel = isSearch && found >= maxWarnings ? 'ERROR' : 'WARN';
+    const minLevel = found >= limit ? 'ERROR' : 'WARN';
     if (minLevel === 'ERROR') cutMs = Math.min(cutMs, backMs);
-    if (isSearch && errors >= maxWarnings) break;
-    const ofLog = builders.get(log) ?? [isSearch ? newBuilder() : undefined, newBuilder()];
+    if (errors >= limit) break;
+    const ofLog = builders.get(log) ?? [new TableBuilder(), new TableBuilder()];
     builders.set(log, ofLog);
-    try {
-      if (isSearch) {
-        for (const record of await searchRun(blocks, minLevel, signal)) {
-          const isError = record.level !== 'WARN';
-          found++;
-          if (isError) errors++;
-          const counted = select(record, log.dated);
-          if (counted) ofLog[isError ? 0 : 1]?.add(counted);
-        }
-        await yielder.yieldIfDue();
-      } else await countRun({ ...part, blocks }, ofLog[1], counting, yielder);
-    } catch (error) {
-      signal?.throwIfAborted();
-      if (!onUnreadable) throw error;
-      onUnreadable(error, log.dated);
+    for (const record of (await unlessUnreadable(searchRun(blocks, minLevel, signal), log, counting)) ?? []) {
+      const isError = record.level !== 'WARN';
+      found++;
+      if (isError) errors++;
+      const counted = select(record, log.dated);
+      if (counted) ofLog[isError ? 0 : 1].add(counted);
     }
-    if (ofLog.some((builder) => builder && builder.uncounted > 0)) cutMs = Math.min(cutMs, backMs);
+    await yielder.yieldIfDue();
+    if (ofLog.some(({ uncounted }) => uncounted > 0)) cutMs = Math.min(cutMs, backMs);
   }
-  const tables = [...builders].flatMap(([{ dated, timeIndex }, ofLog]) => {
-    const share = part.spans ? 1 : part.blocks.length / timeIndex.count;
-    return ofLog.flatMap((builder) => (builder ? { dated, table: builder.finish(), share } : []));
-  });
+  const tables = [...builders].flatMap(([{ dated }, ofLog]) =>
+    ofLog.map((builder) => ({ dated, table: builder.finish(), share: 1 })),
+  );
   return { tables, cutMs };
+}
+
+async function unlessUnreadable<Result>(
+  reading: Promise<Result>,
+  { dated }: IndexedLog,
+  { onUnreadable, signal }: Counting,
+): Promise<Result | undefined> {
+  try {
+    return await reading;
+  } catch (error) {
+    signal?.throwIfAborted();
+    if (!onUnreadable) throw error;
+    onUnreadable(error, dated);
+    return undefined;
+  }
 }
 
 /** Groups the blocks that are within `maxBlocks` of each other in one log. The nearest run comes first. */

@@ -17,6 +17,7 @@ import { type CountedLog, type LoggedMessage, LogMessages } from './logMessages.
 import {
   type Counting,
   countPart,
+  countWarnings,
   type IndexedLog,
   joinSpans,
   narrowPart,
@@ -86,8 +87,7 @@ export async function usualMessages(dated: DatedLog): Promise<LogMessages> {
 
 /**
  * Counts what the files of one log have in `lengthMs` before an instant, up to `maxBytes`.
- * `cutMs` says how far back something is
- * missing, and is infinite if nothing is. Rejects with the signal's reason.
+ * `cutMs` says how far back something is missing, and is infinite if nothing is. Rejects with the signal's reason.
  */
 export async function tablesBefore(
   files: readonly DatedLog[],
@@ -144,10 +144,10 @@ export async function warningsIn(
     return uriByRecord.get(key) === log.uri ? record : undefined;
   };
   // An unreadable log is reported elsewhere.
-  const counting = { select, onUnreadable: () => undefined, maxWarnings: MAX_WARNINGS, signal };
+  const counting = { select, onUnreadable: () => undefined, signal };
   const end = Math.min(span.to, newestFirst[0] ? spanOf(newestFirst[0]).to : 0);
   const part = partBefore(newestFirst, [end], [end - span.from], MAX_WARNING_BYTES);
-  const counted = await countPart(part, counting);
+  const counted = await countWarnings(part, MAX_WARNINGS, counting);
   return { tables: counted.tables, unreadUntil: end - Math.min(part.cutMs, counted.cutMs) };
 }
 
