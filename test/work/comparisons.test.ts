@@ -49,6 +49,28 @@ describe('the budget of work for the logs of other programs', () => {
       assert.ok(stepsFor(400) < stepsFor(20));
     });
 
+  it('holds for a rotated file, of which the formats see only a few lines', () => {
+    const stepsFor = (length: number): number => {
+      const lines = linesOf(length, (at) => `shop.Cart - order ${at} stored`);
+      const head = { name: 'shop.log.7', lines, isWhole: true };
+      return stepsIn(
+        countSteps(() => assert.equal(detectAny(head)?.format.id, 'other')),
+        'syntaxOf',
+      );
+    };
+    const forFew = stepsFor(40);
+    assert.ok(forFew > 0 && stepsFor(400) <= forFew);
+  });
+
+  it('still recognises a rotated GC log, which names no class of a server either', () => {
+    const lines = Array.from(
+      { length: 90 },
+      (_, at) =>
+        `[2026-03-02T${timeAt(at)}.120+0000][info][gc] GC(${at}) Pause Young (Normal) 90M->9M(256M) 3.100ms`,
+    );
+    assert.equal(detectAny({ name: 'jvm.log.7', lines, isWhole: true })?.format.id, 'gc');
+  });
+
   it('holds for a thread dump and a short syslog, which are not searched as notes', () => {
     const dump =
       '2026-03-02 10:00:00\nFull thread dump OpenJDK 64-Bit Server VM:\n\nThreads class SMR info:\n';

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { cached } from '../log/cached.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { isJsonExport } from './layouts/jsonExport.ts';
 import { resolveDayMonthOrder } from './layouts/dates.ts';
@@ -32,7 +33,7 @@ const LEADING_TIME = /^\W{0,2}(\d\d:\d\d:\d\d)\b/;
 /** Explains why no format accepted a file. `isDated` means that it is read as another program's log. */
 export function refusalOf(head: FileHead, refusals: readonly Recognition[], isDated = false): Refusal {
   const lines = nonBlankLines(head);
-  const specific = findSpecificRefusal(lines);
+  const specific = specificRefusal(head);
   if (specific) return specific;
   const isMostlyTimed = lines.filter(hasTime).length >= lines.length / 2;
   // The commands of a shell transcript are read as changes.
@@ -82,8 +83,9 @@ export function whyUndated({ lines }: FileHead): string | undefined {
 /**
  * Names a specific obstacle, such as missing timestamps. Undefined if the file is simply not a supported log.
  */
-export const specificRefusalOf = (head: FileHead): string | undefined =>
-  findSpecificRefusal(nonBlankLines(head))?.reason;
+export const specificRefusalOf = (head: FileHead): string | undefined => specificRefusal(head)?.reason;
+
+const specificRefusal = cached((head: FileHead) => findSpecificRefusal(nonBlankLines(head)));
 
 const LEADING_DATE = /^\W{0,2}(?:1\d{9}(?:\d{3})?|\d{1,2}[/.-]\d{1,2}[/.-]\d{4})\b/;
 

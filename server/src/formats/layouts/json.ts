@@ -33,6 +33,7 @@ export function findField(values: readonly JsonValue[], name: JsonFieldName): Js
   const pattern = FIELD_NAMES[name];
   const hasMatchingEnd = (path: string): boolean => {
     const last = path.lastIndexOf('.');
+    if (last < 0) return false;
     return (
       pattern.test(path.slice(last + 1)) || pattern.test(path.slice(path.lastIndexOf('.', last - 1) + 1))
     );

@@ -55,7 +55,7 @@ const SERVER_WORD = /zookeeper\.server|\.z\.s\.|myid|Quorum|Learner|ServerCnxn|Z
  * Whether a long text names no class of a server, and a sample of its lines has no message of one.
  * A folder may have hundreds of such files, and searching each line for a server's message is slow.
  */
-const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
+export const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
   const timed = lines.filter((line) => line.length <= MAX_LINE_LENGTH && /\d:\d\d:\d\d/.test(line));
   if (timed.length < MIN_SAMPLED_LINES || lines.some((line) => SERVER_WORD.test(line))) return false;
   return Array.from(

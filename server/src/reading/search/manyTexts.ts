@@ -69,8 +69,14 @@ function hashesOf({ buffer, byteOffset, length }: Uint8Array): Uint16Array {
 
 /** Finds the run of `length` counts with the smallest sum. */
 function rarestRun(counts: Uint16Array, length: number): number {
-  const sums = Array.from({ length: counts.length - length + 1 }, (_, at) =>
-    counts.subarray(at, at + length).reduce((a, b) => a + b),
-  );
-  return sums.indexOf(Math.min(...sums));
+  let sum = 0;
+  let best = { at: 0, sum: Infinity };
+  for (let end = 0; end < counts.length; end++) {
+    const at = end + 1 - length;
+    sum += counts[end] ?? 0;
+    if (at < 0) continue;
+    if (sum < best.sum) best = { at, sum };
+    sum -= counts[at] ?? 0;
+  }
+  return best.at;
 }
