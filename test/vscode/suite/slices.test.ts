@@ -251,10 +251,12 @@ describe('Slices of a log above 50 MB', function () {
     await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
     await correlated;
     await closeAll();
-    const done = run('openAroundThisTime', large);
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
-    await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
-    await done;
+    let isDone = false;
+    void run('openAroundThisTime', large).then(() => (isDone = true));
+    await until('the suggested time to be accepted', async () => {
+      await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+      return isDone;
+    });
     const { document, selection } = slice();
     const index = Math.floor((pivot.instant - (START - 8 * 3_600_000)) / 10);
     assert.equal(document.lineAt(selection.active.line).text, line(index));

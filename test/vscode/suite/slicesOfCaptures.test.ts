@@ -50,13 +50,14 @@ describe("Slices of tcpmon's raw data", function () {
     assert.ok(hovers.length > 0);
   });
 
-  /** Runs `work` while slices load slowly, and `meanwhile` as soon as one begins to. */
+  /** Runs `work`, and calls `meanwhile` when a slice begins to load. Advances the clock, so that the slice is late. */
   async function whileLoading(work: () => Thenable<unknown>, meanwhile: () => unknown): Promise<void> {
     const { openTextDocument } = vscode.workspace;
+    const now = Date.now;
     const slowly = async (uri: vscode.Uri): Promise<vscode.TextDocument> => {
       Object.assign(vscode.workspace, { openTextDocument });
       await meanwhile();
-      await new Promise((resolve) => setTimeout(resolve, 1_200));
+      Date.now = () => now() + 1_200;
       return openTextDocument(uri);
     };
     Object.assign(vscode.workspace, {
@@ -65,6 +66,7 @@ describe("Slices of tcpmon's raw data", function () {
     try {
       await work();
     } finally {
+      Date.now = now;
       Object.assign(vscode.workspace, { openTextDocument });
     }
   }
@@ -143,9 +145,25 @@ describe("Slices of tcpmon's raw data", function () {
 
   it('say in their tab why a file cannot be read', async () => {
     const foreign = writeLog('incident/zk-6-raw/tcpmon-dataf-5', 'nothing of the kind\0\0\n'.repeat(10));
-    await vscode.commands.executeCommand('vscode.open', foreign);
+    const { showTextDocument } = vscode.window;
+    let isRefused = false;
+    Object.assign(vscode.window, {
+      showTextDocument: (uri: vscode.Uri, options: vscode.TextDocumentShowOptions) =>
+        showTextDocument(uri, options).then(undefined, (error: unknown) => {
+          isRefused = true;
+          throw error;
+        }),
+    });
+    try {
+      await vscode.commands.executeCommand('vscode.open', foreign);
+      await until('VS Code to refuse the file as text', () => isRefused);
+    } finally {
+      Object.assign(vscode.window, { showTextDocument });
+    }
     await until('the tab', () => allTabs().some(({ input }) => input instanceof vscode.TabInputCustom));
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    // The tab has now asked the server. The same request, sent later, ends after it.
+    await run('openAroundThisTime', { uri: foreign.toString(), line: 0 });
+    await vscode.commands.executeCommand('notifications.clearAll');
     assert.ok(allTabs()[0]?.input instanceof vscode.TabInputCustom, 'it stays, to say why');
     assert.equal(allTabs().length, 1);
   });
