@@ -31,7 +31,10 @@ async function countRemainingFiles(max: number): Promise<number> {
 }
 
 /** Returns the heap in use after a garbage collection. */
-function heapInUse(): number {
+async function heapInUse(): Promise<number> {
+  collectGarbage();
+  // The test runner tracks every promise, and forgets the collected ones only in the next turn of the event loop.
+  await new Promise((resolve) => setImmediate(resolve));
   collectGarbage();
   return process.memoryUsage().heapUsed;
 }
@@ -84,10 +87,10 @@ it(`${REQUEST_COUNT} requests leak neither memory nor file descriptors`, async (
   const third = Math.ceil(REQUEST_COUNT / 3);
   await cancelMany();
   await sendRequests(0, third);
-  const before = { heap: heapInUse(), files: openFiles() };
+  const before = { heap: await heapInUse(), files: openFiles() };
   await cancelMany();
   await sendRequests(third, REQUEST_COUNT);
-  const now = { files: await countRemainingFiles(before.files), heap: heapInUse() };
+  const now = { files: await countRemainingFiles(before.files), heap: await heapInUse() };
   client.dispose();
   console.log(`heap ${before.heap} → ${now.heap} bytes, open files ${before.files} → ${now.files}`);
   assert.ok(
