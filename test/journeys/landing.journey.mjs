@@ -20,7 +20,8 @@ export default async (open) => {
   }
 };
 
-const [UPPER, LOWER] = [0, 1];
+const UPPER = 0;
+const LOWER = 1;
 
 async function checkJumpBelow(open, folder) {
   const file = 'zk-5/zookeeper.log';

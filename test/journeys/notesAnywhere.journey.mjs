@@ -12,7 +12,10 @@ export const name = 'Highlights, hovers and correlates outside code blocks, in M
 const sample = path.join(projectRoot, 'samples/recorded/incident');
 const SESSION = '0x400021d7c6d0000';
 /** Line numbers in the notes. */
-const [PROSE_LINE, QUOTED_LINE, CLIENT_LINE, LINK_LINE] = [3, 5, 9, 11];
+const PROSE_LINE = 3;
+const QUOTED_LINE = 5;
+const CLIENT_LINE = 9;
+const LINK_LINE = 11;
 
 function notesText() {
   const leader = fs.readFileSync(path.join(sample, 'zk-5/zookeeper.log'), 'utf8').split('\n');
