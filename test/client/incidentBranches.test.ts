@@ -160,6 +160,13 @@ describe('the rows of the Incidents view', () => {
     );
   });
 
+  it('have one row for all omissions, and one for all other notes', () => {
+    const omissions = ['A log was cut.', 'Another was sampled.'];
+    const notes = [...omissions, 'A log is missing.', 'Another ends early.'];
+    const rows = rowsOf({ ...answer, omissions, notes }).filter((row) => /^(?:omission|note)$/.test(row));
+    assert.deepEqual(rows, ['omission', 'note']);
+  });
+
   it('begin with the notes if nothing was found, and fold many changes without a known effect', () => {
     const change = { uri: log, line: 0, instant: pause.from, before: 0, after: 0, observedAfterMs: 0 };
     const changes = ['added', 'promoted', 'doubled', 'removed'].map((words) => ({

@@ -7,9 +7,9 @@ import { findingBlocks } from '../../server/src/features/render/findingBlocks.ts
 import { asHtml } from '../../server/src/features/render/html.ts';
 import {
   answerHeading,
-  evidenceField,
   type OutputStyle,
   outputStyleFor,
+  storyField,
   zoneCaption,
 } from '../../server/src/features/render/incidentBlocks.ts';
 import { asMarkdown } from '../../server/src/features/render/markdown.ts';
@@ -147,14 +147,14 @@ Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.
 
 1. 2024-03-05 02:47:21.000 UTC  Server 1 cannot resolve its peers.
    Impact      It rejoined after 35 s. The quorum was kept.
-   Evidence    zk-1/zookeeper.log:428  16×  no such host
+   Evidence    seen  02:47:21  zk-1/zookeeper.log:428  16×  no such host
    What to do  Check the server.N lines in zoo.cfg, and DNS on that host. In Kubernetes, the headless service needs
                “publishNotReadyAddresses: true”.
 
 Problems
 ! 2024-03-05 02:47:21.000 UTC  Server 1 refused 67 connections.
    Last seen   2024-03-05 02:48:21.000 UTC
-   Evidence    zk-1/zookeeper.log:428  Too many connections
+   Evidence    seen  02:47:21  zk-1/zookeeper.log:428  Too many connections
    What to do  Raise maxClientCnxns.
 `,
     );
@@ -238,8 +238,8 @@ Problems
 
 describe('evidence', () => {
   const timesOf = (...instants: number[]): (string | undefined)[] =>
-    evidenceField(
-      instants.map((instant) => ({ ...location, instant, text: '' })),
+    storyField(
+      { ...problem, lines: instants.map((instant) => ({ ...location, instant, text: '' })) },
       outputStyleFor('UTC', String),
     ).flatMap((field) => ('quotes' in field ? field.quotes.map(({ time }) => time) : []));
 
@@ -345,7 +345,7 @@ describe('a report', () => {
 
   it('shows a single problem only once, as its summary', () => {
     const text = asMarkdown(reportPageOf(reportOf({ incidents: [], problems: [problem] }), String));
-    assert.match(text, /^# Server 1 refused 67 connections\n[^]*## Evidence/);
+    assert.match(text, /^# Server 1 refused 67 connections\n[^]*## Evidence[^]*## What to do/);
     assert.equal(text.match(/Raise maxClientCnxns/g)?.length, 1);
   });
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { assertEventually, eventually } from './eventually.mjs';
+import { assertInView } from './storyFit.mjs';
 
 export const name = 'Shows why a server dropped out, without opening a log';
 
@@ -56,10 +57,7 @@ export default async (open) => {
   const incidentPage = workbench.webview();
   await incidentPage.getByRole('heading', { name: 'Server 8 paused for 12.9 s (Full GC)' }).waitFor();
   assert.equal(await page.locator('[role="tree"][aria-label="Incidents"]:focus').count(), 1);
-  const advice = incidentPage.locator('tr', { hasText: 'What to do' });
-  await assertEventually(async () => {
-    assert.ok(await advice.evaluate(isFullyVisible), 'the whole advice is visible');
-  });
+  await assertInView(incidentPage.locator('h2:text-is("What to do") + table'), 'the whole advice');
   await workbench.screenshot('incident-page');
 
   // The button above the list saves all incidents, although one has the focus.
@@ -84,7 +82,7 @@ export default async (open) => {
 
   // A headline leads to its incident.
   await incidentPage.getByRole('link', { name: 'Server 8 paused for 12.9 s' }).click();
-  await incidentPage.locator('.quotes tr', { hasText: 'server 8 rejoined' }).getByRole('link').click();
+  await incidentPage.locator('.story tr', { hasText: 'server 8 rejoined' }).getByRole('link').click();
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('zookeeper.log'), 'the server log');
 
   const secondIncidentRow = page.locator('.monaco-list-row', { hasText: loss.label });
@@ -109,12 +107,3 @@ export default async (open) => {
   });
   await workbench.screenshot('incidents-correlated');
 };
-
-function isFullyVisible(element) {
-  const { top, bottom } = element.getBoundingClientRect();
-  return (
-    top >= 0 &&
-    bottom <= element.ownerDocument.defaultView.innerHeight &&
-    element.scrollWidth <= element.clientWidth
-  );
-}

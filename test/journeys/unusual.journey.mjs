@@ -39,7 +39,7 @@ async function findRoot(workbench) {
 
   // The page of an incident has the rows that lead up to it.
   await webview.locator('.overview a').first().click();
-  await root.waitFor();
+  await webview.locator('.story tr', { hasText: ROOT }).getByRole('rowheader', { name: 'before' }).waitFor();
   await workbench.screenshot('unusual-on-incident');
   await webview.getByRole('link', { name: 'Summary' }).click();
 

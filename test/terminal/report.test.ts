@@ -46,10 +46,11 @@ describe('log-lens report', () => {
       /^# Server 8 lost the connection to the leader\n\n1 incident · 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,
     );
     assert.match(text, /\n- Server 8 · node8 · 10\.255\.0\.141: /);
-    assert.match(text, /\n- \*\*What to do:\*\*\n\n {2}1\. \w/);
+    assert.match(text, /\n## Evidence\n[^#]*\n## What to do\n\n1\. \w/);
+    assert.doesNotMatch(text, /(?:cause|end) \|/);
     assert.match(
       text,
-      /\n\| 10:32:31\.687 \| server 8 .*`node8\/log\/zookeeper\.log:10` \| `Exception when following the leader` `java\.net\.SocketTimeoutException: Read timed out .*` \|\n/,
+      /\n\| effect \| 10:32:31\.687 \| server 8 .*`node8\/log\/zookeeper\.log:10` \| `Exception when following the leader` `java\.net\.SocketTimeoutException: Read timed out .*` \|\n/,
     );
   });
 

@@ -1,7 +1,7 @@
 // The questions that code outside `diagnosis/` may ask about a cause. Each function accepts a finding, or a
 // cause in its JSON form. `RuleTraits` says what the traits mean.
 import { categoryOf, isUnknownCause } from '../protocol/causeTraits.ts';
-import type { IncidentCause } from '../protocol/incidents.ts';
+import type { CauseCategory, IncidentCause } from '../protocol/incidents.ts';
 import type { RuleTraits } from './rule.ts';
 import { stopped } from './rules/ended/stopped.ts';
 import { rules } from './rules/index.ts';
@@ -21,6 +21,32 @@ export const traitsOf = ({ id }: Pick<Cause, 'id'>): RuleTraits => TRAITS_BY_ID.
 /** Returns a key that is equal for causes of the same fault. That is usually the category. */
 export const faultKey = (cause: Pick<Cause, 'id'>): string =>
   traitsOf(cause).isDistinctFault ? cause.id : categoryOf(cause);
+
+const LOGGED_FAULTS: ReadonlySet<CauseCategory> = new Set([
+  'auth',
+  'client-gc',
+  'connection-limit',
+  'data-damaged',
+  'disk',
+  'dns',
+  'duplicate-id',
+  'epoch',
+  'file-limit',
+  'internal-error',
+  'jvm-pause',
+  'memory',
+  'newer-zxid',
+  'packet-too-large',
+  'slow-ping',
+  'tls',
+  'bind-address',
+]);
+
+/**
+ * Whether the deciding line of a cause shows the fault itself. Other causes are decided by what followed, as a
+ * stop is by the next start, and a freeze by a timeout.
+ */
+export const isFaultLogged = (cause: Cause): boolean => LOGGED_FAULTS.has(categoryOf(cause));
 
 /** Whether the process ended, by a crash or otherwise. */
 export const endsProcess = ({ kind }: Cause): boolean => kind === 'ended' || kind === 'crashed';

@@ -14,6 +14,7 @@ import { configLine } from './setup/settings.ts';
 /** A log line that supports a finding, with a title that says what it shows. */
 export interface Evidence extends LineLocation {
   readonly title: string;
+  readonly role?: NonNullable<IncidentLine['role']>;
   /** How many similar lines it represents, itself included. */
   readonly count?: number;
   /** The text of a line that is not a record, and its time if it has one. */
@@ -24,17 +25,21 @@ export interface Evidence extends LineLocation {
 export const asEvidence = (at: LineLocation | undefined, title: string, count = 1): Evidence | undefined =>
   at && { uri: at.uri, line: at.line, title, ...(count > 1 && { count }) };
 
+/** Gives evidence its part in a finding. It keeps a role that it already has. */
+export const withRole = (role: Evidence['role'], evidence: Evidence | undefined): Evidence | undefined =>
+  evidence && role ? { role, ...evidence } : evidence;
+
 export const lineLocationOf = ({ uri, line }: LineLocation): LineLocation => ({ uri, line });
 
 export const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
   a.uri === b?.uri && a.line === b.line;
 
-/** Keeps the first piece of evidence for each line. */
+/** Keeps the first piece of evidence for each line, with the first role that the line was given. */
 export const distinctLines = (evidence: readonly (Evidence | undefined)[]): Evidence[] =>
-  evidence.filter(
-    (line, index): line is Evidence =>
-      line !== undefined && evidence.findIndex((other) => isSameLine(line, other)) === index,
-  );
+  evidence.flatMap((line, index) => {
+    if (!line || evidence.findIndex((other) => isSameLine(line, other)) !== index) return [];
+    return withRole(evidence.find((other) => other?.role && isSameLine(line, other))?.role, line) ?? [];
+  });
 
 /** Finds the line that begins a role. */
 export async function lineOfRole(
@@ -88,7 +93,10 @@ export async function readEvidence(
     const setting = quote?.instant === undefined && (quote ?? configLine({ uri, line }, cluster));
     if (setting) lines.push({ uri, line, title, instant, undated: true, ...setting });
   }
-  return lines;
+  return lines.map((line) => {
+    const role = distinct.find((other) => isSameLine(line, other))?.role;
+    return role ? { ...line, role } : line;
+  });
 }
 
 /** Reads one line of evidence. Undefined if it cannot be read any more. */

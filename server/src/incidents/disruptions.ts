@@ -6,9 +6,9 @@ import { changeSetting } from '../advice/settings.ts';
 import { type Advice, flatSteps, sentences as joinSentences } from '../advice/step.ts';
 import { diagnoseDisruption } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, SessionFinding } from '../diagnosis/rule.ts';
-import { isClientPause, isOrderlyClose } from '../diagnosis/traits.ts';
+import { isClientPause, isFaultLogged, isOrderlyClose } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
-import { type Evidence, asEvidence } from '../facts/evidence.ts';
+import { type Evidence, asEvidence, withRole } from '../facts/evidence.ts';
 import { capitalised } from '../facts/names.ts';
 import { type ClientEvent, hasServerLogs, isUnnamedClient } from '../facts/sessions/clientLogs.ts';
 import {
@@ -176,13 +176,16 @@ export async function describeDisruption(
     fix,
     ephemerals: deleted?.paths ?? [],
     evidence: [
-      ...cause.evidence,
-      ...reactions.map(({ evidence }) => evidence),
-      clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
-      clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
-      asEvidence(deleted?.successor, t('the znode was created again')),
-      clientEvidence(expired, disruption, t('the client learned of the expiry')) ??
-        asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
+      withRole(isFaultLogged(cause) ? 'cause' : undefined, cause.evidence[0]),
+      ...cause.evidence.slice(1),
+      ...[
+        ...reactions.map(({ evidence }) => evidence),
+        clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
+        clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
+        asEvidence(deleted?.successor, t('the znode was created again')),
+        clientEvidence(expired, disruption, t('the client learned of the expiry')) ??
+          asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
+      ].map((line) => withRole('effect', line)),
     ],
   };
 }

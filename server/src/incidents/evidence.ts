@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
+import { isFaultLogged } from '../diagnosis/traits.ts';
 import { quotedLine } from '../facts/attachments/attachments.ts';
 import { dumpsDuring } from '../facts/attachments/threadDumps.ts';
 import { type Cluster, type Server, troublesBetween } from '../facts/cluster.ts';
@@ -10,6 +11,7 @@ import {
   lineOfRole,
   readEvidence,
   asEvidence,
+  withRole,
 } from '../facts/evidence.ts';
 import { dropoutEvidence } from '../facts/links/dropoutEvidence.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
@@ -20,6 +22,7 @@ import { exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts
 import { nextServing, periodsBegunIn } from '../facts/roles/periods.ts';
 import { wroteText } from '../facts/storage/writes.ts';
 import { shift } from '../log/instant.ts';
+import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
 import { formatDuration } from '../protocol/spans.ts';
@@ -56,7 +59,11 @@ export async function incidentEvidence(
   const evidence = incident.faults
     ? incident.faults.flatMap((fault) => fault.evidence)
     : restarts
-      ? (await mapConcurrently(restarts, 1, (step) => restartLines({ ...incident, ...step }, cluster))).flat()
+      ? (
+          await mapConcurrently(restarts, 1, (step) =>
+            restartLines({ ...incident, ...step }, cluster, incident),
+          )
+        ).flat()
       : connectionLines.length > 0
         ? [...faults.slice(0, MAX_FAULTS).flatMap(({ cause }) => cause.evidence), ...connectionLines]
         : await incidentLines(incident, cluster);
@@ -65,8 +72,38 @@ export async function incidentEvidence(
     const sameLine = connectionLines.find((other) => isSameLine(line, other));
     return sameLine ? { ...rest, ...sameLine.writer } : line;
   });
-  return sortByEventStart(lines, incident);
+  return sortByEventStart(withOutageRoles(lines, incident, cluster), incident);
 }
+
+/** Marks the line that shows the fault, those on which servers lost each other, and the rejoin in an excerpt. */
+function withOutageRoles(
+  lines: readonly IncidentLine[],
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+): IncidentLine[] {
+  const { primary, outages } = incident;
+  const { cause } = mainCauseOf(incident);
+  const faultLine = isFaultLogged(cause) ? cause.evidence[0] : undefined;
+  const { lost, leaderTimeout } = leaderLinkOf(primary, cluster);
+  const rejoin = outages.at(-1)?.lostConnections?.at(-1)?.rejoin;
+  const roleOf = (line: IncidentLine): IncidentLine['role'] => {
+    if (isSameLine(line, faultLine)) return 'cause';
+    if (line.role === 'end' || (isSameLine(line, rejoin) && endsAt(line.instant, incident))) return 'end';
+    // What kept a server out did not make it leave.
+    if (cause !== primary.cause) return undefined;
+    return isSameLine(line, lost) || isSameLine(line, leaderTimeout) ? 'effect' : line.role;
+  };
+  return lines.map((line) => {
+    const { role: _role, ...rest } = line;
+    const role = roleOf(line);
+    return role ? { ...rest, role } : rest;
+  });
+}
+
+/** Whether the logs show that all servers of an incident were back at about this time. */
+const endsAt = (at: number, { outages, to }: DiagnosedIncident): boolean =>
+  Math.abs(at - to) <= CLOCK_TOLERANCE_MS &&
+  !outages.some(({ isOpen, isEndUnknown }) => isOpen || isEndUnknown);
 
 /**
  * Sorts lines by when their events began. A pause or slow fsync is logged when it ends, so its line gets its
@@ -145,9 +182,13 @@ async function threadLines(incident: DiagnosedIncident, cluster: Cluster): Promi
  * Returns the lines for one step of a rolling restart: the shutdown, any failed start, the new leader and the
  * rejoin.
  */
-async function restartLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+async function restartLines(
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+  whole: DiagnosedIncident,
+): Promise<Lines> {
   const shutdown = incident.primary.cause.evidence.findLast(Boolean);
-  return [shutdown, joinFailureLines(incident).find(Boolean), ...(await roleLines(incident, cluster))];
+  return [shutdown, joinFailureLines(incident).find(Boolean), ...(await roleLines(incident, cluster, whole))];
 }
 
 /** Returns the lines that show why the primary outage's server could not rejoin. */
@@ -191,7 +232,7 @@ function leaderDetectionLine(
   const trouble = silence ?? (primary.cause.plannedRestart && troublesAboutOutages.find(isAboutPrimary));
   if (!trouble) return undefined;
   const troubles = (silence ? silences : [trouble]).map((message) => ({ server, trouble: message }));
-  return asEvidence(trouble, troubleText(troubles, cluster));
+  return withRole('effect', asEvidence(trouble, troubleText(troubles, cluster)));
 }
 
 /**
@@ -211,7 +252,7 @@ async function otherServerLines({ primary, outages }: DiagnosedIncident, cluster
     } else if (others.length < MAX_LINES) others.push(await decidingLineOf(outage, cluster));
   }
   const combined = [...losses.values()].map((similar) =>
-    asEvidence(similar[0]?.trouble, troubleText(similar, cluster)),
+    withRole('effect', asEvidence(similar[0]?.trouble, troubleText(similar, cluster))),
   );
   return [...combined, ...others];
 }
@@ -236,8 +277,15 @@ async function decidingLineOf(
 
 const LEARNER_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);
 
-/** Returns the lines that show the new leader, and the rejoin of the primary outage's server. */
-async function roleLines(incident: DiagnosedIncident, cluster: Cluster): Promise<Lines> {
+/**
+ * Returns the lines that show the new leader, and the rejoin of the primary outage's server. `whole` is the
+ * rolling restart of which the incident is one step.
+ */
+async function roleLines(
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+  whole: DiagnosedIncident = incident,
+): Promise<Lines> {
   const { primary, outages, from, to } = incident;
   // A change of leader after the loss of one follower belongs to another incident.
   const hasElection = outages.some(
@@ -251,9 +299,13 @@ async function roleLines(incident: DiagnosedIncident, cluster: Cluster): Promise
     ...newLeaders.slice(0, MAX_ROLE_LINES - 1),
     ...(rejoin ? [{ server: primary.server, period: rejoin }] : []),
   ];
+  const rejoinRole = rejoin && endsAt(rejoin.servingFrom ?? rejoin.from, whole) ? 'end' : undefined;
   return Promise.all(
     roles.map(async ({ server, period }) =>
-      asEvidence(await lineOfRole(period, cluster), roleText(server, period, incident)),
+      withRole(
+        period === rejoin ? rejoinRole : 'effect',
+        asEvidence(await lineOfRole(period, cluster), roleText(server, period, incident)),
+      ),
     ),
   );
 }

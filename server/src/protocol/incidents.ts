@@ -1,6 +1,7 @@
 import type { Change, Verdict } from './changes.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { UnreadFile } from './unread.ts';
+import type { UnusualRow } from './unusual.ts';
 
 export type { Change, LineLocation, Verdict };
 
@@ -188,6 +189,8 @@ export interface Incident {
   effect: string;
   /** A few lines that prove it, in time order. */
   lines: IncidentLine[];
+  /** In a report, for the findings of its summary: up to three unusual rows around it. */
+  unusual?: UnusualRow[];
 }
 
 export interface ServerName {
@@ -220,6 +223,8 @@ export interface Problem {
   /** A short label, cause first: `Too many connections · 10.4.1.7`. */
   title: string;
   lines: IncidentLine[];
+  /** As for an incident. */
+  unusual?: UnusualRow[];
 }
 
 /** Warnings or errors that differ only in numbers, ids and addresses. */
@@ -369,6 +374,8 @@ export interface IncidentLine extends LineLocation {
   level?: string;
   /** Our summary of what the line proves: `server 8 rejoined`. Every line of an incident has one. */
   title?: string;
+  /** Its part in the finding, if that is known. A `cause` is only as certain as the finding's cause. */
+  role?: 'cause' | 'effect' | 'end';
   /** The line's own message. */
   text: string;
   /** `text` with the names of servers and clients after their addresses and session ids, if it has any. */

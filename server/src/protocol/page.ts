@@ -77,7 +77,7 @@ export interface PageParams {
   zoneOffsetMinutes?: number;
   /** True if the logs do not show that time zone. */
   zoneAssumed?: boolean;
-  /** Answers without what is unusual, for display while the logs are compared. */
+  /** Answers with only the top of the page, for display while the logs are compared. */
   isDraft?: boolean;
   /** Makes a draft say that the comparison was cancelled. */
   isCancelled?: boolean;

@@ -68,7 +68,7 @@ describe('Incidents', function () {
     });
     assert.match(
       page.body,
-      /^<h1>Server 8 paused for 12\.9 s \(Full GC\)<[^]*What to do[^]*<svg[^]*Evidence/,
+      /^<h1>Server 8 paused for 12\.9 s \(Full GC\)<[^]*Evidence[^]*What to do[^]*<svg/,
     );
     await until('its tab', () => vscode.window.tabGroups.activeTabGroup.activeTab?.label === page.title);
     await vscode.commands.executeCommand('logLens.openEvidence', cause.at);

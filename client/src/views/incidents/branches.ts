@@ -47,10 +47,11 @@ export type IncidentBranch =
   | { readonly kind: 'changes'; readonly changes: readonly Change[]; readonly timeFormat: TimeFormat }
   | { readonly kind: 'reading' | 'znodes'; readonly count: number }
   | { readonly kind: 'files'; readonly unread: IncidentsAnswer['unread'] }
-  | { readonly kind: 'omission'; readonly text: string }
+  /** All notes of one kind. */
+  | { readonly kind: 'omission' | 'note' | 'timeNote'; readonly texts: readonly string[] }
   /** A log whose server is unknown, and the note that says why. */
   | { readonly kind: 'unassigned'; readonly uri: string; readonly note: string }
-  | { readonly kind: 'note' | 'timeNote' | 'error'; readonly text: string };
+  | { readonly kind: 'error'; readonly text: string };
 
 /** Returns the children of a row, or the top-level rows. */
 export function children(branch: IncidentBranch | undefined, answer: IncidentsAnswer): IncidentBranch[] {
@@ -106,7 +107,7 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   // Without a finding, the notes say how far the all-clear goes.
   const leadingNotes = findings.length === 0 ? notes.filter(({ kind }) => kind === 'note') : [];
   return [
-    ...omissions.map((text): IncidentBranch => ({ kind: 'omission', text })),
+    ...foldedRow('omission', omissions),
     // The answer comes first: the summary, or the only finding.
     ...(incidents.length + problems.length > 1
       ? [{ kind: 'summary' } as const, ...tools, ...findings]
@@ -168,10 +169,18 @@ export function timeFormatOf({ incidents, problems, zoneOffsetMinutes, span }: I
   return { offsetMinutes, isOneDay: days.size <= 1 };
 }
 
-/** Returns a row for each note. A note on logs of unknown servers gives one row for each log. */
-const noteRows = (answer: IncidentsWithUnassigned): IncidentBranch[] =>
-  otherNotes(answer).flatMap((text): IncidentBranch[] => {
-    if (answer.timeNotes?.includes(text)) return [{ kind: 'timeNote', text }];
-    const logs = answer.unassigned?.filter(({ note }) => note === text) ?? [];
-    return logs.length > 0 ? logs.map((log) => ({ kind: 'unassigned', ...log })) : [{ kind: 'note', text }];
-  });
+const foldedRow = (kind: 'omission' | 'note' | 'timeNote', texts: readonly string[]): IncidentBranch[] =>
+  texts.length === 0 ? [] : [{ kind, texts }];
+
+/** Returns a row for each log of an unknown server, one for the notes on times, and one for the other notes. */
+function noteRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
+  const { unassigned = [], timeNotes = [] } = answer;
+  const notes = otherNotes(answer).filter((text) => !unassigned.some(({ note }) => note === text));
+  const onTimes = notes.filter((text) => timeNotes.includes(text));
+  const others = notes.filter((text) => !timeNotes.includes(text));
+  return [
+    ...unassigned.map((log): IncidentBranch => ({ kind: 'unassigned', ...log })),
+    ...foldedRow('timeNote', onTimes),
+    ...foldedRow('note', others),
+  ];
+}

@@ -74,19 +74,30 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       return withFilesCommand(item);
     }
     case 'omission':
-      return sentenceRow(t('Incomplete: {0}', branch.text), WARNING);
+      return withPageCommand(notesRow(t('Incomplete'), branch.texts, WARNING), SUMMARY);
     case 'unassigned': {
       const item = sentenceRow(branch.note, new vscode.ThemeIcon('question'));
       item.label = visibleText(t('{0}: {1}', fileAndLine(branch.uri, undefined), t('server unknown')));
       return withAssignCommand(item, branch.uri);
     }
     case 'timeNote':
-      return withFilesCommand(sentenceRow(branch.text, new vscode.ThemeIcon('watch')));
+      return withFilesCommand(notesRow(t('Times in doubt'), branch.texts, new vscode.ThemeIcon('watch')));
     case 'note':
-      return withPageCommand(sentenceRow(branch.text, new vscode.ThemeIcon('info')), SUMMARY);
+      return withPageCommand(
+        notesRow(t('What the logs cover'), branch.texts, new vscode.ThemeIcon('info')),
+        SUMMARY,
+      );
     case 'error':
       return sentenceRow(branch.text, new vscode.ThemeIcon('info'));
   }
+}
+
+/** Creates one row for some notes, which are in its tooltip. */
+function notesRow(label: string, texts: readonly string[], icon: vscode.ThemeIcon): vscode.TreeItem {
+  const item = createRow(label, { icon });
+  item.description = texts.length === 1 ? t('1 note') : t('{0} notes', texts.length);
+  item.tooltip = texts.map((text) => visibleText(text)).join('\n');
+  return item;
 }
 
 function commandRow(title: string, icon: string, command: string): vscode.TreeItem {

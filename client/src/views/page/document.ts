@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { createHash } from 'node:crypto';
 import { type EditorPage, type IncidentsAnswer, type PageTarget, pageTargetOf } from '#protocol';
 import {
   ASSIGN_SERVER,
@@ -14,9 +15,19 @@ import { findingsOf, indexOfTarget, SUMMARY } from './subjects.ts';
 /** The commands that the bar above a page links to, besides those of the page. */
 export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
 
+/** Keeps the clicked row in view when the log that it opens takes half of the page's space. */
+const SCRIPT = `
+let clicked;
+addEventListener('click', ({ target }) => { clicked = target.closest('a')?.closest('li, tr'); }, true);
+addEventListener('wheel', () => { clicked = undefined; });
+addEventListener('resize', () => clicked?.scrollIntoView({ block: 'nearest' }));
+`;
+
+const scriptHash = (): string => createHash('sha256').update(SCRIPT).digest('base64');
+
 /**
- * Wraps a page for a webview. It has no script: its links are commands, so keyboards and screen readers work
- * natively.
+ * Wraps a page for a webview. Its links are commands, so keyboards and screen readers work natively. No script
+ * but {@link SCRIPT} can run.
  */
 export const pageDocument = (
   { body, style }: EditorPage,
@@ -26,8 +37,9 @@ export const pageDocument = (
 <html lang="${language}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${scriptHash()}'">
 <style>${style}${THEME}</style>
+<script>${SCRIPT}</script>
 </head>
 <body>
 ${bar}
@@ -103,12 +115,14 @@ p { margin: .4rem 0; } figure { margin: .7rem 0 0; } table { font-size: 1em; } t
 code { padding: 0; background: none; color: inherit; font: .95em/1.45 var(--vscode-editor-font-family); }
 pre { display: flex; gap: 1em; justify-content: space-between; background: var(--vscode-textCodeBlock-background); }
 .overview > * > * > * { padding-block: .1rem; } .overview ~ p { color: var(--soft); } figure + .overview { margin-top: .3rem; }
-.overview ~ details { margin-top: .3rem; } .overview ~ details > summary { color: var(--vscode-textLink-foreground); font-weight: normal; }
 td.phrases:nth-child(2) a { display: inline-block; min-width: 2.5em; }
 .doubt { color: var(--mark); } td.phrases:first-child { overflow-wrap: anywhere; min-width: 17em; }
 td.phrases:nth-child(3) { min-width: 13em; }
 .dense a { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
 .dense td { padding-block: .05rem; }
 pre a { font-family: var(--vscode-font-family); white-space: nowrap; }
-.quotes a.place, .quotes a.place code { color: var(--vscode-textLink-foreground); }
+.story div { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
+.story tr:not(:has(a)) div { display: block; } .story code { font-size: .88em; } tr { scroll-margin: .5rem; }
+html { scrollbar-gutter: stable; }
+a.place, a.place code { color: var(--vscode-textLink-foreground); }
 `;

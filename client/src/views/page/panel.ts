@@ -10,7 +10,7 @@ import { groupForOtherLogs } from '../otherLogsGroup.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
 import { needsIncidents, subjectOf, SUMMARY } from './subjects.ts';
 
-/** How long to wait for the logs before showing a session's decoded id alone, or a page without what is unusual. */
+/** How long to wait for the logs before showing a session's decoded id alone, or only the top of a page. */
 const DRAFT_WAIT_MS = 500;
 
 /**
@@ -71,6 +71,8 @@ export class IncidentPage implements vscode.Disposable {
       {
         enableCommandUris: [...Object.values(PAGE_COMMANDS), ...BAR_COMMANDS],
         enableFindWidget: true,
+        enableScripts: true,
+        enableForms: false,
         localResourceRoots: [],
       },
     );

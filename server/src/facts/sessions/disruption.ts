@@ -3,7 +3,7 @@ import type { Interval } from '../../log/instant.ts';
 import type { SessionOutcome } from '../../protocol/session.ts';
 import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Server, ServerPause } from '../cluster.ts';
-import { type Evidence, asEvidence } from '../evidence.ts';
+import { type Evidence, asEvidence, withRole } from '../evidence.ts';
 import type { ClientEvent, ClientLog } from './clientLogs.ts';
 
 /** An outage of a server, as its clients experienced it. */
@@ -87,8 +87,8 @@ export const clientEvidence = (
 export function lossEvidence(disruption: Disruption): Evidence | undefined {
   const [loss] = disruption.events;
   const title = loss?.wasConnected ? t('the client lost its connection') : t('the client could not connect');
-  return clientEvidence(loss, disruption, title);
+  return withRole('effect', clientEvidence(loss, disruption, title));
 }
 
 export const expiryEvidence = (disruption: Disruption): Evidence | undefined =>
-  asEvidence(expiryOf(disruption), t('the servers expired the session'));
+  withRole('effect', asEvidence(expiryOf(disruption), t('the servers expired the session')));

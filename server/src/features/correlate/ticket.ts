@@ -55,7 +55,10 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
 function evidenceOf({ pivot, incident, keyLines = [] }: Correlation): IncidentLine[] {
   const { uri, line, instant, text } = pivot;
   const all: IncidentLine[] = [
-    ...keyLines.map((keyLine) => ({ ...keyLine, count: 1 })),
+    ...keyLines.map((keyLine) => {
+      const role = incident?.lines.find((other) => isSameLine(keyLine, other))?.role;
+      return { ...keyLine, count: 1, ...(role && { role }) };
+    }),
     ...(incident?.lines ?? []),
     ...(uri === undefined || line === undefined
       ? []

@@ -306,6 +306,16 @@ export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster):
     sessionsExpired: count,
     ...expiredTexts(burst),
     // ZooKeeper always logs these lines at INFO.
-    lines: [{ ...at, ...toProtocolName(server), instant: first.at, level: 'INFO', title, text: first.text }],
+    lines: [
+      {
+        ...at,
+        ...toProtocolName(server),
+        instant: first.at,
+        level: 'INFO',
+        title,
+        role: 'effect',
+        text: first.text,
+      },
+    ],
   };
 }

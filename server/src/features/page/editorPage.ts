@@ -11,16 +11,16 @@ import { offsetText } from '../../protocol/zoneTexts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { explain } from '../incidents/explain.ts';
-import type { OutputBlock, Page } from '../render/blocks.ts';
+import type { Page } from '../render/blocks.ts';
 import { recurrenceTarget } from '../render/findingBlocks.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
   incidentEntry,
-  type OutputStyle,
   outputStyleFor,
   recordingScriptBlocks,
   problemEntry,
   withAssumedMark,
+  withoutZoneInTimes,
 } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
@@ -30,7 +30,13 @@ import { findingPage } from './findingPage.ts';
 import { withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
-import { unusualPage, unusualPlaceholder, unusualSection } from './unusualPage.ts';
+import {
+  NOTHING_UNUSUAL,
+  type UnusualOnPage,
+  unusualOnPage,
+  unusualPage,
+  unusualPlaceholder,
+} from './unusualPage.ts';
 import { znodesPage, znodesPlaceholder } from './znodesPage.ts';
 
 /**
@@ -62,16 +68,17 @@ export async function editorPage(
   };
   if ('session' in about) return renderPage(await sessionPage(about.session, snapshot, nameOf, signal), uris);
   const zone = offsetText(zoneOffsetMinutes);
-  const zonedStyle = outputStyleFor(zone, nameOf);
-  // Times omit the time zone, because the date under the page's title already shows it.
-  const style: OutputStyle = { ...zonedStyle, time: (at) => zonedStyle.time(at).split(' ', 1).join() };
+  const style = withoutZoneInTimes(outputStyleFor(zone, nameOf));
   if ('unusual' in about) return renderPage(await unusualPage(about.unusual, snapshot, style, control), uris);
-  const sectionOn = (
-    findings: readonly (Incident | Problem)[],
-    target: FindingTarget,
-  ): Promise<OutputBlock[]> =>
-    unusualSection(findings, target, { snapshot, style, skipsRows: isDraft }, { signal });
   const { shown, notes } = await prepareForDisplay(withLinkedSteps(about), snapshot);
+  const unusualFor = async (
+    finding: Incident | Problem,
+    target: FindingTarget = pageTargetOf(finding),
+  ): Promise<UnusualOnPage> => {
+    const found = isDraft ? NOTHING_UNUSUAL : await unusualOnPage(finding, target, snapshot, { signal });
+    notes.push(...found.notes);
+    return found;
+  };
   const startText = (at: number): string => withAssumedMark(style.dateTime(at), zoneAssumed);
   let page: Page;
   if ('summary' in shown)
@@ -83,27 +90,28 @@ export async function editorPage(
     );
   else if ('recurrence' in shown) {
     const { answer, recurrence } = shown;
-    const occurrences =
-      answer.recurrences[recurrence]?.incidents.flatMap((index) => answer.incidents[index] ?? []) ?? [];
-    const section = occurrences[0] ? await sectionOn(occurrences, recurrenceTarget(occurrences[0])) : [];
-    page = recurrencePage(answer, recurrence, style, section);
-  } else if ('problem' in shown)
-    page = findingPage(
-      problemEntry(shown.problem, style, ''),
-      shown.problem.undated ? '' : startText(shown.problem.from),
-      await sectionOn([shown.problem], pageTargetOf(shown.problem)),
-    );
-  else {
+    const first = answer.incidents[answer.recurrences[recurrence]?.incidents[0] ?? -1];
+    const { unusual, more } = first ? await unusualFor(first, recurrenceTarget(first)) : NOTHING_UNUSUAL;
+    const incidents = answer.incidents.map((other) => (other === first ? { ...other, unusual } : other));
+    page = recurrencePage({ ...answer, incidents }, recurrence, style, more, isDraft);
+  } else if ('problem' in shown) {
+    const { problem } = shown;
+    const { unusual, more } = await unusualFor(problem);
+    const start = problem.undated ? '' : startText(problem.from);
+    page = findingPage(problemEntry({ ...problem, unusual }, style, ''), start, more, isDraft);
+  } else {
     const { incident } = shown;
-    const strip = await roleCharts([incident], zone, snapshot, { signal });
+    const strip = isDraft ? [] : await roleCharts([incident], zone, snapshot, { signal });
+    const { unusual, more } = await unusualFor(incident);
     page = findingPage(
-      incidentEntry(incident, style),
+      incidentEntry({ ...incident, unusual }, style),
       startText(incident.from),
-      [...strip, ...(await sectionOn([incident], pageTargetOf(incident)))],
-      recordingScriptBlocks([incident]),
+      [...strip, ...more, ...recordingScriptBlocks([incident])],
+      isDraft,
     );
   }
-  return renderPage({ ...page, blocks: [...page.blocks, ...notes.map((text) => ({ text }))] }, uris);
+  const footnotes = isDraft ? [] : [...new Set(notes)].map((text) => ({ text }));
+  return renderPage({ ...page, blocks: [...page.blocks, ...footnotes] }, uris);
 }
 
 /** Renders a page as HTML. `uris` maps the log names on the page to their uris. */

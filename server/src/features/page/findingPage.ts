@@ -1,28 +1,32 @@
-import { type OutputBlock, type Entry, type Page, withSentenceAsTitle } from '../render/blocks.ts';
-import { quoteSection } from '../render/incidentBlocks.ts';
+import { t } from '@vscode/l10n';
+import {
+  type Entry,
+  type OutputBlock,
+  type Page,
+  splitAtStory,
+  withSentenceAsTitle,
+} from '../render/blocks.ts';
+import { fieldSections } from '../render/incidentBlocks.ts';
 
 /**
- * Builds the page of one incident, problem or recurrence. Cause, impact and advice come before the evidence,
- * so that they fit a small window.
+ * Builds the page of one incident, problem or recurrence: its impact, its story, what to do, and `details`.
+ * A draft ends before the story, so that the rest only adds to it.
  */
 export function findingPage(
   finding: Entry,
   startText: string,
-  beforeEvidence: readonly OutputBlock[] = [],
-  afterEvidence: readonly OutputBlock[] = [],
+  details: readonly OutputBlock[],
+  isDraft = false,
 ): Page {
-  const entry = withSentenceAsTitle(finding);
+  const { title, text } = withSentenceAsTitle(finding);
+  const { leading, rest } = splitAtStory(finding);
   return {
-    title: entry.title,
+    title,
     label: finding.title,
     blocks: [
-      ...(startText === '' ? [] : [{ text: startText }]),
-      { entry: { ...entry, prefix: '', fields: entry.fields.filter((field) => !('quotes' in field)) } },
-      ...beforeEvidence,
-      ...entry.fields.flatMap((field) =>
-        'quotes' in field ? quoteSection(field.heading ?? field.label, field.quotes) : [],
-      ),
-      ...afterEvidence,
+      ...[startText, text].filter(Boolean).map((paragraph) => ({ text: paragraph })),
+      ...(leading.length > 0 ? [{ fields: leading }] : []),
+      ...(isDraft ? [{ text: t('Reading logs…') }] : [...fieldSections(rest), ...details]),
     ],
   };
 }

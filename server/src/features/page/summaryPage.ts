@@ -28,17 +28,10 @@ export function summaryPage(
       ...omissionBlocks(answer),
       ...overviewBlocks(answer, style, charts),
       ...notes,
-      ...repeatedWarnings(answer, style),
+      // Without a finding, these are the warnings that rule out an all-clear.
+      ...(answer.summary.length === 0 ? patternBlocks(answer, withWholeSeconds(style)) : []),
     ],
   };
-}
-
-/** Lays out the servers' repeated warnings. They are collapsed, unless nothing else was found. */
-function repeatedWarnings(answer: IncidentsAnswer, style: OutputStyle): OutputBlock[] {
-  const patterns = patternBlocks(answer, withWholeSeconds(style));
-  return answer.summary.length > 0 && patterns.length > 0
-    ? [{ appendix: t('What repeats'), blocks: patterns.slice(1) }]
-    : patterns;
 }
 
 /** Builds the page of a recurring cause, with the changes that were tried against it. */
@@ -46,7 +39,8 @@ export function recurrencePage(
   answer: IncidentsAnswer,
   index: number,
   style: OutputStyle,
-  unusual: readonly OutputBlock[] = [],
+  moreUnusual: readonly OutputBlock[] = [],
+  isDraft = false,
 ): Page {
   const recurrence = answer.recurrences[index];
   if (!recurrence) throw new CannotAnswer(t('No incident found in these logs.'));
@@ -58,8 +52,8 @@ export function recurrencePage(
   return findingPage(
     { ...entry, text: recurrence.words },
     withAssumedMark(entry.prefix, answer.zoneAssumed && answer.ensembles.length === 1),
-    [...unusual, ...changes],
-    recordingScriptBlocks([recurrence]),
+    [...moreUnusual, ...changes, ...recordingScriptBlocks([recurrence])],
+    isDraft,
   );
 }
 

@@ -6,7 +6,7 @@ import {
   type UnusualSubject,
   type UnusualTarget,
 } from '../../protocol/page.ts';
-import type { Unusual } from '../../protocol/unusual.ts';
+import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
@@ -14,11 +14,12 @@ import type { OutputStyle } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { commandLink } from '../text/markdown.ts';
 import { isQuickToFind } from '../unusual/countLogs.ts';
+import { findStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { rowsAndTroubles, unusualScope, unusualTable, unusualTitle } from '../unusual/unusualBlocks.ts';
 
-/** How many rows the page of a finding has, and the page that goes further back. */
-const [SECTION_ROWS, MAX_FURTHER_ROWS] = [5, 500];
+/** How many rows the page has that goes further back. */
+const MAX_FURTHER_ROWS = 500;
 /** How many lines fit on a small screen, and how many characters of log text on each. */
 const [SCREEN_LINES, SCREEN_COLUMNS] = [27, 85];
 
@@ -82,30 +83,31 @@ export const unusualPlaceholder = (
   ],
 });
 
+/** The unusual rows of a story, the link to the others, and notes on masked secrets. */
+export interface UnusualOnPage {
+  readonly unusual: UnusualRow[];
+  readonly more: OutputBlock[];
+  readonly notes: readonly string[];
+}
+
+export const NOTHING_UNUSUAL: UnusualOnPage = { unusual: [], more: [], notes: [] };
+
 /**
- * Builds the section for the page of a finding. Logs that take long to compare are left for the user to ask for,
- * and so are all with `skipsRows`. Rejects with the signal's reason.
+ * Finds what is unusual for the page of a finding. Logs that take long to compare are left for the user to ask
+ * for. Rejects with the signal's reason.
  */
-export async function unusualSection(
-  findings: readonly (Incident | Problem)[],
+export async function unusualOnPage(
+  finding: Incident | Problem,
   about: FindingTarget,
-  { snapshot, style, skipsRows }: { snapshot: Snapshot; style: OutputStyle; skipsRows: boolean },
+  snapshot: Snapshot,
   control: TaskControl,
-): Promise<OutputBlock[]> {
-  if (findings.every((finding) => 'undated' in finding)) return [];
-  const [heading, link] = [{ heading: t('Unusual') }, linkToUnusual(about)];
-  if (skipsRows || !(await isQuickToFind(snapshot)))
-    return [heading, linkedText({ text: t('Compare all logs, and list what was new before this'), link })];
-  const question = { findings, isChosen: true, scope: 'quick' as const, maxRows: SECTION_ROWS };
-  const found = await findUnusual(snapshot, question, control);
-  const { shown } = await prepareForDisplay(found, snapshot);
-  const more = t('Show {0} more, which are more common or further back', shown.omitted);
-  return [
-    heading,
-    unusualTable(shown, style, linkToLine),
-    ...(shown.omitted > 0 ? [linkedText({ text: more, link })] : []),
-    ...shown.notes.map((text) => ({ text })),
-  ];
+): Promise<UnusualOnPage> {
+  if ('undated' in finding) return NOTHING_UNUSUAL;
+  const link = (text: string): OutputBlock[] => [linkedText({ text, link: linkToUnusual(about) })];
+  if (!(await isQuickToFind(snapshot)))
+    return { ...NOTHING_UNUSUAL, more: link(t('Compare all logs, and list what was new before this')) };
+  const { rows, hasMore, notes } = await findStoryRows(finding, snapshot, control);
+  return { unusual: rows, more: hasMore ? link(t('Look for more unusual lines')) : [], notes };
 }
 
 /** Estimates how many lines of a table do not fit on the screen. A long text takes two. */

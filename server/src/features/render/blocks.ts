@@ -35,7 +35,10 @@ export const cellText = (cell: Cell): string =>
 
 /** A quoted log line. */
 export interface Quote {
-  /** For example `zk-1/zookeeper.log:428`. */
+  /** In a story, the word for its part: `before`, `cause`. */
+  readonly role?: string;
+  readonly isCause?: boolean;
+  /** For example `zk-1/zookeeper.log:428`. Empty, like `text`, for a row that no quoted line states. */
   readonly location: string;
   /** The log's own text. */
   readonly text: string;
@@ -154,6 +157,13 @@ export function withSentenceAsTitle(entry: Entry): Entry {
   const first = entry.headline;
   if (!first || !entry.text.startsWith(first) || textWidth(first) > MAX_HEADING_WIDTH) return entry;
   return { ...entry, title: first.replace(/[.。]$/, ''), text: entry.text.slice(first.length).trim() };
+}
+
+/** Splits the fields of an entry into those before its story, and the story with all that follows. */
+export function splitAtStory({ fields }: Entry): { leading: LabelledField[]; rest: LabelledField[] } {
+  const index = fields.findIndex((field) => 'quotes' in field);
+  const count = index < 0 ? fields.length : index;
+  return { leading: fields.slice(0, count), rest: fields.slice(count) };
 }
 
 /** Returns a heading and a list, or nothing if the list is empty. */

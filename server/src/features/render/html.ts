@@ -178,11 +178,22 @@ function renderLocation(quote: Quote, links: Links | undefined): string {
 
 /** Writes each line's time, explanation and location, with the log's own text below. */
 function renderQuotes(quotes: readonly Quote[], links: Links | undefined): string {
+  if (quotes[0]?.role) return renderStory(quotes, links);
   const rows = quotes.map(
     (quote) =>
       `<tr>${renderCell({ time: quote.time ?? '' })}<td>${sentence(quote.note ?? '')} ${renderLocation(quote, links)}${splitAtException(quote.text).filter(Boolean).map(code).join(' ')}</td></tr>`,
   );
   return `<table class="quotes"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
+}
+
+/** Writes a row for each event: its role, time, explanation, log text and location. */
+function renderStory(quotes: readonly Quote[], links: Links | undefined): string {
+  const rows = quotes.map((quote) => {
+    const { role = '', isCause, time = '', note = '', text, location } = quote;
+    const event = [sentence(note), ...splitAtException(text).filter(Boolean).map(code)].join(' ');
+    return `<tr${isCause ? ' class="cause"' : ''}><th scope="row">${escapeHtml(role)}</th>${renderCell({ time })}<td><div>${event}</div></td><td>${location && renderLocation(quote, links)}</td></tr>`;
+  });
+  return `<table class="story"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
 
 function renderTable({ columns, rows, isDense }: Table & { readonly isDense?: true }): string {
@@ -228,7 +239,9 @@ ol { margin: 0; padding-left: 1.3em; } pre { margin: .15rem 0 .3rem; padding: .1
 .headlines { margin-top: .6rem; font-size: 1em; box-shadow: -3px 0 var(--still); } .headlines > * > * > * { border: 0; } .headlines > * > * > :first-child { padding-left: .7em; }
 .headlines > * > * > td > a { font-weight: 600; } a[href^="#"] { color: var(--leader); text-decoration: none; }
 .quotes .time { width: 1%; } .quotes .place { float: right; margin-left: 1em; color: var(--soft); }
-.place ~ code { display: block; clear: both; } .entry .quotes tr:first-child td { padding-top: .1rem; }
+.place ~ code { display: block; clear: both; }
+.story th, .story .time { width: 1%; white-space: nowrap; } .story code { color: var(--soft); } .story div > code:first-child { margin-left: .4em; }
+.story td:last-child { width: 24%; padding-right: 0; text-align: right; } .story .cause th { color: var(--still); } .cause th, .cause div { font-weight: 600; }
 .dense thead { position: absolute; clip-path: inset(50%); } .dense td { padding-block: .1rem; border: 0; }
 .dense td:not(:last-child) { width: 1%; white-space: nowrap; } .dense td:nth-child(-n+2) { color: var(--soft); }
 .dense td:nth-child(2) { max-width: 18em; overflow: hidden; text-overflow: ellipsis; }

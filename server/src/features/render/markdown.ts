@@ -36,7 +36,7 @@ function renderBlock(block: OutputBlock, level: number): string[] {
     return [block.overview.map((row) => renderOverviewRow(row, block.areHeadlines ? ' ' : ' · ')).join('\n')];
   if ('entry' in block)
     return renderEntry(block.entry.prefix === '' ? block.entry : withSentenceAsTitle(block.entry), level + 1);
-  if ('fields' in block) return block.fields.map((field) => renderField(field));
+  if ('fields' in block) return block.fields.map((field) => renderField(field).trimStart());
   if ('step' in block) return [renderStep(block.step)];
   if ('text' in block) return [sentence(block.text)];
   if ('code' in block) return [inlineCode(block.code)];
@@ -54,7 +54,7 @@ const renderEntry = ({ prefix, title, text, fields }: Entry, level: number): str
 ];
 
 function renderField(field: LabelledField, indent = ''): string {
-  const label = `**${escapeMarkdown(field.label)}:**`;
+  const label = field.label && `**${escapeMarkdown(field.label)}:**`;
   if ('quotes' in field) return `${label}\n\n${renderTable(quoteTable(field.quotes))}`;
   if (field.list)
     return [`${label}\n`, ...field.list.map((item) => `${indent}- ${sentence(item)}`)].join('\n');

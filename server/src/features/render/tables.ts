@@ -8,11 +8,11 @@ export interface Table {
 
 /** Lays out log lines as a table, with our explanation next to the log's own text. */
 export const quoteTable = (quotes: readonly Quote[]): Table => ({
-  columns: [t('Time'), t('Event'), t('Line'), t('Log text')],
+  columns: [...(quotes[0]?.role ? [''] : []), t('Time'), t('Event'), t('Line'), t('Log text')],
   rows: quotes.map((quote) => [
+    ...(quote.role ? [quote.role] : []),
     { time: quote.time ?? '' },
     quote.note ?? '',
-    { code: locationAndCount(quote) },
-    { code: quote.text },
+    ...(quote.location ? [{ code: locationAndCount(quote) }, { code: quote.text }] : ['', '']),
   ]),
 });

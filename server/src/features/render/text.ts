@@ -95,8 +95,7 @@ function fieldLines(fields: readonly LabelledField[], indent: string): string[] 
   const continuationIndent = indent + ' '.repeat(width);
   return fields.flatMap((field) => {
     const label = indent + padToWidth(field.label, width);
-    if ('quotes' in field)
-      return quoteLines(field.quotes).map((line, index) => (index === 0 ? label : continuationIndent) + line);
+    if ('quotes' in field) return storyLines(field.quotes, label, continuationIndent);
     if (field.list)
       return field.list.flatMap((item, index) =>
         wrap(index === 0 ? label : continuationIndent, item, continuationIndent),
@@ -118,13 +117,31 @@ const stepLines = (steps: readonly Step[], label: string, continuationIndent: st
     ];
   });
 
+/** Writes the role and time of each row, and then its note with the log line below, or else only the log line. */
+function storyLines(quotes: readonly Quote[], label: string, indent: string): string[] {
+  const columns = tableLines(quotes.map(({ role = '', time = '' }) => [role, time]));
+  return quotes.flatMap((quote, index) => {
+    const prefix = `${index === 0 ? label : indent}${columns[index]}  `;
+    const { note, location, text } = quote;
+    if (!note) return prefix + briefLine(quote);
+    const hasRoom = lineWidth - textWidth(prefix) >= MIN_COLUMN_WIDTH;
+    return [
+      ...wrap(prefix, note, hasRoom ? ' '.repeat(textWidth(prefix)) : `${indent}  `),
+      ...(location ? [`${indent}  ${locationAndCount(quote)}  ${text}`] : []),
+    ];
+  });
+}
+
+const briefLine = (quote: Quote): string =>
+  `${locationAndCount(quote)}  ${quote.text}${quote.brief ? `  ← ${quote.brief}` : ''}`;
+
 /** Writes each quoted log line unwrapped. If it has a note, its time and note go on the line above. */
 function quoteLines(quotes: readonly Quote[]): string[] {
   return quotes.flatMap((quote) => {
-    const { time = '', note, brief, text } = quote;
+    const { time = '', note, text } = quote;
     const line = `${locationAndCount(quote)}  ${text}`;
     return note === undefined
-      ? [brief ? `${line}  ← ${brief}` : line]
+      ? [briefLine(quote)]
       : [
           `${time.padStart(DELTA_WIDTH)}  ${note}`,
           `${' '.repeat(time.length > DELTA_WIDTH ? 0 : DELTA_WIDTH)}  ${line}`,

@@ -16,10 +16,11 @@ import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
+import { belongsToOtherFinding } from './otherFindings.ts';
 import { relatednessTo } from './relatedness.ts';
 import { rowOf, rowOfQuote } from './rows.ts';
 import { addsToFindings } from './serverMessages.ts';
-import { isShownBy, nearMoment, nearTrouble } from './worthListing.ts';
+import { fitsStory, isShownBy, nearMoment, nearTrouble } from './worthListing.ts';
 
 export const MAX_ROWS = 30;
 
@@ -30,6 +31,8 @@ export interface UnusualQuestion extends Partial<Span> {
   readonly isChosen?: boolean;
   /** The line or time that the user asks about. The rows lead up to it. */
   readonly at?: Moment;
+  /** The finding whose story the rows are for. What belongs to other findings is left out. */
+  readonly storyOf?: Span;
   /** Lines that the answer shows elsewhere. */
   readonly except?: readonly LineLocation[];
   /** Above {@link MAX_ROWS}, rows far from the trouble are listed too. */
@@ -62,6 +65,7 @@ export async function findUnusual(
     findings,
     isChosen = false,
     at,
+    storyOf,
     except = [],
     scope = 'all',
     maxRows = MAX_ROWS,
@@ -75,7 +79,8 @@ export async function findUnusual(
   // If servers were only restarted, the user may be after something later.
   const hasFault = isChosen || at !== undefined || findings.some(({ cause }) => !mayBePlanned(cause));
   const focus = new Focus(troubles, hasFault ? span : { to: Infinity, ...span }, at);
-  const outageTimes = new Focus(await outagesIn(snapshot, control));
+  const outages = await outagesIn(snapshot, control);
+  const outageTimes = new Focus(outages);
   const [burstsOf, relatednessOf] = [burstsAcross(logs), relatednessTo(faults, at, snapshot)];
   const observations = await mapConcurrently(logs, 1, (log): LocatedObservation[] => {
     control.signal?.throwIfAborted();
@@ -93,7 +98,9 @@ export async function findUnusual(
   });
   const events = findEvents(observations.flat(), focus).filter((event) => !isShownBy(except, event));
   const listsAll = maxRows > MAX_ROWS || (!at && (!hasFault || span.from !== undefined));
-  const listed = listsAll ? events : at ? nearMoment(events, focus) : nearTrouble(events, focus);
+  const isOfOther = storyOf && (await belongsToOtherFinding(storyOf, outages, snapshot, control));
+  const own = isOfOther ? events.filter((event) => fitsStory(event, focus) && !isOfOther(event)) : events;
+  const listed = listsAll ? own : at ? nearMoment(own, focus) : nearTrouble(own, focus);
   const rows = await mapConcurrently(listed.slice(0, maxRows), 1, (event) => {
     control.signal?.throwIfAborted();
     return rowOf(event, snapshot);

@@ -41,6 +41,14 @@ function quotaOf({ members: [{ message, citations }] }: UnusualEvent, focus: Foc
     : 'other';
 }
 
+/** In a story, an ordinary line from minutes before would pass for a trigger. */
+export function fitsStory({ members: [{ kind, message, citations }] }: UnusualEvent, focus: Focus): boolean {
+  const { reach, isError } = traitsOf(message);
+  return (
+    reach !== 'event' || isError || kind === 'number' || kind === 'rate' || focus.isRecent(citations[0].at)
+  );
+}
+
 /** Errors and changes count at any distance. Rows far weaker than the best ones do not make a list long. */
 export function nearTrouble(bestFirst: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
   const minWeight = MIN_SHARE * (bestFirst[ENOUGH_ROWS - 1]?.weight ?? 0);

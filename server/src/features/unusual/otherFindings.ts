@@ -1,0 +1,46 @@
+import { findIncidents } from '../../incidents/incidents.ts';
+import type { Span } from '../../log/instant.ts';
+import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { prepareProblems } from '../incidents/problems.ts';
+import type { UnusualEvent } from './events.ts';
+import { traitsOf } from './messageTraits.ts';
+
+/** Clients go on reacting for this long after trouble has ended. */
+const AFTERMATH_MS = 30_000;
+/** A problem or an ongoing incident can last for days, and accounts only for what is new this soon in it. */
+const ONSET_MS = 120_000;
+
+const onsetOf = ({ from, to }: Span): Span => ({ from, to: Math.min(to, from + ONSET_MS) });
+
+/** Builds the test for events that belong to the story of another finding. Rejects with the signal's reason. */
+export async function belongsToOtherFinding(
+  own: Span,
+  incidents: readonly Span[],
+  snapshot: Snapshot,
+  { signal }: TaskControl,
+): Promise<(event: UnusualEvent) => boolean> {
+  const found = await mapConcurrently(await snapshot.ensembles(signal), 1, async (part) =>
+    prepareProblems(await findIncidents(part, { signal }), part),
+  );
+  const problems = found.flatMap((ofEnsemble) => ofEnsemble.problems);
+  // What began together is one trouble.
+  const isOther = ({ from }: Span): boolean => Math.abs(from - own.from) > INCIDENT_TOLERANCE_MS;
+  const others = [
+    ...incidents.filter(isOther).map((other) => (other.to < own.from ? other : onsetOf(other))),
+    ...problems.filter(isOther).map(onsetOf),
+  ];
+  const previous = incidents.findLast((other) => isOther(other) && other.to < own.from);
+  return ({ members: [{ kind, message, citations }] }) => {
+    const [{ at }] = citations;
+    const { isRun, reach } = traitsOf(message);
+    // No fault runs a command.
+    if (isRun) return false;
+    const isReaction = reach === 'event' || message.template.kind === 'transaction';
+    if (isReaction && kind !== 'number' && previous && at < previous.from) return true;
+    const hasAftermath = isReaction && at < own.from - INCIDENT_TOLERANCE_MS;
+    return others.some(({ from, to }) => from <= at && at <= to + (hasAftermath ? AFTERMATH_MS : 0));
+  };
+}

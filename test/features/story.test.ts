@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { describe, it } from 'node:test';
+import { findingPage } from '../../server/src/features/page/findingPage.ts';
+import { htmlBody } from '../../server/src/features/render/html.ts';
+import { incidentEntry, outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
+import { storyOf } from '../../server/src/features/render/story.ts';
+import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
+import type { Report } from '../../server/src/protocol/report.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { noisyLogs, ROOT } from '../support/noisyLogs.mjs';
+import { runCli } from '../support/terminal.ts';
+import { readFileSync } from 'node:fs';
+
+const PROJECT = join(import.meta.dirname, '..', '..');
+
+async function reportOn(folder: string): Promise<Report> {
+  const output = new LogFolder().at('report.json');
+  await runCli(['report', folder, '--output', output], { cwd: PROJECT });
+  return JSON.parse(readFileSync(output, 'utf8')) as Report;
+}
+
+let sample: Promise<Report> | undefined;
+
+const sampleIncident = async (index: number): Promise<Incident> =>
+  (await (sample ??= reportOn('samples/recorded/incident'))).incidents[index] ?? assert.fail('no incident');
+
+const rowsOf = (finding: Incident | Problem): string[] =>
+  storyOf(finding).map(({ role, line }) => `${role}: ${line?.title ?? line?.text ?? '(no line)'}`);
+
+describe('the story of a finding', () => {
+  it('goes from the cause to the end', async () => {
+    assert.deepEqual(rowsOf({ ...(await sampleIncident(0)), unusual: [] }), [
+      'cause: server 4 paused for 15.7 s (Full GC)',
+      'effect: server 5 (leader) timed out waiting for server 4',
+      'end: server 4 rejoined',
+    ]);
+  });
+
+  it('has its own unusual rows, and none of an earlier incident', async () => {
+    const [first, second] = [await sampleIncident(0), await sampleIncident(1)];
+    assert.equal(first.unusual?.length, 3);
+    assert.match(rowsOf(first).join('\n'), /^seen: closeSession .*\/locks\/backup/m);
+    assert.ok(second.unusual?.every(({ instant }) => instant >= second.from));
+  });
+
+  it('has what came before an unknown cause, and no cause', async () => {
+    const { incidents } = await reportOn(new LogFolder(noisyLogs()).path);
+    const rows = incidents.flatMap(rowsOf);
+    assert.ok(
+      rows.some((row) => row.startsWith('before: ') && row.includes(ROOT)),
+      rows.join('\n'),
+    );
+    assert.doesNotMatch(rows.join('\n'), /cause: /);
+  });
+
+  it('does not present an inferred cause as proven', async () => {
+    const incident = await sampleIncident(0);
+    const roles = (['likely', 'possible'] as const).map(
+      (certainty) =>
+        storyOf({ ...incident, cause: { ...incident.cause, certainty } }).find(({ isCause }) => isCause)
+          ?.role,
+    );
+    assert.deepEqual(roles, ['probable cause', 'possible cause']);
+  });
+
+  it('does not call the start that proves a stop its cause', async () => {
+    const { incidents } = await reportOn('test/fixtures/incidents/quorum-lost');
+    const causes = incidents.flatMap(rowsOf).filter((row) => row.includes('cause: '));
+    assert.ok(causes.length > 0);
+    assert.doesNotMatch(causes.join('\n'), /started/);
+  });
+
+  it('ends a rolling restart only once', async () => {
+    const { incidents } = await reportOn('test/fixtures/incidents/rolling-restart');
+    const rows = incidents.filter(({ kind }) => kind === 'rolling-restart').flatMap(rowsOf);
+    assert.equal(rows.filter((row) => row.startsWith('end: ')).length, 1);
+  });
+
+  it('has an end without a line only if the incident is known to have ended', async () => {
+    const whole = await sampleIncident(0);
+    const incident = { ...whole, lines: whole.lines.slice(0, -1) };
+    assert.equal(rowsOf(incident).at(-1), 'end: (no line)');
+    for (const doubt of [{ open: true }, { endUnknown: true }] as const)
+      assert.doesNotMatch(rowsOf({ ...incident, ...doubt }).join('\n'), /^end: /m);
+  });
+
+  it('comes before the advice on a page, and below all of its draft', async () => {
+    const entry = incidentEntry(await sampleIncident(0), outputStyleFor('UTC', String));
+    const page = htmlBody(findingPage(entry, 'today', []));
+    const draft = htmlBody(findingPage(entry, 'today', [], true));
+    assert.match(page, /Impact[^]*class="story"[^]*What to do/);
+    assert.ok(page.startsWith(draft.replace(/<p>Reading logs…<\/p>$/, '')));
+  });
+});
