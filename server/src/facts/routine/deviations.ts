@@ -38,7 +38,10 @@ export const deviationsOf = cached(({ template, occurrences }: LoggedMessage): D
     if (occurrences.length < 2 || (measure === RATE && template.masked !== 0)) return [];
     const readings = occurrences.flatMap((occurrence) => {
       const peak = peakOf(occurrence.period, measure);
-      return peak ? { ...peak, occurrence } : [];
+      if (!peak) return [];
+      // Spreading it would take several times as long, and rotated logs have very many periods.
+      const { value, stamp, line, lowest } = peak;
+      return { value, stamp, line, lowest, occurrence };
     });
     return rise(readings, measure) ?? (measure === RATE ? undefined : fall(readings, measure)) ?? [];
   }).flat(),

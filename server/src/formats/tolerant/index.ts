@@ -69,10 +69,10 @@ export const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
 /** Whether the tolerant reading could find lines of a client that `dialect` does not. */
 function mayHideClient(head: FileHead, dialect: Dialect): boolean {
   const text = head.lines.join('\n');
-  const namesLibrary = LIBRARY_PACKAGES.some((name) => text.includes(name));
-  return isIntact(head, dialect)
-    ? namesLibrary && !head.lines.some(isKnownClientLine)
-    : namesLibrary || clientReader.texts.some((known) => text.includes(known));
+  const isInText = (known: string): boolean => text.includes(known);
+  return LIBRARY_PACKAGES.some(isInText)
+    ? !head.lines.some(isKnownClientLine) || !isIntact(head, dialect)
+    : clientReader.texts.some(isInText) && !isIntact(head, dialect);
 }
 
 function isKnownClientLine(line: string): boolean {

@@ -25,8 +25,10 @@ export interface Peak {
 
 /** Returns the highest value of a measure in a period. Undefined if no record in it has that measure. */
 export function peakOf({ peaks }: Period, measure: number): Peak | undefined {
-  const [value, stamp, line = 0, lowest = 0] = peaks.slice(PEAK_SIZE * measure, PEAK_SIZE * (measure + 1));
-  return value === undefined ? undefined : { value, stamp: stamp as Stamp, line, lowest };
+  const at = PEAK_SIZE * measure;
+  const value = peaks[at];
+  if (value === undefined) return undefined;
+  return { value, stamp: peaks[at + 1] as Stamp, line: peaks[at + 2] ?? 0, lowest: peaks[at + 3] ?? 0 };
 }
 
 /** Notes a value of a measure. The measures of a period must first be noted in order. */
