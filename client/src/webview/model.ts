@@ -9,6 +9,7 @@ import {
   unpackTimes,
 } from '#protocol';
 import { Pauses } from './counts.ts';
+import { type LaneLayout, layOutLane, serversInTrouble } from './laneLayout.ts';
 import type { TimelineNote } from './messages.ts';
 import { distributeOverRows } from './span.ts';
 
@@ -48,6 +49,7 @@ export interface LaneModel extends Omit<Lane, 'errors' | 'warnings' | 'pauses'> 
   readonly errors: Float64Array;
   readonly warnings: Float64Array;
   readonly pauses: Pauses;
+  readonly layout: LaneLayout;
 }
 
 export const decodeTimeline = (timeline: Timeline): TimelineModel => ({
@@ -56,13 +58,19 @@ export const decodeTimeline = (timeline: Timeline): TimelineModel => ({
   charts: [],
   noted: [],
   problemRows: distributeOverRows(timeline.problems, MAX_PROBLEM_ROWS),
-  lanes: timeline.lanes.map((lane) => ({
+  lanes: decodeLanes(timeline),
+});
+
+function decodeLanes(timeline: Timeline): LaneModel[] {
+  const inTrouble = serversInTrouble(timeline);
+  return timeline.lanes.map((lane) => ({
     ...lane,
     errors: unpackTimes(lane.errors, timeline.from),
     warnings: unpackTimes(lane.warnings, timeline.from),
     pauses: new Pauses(lane.pauses),
-  })),
-});
+    layout: layOutLane(lane, inTrouble.has(lane.node)),
+  }));
+}
 
 /** Decodes charts, whose times are relative to the start of the timeline. */
 export const decodeCharts = (charts: readonly Chart[], from: number): ChartModel[] =>

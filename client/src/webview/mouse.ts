@@ -2,11 +2,12 @@ import { clientsIn, disruptionAt } from './clients.ts';
 import { nearestTime } from './counts.ts';
 import { detailsAt, incidentAt, noteAt, type QuotedLine, toleranceMs } from './details.ts';
 import { elementById } from './elements.ts';
+import { isOnStrip } from './laneLayout.ts';
 import { instantAt, plotLeft } from './layout.ts';
 import type { LaneDisruption } from './model.ts';
 import type { TimelinePage } from './page.ts';
 import { problemAt } from './problems.ts';
-import { LANE_OFFSETS, type PictureRow, rowAt } from './rows.ts';
+import { type PictureRow, rowAt } from './rows.ts';
 import { lengthOf } from './span.ts';
 import { hideTooltip, showTooltip } from './tooltip.ts';
 
@@ -31,12 +32,12 @@ export function showPointerTooltip(page: TimelinePage, line?: QuotedLine | null)
 /** Returns the time of the error or warning under the pointer. */
 function markAt(page: TimelinePage, row: PictureRow | undefined, y: number, at: number): number | undefined {
   const lane = row?.kind === 'server' ? page.model.lanes[row.index] : undefined;
-  if (!row || !lane || y - row.y < LANE_OFFSETS.errors) return undefined;
-  return nearestTime(
-    y - row.y < LANE_OFFSETS.warnings ? lane.errors : lane.warnings,
-    at,
-    toleranceMs(page.viewport),
-  );
+  if (!row || !lane) return undefined;
+  const nearest = (level: 'errors' | 'warnings'): number | undefined =>
+    isOnStrip(lane.layout[level], y - row.y)
+      ? nearestTime(lane[level], at, toleranceMs(page.viewport))
+      : undefined;
+  return nearest('errors') ?? nearest('warnings');
 }
 
 const disruptionIn = (page: TimelinePage, index: number): LaneDisruption | undefined =>

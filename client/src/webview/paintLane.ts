@@ -9,16 +9,14 @@ import {
   paintMarks,
   paintState,
   paintTextOnBackground,
+  truncateToFit,
   useFont,
 } from './brush.ts';
 import { stallText } from './labels.ts';
+import type { Strip } from './laneLayout.ts';
 import { type Extent, extentOf, isNarrow, plotLeft, plotWidth, xOf } from './layout.ts';
 import { type LaneModel, laneName } from './model.ts';
-import { LANE_OFFSETS } from './rows.ts';
 import { lengthOf, roundedLength, type TimeSpan } from './span.ts';
-
-const ROLE_HEIGHT = 18;
-const PART_HEIGHT = 11;
 
 /** A server's errors and warnings, counted for each mark in view. */
 export interface LaneMarks {
@@ -34,34 +32,47 @@ export function paintLane(
   maxCount: number,
   y: number,
 ): void {
+  const { role, pauses, errors, warnings } = lane.layout;
+  const paintLevel = (strip: Strip, counts: MarkCounts, colour: string): void => {
+    // Even the mark of a single log line is tall enough to see and click.
+    const least = Math.ceil(strip.height * 0.62);
+    const heightOf = (count: number): number =>
+      least + ((strip.height - least) * Math.log(count)) / Math.log(1 + maxCount);
+    paintMarks(brush, counts, colour, y + strip.y + strip.height, heightOf);
+  };
   paintLabels(brush, lane, y);
-  paintRoles(brush, lane, y + LANE_OFFSETS.role);
-  paintPauses(brush, lane, y + LANE_OFFSETS.pauses);
-  // Even the mark of a single log line is tall enough to see and click.
-  const heightOf = (count: number): number =>
-    7 + ((PART_HEIGHT - 7) * Math.log(count)) / Math.log(1 + maxCount);
-  paintMarks(brush, marks.errors, brush.theme.red, y + LANE_OFFSETS.errors + PART_HEIGHT, heightOf);
-  paintMarks(brush, marks.warnings, brush.theme.yellow, y + LANE_OFFSETS.warnings + PART_HEIGHT, heightOf);
+  paintRoles(brush, lane, y + role.y, role.height);
+  if (pauses) paintPauses(brush, lane, y + pauses.y, pauses.height);
+  // Errors come last, so that they stay visible in a shared strip.
+  if (warnings) paintLevel(warnings, marks.warnings, brush.theme.yellow);
+  if (errors) paintLevel(errors, marks.errors, brush.theme.red);
 }
 
 function paintLabels(brush: Brush, lane: LaneModel, y: number): void {
+  const { context, viewport } = brush;
+  const { isThin, role, pauses, errors, warnings } = lane.layout;
+  const middleOf = (strip: Strip): number => y + strip.y + Math.floor(strip.height / 2) + 1;
   const name = laneName(lane);
-  useFont(brush, 'title');
-  paintLabel(brush, name, y + LANE_OFFSETS.role + ROLE_HEIGHT / 2 + 1);
+  const details = [...new Set([lane.node, lane.address ?? ''])]
+    .filter((detail) => detail !== '' && detail.toLowerCase() !== name.toLowerCase())
+    .slice(0, isNarrow(viewport) ? 1 : 2);
+  useFont(brush, isThin ? 'plain' : 'title');
+  paintLabel(brush, name, middleOf(role));
+  const roomAfterName = plotLeft(viewport) - context.measureText(name).width - 20;
   useFont(brush, 'small');
-  const pausesLabelWidth = paintAxisLabel(brush, t('GC pauses'), y + LANE_OFFSETS.pauses + 6);
-  paintAxisLabel(brush, t('Errors'), y + LANE_OFFSETS.errors + 6);
-  const warningsLabelWidth = paintAxisLabel(brush, t('Warnings'), y + LANE_OFFSETS.warnings + 6);
-  const details = [...new Set([lane.node, lane.address ?? ''])].filter(
-    (detail) => detail !== '' && detail.toLowerCase() !== name.toLowerCase(),
-  );
-  for (const [index, detail] of details.slice(0, isNarrow(brush.viewport) ? 1 : 2).entries())
-    paintLabel(
-      brush,
-      detail,
-      y + LANE_OFFSETS.pauses + 6 + index * 13,
-      Math.max(pausesLabelWidth, warningsLabelWidth) + 6,
-    );
+  if (isThin) {
+    paintAxisLabel(brush, truncateToFit(context, details[0] ?? '', roomAfterName), middleOf(role));
+    return;
+  }
+  for (const [strip, label] of [
+    [pauses, t('GC pauses')],
+    [errors, t('Errors')],
+    [warnings, t('Warnings')],
+  ] as const) {
+    if (!strip) continue;
+    const labelWidth = paintAxisLabel(brush, label, middleOf(strip));
+    paintLabel(brush, details.shift() ?? '', middleOf(strip), labelWidth + 6);
+  }
 }
 
 /** The painting order. The worst state is last, so that a short outage is visible at every zoom. */
@@ -73,8 +84,9 @@ export function stateOf({ role, serving }: RoleSpan): LaneState {
   return role === 'leading' || role === 'standalone' ? 'leader' : 'follower';
 }
 
-function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
+function paintRoles(brush: Brush, lane: LaneModel, y: number, height: number): void {
   const { viewport } = brush;
+  const captionY = y + Math.floor(height / 2) + 1;
   const roles = lane.roles.flatMap((role) => {
     const extent = role.role === 'unknown' ? undefined : extentOf(viewport, role);
     return extent ? [{ role, extent, state: stateOf(role) }] : [];
@@ -85,8 +97,8 @@ function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
   });
   for (const currentState of PAINT_ORDER)
     for (const { state, extent } of roles)
-      if (state === currentState) paintState(brush, state, extent, y, ROLE_HEIGHT);
-  for (const { extent } of stalls) paintState(brush, 'paused', extent, y, ROLE_HEIGHT);
+      if (state === currentState) paintState(brush, state, extent, y, height);
+  for (const { extent } of stalls) paintState(brush, 'paused', extent, y, height);
   const covered = stalls.map(({ extent }) => extent).sort((a, b) => a.x - b.x);
   for (const { role, extent, state } of roles) {
     if (extent.width < MIN_CAPTION_WIDTH) continue;
@@ -95,11 +107,11 @@ function paintRoles(brush: Brush, lane: LaneModel, y: number): void {
     const detail = role.serving ? `· epoch ${role.epoch}` : formatSpan(roundedLength(role));
     const hasDetail = !role.serving || (state === 'leader' && role.epoch !== undefined);
     const captions = hasDetail ? [`${label} ${detail}`, label] : [label];
-    paintCaption(brush, state, captions, widestGap(extent, covered), y);
+    paintCaption(brush, state, captions, widestGap(extent, covered), captionY);
   }
   for (const { stall, extent } of stalls)
     if (extent.width >= MIN_CAPTION_WIDTH)
-      paintCaption(brush, 'paused', [stallText(stall), formatSpan(roundedLength(stall))], extent, y);
+      paintCaption(brush, 'paused', [stallText(stall), formatSpan(roundedLength(stall))], extent, captionY);
 }
 
 const MIN_CAPTION_WIDTH = 28;
@@ -127,13 +139,12 @@ function paintCaption(brush: Brush, state: LaneState, captions: string[], extent
   const caption = captions.find((text) => context.measureText(text).width + 10 <= extent.width);
   if (caption === undefined) return;
   if (state === 'leader') context.fillStyle = theme.background;
-  if (state === 'unavailable' || state === 'down')
-    paintTextOnBackground(brush, caption, extent.x + 5, y + ROLE_HEIGHT / 2 + 1);
-  else context.fillText(caption, extent.x + 5, y + ROLE_HEIGHT / 2 + 1);
+  if (state === 'unavailable' || state === 'down') paintTextOnBackground(brush, caption, extent.x + 5, y);
+  else context.fillText(caption, extent.x + 5, y);
 }
 
 /** Paints GC pauses. A bar's height is the fraction of that pixel's time in which the JVM was paused. */
-function paintPauses(brush: Brush, { pauses, still }: LaneModel, y: number): void {
+function paintPauses(brush: Brush, { pauses, still, layout }: LaneModel, y: number, maxHeight: number): void {
   const { context, theme, viewport } = brush;
   if (pauses.all.length === 0) return;
   const left = plotLeft(viewport);
@@ -141,9 +152,10 @@ function paintPauses(brush: Brush, { pauses, still }: LaneModel, y: number): voi
   pauses.fillPausedFractions(viewport.view, fractions);
   context.fillStyle = theme.purple;
   fractions.forEach((fraction, pixel) => {
-    const height = fraction === 0 ? 0 : Math.max(2, Math.round(Math.min(1, fraction) * PART_HEIGHT));
-    if (height > 0) context.fillRect(left + pixel, y + PART_HEIGHT - height, 1, height);
+    const height = fraction === 0 ? 0 : Math.max(2, Math.round(Math.min(1, fraction) * maxHeight));
+    if (height > 0) context.fillRect(left + pixel, y + maxHeight - height, 1, height);
   });
+  if (layout.isThin) return;
   useFont(brush, 'small');
   let nextFreeX = left;
   for (const pause of longestPauses(pauses.all, viewport.view)) {

@@ -3,22 +3,18 @@ import { isSessionLost, type TimelineModel } from './model.ts';
 
 /**
  * The height of each kind of row, in pixels. `clients` is the heading above the `client` rows, and `counted`
- * shows one type of event, such as expired sessions.
+ * shows one type of event, such as expired sessions. A server's row has the height of its layout.
  */
 const HEIGHTS = {
   incidents: 24,
   changes: 20,
   notes: 20,
   problem: 20,
-  server: 64,
   clients: 19,
   client: 18,
   counted: 34,
   chart: 62,
 };
-
-/** The parts of a server's row: where each begins, in pixels from the top of the row. */
-export const LANE_OFFSETS = { role: 3, pauses: 23, errors: 36, warnings: 48 };
 
 /** Each client that lost a session gets a row, up to the maximum. Other clients fill up to the minimum. */
 const MIN_CLIENT_ROWS = 6;
@@ -31,7 +27,7 @@ export function clientRowCount({ clients = [] }: TimelineModel): number {
 
 /** A horizontal band of the picture. `index` counts the rows of its kind. */
 export interface PictureRow {
-  readonly kind: keyof typeof HEIGHTS;
+  readonly kind: keyof typeof HEIGHTS | 'server';
   readonly index: number;
   readonly y: number;
   readonly height: number;
@@ -54,10 +50,12 @@ export function rowsOf(model: TimelineModel): PictureRow[] {
     ['counted', model.counted.length],
     ['chart', model.charts.length, messages],
   ];
+  const heightOf = (kind: PictureRow['kind'], index: number): number =>
+    kind === 'server' ? (model.lanes[index]?.layout.height ?? 0) : HEIGHTS[kind];
   const rows: PictureRow[] = [];
   for (const [kind, end, first = 0] of counts)
     for (let index = first; index < end; index++)
-      rows.push({ kind, index, y: bottomOf(rows), height: HEIGHTS[kind] });
+      rows.push({ kind, index, y: bottomOf(rows), height: heightOf(kind, index) });
   return rows;
 }
 

@@ -43,6 +43,9 @@ export interface DisplayTimeZone {
 /** One server's row on the timeline. */
 export interface Lane extends ServerName {
   address?: string;
+  /** Whether its server log was collected, and a GC log with dates. */
+  hasLog: boolean;
+  hasGcLog: boolean;
   /** Its roles, in time order. */
   roles: RoleSpan[];
   /** The server's pauses and freezes. `isInferred` is set if no line reports one. */

@@ -120,8 +120,10 @@ async function laneOf(
     for (const at of times.warnings) warnings.push(clock.toInstant(stamp(at)));
     isTruncated ||= times.isTruncated;
   }
-  for (const { log, clock } of server.gcLogs) {
-    if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
+  const gcLogs = server.gcLogs.filter(
+    ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
+  );
+  for (const { log, clock } of gcLogs) {
     const stampRange = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
     const search = await findPauses(log, await log.timeIndex(control), stampRange);
     for (const { start, end } of search.pauses)
@@ -133,6 +135,8 @@ async function laneOf(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
+    hasLog: server.logs.length > 0,
+    hasGcLog: gcLogs.length > 0,
     roles: rolesIn(server, span, history),
     still: serverPauses
       .filter((pause) => pause.server === server)
