@@ -5,13 +5,13 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { openPage } from './editor/chromium.mjs';
 import { captureActions } from './pictures/actions.mjs';
-import { captureAllLogs, captureUnusual } from './pictures/triggers.mjs';
+import { captureTriggers } from './pictures/triggers.mjs';
 import { eventually } from '../test/journeys/eventually.mjs';
 import { openWorkbench } from '../test/journeys/workbench.mjs';
 
 const usage = `node scripts/pictures.mjs [--to docs/images] [--only NAME,NAME] [--theme NAME] [--extension FILE.vsix]
-Takes the pictures of the docs: actions, unusual, all-logs, timeline, report, packets and transactions.
---theme and --extension apply to the first four.`;
+Takes the pictures of the docs: actions, triggers, timeline, report, packets and transactions.
+--theme and --extension apply to the first three.`;
 
 const SAMPLE = 'samples/recorded/incident';
 
@@ -105,8 +105,7 @@ const TRANSACTIONS = {
 
 const PICTURES = {
   actions: () => captureActions(values.to, editor),
-  unusual: () => captureUnusual(values.to, editor),
-  'all-logs': () => captureAllLogs(values.to, editor),
+  triggers: () => captureTriggers(values.to, editor),
   timeline: captureTimeline,
   report: captureReport,
   packets: () => captureDecodedFile('packets', PACKETS),

@@ -11,7 +11,7 @@ import { OPEN_AROUND } from '../commands/ids.ts';
 import { countText, escapeNotification } from '../views/labels.ts';
 import { isHandledLog, isNotes, type ServerProcess } from '../connection/languageClient.ts';
 import { opensAsSlice } from '../detection/largeFiles.ts';
-import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from './samples.ts';
+import { SAMPLES } from './samples.ts';
 import { withProgress } from '../connection/serverRequests.ts';
 import { WARNING } from '../views/icons.ts';
 
@@ -51,7 +51,7 @@ export class BundleView implements vscode.Disposable {
     this.#state = state;
     // Forget the samples of an earlier version of the extension, because an update deletes them.
     const isOutdatedSample = (file: string): boolean =>
-      [SAMPLE_INCIDENT, TCPMON_INCIDENT].includes(baseName(file)) &&
+      Object.values(SAMPLES).some(({ archive }) => archive === baseName(file)) &&
       file !== vscode.Uri.joinPath(dist, baseName(file)).toString();
     const files = state.get<readonly string[]>(STATE_KEY, []).filter((file) => !isOutdatedSample(file));
     this.#roots = files.map((file) => ({ kind: 'root', file, contents: undefined }));

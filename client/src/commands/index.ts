@@ -1,6 +1,7 @@
 import type * as vscode from 'vscode';
 import type { PageTarget } from '#protocol';
 import type { BundleBranch } from '../bundles/bundles.ts';
+import { SAMPLES } from '../bundles/samples.ts';
 import type { Services } from '../services.ts';
 import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
@@ -26,7 +27,7 @@ import { goBack, stepThroughLogs } from './jump.ts';
 import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
-import { openSampleIncident, openTcpmonSample } from './openSample.ts';
+import { openSample } from './openSample.ts';
 import { saveReport, saveReportAbout } from './saveReport.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
@@ -76,6 +77,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COPY_INCIDENT]: (services, target?: FindingTarget) =>
     copyIncident(services, toIncidentRow(services, target)),
   [ids.SHOW_PAGE]: showPage,
+  [ids.SHOW_UNUSUAL]: (services) => showPage(services, { is: 'unusual' }),
   [ids.SHOW_ZNODES]: (services) => showPage(services, { is: 'znodes' }),
   [ids.SHOW_FILES]: (services) => showPage(services, { is: 'files' }),
   [ids.OPEN_EVIDENCE]: openEvidence,
@@ -97,7 +99,8 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
     saveReport(services, branch, target),
   // VS Code passes the focused row to a button above a view, which would limit the report to that incident.
   [ids.SAVE_FULL_REPORT]: (services) => saveReportAbout(services, {}),
-  [ids.OPEN_SAMPLE]: (services) => openSampleIncident(services),
-  [ids.OPEN_TCPMON_SAMPLE]: (services) => openTcpmonSample(services),
+  [ids.OPEN_SAMPLE]: (services) => openSample(services, SAMPLES.incident),
+  [ids.OPEN_TRIGGER_SAMPLE]: (services) => openSample(services, SAMPLES.firewall),
+  [ids.OPEN_TCPMON_SAMPLE]: (services) => openSample(services, SAMPLES.tcpmon),
   [ids.SEARCH_PAST]: filterAllLogs,
 };

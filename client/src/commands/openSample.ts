@@ -2,58 +2,37 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type InventoryAnswer, requests } from '#protocol';
 import { openDocument } from '../navigation/openDocument.ts';
-import { SAMPLE_INCIDENT, TCPMON_INCIDENT } from '../bundles/samples.ts';
+import { type Sample, SAMPLES } from '../bundles/samples.ts';
 import type { Services } from '../services.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { highlightJumpTarget } from '../views/jumpDecorations.ts';
 import { closeLogBundle } from './openLogBundle.ts';
 
-/** A bundled incident, and the 0-based line on which its leader logs a read timeout. */
-interface SampleIncident {
-  readonly archive: string;
-  readonly log: string;
-  readonly line: number;
-}
-
-const RECORDED_SAMPLE: SampleIncident = { archive: SAMPLE_INCIDENT, log: 'zk-5/zookeeper.log', line: 285 };
-const TCPMON_SAMPLE: SampleIncident = {
-  archive: TCPMON_INCIDENT,
-  log: 'zk-9-node-143/zookeeper.log',
-  line: 227,
-};
-
-/** Opens the incident that was recorded from real servers, with its packets and transactions. */
-export const openSampleIncident = (services: Services): Promise<void> =>
-  openSample(services, RECORDED_SAMPLE, TCPMON_SAMPLE);
-
-/** Opens the generated one-hour sample that has tcpmon exports. */
-export const openTcpmonSample = (services: Services): Promise<void> =>
-  openSample(services, TCPMON_SAMPLE, RECORDED_SAMPLE);
-
-/**
- * Shows a sample's incidents, and opens the leader's read timeout next to the active tab, such as the
- * walkthrough.
- */
-async function openSample(
-  services: Services,
-  { archive, log, line }: SampleIncident,
-  otherSample: SampleIncident,
-): Promise<void> {
+/** Shows a sample's incidents in place of any other sample's, and opens its log in the active editor group. */
+export async function openSample(services: Services, { archive, log, line }: Sample): Promise<void> {
   const { bundles, incidents, server } = services;
   const archiveUri = (name: string): vscode.Uri => vscode.Uri.joinPath(services.dist, name);
-  await bundles.close({ file: archiveUri(otherSample.archive).toString() });
+  for (const other of Object.values(SAMPLES))
+    if (other.archive !== archive) await closeSample(services, archiveUri(other.archive));
   const client = await server.client();
   const { formats }: InventoryAnswer = await client.sendRequest(requests.inventory, {});
   const file = archiveUri(archive);
   await bundles.open(file);
   await vscode.commands.executeCommand(`${INCIDENTS_VIEW}.focus`);
   const document = vscode.Uri.from({ scheme: BUNDLE_SCHEME, path: `${file.path}!/${log}` });
-  const { activeTab } = vscode.window.tabGroups.activeTabGroup;
-  const viewColumn = activeTab ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active;
-  const editor = await openDocument(document, line, { viewColumn, preview: false });
+  const editor = await openDocument(document, line, { preview: false });
   if (editor) highlightJumpTarget(editor, line);
   await incidents.refresh();
   if (formats.length > 0) await offerToClose(services, file);
+}
+
+/** Closes a sample's archive and its tabs. */
+async function closeSample({ bundles }: Services, file: vscode.Uri): Promise<void> {
+  const { tabGroups } = vscode.window;
+  const isInSample = ({ input }: vscode.Tab): boolean =>
+    input instanceof vscode.TabInputText && input.uri.path.startsWith(`${file.path}!/`);
+  await tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(isInSample)));
+  await bundles.close({ file: file.toString() });
 }
 
 /** Offers to close the sample, whose logs would otherwise mix with the user's own. */
