@@ -49,7 +49,7 @@ export async function routineTest(
       const { message } = record;
       // ZooKeeper's own warnings stay visible, also those of its client.
       if (isWarning(record)) return isSteady(record) && !isFromClientLibrary(message);
-      if (isSteady(record)) return !TERMINAL.test(message);
+      if (isSteady(record)) return !isFromTerminal(message);
       return hostActivity(message) === 'bookkeeping' || CONNECTION_STEP.test(message);
     };
   }
@@ -81,6 +81,8 @@ const WORK_KINDS = new Set([
 /** Whether a known message announces heavy work. Rules look at the other known ones. */
 export const announcesWork = (kind: string, message: string): boolean =>
   WORK_KINDS.has(kind) && !PROBE.test(message);
+
+export const isFromTerminal = (text: string): boolean => TERMINAL.test(text);
 
 export const isFromClientLibrary = (text: string): boolean => CLIENT_CLASS.test(text);
 

@@ -8,6 +8,7 @@ import {
 import {
   comesWithIncidents,
   isFromClientLibrary,
+  isFromTerminal,
   precedesIncident,
   reportsTrouble,
 } from '../../facts/routine/routine.ts';
@@ -145,7 +146,9 @@ function keyAcrossLogs(found: Observation, { burstsOf }: Surroundings): string {
   return `${burstsOf(message) < MIN_ROUTINE_CHANGES ? wordingOf(message) : identityOf(message)}`;
 }
 
-const isScripted = ({ isSteady, bursts }: LoggedMessage): boolean => isSteady && bursts > 2 * MAX_RUNS;
+/** A person may repeat a command too, so one from a terminal needs more runs. */
+const isScripted = ({ isSteady, bursts, template }: LoggedMessage): boolean =>
+  isSteady && bursts > (isFromTerminal(template.text) ? 2 * MAX_RUNS : MAX_RUNS);
 
 /** Observes each time that a user ran a command. It matters even if it was run before. */
 function runsOfCommand(message: LoggedMessage, focus: Focus): Observation[] {
