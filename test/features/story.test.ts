@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { findingPage } from '../../server/src/features/page/findingPage.ts';
@@ -10,7 +11,6 @@ import type { Report } from '../../server/src/protocol/report.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { noisyLogs, ROOT } from '../support/noisyLogs.mjs';
 import { runCli } from '../support/terminal.ts';
-import { readFileSync } from 'node:fs';
 
 const PROJECT = join(import.meta.dirname, '..', '..');
 
@@ -83,6 +83,12 @@ describe('the story of a finding', () => {
     assert.equal(rowsOf(incident).at(-1), 'end: (no line)');
     for (const doubt of [{ open: true }, { endUnknown: true }] as const)
       assert.doesNotMatch(rowsOf({ ...incident, ...doubt }).join('\n'), /^end: /m);
+  });
+
+  it('has no effect after its end', async () => {
+    const { incidents } = await reportOn('test/fixtures/incidents/quorum-lost');
+    for (const incident of incidents)
+      assert.doesNotMatch(rowsOf(incident).join('\n'), /^end: [^]*^effect: /m);
   });
 
   it('comes before the advice on a page, and below all of its draft', async () => {

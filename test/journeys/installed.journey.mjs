@@ -1,15 +1,25 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
+import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
 import { packagedExtension } from './packagedExtension.mjs';
+import { checkStoriesFit } from './storyFit.mjs';
 
 export const name = 'Works when installed from the .vsix, without the project';
 
 /** Far above the real size. It catches `node_modules` or the samples being packed by mistake. */
 const sizeLimit = 5_000_000;
+
+/** A theme changes no layout, so each sample is checked in one. */
+const sampleThemes = {
+  'recorded/incident': 'Default Dark Modern',
+  'recorded/firewall': 'Default Light Modern',
+  'recorded/client-pause': 'Default Dark Modern',
+  incident: 'Default Light Modern',
+};
 
 export default async (open) => {
   const folder = createRunFolder();
@@ -39,6 +49,16 @@ export default async (open) => {
     const empty = await open({ extension: vsix, folder: fs.mkdtempSync(path.join(folder, 'empty-')) });
     await checkExtensionPage(empty);
     await checkSampleOpens(empty);
+
+    for (const [sample, theme] of Object.entries(sampleThemes)) {
+      const logs = path.join(fs.mkdtempSync(path.join(folder, 'sample-')), 'logs');
+      fs.cpSync(path.join(projectRoot, 'samples', sample), logs, { recursive: true });
+      const settings = { 'editor.minimap.enabled': undefined, 'workbench.colorTheme': theme };
+      await checkStoriesFit(
+        await open({ extension: vsix, folder: logs, settings }),
+        `story-${sample.replace('/', '-')}`,
+      );
+    }
   } finally {
     removeRunFolder(folder);
   }

@@ -3,6 +3,7 @@
 import { categoryOf, isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause } from '../protocol/incidents.ts';
 import type { RuleTraits } from './rule.ts';
+import { startFailed } from './rules/ended/startFailed.ts';
 import { stopped } from './rules/ended/stopped.ts';
 import { rules } from './rules/index.ts';
 import { applicationPause } from './rules/pauses/applicationPause.ts';
@@ -21,6 +22,10 @@ export const traitsOf = ({ id }: Pick<Cause, 'id'>): RuleTraits => TRAITS_BY_ID.
 /** Returns a key that is equal for causes of the same fault. That is usually the category. */
 export const faultKey = (cause: Pick<Cause, 'id'>): string =>
   traitsOf(cause).isDistinctFault ? cause.id : categoryOf(cause);
+
+/** Whether a cause only says what was observed, and not why. */
+export const isOnlySymptom = (cause: Cause): boolean =>
+  isUnknownCause(cause) || categoryOf(cause) === 'client-silent' || cause.id === startFailed.id;
 
 const LOGGED_FAULTS: ReadonlySet<CauseCategory> = new Set([
   'auth',

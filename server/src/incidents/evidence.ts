@@ -88,7 +88,10 @@ function withOutageRoles(
   const rejoin = outages.at(-1)?.lostConnections?.at(-1)?.rejoin;
   const roleOf = (line: IncidentLine): IncidentLine['role'] => {
     if (isSameLine(line, faultLine)) return 'cause';
-    if (line.role === 'end' || (isSameLine(line, rejoin) && endsAt(line.instant, incident))) return 'end';
+    if (line.role === 'end' || (isSameLine(line, rejoin) && endsAt(line.instant, incident)))
+      return lines.some(({ role, instant }) => role === 'effect' && instant > line.instant)
+        ? undefined
+        : 'end';
     // What kept a server out did not make it leave.
     if (cause !== primary.cause) return undefined;
     return isSameLine(line, lost) || isSameLine(line, leaderTimeout) ? 'effect' : line.role;
@@ -299,11 +302,12 @@ async function roleLines(
     ...newLeaders.slice(0, MAX_ROLE_LINES - 1),
     ...(rejoin ? [{ server: primary.server, period: rejoin }] : []),
   ];
+  const electionRole = outages.some(({ lostRole }) => lostRole.role === 'leading') ? 'effect' : undefined;
   const rejoinRole = rejoin && endsAt(rejoin.servingFrom ?? rejoin.from, whole) ? 'end' : undefined;
   return Promise.all(
     roles.map(async ({ server, period }) =>
       withRole(
-        period === rejoin ? rejoinRole : 'effect',
+        period === rejoin ? rejoinRole : electionRole,
         asEvidence(await lineOfRole(period, cluster), roleText(server, period, incident)),
       ),
     ),

@@ -84,7 +84,7 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       return withFilesCommand(notesRow(t('Times in doubt'), branch.texts, new vscode.ThemeIcon('watch')));
     case 'note':
       return withPageCommand(
-        notesRow(t('What the logs cover'), branch.texts, new vscode.ThemeIcon('info')),
+        notesRow(t('Scope and caveats'), branch.texts, new vscode.ThemeIcon('info')),
         SUMMARY,
       );
     case 'error':

@@ -38,6 +38,8 @@ export interface Quote {
   /** In a story, the word for its part: `before`, `cause`. */
   readonly role?: string;
   readonly isCause?: boolean;
+  /** True if the line is no evidence, so its own text matters more than the note. */
+  readonly isUnusual?: boolean;
   /** For example `zk-1/zookeeper.log:428`. Empty, like `text`, for a row that no quoted line states. */
   readonly location: string;
   /** The log's own text. */

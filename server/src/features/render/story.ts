@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
-import { isOrderlyClose } from '../../diagnosis/traits.ts';
-import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
+import { isOnlySymptom, isOrderlyClose } from '../../diagnosis/traits.ts';
+import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Certainty, Incident, IncidentLine, Problem } from '../../protocol/incidents.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
@@ -60,11 +60,12 @@ const needsEndRow = (finding: StorySubject): boolean =>
   finding.outages.length > 0 &&
   !finding.open &&
   ![finding, ...finding.outages].some(({ endUnknown }) => endUnknown) &&
-  !finding.lines.some(({ role }) => role === 'end');
+  !finding.lines.some(({ role, instant }) => role === 'end' || (role === 'effect' && instant > finding.to));
 
-/** Whether the lines show the effects or the end of one known fault. */
+/** Whether one known fault led to an outage or to other effects. */
 const needsCauseRow = (finding: StorySubject): boolean =>
-  !isUnknownCause(finding.cause) &&
+  !isOnlySymptom(finding.cause) &&
   !isOrderlyClose(finding.cause) &&
   !('kind' in finding && isPlannedWork(finding)) &&
-  finding.lines.some(({ role }) => role !== undefined);
+  (('outages' in finding && finding.outages.length > 0) ||
+    finding.lines.some(({ role }) => role === 'effect'));

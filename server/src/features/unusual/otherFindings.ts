@@ -1,6 +1,6 @@
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
-import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
+import { INCIDENT_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -41,6 +41,9 @@ export async function belongsToOtherFinding(
     const isReaction = reach === 'event' || message.template.kind === 'transaction';
     if (isReaction && kind !== 'number' && previous && at < previous.from) return true;
     const hasAftermath = isReaction && at < own.from - INCIDENT_TOLERANCE_MS;
-    return others.some(({ from, to }) => from <= at && at <= to + (hasAftermath ? AFTERMATH_MS : 0));
+    // A log in whole seconds may show an effect just before the start.
+    return others.some(
+      ({ from, to }) => from - SAME_EVENT_MS <= at && at <= to + (hasAftermath ? AFTERMATH_MS : 0),
+    );
   };
 }

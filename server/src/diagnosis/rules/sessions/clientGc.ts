@@ -53,6 +53,7 @@ export const clientGc: Rule = {
         ...longest.map(({ uri, line, from, to, at, text }) => ({
           uri,
           line,
+          role: 'cause' as const,
           title: t('the client paused {0} for GC', formatDuration(to - from)),
           quote: { text, instant: at, node: client.name },
         })),
