@@ -1,9 +1,10 @@
 import type { Change, Verdict } from './changes.ts';
+import type { IncidentLine } from './incidentLine.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
-export type { Change, LineLocation, Verdict };
+export type { Change, IncidentLine, LineLocation, Verdict };
 
 /** Asks for the incidents of the cluster, optionally between two instants. */
 export interface IncidentsParams {
@@ -361,27 +362,6 @@ export interface Outage extends ServerName {
   /** A verb phrase that follows the server's name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;
   at?: LineLocation;
-}
-
-/** A log line that is quoted as evidence. */
-export interface IncidentLine extends LineLocation {
-  /** When its event began. For a pause or a slow fsync, that is before the line was logged. */
-  instant: number;
-  /** Present for a line of zoo.cfg, which has no time. `instant` then only keeps the order. */
-  undated?: true;
-  node?: string;
-  myid?: number;
-  level?: string;
-  /** Our summary of what the line proves: `server 8 rejoined`. Every line of an incident has one. */
-  title?: string;
-  /** Its part in the finding, if that is known. A `cause` is only as certain as the finding's cause. */
-  role?: 'cause' | 'effect' | 'end';
-  /** The line's own message. */
-  text: string;
-  /** `text` with the names of servers and clients after their addresses and session ids, if it has any. */
-  named?: string;
-  /** How many similar lines it represents, if more than one. */
-  count?: number;
 }
 
 /** A pause or freeze of a server. */

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { IncidentLine } from './incidents.ts';
+import type { IncidentLine } from './incidentLine.ts';
 
 /** A time in which something was wrong, and the names of the servers that it involved. */
 export interface Trouble {

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { createHash } from 'node:crypto';
 import { type EditorPage, type IncidentsAnswer, type PageTarget, pageTargetOf } from '#protocol';
 import {
   ASSIGN_SERVER,
@@ -23,7 +22,8 @@ addEventListener('wheel', () => { clicked = undefined; });
 addEventListener('resize', () => clicked?.scrollIntoView({ block: 'nearest' }));
 `;
 
-const scriptHash = (): string => createHash('sha256').update(SCRIPT).digest('base64');
+/** The same for every page, because VS Code reloads a page whose HTML has changed. */
+const NONCE = crypto.randomUUID();
 
 /**
  * Wraps a page for a webview. Its links are commands, so keyboards and screen readers work natively. No script
@@ -37,9 +37,9 @@ export const pageDocument = (
 <html lang="${language}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${scriptHash()}'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'nonce-${NONCE}'">
 <style>${style}${THEME}</style>
-<script>${SCRIPT}</script>
+<script nonce="${NONCE}">${SCRIPT}</script>
 </head>
 <body>
 ${bar}
@@ -121,8 +121,8 @@ td.phrases:nth-child(3) { min-width: 13em; }
 .dense a { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
 .dense td { padding-block: .05rem; }
 pre a { font-family: var(--vscode-font-family); white-space: nowrap; }
-.story div { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
-.story tr:not(:has(a)) div { display: block; } .story code { font-size: .88em; } tr { scroll-margin: .5rem; }
+.story p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
+.story tr:not(:has(a)) p { display: block; } .story code { font-size: .88em; } tr { scroll-margin: .5rem; }
 html { scrollbar-gutter: stable; }
 a.place, a.place code { color: var(--vscode-textLink-foreground); }
 `;

@@ -191,7 +191,7 @@ function renderStory(quotes: readonly Quote[], links: Links | undefined): string
   const rows = quotes.map((quote) => {
     const { role = '', isCause, isUnusual, time = '', note = '', text, location } = quote;
     const event = [sentence(note), ...splitAtException(text).filter(Boolean).map(code)].join(' ');
-    return `<tr${isCause ? ' class="cause"' : isUnusual ? ' class="unusual"' : ''}><th scope="row">${escapeHtml(role)}</th>${renderCell({ time })}<td><div>${event}</div></td><td>${location && renderLocation(quote, links)}</td></tr>`;
+    return `<tr${isCause ? ' class="cause"' : isUnusual ? ' class="unusual"' : ''}><th scope="row">${escapeHtml(role)}</th>${renderCell({ time })}<td><p>${event}</p></td><td>${location && renderLocation(quote, links)}</td></tr>`;
   });
   return `<table class="story"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
@@ -240,9 +240,9 @@ ol { margin: 0; padding-left: 1.3em; } pre { margin: .15rem 0 .3rem; padding: .1
 .headlines > * > * > td > a { font-weight: 600; } a[href^="#"] { color: var(--leader); text-decoration: none; }
 .quotes .time { width: 1%; } .quotes .place { float: right; margin-left: 1em; color: var(--soft); }
 .place ~ code { display: block; clear: both; }
-.story th, .story .time { width: 1%; white-space: nowrap; } .story code { color: var(--soft); } .story div > code { margin-left: .4em; }
-.unusual div { color: var(--soft); } .unusual div code { color: var(--text); } .story .place { display: inline-block; width: max-content; max-width: min(15rem, 24vw); }
-.story td:last-child { width: 1%; padding-right: 0; text-align: right; } .story .cause th { color: var(--still); } .cause th, .cause div { font-weight: 600; }
+.story th, .story .time { width: 1%; white-space: nowrap; } .story code { color: var(--soft); } .story p { margin: 0; } .story p > code { margin-left: .4em; }
+.unusual p { color: var(--soft); } .unusual p code { color: var(--text); } .story .place { display: inline-block; width: max-content; max-width: min(15rem, 24vw); }
+.story td:last-child { width: 1%; padding-right: 0; text-align: right; } .story .cause th { color: var(--still); } .cause th, .cause p { font-weight: 600; }
 .dense thead { position: absolute; clip-path: inset(50%); } .dense td { padding-block: .1rem; border: 0; }
 .dense td:not(:last-child) { width: 1%; white-space: nowrap; } .dense td:nth-child(-n+2) { color: var(--soft); }
 .dense td:nth-child(2) { max-width: 18em; overflow: hidden; text-overflow: ellipsis; }
