@@ -15,7 +15,7 @@ export async function captureTriggers(targetFolder, editor) {
     await page.screenshot({ path: path.join(targetFolder, `${name}.png`), animations: 'disabled' });
   };
   try {
-    await page.setViewportSize({ width: 1366, height: 600 });
+    await page.setViewportSize({ width: 1366, height: 440 });
     await workbench.runCommand('Show Incidents');
     await eventually(workbench.statusBarText, (text) => text.includes('1 incident'), 'the incident');
     await workbench.runCommand('Show Unusual');
