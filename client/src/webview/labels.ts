@@ -23,7 +23,9 @@ export function summaryText(model: TimelineModel): string {
 }
 
 function incidentSummary({ incidents, lanes }: TimelineModel): string {
-  const servers = lanes.length === 1 ? t('1 server') : t('{0} servers', lanes.length);
+  // An all-clear does not cover a server that only its peers mention.
+  const count = lanes.filter(({ hasLog }) => hasLog || incidents.length > 0).length;
+  const servers = count === 1 ? t('1 server') : t('{0} servers', count);
   if (incidents.length === 0) return t('No incident found among {0}.', servers);
   return incidents.length === 1
     ? t('1 incident among {0}. Press N to go to it.', servers)

@@ -27,3 +27,13 @@ it('the timeline gives no all-clear for lines that show too little', async () =>
 it('the timeline counts incidents, and does not repeat the notes beside them', async () => {
   assert.equal(await summaryOf(incident), '1 incident among 2 servers. Press N to go to it.');
 });
+
+it('the timeline gives no all-clear for a server without a log', async () => {
+  const { snapshot } = await openPaths([new LogFolder(incident).path], DEFAULT_SETTINGS);
+  const model = decodeTimeline((await timeline(snapshot)) ?? assert.fail('no timeline'));
+  const lanes = model.lanes.map((lane, index) => ({ ...lane, hasLog: index === 0 }));
+  assert.equal(
+    summaryText({ ...model, lanes, incidents: [], notes: [] }),
+    'No incident found among 1 server.',
+  );
+});

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { outputStyleFor } from '../../../server/src/features/render/incidentBlocks.ts';
+import { overviewBlocks } from '../../../server/src/features/render/overview.ts';
 import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { dropsOut, logsWith, syslog, timeAt } from '../../support/recurringDropouts.ts';
@@ -56,6 +58,17 @@ describe('a follower that drops out again and again', () => {
       );
       assert.match(summary, timeout);
     }
+  });
+
+  it('rules a cause out only if that holds for all of its dropouts', async () => {
+    const overviewOf = async (dropouts: readonly Dropout[]): Promise<string> => {
+      const answer = await diagnose(logsOf(1_000, dropouts));
+      const recurrences = answer.recurrences.map((recurrence) => ({ ...recurrence, ruledOut: ['Not GC.'] }));
+      return JSON.stringify(overviewBlocks({ ...answer, recurrences }, outputStyleFor('UTC', String)));
+    };
+    const alike = [freezes(1), freezes(1), freezes(1)];
+    assert.match(await overviewOf(alike), /Not GC/);
+    assert.doesNotMatch(await overviewOf([...alike, isCutOff(1)]), /Not GC/);
   });
 
   it('keeps the advice for each cause, and gets that for the timeout once', async () => {
