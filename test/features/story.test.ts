@@ -37,6 +37,11 @@ describe('the story of a finding', () => {
     ]);
   });
 
+  it('begins with the trigger in the terminal too', async () => {
+    const { out } = await runCli(['incidents', 'samples/recorded/firewall'], { cwd: PROJECT });
+    assert.match(out, /before .*iptables -P INPUT DROP.*\n +probable cause/);
+  });
+
   it('has its own unusual rows, and none of an earlier incident', async () => {
     const [first, second] = [await sampleIncident(0), await sampleIncident(1)];
     assert.equal(first.unusual?.length, 3);

@@ -21,7 +21,8 @@ import { rowsAndTroubles, unusualScope, unusualTable, unusualTitle } from '../un
 /** How many rows the page has that goes further back. */
 const MAX_FURTHER_ROWS = 500;
 /** How many lines fit on a small screen, and how many characters of log text on each. */
-const [SCREEN_LINES, SCREEN_COLUMNS] = [27, 85];
+const SCREEN_LINES = 27;
+const SCREEN_COLUMNS = 85;
 
 export const linkToUnusual = (about: FindingTarget | undefined, isFurtherBack = false): string => {
   const target: UnusualTarget = {

@@ -10,7 +10,7 @@ import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
-import type { Incident, IncidentLine, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
+import type { IncidentLine, IncidentsAnswer } from '../../protocol/incidents.ts';
 import type {
   Report,
   ReportedClock,
@@ -20,7 +20,6 @@ import type {
   ReportedServer,
   ReportSubject,
 } from '../../protocol/report.ts';
-import type { UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -36,7 +35,7 @@ import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
-import { findStoryRows } from '../unusual/storyRows.ts';
+import { findMainStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
@@ -158,30 +157,13 @@ async function withUnusual(
   return { ...withRows, unusual: shown, notes: [...new Set([...withRows.notes, ...skipped, ...notes])] };
 }
 
-/** Adds unusual rows to the stories of the summary's findings. Each takes a pass over all messages. */
 async function withStoryRows(report: Report, snapshot: Snapshot, control: TaskControl): Promise<Report> {
-  const keyOf = ({ ensemble, from, title }: Incident | Problem): string => `${ensemble} ${from} ${title}`;
-  const rowsByKey = new Map<string, UnusualRow[]>();
-  const notes = [...report.notes];
-  for (const entry of report.summary) {
-    const [first = -1] = (report.recurrences[entry.recurrence ?? -1] ?? entry).incidents;
-    const finding = report.incidents[first] ?? report.problems[entry.problem ?? -1];
-    if (!finding || 'undated' in finding) continue;
-    const found = await findStoryRows(finding, snapshot, control);
-    rowsByKey.set(keyOf(finding), found.rows);
-    notes.push(...found.notes);
-  }
-  const withRows = <Finding extends Incident | Problem>(finding: Finding): Finding => {
-    const unusual = rowsByKey.get(keyOf(finding));
-    return unusual?.length ? { ...finding, unusual } : finding;
-  };
+  const { addTo, notes } = await findMainStoryRows(report, snapshot, control);
   const complete = (part: Report): Report => ({
-    ...part,
-    incidents: part.incidents.map(withRows),
-    problems: part.problems.map(withRows),
+    ...addTo(part),
     ...(part.sections && { sections: part.sections.map(complete) }),
   });
-  return { ...complete(report), notes };
+  return { ...complete(report), notes: [...report.notes, ...notes] };
 }
 
 const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>
