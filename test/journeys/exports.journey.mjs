@@ -48,13 +48,7 @@ export default async (open) => {
 async function checkExport(workbench, file, text) {
   const line = text.split('\n').findIndex((row) => row.includes(`Expiring session ${SESSION}`)) + 1;
   await workbench.openFile(file, line);
-  // The toast may be gone by now.
-  const { page } = workbench;
-  await page.locator('#status\\.notifications').click();
-  const offer = page.locator('.notifications-center .notification-list-item', {
-    hasText: `${file} is a log export.`,
-  });
-  await offer.getByRole('button', { name: 'Open as Log' }).click();
+  await acceptOffer(workbench, `${file} is a log export.`);
   await eventually(workbench.activeTab, (tab) => tab?.name === 'download.log', 'the converted log');
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.screenshot(`${file}-as-log`);
@@ -69,4 +63,17 @@ async function checkExport(workbench, file, text) {
     assert.match(JSON.stringify(await workbench.pickItems()), /server 4[^]*download\.log#zk-4:\d/),
   );
   await workbench.screenshot(`${file}-pick`);
+}
+
+/** Uses the notification center, because the toast may be gone. VS Code closes the center whenever it becomes empty. */
+function acceptOffer({ page }, hasText) {
+  const center = page.locator('.notifications-center');
+  const button = center
+    .locator('.notification-list-item', { hasText })
+    .getByRole('button', { name: 'Open as Log' });
+  const isOffered = async () => {
+    if (!(await center.isVisible())) await page.locator('#status\\.notifications').click();
+    return button.isVisible();
+  };
+  return eventually(isOffered, Boolean, 'the offer').then(() => button.click());
 }

@@ -23,7 +23,11 @@ export async function checkStoriesFit(workbench, name) {
     await workbench.clickTreeRow('Incidents', label);
     const previous = shown;
     shown = await eventually(
-      () => webview.locator('.story').innerText(),
+      () =>
+        webview
+          .locator('.story')
+          .innerText()
+          .catch(() => previous),
       (text) => text !== previous,
       `the story of ${label}`,
     );
@@ -35,7 +39,7 @@ export async function checkStoriesFit(workbench, name) {
   await lastRow.getByRole('link').click();
   await eventually(workbench.visibleEditors, ({ length }) => length === 2, 'the log below the page');
   await eventually(
-    () => lastRow.evaluate((row) => row.ownerDocument.defaultView.innerHeight),
+    () => lastRow.evaluate((row) => row.ownerDocument.defaultView.innerHeight).catch(() => Infinity),
     (height) => height < 400,
     'the page at half of its height',
   );
@@ -43,9 +47,11 @@ export async function checkStoriesFit(workbench, name) {
   await workbench.screenshot(`${name}-with-log`);
 }
 
-/** Waits until all of an element is in view. */
+/** Waits until all of an element is in view. Reading it fails while VS Code replaces the page's frame. */
 export const assertInView = (locator, what) =>
-  assertEventually(async () => assert.ok(await locator.evaluate(isInView), `${what} is in view`));
+  assertEventually(async () =>
+    assert.ok(await locator.evaluate(isInView).catch(() => false), `${what} is in view`),
+  );
 
 function isInView(element) {
   const { top, bottom, right } = element.getBoundingClientRect();
