@@ -255,3 +255,12 @@ describe('correlating from a line that reports a duration', () => {
     assert.deepEqual(order(answer), ['zk-2/zookeeper.log', 'zk-1/gc.log']);
   });
 });
+
+describe('a key line of zoo.cfg', () => {
+  it('has no distance in time', async () => {
+    const answer = await correlateFiles({ 'zk-1/zookeeper.log': zookeeperLine('10:00:10,000', 'LOOKING') });
+    const [uri, line] = ['file:///logs/zoo.cfg', { line: 8, deltaMs: -7_200 }];
+    assert.equal(lineLabel(uri, { ...line, undated: true }, answer), 'zoo.cfg:9');
+    assert.equal(lineLabel(uri, line, answer), '−7.2 s  zoo.cfg:9');
+  });
+});

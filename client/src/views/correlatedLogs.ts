@@ -241,12 +241,12 @@ function incidentItem({ title, effect, words, cause, lines }: Incident): vscode.
 }
 
 function highlightItem(highlight: Highlight, current: CurrentCorrelation | undefined): vscode.TreeItem {
-  const { title, deltaMs, text } = highlight;
+  const { title, deltaMs, text, undated } = highlight;
   const log = current?.answer.logs.find(({ uri }) => uri === highlight.uri);
   const level = loggedLevel(log?.format, highlight);
   const item = new vscode.TreeItem(visibleText(title));
   item.iconPath = new vscode.ThemeIcon('arrow-small-right');
-  item.description = visibleText([formatDelta(deltaMs), level, text].filter(Boolean).join('  '));
+  item.description = visibleText([!undated && formatDelta(deltaMs), level, text].filter(Boolean).join('  '));
   item.tooltip = visibleText(`${fileAndLine(highlight.uri, highlight)}\n${text}`);
   item.command = openLineCommand(highlight);
   return item;

@@ -102,10 +102,10 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
       ? t('the requested time')
       : [pivot.node, fileAndLine(pivot.uri, pivot)].filter(Boolean).join('/');
   // Key lines come first, so that a pause shows the distance to its start, as in the quick pick.
-  for (const { uri, line, deltaMs, title } of keyLines) {
+  for (const { uri, line, deltaMs, title, undated } of keyLines) {
     if (!isThisLog(uri)) continue;
     const nearest = logs.find((log) => log.uri === uri && log.nearest?.line === line)?.nearest;
-    add(line, nearest?.endLine ?? line, visibleText(`${formatDelta(deltaMs)} · ${title}`));
+    add(line, nearest?.endLine ?? line, visibleText(undated ? title : `${formatDelta(deltaMs)} · ${title}`));
   }
   for (const {
     lines: [first],

@@ -129,11 +129,11 @@ const LONG_NAME = /^(.{10}).{12,}(.{22})$/u;
 /** Formats `−9.2 s  server 4  gc.log:201`. */
 export const lineLabel = (
   uri: string,
-  hit: Pick<Hit, 'line' | 'deltaMs'> | undefined,
+  hit: (Pick<Hit, 'line' | 'deltaMs'> & Pick<KeyLine, 'undated'>) | undefined,
   answer: Correlation,
 ): string =>
   [
-    hit && distanceText(hit.deltaMs),
+    hit && !hit.undated && distanceText(hit.deltaMs),
     sourceNameOf(uri, answer),
     fileAndLine(uri, hit).replace(LONG_NAME, '$1…$2'),
   ]

@@ -141,6 +141,8 @@ export interface Highlight extends LineLocation, Partial<ServerName> {
   instant: number;
   /** Milliseconds after the pivot; negative before it. */
   deltaMs: number;
+  /** Present for a line of zoo.cfg. `instant` and `deltaMs` then only keep the order. */
+  undated?: true;
   level?: string;
   /** Our summary: `fsync took 23 to 91 ms, 16 ×`. */
   title: string;

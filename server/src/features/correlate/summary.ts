@@ -119,7 +119,7 @@ export const keyLineBlocks = (keyLines: readonly KeyLine[], style: OutputStyle):
     t('Key lines'),
     keyLines.map((line) => ({
       ...evidenceQuote({ ...line, count: 1 }, style),
-      time: formatDelta(line.deltaMs),
+      time: line.undated ? '' : formatDelta(line.deltaMs),
     })),
   );
 
