@@ -27,6 +27,12 @@ describe('explaining a text', () => {
       /10\.0\.0\.1:2181.* refused the connection[^]*selection:2[^]*What to do/,
     ));
 
+  it('says that the time zone is assumed, unless the lines have one', async () => {
+    assert.match(await explained(REFUSED), /10:01:00\.000 \S+ \\?\(assumed/);
+    const zoned = REFUSED.replaceAll(/ (10:01:00),000/g, 'T$1.000+02:00');
+    assert.match(await explained(zoned), /10:01:00\.000 \+02:00 ·/);
+  });
+
   it('reads the lines of a Markdown code block, and keeps their line numbers', async () =>
     assert.match(await explained(FENCED), /refused the connection[^]*selection:5/));
 

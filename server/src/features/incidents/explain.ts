@@ -9,7 +9,12 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
 import type { Page } from '../render/blocks.ts';
 import { findingBlocks } from '../render/findingBlocks.ts';
-import { outputStyleFor, omissionBlocks } from '../render/incidentBlocks.ts';
+import {
+  outputStyleFor,
+  omissionBlocks,
+  withAssumedMark,
+  withoutZoneInTimes,
+} from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { incidents } from './incidents.ts';
@@ -54,11 +59,13 @@ export async function explain(
     return { title, blocks: [{ text: noKnownLinesText() }, ...reasons] };
   }
   const { shown, notes } = await prepareForDisplay(answer, snapshot);
+  const style = withoutZoneInTimes(outputStyleFor(mostCommonZone(ensemble), snapshot.nameOf));
+  const dateTime = (at: number): string => withAssumedMark(style.dateTime(at), answer.zoneAssumed);
   return {
     title,
     blocks: [
       ...omissionBlocks(shown),
-      ...findingBlocks(shown, outputStyleFor(mostCommonZone(ensemble), snapshot.nameOf)),
+      ...findingBlocks(shown, { ...style, dateTime }),
       ...[...otherNotes(shown), ...notes].map((note) => ({ text: note })),
     ],
   };
