@@ -58,7 +58,7 @@ describe('the Files page', () => {
     assert.equal(caption, '4 files · 2023-10-24 · times in +08:00');
     assert.match(unread!, /^zk1\/z&#38;b\.log .*⚠ not read: /);
     assert.deepEqual(rows.slice(0, 3), [
-      'zk1/gc.log | 1 | +08:00 from timestamps | 10:01 to 10:01 | | ',
+      'zk1/gc.log | 1 | +08:00 from timestamps | 10:01 | | ',
       'zk1/zookeeper.log | 1 | +08:00 from GC log | 10:00 to 10:05 | | ',
       'zk1/myid | 1 | | | | ',
     ]);

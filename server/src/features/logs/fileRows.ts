@@ -88,6 +88,7 @@ export function spanFormat(
       if (from === undefined || to === undefined) return '';
       const start = dateTime(from).slice(day ? 11 : 0);
       if (mayEndLater && to === from) return t('starts {0}', start);
+      if (!mayEndLater && dateTime(to) === dateTime(from)) return start;
       return t(
         mayEndLater ? '{0} to at least {1}' : '{0} to {1}',
         start,
