@@ -231,6 +231,12 @@ describe('the heading and status text', () => {
     assert.equal(headingText({ ...withoutIncidents, servers: 0 }), undefined);
   });
 
+  it('do not say "no incidents" without a server log', () => {
+    const ofClient = { ...answer, incidents: [], problems: [{ from: pause.from } as Problem] };
+    assert.equal(headingText({ ...ofClient, servers: 0 }), '1 problem · no server log');
+    assert.match(headingText(ofClient) ?? '', /^No incidents · 1 problem · 5 servers/);
+  });
+
   it('are translated to Chinese', async () => {
     const { answer: texts, missing } = await inChinese(() => [headingText(answer), statusText(answer)]);
     assert.deepEqual(missing, []);

@@ -30,7 +30,7 @@ export function timeDefaults(snapshot: Snapshot, zone?: ZoneSource): TimeDefault
     zone: async () =>
       zone ??
       commonZone(await snapshot.datedLogs()) ??
-      zoneOfMostServers(await snapshot.ensemble()) ??
+      zoneOfAnswers(await snapshot.ensemble()) ??
       commonZone(await snapshot.dateOtherLogs()) ?? { name: 'UTC', reason: t('assumed'), assumed: true },
     span: () => (span ??= readSpan()),
   };
@@ -42,14 +42,19 @@ export const defaultsOfLog = (log: Pick<DatedLog, 'log' | 'clock'>): TimeDefault
   span: () => spanOfLogs([log]),
 });
 
-/** Returns the time zone in which most servers log, and answers are printed. The first server wins a tie. */
-export function zoneOfMostServers({
+/**
+ * Returns the time zone in which answers are printed: that of most servers or, without their logs, of most clients.
+ * The first wins a tie.
+ */
+export function zoneOfAnswers({
   members,
   clocks,
-}: Pick<Ensemble, 'members' | 'clocks'>): ZoneSource | undefined {
-  const zones = members.flatMap(
+  clients = [],
+}: Pick<Ensemble, 'members' | 'clocks' | 'clients'>): ZoneSource | undefined {
+  const ofServers = members.flatMap(
     ({ node }) => clocks.get(node.logs.find(({ dialect }) => dialect.catalogue)?.uri ?? '')?.zone ?? [],
   );
+  const zones = ofServers.length > 0 ? ofServers : clients.map(({ clock }) => clock.zone);
   return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }
 

@@ -15,6 +15,9 @@ import { type TimeFormat, timeFormatOf } from './branches.ts';
 export function headingText(answer: IncidentsAnswer): string | undefined {
   const { servers } = answer;
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
+  // "No incidents" would be an all-clear for servers that nothing is known about.
+  if (servers + answer.incidents.length + answer.pending.length === 0 && !answer.omissions)
+    return `${problemCountText(answer)} · ${t('no server log')}`;
   return [
     incidentCountText(answer),
     problemCountText(answer),

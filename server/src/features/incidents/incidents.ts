@@ -36,6 +36,7 @@ import { withPlannedRestarts } from '../findings/plannedRestarts.ts';
 import { findRecurrences, withComparisons } from '../findings/recurrences.ts';
 import { summarise } from '../findings/summary.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
+import { mostCommonZone } from '../servers/cluster.ts';
 import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { lineNotes } from './lineNotes.ts';
@@ -182,9 +183,11 @@ export function toProtocolSpan(
   const { servers, span } = cluster;
   if (!span) {
     const clients = clientsWithoutServerLogs(cluster);
-    return clients.length > 0 && clients.every(({ clock }) => clock.zone.assumed)
-      ? { zoneAssumed: true }
-      : {};
+    if (!clients[0]) return {};
+    return {
+      zoneOffsetMinutes: offsetMinutes(mostCommonZone(cluster.ensemble), clients[0].span.to),
+      ...(clients.every(({ clock }) => clock.zone.assumed) && { zoneAssumed: true }),
+    };
   }
   const offsetCounts = new Map<number, number>();
   const serverLogs = servers.flatMap(({ logs }) => logs);

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { zoneOfMostServers } from '../../correlation/timeDefaults.ts';
+import { zoneOfAnswers } from '../../correlation/timeDefaults.ts';
 import type { Server } from '../../facts/cluster.ts';
 import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../facts/history/clusterPeriod.ts';
 import { clusterTimeline, votersAt } from '../../facts/history/clusterTimeline.ts';
@@ -113,6 +113,6 @@ function outOfQuorumText(members: readonly Server[]): string {
     : t('servers {0} and {1} were out of the quorum', ids.join(t(', ')), last);
 }
 
-/** Returns the time zone in which most servers log. The first server wins a tie. */
-export const mostCommonZone = (ensemble: Pick<Ensemble, 'members' | 'clocks'>): string =>
-  zoneOfMostServers(ensemble)?.name ?? 'UTC';
+/** Returns the name of the time zone in which answers are printed. */
+export const mostCommonZone = (ensemble: Pick<Ensemble, 'members' | 'clocks' | 'clients'>): string =>
+  zoneOfAnswers(ensemble)?.name ?? 'UTC';
