@@ -45,11 +45,15 @@ export default async (open) => {
   await workbench.screenshot('timeline-tooltip');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
-  await eventually(workbench.visibleEditors, (names) => names.length > 0, 'a log beside the timeline');
+  await eventually(
+    workbench.editorGroups,
+    ([upper, lower]) => lower?.top > upper.top && lower.textLeft > 0,
+    'a log below the timeline',
+  );
   // The timeline keeps the focus, and VS Code's own keys still work.
   await page.keyboard.press('n');
   await eventually(statusText, (text) => text.startsWith('Incident 2 of 2'), 'the next incident');
-  await workbench.screenshot('timeline-beside');
+  await workbench.screenshot('timeline-with-log');
   await page.keyboard.press('F1');
   await page.locator('.quick-input-widget:visible').waitFor();
   await workbench.press('Escape');

@@ -10,6 +10,7 @@ import { isAllLogs } from '../views/allLogs/view.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { leadingFinding } from '../views/page/subjects.ts';
 import { watchUser } from '../navigation/watchUser.ts';
+import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { type LineArgument, requestLogLine } from './logLine.ts';
 
 /** Where to open All Logs: at a line, a row of the Incidents view, the subject of a page, or an instant. */
@@ -27,6 +28,7 @@ const anchorOf = ({ uri, line, instant }: LogLineAnswer): Anchor => ({ uri, line
  */
 export async function showAllLogs(services: Services, target: AllLogsTarget): Promise<void> {
   const { allLogs, incidents } = services;
+  if (!allLogs.editor) await undoOwnSplit();
   const hasMoved = watchUser();
   const anchor = await anchorOfTarget(services, target);
   const { filter } = allLogs;

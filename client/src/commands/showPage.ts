@@ -3,17 +3,21 @@ import type { EditorPage, LineLocation, PageTarget } from '#protocol';
 import { openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 import { type IncidentBranch, timeFormatOf } from '../views/incidents/branches.ts';
+import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { findingsOf, indexOfTarget, SUMMARY } from '../views/page/subjects.ts';
 
 /**
  * Shows the summary page, or the page that `target` names. With `isFromList`, the clicked row keeps the
  * focus, for keyboard navigation.
  */
-export const showPage = (
+export async function showPage(
   { page }: Services,
   target: PageTarget = SUMMARY,
   isFromList = false,
-): Promise<EditorPage | undefined> => page.show(target, isFromList);
+): Promise<EditorPage | undefined> {
+  await undoOwnSplit();
+  return page.show(target, isFromList);
+}
 
 /**
  * Opens a line of evidence, below the page if that is visible. `text` is the part of a long line to scroll

@@ -9,6 +9,7 @@ import {
 } from '#protocol';
 import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
+import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { findingsOfTarget } from '../views/page/subjects.ts';
 import { TimelinePanel } from '../views/timeline/panel.ts';
 import type { TimelineTarget } from '../webview/messages.ts';
@@ -18,15 +19,15 @@ import { type LineArgument, requestLogLine } from './logLine.ts';
 import { saveReportAbout } from './saveReport.ts';
 
 /** Opens the timeline, at a row of the Incidents view or the subject of a page if one is given. */
-export function showTimeline(
+export async function showTimeline(
   services: Services,
   about: IncidentBranch | PageTarget | undefined,
 ): Promise<void> {
   const { answer } = services.incidents;
   const page = about && 'kind' in about ? 'incident' in about && pageTargetOf(about.incident) : about;
   const findings = page && answer ? findingsOfTarget(page, answer) : [];
+  await undoOwnSplit();
   openPanel(services, targetOf(findings), { ensemble: findings[0]?.ensemble });
-  return Promise.resolve();
 }
 
 function targetOf(findings: readonly (Incident | Problem)[]): TimelineTarget | undefined {

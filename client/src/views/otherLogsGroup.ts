@@ -31,32 +31,59 @@ export async function groupForOtherLogs(line?: number): Promise<vscode.ViewColum
   const isFullWidth = grid.orientation === ROWS && !grid.groups.at(-1)?.groups;
   if (bottom && isFullWidth && bottom.viewColumn !== activeTabGroup.viewColumn && showsText(bottom))
     return bottom.viewColumn;
-  return addGroup(grid, ROWS, upperFraction(line));
+  const isOwn = vscode.window.tabGroups.all.length === 1 || ownSplit !== undefined;
+  const column = await addGroup(grid, ROWS, upperFraction(line));
+  if (isOwn) watchOwnSplit();
+  return column;
+}
+
+/** Returns a group for logs that keeps a page or the timeline visible. */
+export const groupOutside = async ({ viewColumn }: vscode.WebviewPanel): Promise<vscode.ViewColumn> =>
+  vscode.window.tabGroups.all.findLast((group) => group.viewColumn !== viewColumn)?.viewColumn ??
+  groupForOtherLogs();
+
+/** Set while the editor area is split only by the rows that were added for other logs. */
+let ownSplit: vscode.Disposable | undefined;
+
+function watchOwnSplit(): void {
+  const { tabGroups } = vscode.window;
+  let count = tabGroups.all.length;
+  ownSplit?.dispose();
+  ownSplit = tabGroups.onDidChangeTabGroups(() => {
+    if (tabGroups.all.length > count || tabGroups.all.length === 1) {
+      ownSplit?.dispose();
+      ownSplit = undefined;
+    }
+    count = tabGroups.all.length;
+  });
+}
+
+/** Gives the next page the whole editor area, unless the user has split it. All tabs stay open. */
+export async function undoOwnSplit(): Promise<void> {
+  if (ownSplit) await vscode.commands.executeCommand('workbench.action.joinAllGroups');
 }
 
 /**
- * Swaps two stacked groups if the user correlates from the lower one, because the quick pick covers the upper one.
- * Returns a function that swaps them back.
+ * Swaps the last two stacked groups if the user correlates from the lower one, because other logs open at the bottom,
+ * where the quick pick does not cover them. Returns a function that swaps them back.
  */
 export async function moveActiveGroupUp(): Promise<() => Promise<void>> {
   const { all, activeTabGroup } = vscode.window.tabGroups;
-  const isLower =
-    opensBelow() &&
-    all.length === 2 &&
-    activeTabGroup.viewColumn === vscode.ViewColumn.Two &&
-    all.every(showsText);
+  const [lower, upper] = all.toSorted((a, b) => b.viewColumn - a.viewColumn);
+  const column = activeTabGroup.viewColumn;
+  const isLower = opensBelow() && upper && lower?.viewColumn === column && [upper, lower].every(showsText);
   const grid = isLower ? await readGrid() : undefined;
-  if (grid?.orientation !== ROWS) return () => Promise.resolve();
+  if (grid?.orientation !== ROWS || grid.groups.length !== all.length) return () => Promise.resolve();
   const move = async (command: string): Promise<void> => {
     await vscode.commands.executeCommand(command);
     // The divider stays where it is.
     await writeGrid(grid);
   };
   await move('workbench.action.moveActiveEditorGroupUp');
-  return () => {
-    // The user may have gone to the other group meanwhile.
-    const isUpper = vscode.window.tabGroups.activeTabGroup.viewColumn === vscode.ViewColumn.One;
-    return move(`workbench.action.moveActiveEditorGroup${isUpper ? 'Down' : 'Up'}`);
+  return async () => {
+    // The user may have gone to another group meanwhile.
+    const direction = ['Up', 'Down'][column - vscode.window.tabGroups.activeTabGroup.viewColumn];
+    if (direction) await move(`workbench.action.moveActiveEditorGroup${direction}`);
   };
 }
 

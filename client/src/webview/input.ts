@@ -34,6 +34,12 @@ export function listenToInput(currentPage: () => TimelinePage | undefined): void
     elementById(id).addEventListener('click', withPage(action));
   elementById('as-table').addEventListener('click', toggleTable);
   new ResizeObserver(withPage((page) => page.refresh())).observe(elementById('stage'));
+  // A log that opens below the timeline can hide the server that it was opened from.
+  let height = window.innerHeight;
+  window.addEventListener('resize', () => {
+    if (window.innerHeight < height) currentPage()?.revealLane();
+    height = window.innerHeight;
+  });
   // VS Code signals a theme change through the body's class.
   new MutationObserver(withPage((page) => page.refresh())).observe(document.body, {
     attributes: true,

@@ -33,6 +33,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       page?.showNotes(data.notes);
       return;
     case 'timeline': {
+      elementById('buttons').hidden = !data.timeline;
       if (!data.timeline) {
         elementById('span').textContent = '';
         elementById('announcement').textContent = t(

@@ -104,6 +104,15 @@ export class TimelinePage {
     this.draw();
   }
 
+  /** Scrolls just enough to show the selected server between the axis and the legend, which do not scroll. */
+  revealLane(): void {
+    const row = this.rows.find(({ kind, index }) => kind === 'server' && index === this.lane);
+    if (!row) return;
+    const top = elementById('stage').getBoundingClientRect().top + row.y;
+    const overlap = top + row.height - elementById('legend').getBoundingClientRect().top;
+    window.scrollBy(0, Math.min(top - AXIS_HEIGHT, Math.max(0, overlap)));
+  }
+
   /** Shows charts below the servers' lanes. */
   showCharts(charts: readonly Chart[]): void {
     this.#charts = decodeCharts(charts, this.model.from);
@@ -238,6 +247,7 @@ export class TimelinePage {
     this.lane = Math.min(Math.max(0, this.lane + step), this.model.lanes.length - 1);
     const lane = this.model.lanes[this.lane];
     if (lane) this.announce(laneName(lane));
+    this.revealLane();
     this.draw();
   }
 

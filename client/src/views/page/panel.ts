@@ -6,7 +6,7 @@ import { sendOpenTabs } from '../../connection/openTabs.ts';
 import { requestWithProgress } from '../../connection/serverRequests.ts';
 import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
-import { groupForOtherLogs } from '../otherLogsGroup.ts';
+import { groupOutside } from '../otherLogsGroup.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
 import { needsIncidents, subjectOf, SUMMARY } from './subjects.ts';
 
@@ -50,12 +50,7 @@ export class IncidentPage implements vscode.Disposable {
 
   /** Returns an editor group for logs that keeps the page visible, or undefined if the page is hidden. */
   async groupForLogs(): Promise<vscode.ViewColumn | undefined> {
-    if (!this.#panel?.visible) return undefined;
-    const { viewColumn } = this.#panel;
-    return (
-      vscode.window.tabGroups.all.findLast((group) => group.viewColumn !== viewColumn)?.viewColumn ??
-      groupForOtherLogs()
-    );
+    return this.#panel?.visible ? groupOutside(this.#panel) : undefined;
   }
 
   dispose(): void {

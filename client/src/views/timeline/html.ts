@@ -23,7 +23,7 @@ export function timelineHtml(webview: vscode.Webview, dist: vscode.Uri): string 
 <h1>${t('Timeline')}</h1>
 <label id="ensembles" hidden><span id="ensemble-count"></span><select id="ensemble"></select></label>
 <span id="span" role="status">${t('Reading logs…')}</span>
-<nav>
+<nav id="buttons">
 ${button('previous', t('‹ Previous'), t('Previous incident (P)'))}${button('next', t('Next ›'), t('Next incident (N)'))}${button('details', t('Details'), t('Show the cause and what to do'))}${button('all-logs', t('All Logs'))}
 ${button('in', '+', t('Zoom in (W)'))}${button('out', '−', t('Zoom out (S)'))}${button('all', t('All'), t('Show the full time range (0)'))}
 <button id="as-table" aria-pressed="false" title="${t('Show as a table (T)')}">${t('Table')}</button>

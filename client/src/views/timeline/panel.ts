@@ -24,6 +24,7 @@ import type {
 import { CHART_PROGRESS, isHandledLog } from '../../connection/languageClient.ts';
 import { openAt } from '../../navigation/openAt.ts';
 import type { Services } from '../../services.ts';
+import { groupOutside, undoOwnSplit } from '../otherLogsGroup.ts';
 import { timelineHtml } from './html.ts';
 
 /** The actions on a time range that is selected in the timeline. */
@@ -144,7 +145,9 @@ export class TimelinePanel {
         this.#messages = this.#messages.filter(({ template }) => template !== message.template);
         return this.#sendCharts();
       case 'details':
-        return this.#services.page.show(message.target).then(() => undefined);
+        return undoOwnSplit()
+          .then(() => this.#services.page.show(message.target))
+          .then(() => undefined);
       case 'requestLine':
         return this.#sendLineAt(message.serverInstant);
       case 'correlate':
@@ -214,13 +217,13 @@ export class TimelinePanel {
     if (line) await this.#reveal(line, focus);
   }
 
-  /** Opens a line next to the timeline, which keeps the focus unless `focus` is set. */
+  /** Opens a line below the timeline, which keeps the focus unless `focus` is set. */
   async #reveal({ uri, line, text }: LineToOpen, focus: boolean): Promise<void> {
-    const viewColumn = vscode.ViewColumn.Beside;
+    const viewColumn = await groupOutside(this.#panel);
     await openAt(
       this.#services,
       { uri: vscode.Uri.parse(uri), line, ...(text !== undefined && { message: text }) },
-      { preview: true, preserveFocus: !focus, viewColumn: otherColumn(this.#panel) ?? viewColumn },
+      { preview: true, preserveFocus: !focus, viewColumn },
     );
   }
 
@@ -238,7 +241,3 @@ export class TimelinePanel {
     for (const disposable of this.#disposables) disposable.dispose();
   }
 }
-
-/** Returns another editor column, or undefined if the timeline's is the only one. */
-const otherColumn = ({ viewColumn }: vscode.WebviewPanel): vscode.ViewColumn | undefined =>
-  vscode.window.tabGroups.all.find((group) => group.viewColumn !== viewColumn)?.viewColumn;
