@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { it } from 'node:test';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
@@ -20,6 +21,15 @@ it('an answer from client logs alone says whether their time zone is assumed', a
   });
   const heading = async (...options: string[]): Promise<string> =>
     (await runCli(['incidents', path, ...options])).out.split('\n')[0] ?? '';
-  assert.match(await heading(), /1 problem .*times in UTC \(assumed\)$/);
-  assert.match(await heading('--zone', 'Europe/Berlin'), /1 problem .*times in UTC$/);
+  assert.match(await heading(), /1 problem .*times in America\/New_York \(assumed\)$/);
+  assert.match(await heading('--zone', 'Europe/Berlin'), /1 problem .*times in Europe\/Berlin$/);
+});
+
+it("an answer is in the client's time zone only if there is no server log", async () => {
+  const cwd = join(import.meta.dirname, '../../samples/recorded/client-pause');
+  const incidents = async (...args: string[]): Promise<string> =>
+    (await runCli(['incidents', ...args], { cwd })).out;
+  assert.match(await incidents('broker-1'), /2026-12-26 16:48:\S+ \+08:00 +The session expired/);
+  assert.match(await incidents('broker-1', '--json'), /"zoneOffsetMinutes": ?480/);
+  assert.match(await incidents('.', '--zone', 'broker-1=+02:00'), /times in \+08:00/);
 });

@@ -32,7 +32,7 @@ describe('log-lens clocks', { concurrency: 2 }, () => {
     );
     assert.match(
       out,
-      /^ {2}node3\/zookeeper\.log +3 +08:15 to 08:1\d +\+08:00 set by you for "\*"; clock corrected by −3\.2/m,
+      /^ {2}node3\/zookeeper\.log +3 +08:15 +\+08:00 set by you for "\*"; clock corrected by −3\.2/m,
     );
   });
 
