@@ -9,7 +9,7 @@ import { openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
-import { groupForOtherLogs, moveActiveGroupUp } from './otherLogsGroup.ts';
+import { groupForOtherLogs, holdSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
 import { CORRECT_CLOCK, type PickRow, rowsOf, WORKSPACE_ROW } from './pickRows.ts';
 import { settingRows } from './settingRows.ts';
 
@@ -126,6 +126,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   });
   const rowsBefore = keepRowsBeforeUpdated(services.server, correlations, (isBusy) => (pick.busy = isBusy));
 
+  const releaseSplit = holdSplit();
   let commandRow: PickRow | undefined;
   let buttonCommand: [command: string, argument: object] | undefined;
   const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
@@ -178,7 +179,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const jumps = chosen?.location && !commandRow?.command && !buttonCommand && !rowToSlice?.location;
   const closed = preview.whenIdle().then(() => (jumps ? undefined : restore()));
   previousPickClosed = closed.catch(() => undefined);
-  await closed;
+  await closed.finally(releaseSplit);
   if (commandRow?.command) {
     await vscode.commands.executeCommand(
       commandRow.command,

@@ -58,9 +58,17 @@ function watchOwnSplit(): void {
   });
 }
 
+let holds = 0;
+
+/** Keeps the split while a quick pick has previews, which it closes itself. Returns a function that ends this. */
+export function holdSplit(): () => void {
+  holds++;
+  return () => holds--;
+}
+
 /** Gives the next page the whole editor area, unless the user has split it. All tabs stay open. */
 export async function undoOwnSplit(): Promise<void> {
-  if (ownSplit) await vscode.commands.executeCommand('workbench.action.joinAllGroups');
+  if (ownSplit && holds === 0) await vscode.commands.executeCommand('workbench.action.joinAllGroups');
 }
 
 /**
