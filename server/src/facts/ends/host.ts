@@ -22,7 +22,9 @@ export function parseSystemdEnd(text: string): EndReport['how'] | undefined {
   if (/oom-kill['")]|by the OOM killer|systemd-oomd(?: killed|\[\d+\]: Killed) /.test(text))
     return 'oom-kill';
   if (/code=killed, (?:status=9\/|signal=)KILL|status=137\b/.test(text)) return 'sigkill';
-  return /code=killed, (?:status=15\/|signal=)TERM|status=143\b/.test(text) ? 'sigterm' : undefined;
+  return /code=killed, (?:status=15\/|signal=)TERM|status=143\b|: Stopping \S+\.service/.test(text)
+    ? 'sigterm'
+    : undefined;
 }
 
 const unitIn = (text: string): string => /[\w@.-]{1,80}\.service/.exec(text)?.[0] ?? '';
