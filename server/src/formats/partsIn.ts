@@ -1,7 +1,10 @@
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
+import { listsBy } from '../log/listsBy.ts';
+import { isHostProgram, readSyslogLine } from '../log/syslogHeader.ts';
+import { gcTextStart } from './gc/logCollector.ts';
 import { formats } from './index.ts';
 import { sourceFilter } from './layouts/collector.ts';
-import { FRAME, LEVEL } from './layouts/loggerTextStart.ts';
+import { dateStart, FRAME, LEVEL } from './layouts/loggerTextStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
@@ -13,10 +16,11 @@ import { genericLog } from './timed/index.ts';
  * write to the same output.
  */
 export function partsIn(head: FileHead, detected: Recognised, candidates = formats): readonly LogPart[] {
-  if (detected.parts)
+  const parts = detected.parts ?? mainProgramIn(head, detected);
+  if (parts)
     return [
-      ...detected.parts.flatMap((part) => partsOfSource(head, part, candidates)),
-      ...otherSources(head, detected, candidates),
+      ...parts.flatMap((part) => partsOfSource(head, part, candidates)),
+      ...otherSources(head, { ...detected, parts }, candidates),
     ];
   if (detected.format.isGeneric) return [];
   const finder = detected.dialect.headerFinder();
@@ -72,35 +76,62 @@ export function withoutBlankLines(name: string, recognition: Recognised): LogPar
   return createPart(name, { ...recognition, dialect }, (line) => line === '' || line.trimStart() !== '');
 }
 
-/** With more sources than this, the file is a system log whose programs are read as one log. */
+/** Separates the program that wrote most of a syslog from the others. Undefined if there are none. */
+function mainProgramIn({ name, lines }: FileHead, detected: Recognised): LogPart[] | undefined {
+  const { sourceOf, dialect, format } = detected;
+  // A paste has its own reader.
+  if (!sourceOf || name === '') return undefined;
+  const main = readSyslogLine(lines.find((line) => startsRecord(dialect.headerFinder(), line)) ?? '');
+  if (!main) return undefined;
+  const isOwn = (line: string): boolean => (readSyslogLine(line) ?? main).tag === main.tag;
+  return lines.every(isOwn) ? undefined : [createPart(format.id, detected, isOwn)];
+}
+
+/** With more sources than this, they are read as one log. */
 const MAX_OTHER_SOURCES = 8;
 
-/** Finds the logs of sources in other formats, such as a broker or an application next to the servers. */
+/**
+ * Finds the logs of sources in other formats, such as a broker or an application next to the servers. The last log
+ * has all remaining lines. In a syslog, that is the host's log.
+ */
 function otherSources(
   { name, lines }: FileHead,
   { parts = [], sourceOf, format }: Recognised,
   candidates: readonly LogFormat[],
 ): LogPart[] {
   if (!sourceOf) return [];
-  const isUnclaimed = (line: string): boolean => !parts.some(({ isOwn }) => isOwn(line));
-  const unclaimedLines = lines.filter(isUnclaimed);
-  const sources = [...new Set(unclaimedLines.map(sourceOf))];
-  const groups =
-    sources.length > MAX_OTHER_SOURCES
-      ? [{ source: '', isOwn: isUnclaimed }]
-      : sources.map((source) => ({ source, isOwn: sourceFilter(sourceOf, source) }));
-  return groups.flatMap(({ source, isOwn }): LogPart[] => {
-    const partHead = { name, lines: unclaimedLines.filter(isOwn) };
-    const detected = [
-      ...candidates.filter((candidate) => candidate !== format && !candidate.isBinary),
-      genericLog,
-    ]
-      .map((candidate) => candidate.recognise(partHead))
-      .find(isRecognised);
+  const others = [...candidates.filter((other) => other !== format && !other.isBinary), genericLog];
+  const recognise = (own: readonly string[], among = others): Recognised | undefined =>
+    among.map((candidate) => candidate.recognise({ name, lines: own })).find(isRecognised);
+  const unclaimed = lines.filter(isInNone(parts));
+  const isSyslog = unclaimed.some(readSyslogLine);
+  const sources = [...listsBy(unclaimed, sourceOf)].filter(
+    ([source, own]) => source !== '' && (!isSyslog || own.some(hasOwnHeader)),
+  );
+  const programs = (sources.length > MAX_OTHER_SOURCES ? [] : sources).flatMap(([source, own]): LogPart[] => {
+    const detected = recognise(own);
     return detected
-      ? [{ ...createPart(source || genericLog.id, detected, isOwn), isFromOwnServer: true }]
+      ? [{ ...createPart(source, detected, sourceFilter(sourceOf, source)), isFromOwnServer: true }]
       : [];
   });
+  const rest = unclaimed.filter(isInNone(programs));
+  // A single line is no log by itself, but has its date where the other lines do.
+  const detected = recognise(rest, isSyslog ? [genericLog] : others) ?? recognise(lines, [genericLog]);
+  if (!detected || !rest.some((line) => startsRecord(detected.dialect.headerFinder(), line))) return programs;
+  const remainder = createPart(genericLog.id, detected, isInNone([...parts, ...programs]));
+  return [...programs, isSyslog ? remainder : { ...remainder, isFromOwnServer: true }];
+}
+
+const isInNone =
+  (parts: readonly LogPart[]) =>
+  (line: string): boolean =>
+    !parts.some(({ isOwn }) => isOwn(line));
+
+/** Whether a syslog line is from a program that writes a log of its own, unlike systemd, cron or the kernel. */
+function hasOwnHeader(line: string): boolean {
+  const { tag = '', text = '' } = readSyslogLine(line) ?? {};
+  const start = text.slice(0, 40);
+  return !isHostProgram(tag) && (dateStart(start) === 0 || LEVEL.test(start) || gcTextStart(text) === 0);
 }
 
 /** Splits one source into its logs. A server and its JVM may both write to the collected output. */

@@ -1,15 +1,10 @@
+// The one reader of who wrote a syslog line. A record's message has the same form whatever its line has:
+// `host program[pid]: text`.
+
 /** An abbreviated month in any locale: `Okt`, `déc.`, `окт`, `10月`, `十月`. In GBK, `月` is two invalid bytes. */
 export const LOCAL_MONTH = String.raw`(?:\d\d?(?:[月월]|\ufffd{2})|[一二三四五六七八九十]{1,2}月|[A-Za-z\u00c0-\u04ff]{3,5}\.?)`;
 /** The day of a syslog line. The journal follows the locale, and pads some months. */
 export const SYSLOG_DAY = String.raw`(?:[A-Z][a-z]{2}|^ ?${LOCAL_MONTH}) {1,2}\d\d?`;
-
-/** The header of RFC 3164, and of rsyslog or the journal with ISO dates. */
-const TRADITIONAL = new RegExp(
-  String.raw`^(?:${SYSLOG_DAY} [\d:.]{8,15}|\d{4}-\d\d-\d\dT\S{8,24}) ([\w.-]{1,255}) (\S{1,80}): `,
-);
-const RFC_5424 = /^<\d{1,3}>1 \S{19,35} ([\w.-]{1,255}) (\S{0,80})/;
-/** Other layouts have a level and a logger in the same places. */
-const LEVEL = /^(?:trace|debug|info|notice|warn|warning|error|severe|critical|fatal)$/i;
 
 /** Who wrote a line of a syslog. */
 export interface SyslogWriter {
@@ -18,8 +13,86 @@ export interface SyslogWriter {
   readonly tag: string;
 }
 
+/** The parts of a syslog line. One that the line lacks is ''. */
+export interface SyslogLine extends SyslogWriter {
+  /** The timestamp, as it is written. */
+  readonly date: string;
+  readonly pid: string;
+  /** What the program logged. Except in the journal's own formats, this is the end of the line. */
+  readonly text: string;
+  /** Set only in the journal's own formats: from 0 (emergency) to 7 (debug). */
+  readonly priority?: string;
+}
+
+const HOST = String.raw`[\w.-]{1,255}`;
+/** RFC 3164 with any month, ISO, and `short-full` and `short-unix` of journalctl. */
+const DATE = String.raw` ?\S{1,12} {1,2}\d\d? \d\d:\d\d:[\d.]{2,12}|\d{4}-\d\d-\d\dT\S{8,24}|[A-Z][a-z]{2} [\d-]{10} [\d:]{8} \S{3,5}|\d{10}\.\d{6}`;
+/** A column such as `daemon.info`, before or after the host. */
+const FACILITY = String.raw`(?:[<[]?(?:kern|user|mail|daemon|auth|authpriv|syslog|cron|local\d)[.: ](?:emerg|alert|crit|err|error|warn|warning|notice|info|debug)[>\]:]? )?`;
+const TRADITIONAL = new RegExp(
+  String.raw`^(?:<\d{1,3}>)?(${DATE}) ${FACILITY}(${HOST}) ${FACILITY}([^\s[]{1,80})(?:\[(\d{1,10})\])?:(?: |$)`,
+);
+const STRUCTURED_DATA = String.raw`(?:\[[^\s\]]{1,64}(?: [^\s=\]]{1,64}="(?:[^"\\]|\\.){0,2000}"){0,64}\]){1,16}`;
+/** rsyslog keeps the space that followed the program's colon. */
+const RFC_5424 = new RegExp(
+  String.raw`^<\d{1,3}>1 (\S{19,35}) (\S{1,255}) (\S{1,80}) (\S{1,128}) \S{1,32} (?:-|${STRUCTURED_DATA})(?: {1,2}\ufeff?|$)`,
+);
+/** Other layouts have a level and a logger in the same places. */
+const LEVEL = /^(?:trace|debug|info|notice|warn|warning|error|severe|critical|fatal)$/i;
+
+let last: { readonly line: string; readonly parts?: SyslogLine | undefined } = { line: '' };
+
+/** Reads a line of a syslog in any form, or of `journalctl -o json`. Undefined for any other line. */
+export function readSyslogLine(line: string): SyslogLine | undefined {
+  // Each log in a shared file asks about the same line.
+  if (line !== last.line) last = { line, parts: line.startsWith('{') ? readJson(line) : readText(line) };
+  return last.parts;
+}
+
+const withoutNil = (field = '-'): string => (field === '-' ? '' : field);
+
+function readText(line: string): SyslogLine | undefined {
+  const [header, date = '', host = '', tag, pid] = TRADITIONAL.exec(line) ?? RFC_5424.exec(line) ?? [];
+  if (header === undefined || LEVEL.test(host)) return undefined;
+  const text = line.slice(header.length);
+  return { date, host: withoutNil(host), tag: withoutNil(tag), pid: withoutNil(pid), text };
+}
+
+function readJson(line: string): SyslogLine | undefined {
+  if (!line.includes('"MESSAGE"')) return undefined;
+  try {
+    const json = JSON.parse(line) as Record<string, unknown>;
+    return fromJournalFields((name) => {
+      const value = json[name];
+      // The journal writes a text with control characters as an array of bytes.
+      if (Array.isArray(value) && typeof value[0] === 'number') return Buffer.from(value).toString();
+      return typeof value === 'string' ? value : undefined;
+    });
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads an entry of `journalctl -o export`, which has a line for each field. */
+export const readJournalEntry = (lines: readonly string[]): SyslogLine =>
+  fromJournalFields((name) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1));
+
+const fromJournalFields = (field: (name: string) => string | undefined): SyslogLine => ({
+  date: field('__REALTIME_TIMESTAMP') ?? '',
+  host: field('_HOSTNAME') ?? '',
+  tag: field('SYSLOG_IDENTIFIER') ?? field('_COMM') ?? '',
+  pid: field('_PID') ?? field('SYSLOG_PID') ?? '',
+  text: field('MESSAGE') ?? '',
+  priority: field('PRIORITY') ?? '',
+});
+
 /** Reads the host and tag of a syslog line. Undefined for any other line. */
 export function syslogWriterOf(line: string): SyslogWriter | undefined {
-  const [, host, tag = ''] = TRADITIONAL.exec(line) ?? RFC_5424.exec(line) ?? [];
-  return host === undefined || LEVEL.test(host) ? undefined : { host, tag: tag.replace(/\[\d+\]$|^-$/, '') };
+  const parts = readSyslogLine(line);
+  return parts?.host ? { host: parts.host, tag: parts.tag } : undefined;
 }
+
+const HOST_PROGRAM = /^(?:kernel|sudo|su|systemd(?:-logind)?|rsyslogd|ansible-[\w.]{1,80}|\([\w-]{1,20}\))$/;
+
+/** Whether a program is one of those on any host that may log without a process id. */
+export const isHostProgram = (tag: string): boolean => HOST_PROGRAM.test(tag);

@@ -4,12 +4,14 @@ import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { weightOf } from '../../log/record.ts';
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { recordsOf, sectionOf } from '../../reading/records/block.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type AttachedFile, attachmentsOf, type RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
+import { ZOOKEEPER_NAME } from './endReport.ts';
 
 /** The lines that a JVM or a start script printed without a timestamp. */
 export interface ConsoleOutput extends Omit<AttachedFile, 'name' | 'label'> {
@@ -129,10 +131,18 @@ async function printedIn(
       const isWarning = weightOf(record.level) >= weightOf('WARN');
       for (let line = record.line + 1; line < end; line++) {
         const text = section.lines[line - firstLine]?.slice(0, 1_000).trimEnd() ?? '';
-        if (text !== '' && !(isWarning && STACK_TRACE.test(text)) && log.isOwn?.(text) !== false)
+        const isOwn =
+          log.isOwn?.(text) !== false || isAboutUnit(text, section.lines[record.line - firstLine]);
+        if (text !== '' && !(isWarning && STACK_TRACE.test(text)) && isOwn)
           printedLines.push({ uri: log.uri, line, text });
       }
     }
   }
   return printedLines;
+}
+
+/** Whether systemd logged a line about ZooKeeper, on the host of the server's line `header`. */
+function isAboutUnit(line: string, header = ''): boolean {
+  const { host, tag, text = '' } = readSyslogLine(line) ?? {};
+  return tag === 'systemd' && ZOOKEEPER_NAME.test(text) && host === readSyslogLine(header)?.host;
 }
