@@ -361,6 +361,7 @@ N05 NIOServerCnxn WARN CancelledKeyException causing close of session: 0x2001776
 N05 NIOServerCnxn WARN CancelledKeyException stack trace
 N05a NIOServerCnxn ERROR Unexpected Exception:
 N06 ZooKeeperServer INFO Refusing session request for client /10.255.0.96:51874 as it has seen zxid 0x11100200c00 our last zxid is 0x11100200bfb client must try another server ⇒ address=10.255.0.96:51874; clientZxid=0x11100200c00; zxid=0x11100200c00; lastZxid=0x11100200bfb
+N06 ZooKeeperServer INFO Refusing session(0x100000a2b3c0001) request for client /10.255.0.96:51874 as it has seen zxid 0x11100200c00 our last zxid is 0x11100200bfb client must try another server ⇒ sessionId=0x100000a2b3c0001; address=10.255.0.96:51874; clientZxid=0x11100200c00; zxid=0x11100200c00; lastZxid=0x11100200bfb
 N07 ZooKeeperServer INFO Refusing session request for not-read-only client /10.255.0.96:51874 ⇒ address=10.255.0.96:51874
 N08 ZooKeeperServer WARN Connection request from old client /10.255.0.96:51874; will be dropped if server is in r-o mode ⇒ address=10.255.0.96:51874
 N09 NIOServerCnxnFactory WARN Too many connections from /10.255.0.96 - max is 60 ⇒ ip=10.255.0.96; limit=60

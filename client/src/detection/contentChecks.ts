@@ -35,7 +35,7 @@ const MAX_PASTE_CHARACTERS = 64 * 1024;
 const STACK_TRACE =
   /^.{0,80}?(?:\bat |Caused by: |^)org\.apache\.(?:zookeeper|curator)\.[\w.$]{1,200}(?:Exception\b|\(\w{1,80}\.java:\d)/m;
 const MESSAGE =
-  /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session request|Unable to load database|Session has expired/;
+  /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session(?: request|\(0x)|Unable to load database|Session has expired/;
 const LINE_WITH_LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;
 const STARTS_WITH_MESSAGE = new RegExp(`^(?:[A-Z][a-z]{1,12} )?(?:${MESSAGE.source})`);
 

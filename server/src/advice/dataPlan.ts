@@ -31,6 +31,8 @@ import { type AdviceStep, flatSteps, sentences, type Steps } from './step.ts';
 type FaultCheck = AdviceStep & { readonly isFaultCheck: true };
 
 interface Opening {
+  /** What to avoid from the first step on. */
+  readonly warning?: string;
   /** What the logs suggest, and when to go on after the comparison. */
   readonly note?: string | undefined;
   readonly check?: FaultCheck | undefined;
@@ -42,14 +44,17 @@ interface Opening {
 export const dataProcedure = (
   deployment: Deployment,
   repair: Steps,
-  { note, check, former = [] }: Opening = {},
-): Steps => [
-  copyData(deployment, former),
-  compareData(deployment, note),
-  check,
-  repair,
-  compareAgain(deployment, 'all', former.length > 0),
-];
+  { warning, note, check, former = [] }: Opening = {},
+): Steps => {
+  const copy = copyData(deployment, former);
+  return [
+    { ...copy, text: sentences(copy.text, warning) },
+    compareData(deployment, note),
+    check,
+    repair,
+    compareAgain(deployment, 'all', former.length > 0),
+  ];
+};
 
 /** Offers a smaller repair before that of a procedure, but after its comparison. */
 export function tryFirst(shortcut: Steps, procedure: Steps): Steps {
@@ -158,7 +163,8 @@ export function resync(
   return referToLostData(deployment) ?? dataProcedure(deployment, steps, opening);
 }
 
-const restartClients = (): string => t('Restart any client that is refused for its newer zxid.');
+const restartClients = (): string =>
+  t('Restart any client that is refused for its newer zxid, but only once the data is back.');
 
 /** Repairs the servers' own files. `'all'` is for an ensemble that goes back to older data. */
 export const repairFiles = (

@@ -58,15 +58,15 @@ export async function oversizedRequests(id: bigint, { servers }: Cluster): Promi
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
-/** Server messages without a session id that were attributed to a client. */
+/** Server messages that were attributed to a client. */
 export interface ClientMatch {
   readonly messages: readonly Message[];
-  /** True if they have the address and port of one of its connections. */
+  /** True if they have its session id, or the address and port of one of its connections. */
   readonly isExact: boolean;
 }
 
 /**
- * Finds the messages of some kinds that are about the client: by its socket, else by its address, else by the
+ * Finds the messages of some kinds that are about the client: by its session or socket, else by its address, else by the
  * times of its failures.
  */
 export async function messagesAboutClient(
@@ -78,7 +78,10 @@ export async function messagesAboutClient(
   if (events.length === 0) return { messages: [], isExact: false };
   const all = await messagesDuring(disruption, cluster, kinds);
   const sockets = new Set(events.flatMap((event) => event.client ?? []));
-  const exactMatches = all.filter((message) => sockets.has(addressOf(message)));
+  const id = disruption.id ? formatSessionId(disruption.id) : '';
+  const exactMatches = all.filter(
+    (message) => message.fields['sessionId'] === id || sockets.has(addressOf(message)),
+  );
   if (exactMatches.length > 0) return { messages: exactMatches, isExact: true };
   const inOrder = all.length > 0 ? events.toSorted((a, b) => a.at - b.at) : [];
   const isSameTime = ({ at }: Message): boolean => {

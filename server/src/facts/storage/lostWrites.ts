@@ -141,6 +141,16 @@ export const emptyVotesIn = (positions: readonly ZxidPosition[]): Message[] => {
   );
 };
 
+/** The lines on which a server leads, follows or runs standalone with an empty database. */
+export const emptyResumptionsOf = async (server: Server): Promise<Message[]> =>
+  (await positionsOf(server)).flatMap((position) => {
+    const { line, zxid } = position;
+    const isEmpty = standaloneRunOf(line)
+      ? zxid === (line.kind === 'transaction-log-created' ? 1n : 0n)
+      : zxid === 0n && resumptionAt(position, undefined);
+    return isEmpty ? line : [];
+  });
+
 export const positionsOf = cached(async (server: Server): Promise<ZxidPosition[]> =>
   (await messagesOf(server, KINDS)).flatMap((line) => {
     const field = line.kind === 'learner-synchronising' ? 'maxCommittedLog' : 'zxid';

@@ -67,6 +67,7 @@ export const MESSAGING: readonly Program[] = [
             "The cluster id in ZooKeeper is not the one that the broker has stored. ZooKeeper lost its data, the connect string or chroot changed, or the broker has another cluster's disk.",
           ),
         fix: () => [
+          t('Restart no broker that still runs. It may fail to start in the same way.'),
           t(
             'Check zookeeper.connect with its chroot, and whether ZooKeeper still has the topics under /brokers/topics.',
           ),

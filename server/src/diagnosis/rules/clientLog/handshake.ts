@@ -14,7 +14,7 @@ export const clientHandshake: Rule = {
     title: 'The server accepts the connection, but gives no session',
     evidence:
       '`Unable to read additional data from server`, a reset or a timeout after the TCP connection was made, and before a session is established on it.',
-    fix: 'Send `srvr` to see whether the server is serving. Its log gives the reason: no quorum, `Too many connections`, `Refusing session request`, or TLS on one side only.',
+    fix: 'Send `srvr` to see whether the server is serving. Its log gives the reason: no quorum, `Too many connections`, `Refusing session`, or TLS on one side only.',
   },
   whyDisrupted(disruption, cluster) {
     const allAttempts = failedAttempts(disruption);

@@ -1,20 +1,15 @@
 import { t } from '@vscode/l10n';
-import { saveDataFirst } from '../../../advice/clients.ts';
+import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
+import { hasLostData, outlastsLag } from '../../../facts/storage/emptied.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
 
-/**
- * Refusals count only if they last longer than this. A lagging follower catches up sooner, or the client
- * moves to another server.
- */
-const LAG_MS = 10_000;
-const MIN_REFUSALS = 3;
 /** The number of transactions by which a follower may lag. */
 const MAX_LAG_TRANSACTIONS = 1_000n;
 
@@ -25,8 +20,8 @@ export const clientAhead: ExcerptRule = {
   doc: {
     title: 'A client is ahead of the servers',
     evidence:
-      '`Refusing session request … as it has seen zxid`, again and again for the same client, or on a server without data. A single refusal by a lagging follower is normal.',
-    fix: 'If the servers lost their data by accident, [restore](#restore) it first. Then restart the client, which retries with its old zxid for ever.',
+      '`Refusing session … as it has seen zxid`, again and again for the same client, or on a server without data. A single refusal by a lagging follower is normal.',
+    fix: 'Restart no client until the data is [restored](#restore), or known not to be needed. Then restart those that are still refused.',
   },
   async problems(cluster) {
     const allRefusals = await collectMessages(cluster, (server) =>
@@ -41,16 +36,16 @@ export const clientAhead: ExcerptRule = {
       stuck.sort((a, b) => a.at - b.at),
       allRefusals?.isSample === true,
     );
-    return refusals ? [describe(refusals)] : [];
+    return refusals ? [describe(refusals, await hasLostData(cluster))] : [];
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
     const refusals = messageGroupOf(all.filter(isFarAhead));
-    return refusals && describe(refusals);
+    return refusals && describe(refusals, false);
   },
 };
 
-function describe(refusals: MessageGroup): ProblemFinding {
+function describe(refusals: MessageGroup, isDataLost: boolean): ProblemFinding {
   const { names, ...subject } = describeClients(refusals.all);
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {
@@ -65,18 +60,13 @@ function describe(refusals: MessageGroup): ProblemFinding {
       clientZxid,
       lastZxid,
     ),
-    fix: () => [
-      saveDataFirst(),
-      t('Then restart the client on {0}, or it retries for ever.', names),
-      verifyLogsAreClean(),
-    ],
+    fix: () => [restoreBeforeClients(isDataLost), verifyLogsAreClean()],
   };
 }
 
 /** Whether a client will never get in: the server has no data, or keeps refusing it. */
 const isStuck = (refusals: readonly Message[]): boolean =>
-  refusals.some(({ fields }) => fields['lastZxid'] === '0x0') ||
-  (refusals.length >= MIN_REFUSALS && (refusals.at(-1)?.at ?? 0) - (refusals[0]?.at ?? 0) > LAG_MS);
+  refusals.some(({ fields }) => fields['lastZxid'] === '0x0') || outlastsLag(refusals);
 
 /**
  * Whether a client is further ahead than lag explains. A serving follower lags by a few transactions, never

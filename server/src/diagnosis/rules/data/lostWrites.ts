@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { keepClientsRunning } from '../../../advice/clients.ts';
 import { repairFiles, restore, survivorsOf } from '../../../advice/dataPlan.ts';
 import { type Deployment, formatTargets, serversOf } from '../../../advice/deployment.ts';
 import { sentences, type Steps } from '../../../advice/step.ts';
@@ -7,6 +8,7 @@ import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts'
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
 import { directoriesAt, isTemporary } from '../../../facts/setup/installation.ts';
+import { findEmptied } from '../../../facts/storage/emptied.ts';
 import {
   type ZxidPosition,
   type Rollback,
@@ -27,15 +29,15 @@ export const lostWrites: Rule = {
   doc: {
     title: 'Committed writes were lost',
     evidence:
-      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
+      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
     lookalike:
-      'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader.',
-    fix: '[Restore](#restore) the data from a server that has not joined since, or from a backup. After a change of directory, [repair the files](#repair-the-files): go back to the former one, and set later snapshots aside. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
+      'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader. A new ensemble at the address of an old one also refuses its clients.',
+    fix: 'Restart no client yet. [Restore](#restore) the data from a server that has not joined since, or from a backup. After a change of directory, [repair the files](#repair-the-files): go back to the former one, and set later snapshots aside. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
   },
   async problems(cluster) {
     const rollbacks = await rollbacksOf(cluster);
     const [first, last] = [rollbacks[0], rollbacks.at(-1)];
-    if (!first || !last) return possibleLoss(cluster);
+    if (!first || !last) return (await likelyLoss(cluster)) ?? possibleLoss(cluster);
     const ownRollbacks = rollbacks.filter(({ source }) => source === 'own');
     const main = ownRollbacks[0] ?? first;
     const truncated = rollbacks.filter(({ resumed }) => resumed.line.kind === 'truncating-log');
@@ -68,7 +70,7 @@ export const lostWrites: Rule = {
             ? t(
                 'That was while the server ran standalone. It has joined an ensemble since, so leave the data as it is.',
               )
-            : recover(deployment, main, changes.flat(), rollbacks.length === servers.length),
+            : recover(deployment, main.resumed.zxid, changes.flat(), rollbacks.length === servers.length),
         evidence: [...evidenceOf(main), evidenceOf(truncated[0] ?? main)[0]],
       },
     ];
@@ -143,13 +145,14 @@ async function explainLoss(
 
 function recover(
   deployment: Deployment,
-  { resumed }: Rollback,
+  resumedZxid: bigint,
   changes: readonly DirectoryChange[],
   isOneLoss: boolean,
 ): Steps {
   const survivors = survivorsOf(deployment);
   const opening = {
     former: [...new Set(changes.map(({ from }) => from))],
+    warning: keepClientsRunning(),
     note: sentences(
       survivors.length > 0 &&
         t(
@@ -171,7 +174,7 @@ function recover(
     !keys.has('dataDir') &&
       t(
         'Move the snapshots with a later zxid than {0} out of version-2, or they hide the old transaction logs.',
-        `snapshot.${resumed.zxid.toString(16)}`,
+        `snapshot.${resumedZxid.toString(16)}`,
       ),
     t('Writes since the change are lost.'),
   );
@@ -181,6 +184,35 @@ function recover(
     { text, risk: 'data', servers: serversOf(deployment.members) },
     opening,
   );
+}
+
+async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefined> {
+  const emptied = await findEmptied(cluster);
+  if (!emptied) return undefined;
+  const { start, refusal } = emptied;
+  const { dataDir } = await directoriesAt(start.server, start.at);
+  return [
+    {
+      certainty: 'likely',
+      from: start.at,
+      to: refusal.at,
+      count: 1,
+      servers: cluster.servers,
+      label: t('Data lost'),
+      text: sentences(
+        t(
+          'ZooKeeper probably lost all its data. It started with an empty database, but a client had already seen zxid {0}.',
+          String(refusal.fields['clientZxid']),
+        ),
+        isTemporary(dataDir) && t('Its dataDir is in /tmp, which the system clears.'),
+      ),
+      fix: (deployment) => recover(deployment, 0n, [], true),
+      evidence: [
+        asEvidence(start, t('{0} found no data', serverName(start.server))),
+        asEvidence(refusal, t('a client that is ahead of the server was refused')),
+      ],
+    },
+  ];
 }
 
 async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {

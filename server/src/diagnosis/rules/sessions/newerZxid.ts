@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
-import { saveDataFirst } from '../../../advice/clients.ts';
+import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
+import { hasLostData } from '../../../facts/storage/emptied.ts';
 import type { Rule } from '../../rule.ts';
 
 export const newerZxid: Rule = {
@@ -12,15 +13,16 @@ export const newerZxid: Rule = {
   doc: {
     title: 'The session cannot reconnect, because the client is ahead of the servers',
     evidence:
-      "`Refusing session request … as it has seen zxid` for the client's connections, and the client does not get in again.",
+      "`Refusing session … as it has seen zxid` for the client's connections, and the client does not get in again.",
     lookalike: "The refusal of another client at the same time. The client's address in its own log decides.",
-    fix: 'If the servers lost their data by accident, [restore](#restore) it first. Then restart the client.',
+    fix: 'Restart no client until the data is [restored](#restore), or known not to be needed. Then restart those that are still refused.',
   },
   async whyDisrupted(disruption, cluster) {
-    // `isExact` means that the refusals name the address and port of one of this client's connections.
+    // `isExact` means that the refusals name this session, or the address and port of one of its connections.
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
     if (!first) return undefined;
+    const isDataLost = await hasLostData(cluster);
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     return {
       certainty: isExact ? 'proven' : matchesOnlyByTime ? 'possible' : 'likely',
@@ -32,8 +34,7 @@ export const newerZxid: Rule = {
         : t('The servers probably lost their data, unless the address now leads to another ensemble.'),
       fix: () => [
         matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
-        saveDataFirst(),
-        t('Then restart the client, or it retries for ever.'),
+        restoreBeforeClients(isDataLost),
       ],
       evidence: [
         asEvidence(first, t('a client that is ahead of the server was refused'), messages.length),

@@ -97,10 +97,11 @@ export const connections = [
     classes: ['ZooKeeperServer', 'NIOServerCnxn'],
     templates: [
       'Refusing session request for client {address} as it has seen zxid {clientZxid:zxid} our last zxid is {lastZxid:zxid} client must try another server',
+      'Refusing session({session}) request for client {address} as it has seen zxid {clientZxid:zxid} our last zxid is {lastZxid:zxid} client must try another server',
     ],
     versions: '3.3 and later',
     meaning:
-      'The client has seen a newer zxid than this server has, so it must try another server. If it repeats, the server lost or replaced its data, and the client is refused until it restarts.',
+      'The client has seen a newer zxid than this server has, so it must try another server. If it repeats, the server lost or replaced its data. Restore the data before you restart the client.',
     whatToCheck:
       "This server's disk and its connection to the leader, and whether its data directory was replaced.",
     distinctive: true,

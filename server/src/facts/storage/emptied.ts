@@ -1,0 +1,44 @@
+import { cached } from '../../log/cached.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { Cluster } from '../cluster.ts';
+import { type Message, messagesOf } from '../messages/messages.ts';
+import { emptyResumptionsOf, rollbacksOf, standaloneRunOf } from './lostWrites.ts';
+
+/** Clients that ran before a restart are back within this time. A later one may come from elsewhere. */
+const RECONNECT_MS = 300_000;
+/** A lagging follower catches up within this time, or the client moves to another server. */
+const LAG_MS = 10_000;
+const MIN_REFUSALS = 3;
+
+/** Whether the refusals of one client, in time order, last longer than lag explains. */
+export const outlastsLag = (refusals: readonly Message[]): boolean =>
+  refusals.length >= MIN_REFUSALS && (refusals.at(-1)?.at ?? 0) - (refusals[0]?.at ?? 0) > LAG_MS;
+
+/** The service began with an empty database, although its clients had seen transactions. */
+export interface Emptied {
+  readonly start: Message;
+  readonly refusal: Message;
+}
+
+/** Finds a loss of all data without the logs from before it, which a restart often overwrites. */
+export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<Emptied | undefined> => {
+  const refusals = (
+    await Promise.all(servers.map((server) => messagesOf(server, ['client-ahead-of-server'])))
+  )
+    .flat()
+    .sort((a, b) => a.at - b.at);
+  const stuck = [...listsBy(refusals, ({ fields }) => fields['clientZxid']).values()].filter(outlastsLag);
+  if (stuck.length === 0) return undefined;
+  for (const start of (await Promise.all(servers.map(emptyResumptionsOf))).flat()) {
+    // A member that runs standalone by mistake says nothing about the data of the others.
+    if (standaloneRunOf(start) && Math.max(voters, servers.length) > 1) continue;
+    for (const [refusal] of stuck)
+      if (refusal && refusal.at >= start.at && refusal.at - start.at <= RECONNECT_MS)
+        return { start, refusal };
+  }
+  return undefined;
+});
+
+/** Whether the logs show that the ensemble lost data. */
+export const hasLostData = async (cluster: Cluster): Promise<boolean> =>
+  (await rollbacksOf(cluster)).length > 0 || (await findEmptied(cluster)) !== undefined;

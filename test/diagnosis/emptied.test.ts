@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+  leads,
+  runs,
+  serverLog,
+  starts,
+} from '../support/diagnosis.ts';
+
+const LOST = 'data-damaged/lost-writes';
+
+const refusals = (minute: string, session = '', seconds = ['05', '15', '25']): string[] =>
+  seconds.map(
+    (second) =>
+      `${minute}:${second} INFO ZooKeeperServer: Refusing session${session} request for client /10.4.1.7:500${second} as it has seen zxid 0x500000010 our last zxid is 0x0 client must try another server`,
+  );
+
+/** Server 1 starts empty and logs `lines`. The others start with `zxid`, and server 3 leads. */
+const restarted = (zxid: string, lines: readonly string[]): Files =>
+  Object.fromEntries(
+    [1, 2, 3].map((id) => [
+      `zk-${id}/zookeeper.log`,
+      serverLog(
+        id,
+        starts('10:00:00'),
+        `10:00:01 INFO FastLeaderElection: New election. My id = ${id}, proposed zxid=${id === 1 ? '0x0' : zxid}`,
+        id === 3 ? leads('10:00:02') : follows('10:00:02'),
+        ...(id === 1 ? lines : []),
+        runs('10:30:00'),
+      ),
+    ]),
+  );
+
+const standalone = (line: string): Files => ({
+  'zk-1/zookeeper.log': serverLog(
+    1,
+    '10:00:00 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg',
+    '10:00:01 INFO ZooKeeperServerMain: Starting server',
+    '10:00:02 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181',
+    line,
+    ...refusals('10:00'),
+  ),
+});
+const EMPTY_SNAPSHOT = '10:00:03 INFO FileTxnSnapLog: Snapshotting: 0x0 to /data/version-2/snapshot.0';
+
+describe('an emptied ZooKeeper without its earlier logs', () => {
+  for (const session of ['', '(0x100000a2b3c0001)'])
+    it(`leads with the lost data, and restarts no client early: Refusing session${session}`, async () => {
+      const { summary, problems } = await diagnose(restarted('0x0', refusals('10:00', session)));
+      assert.match(summary?.[0]?.words ?? '', /^ZooKeeper probably lost all its data/);
+      assert.deepEqual(
+        problems.map(({ cause }) => cause.id),
+        [LOST, 'newer-zxid/client-ahead'],
+      );
+      for (const { cause } of problems) {
+        assert.match(cause.steps?.[0]?.words ?? '', /Restart no client until the data is restored/);
+        for (const { words } of cause.steps ?? [])
+          if (/restart (?:any|the) client/i.test(words)) assert.match(words, /once the data is back/i);
+      }
+    });
+
+  it('is found on a standalone server, which in 3.4 takes no snapshot at its start', async () => {
+    for (const line of [EMPTY_SNAPSHOT, '10:00:03 INFO FileTxnLog: Creating new log file: log.1'])
+      await checkDiagnosis(LOST, standalone(line), {
+        certainty: 'likely',
+        words: /started with an empty database/,
+        evidence: /Refusing session/,
+        fix: /Put the backup in its place/,
+      });
+  });
+
+  it('is not one empty follower', () => checkNoDiagnosis(LOST, restarted('0x400000020', refusals('10:00'))));
+
+  it('is not a member that runs standalone', () =>
+    checkNoDiagnosis(LOST, { ...ensemble(), ...standalone(EMPTY_SNAPSHOT) }));
+
+  it('is not a new ensemble with one refusal, or with a stray client later', async () => {
+    await checkNoDiagnosis(LOST, restarted('0x0', refusals('10:00', '', ['05'])));
+    await checkNoDiagnosis(LOST, restarted('0x0', refusals('10:20')));
+  });
+});
