@@ -43,11 +43,14 @@ export async function bundleTests(files, folder) {
 const keepSourcePaths = {
   name: 'keep-source-paths',
   setup(build) {
-    build.onLoad({ filter: /[\\/]test[\\/](?:.*\.ts|support[\\/]\w+\.mjs)$/ }, async ({ path: file }) => ({
-      loader: 'ts',
-      contents: (await readFile(file, 'utf8'))
-        .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
-        .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href)),
-    }));
+    build.onLoad(
+      { filter: /[\\/](?:test|scripts[\\/]cases)[\\/](?:.*\.ts|support[\\/]\w+\.mjs)$/ },
+      async ({ path: file }) => ({
+        loader: 'ts',
+        contents: (await readFile(file, 'utf8'))
+          .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
+          .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href)),
+      }),
+    );
   },
 };

@@ -1,0 +1,72 @@
+// `npm run cases`: see test/cases/README.md.
+import { readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { build, buildCommit } from './builds.ts';
+import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
+import { compare } from './compare.ts';
+import { visitCases } from './product.ts';
+import { caseOfEntry, parseKnownFailures, report } from './report.ts';
+import { type FailedCheck, judge } from './truth.ts';
+
+const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
+
+Judges the answers about the cases in test/cases.
+  --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
+  --commit COMMIT   Use COMMIT instead of the working tree
+  --extract FOLDER  Only write the logs of the cases into FOLDER`;
+
+const typedPath = (path: string): string => resolve(process.env['INIT_CWD'] ?? '', path);
+const isPath = (name: string): boolean => name.startsWith('.') || isAbsolute(name);
+
+const caseOfFolder = (folder: string): Case => ({
+  name: `${basename(dirname(folder))}/${basename(folder)}`,
+  truth: { labelled: 'no', checks: [] },
+  writeTo: (target) => cp(folder, target, { recursive: true, preserveTimestamps: true }),
+});
+
+async function judgeAll(cases: readonly Case[], dist: string): Promise<number> {
+  const known = parseKnownFailures(readFileSync(join(CASES_FOLDER, 'knownFailures.txt'), 'utf8'));
+  // This throws if a listed case does not exist.
+  listCases(known.map(caseOfEntry));
+  const results = new Map<string, FailedCheck[]>(cases.map(({ name }) => [name, []]));
+  await visitCases(cases, dist, async ({ name, truth }, product) => {
+    results.set(name, await judge(truth, product));
+  });
+  const { text, failed } = report(results, known);
+  console.log(text);
+  return failed;
+}
+
+async function main(): Promise<void> {
+  const { values, positionals } = parseArgs({
+    options: {
+      compare: { type: 'string' },
+      commit: { type: 'string' },
+      extract: { type: 'string' },
+      help: { type: 'boolean' },
+    },
+    allowPositionals: true,
+  });
+  if (values.help) return console.log(USAGE);
+  const folders = values.compare ? positionals.filter(isPath) : [];
+  const names = positionals.filter((name) => !folders.includes(name));
+  const cases = [
+    ...(names.length > 0 || folders.length === 0 ? listCases(names) : []),
+    ...folders.map(typedPath).map(caseOfFolder),
+  ];
+  if (values.extract) {
+    for (const { name, writeTo } of cases) await writeTo(join(typedPath(values.extract), name));
+    return;
+  }
+  const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
+  const count = await (values.compare ? compare(cases, dist, values.compare) : judgeAll(cases, dist));
+  if (values.compare) console.log(`${cases.length - count} same, ${count} changed`);
+  process.exitCode = count > 0 ? 1 : 0;
+}
+
+await main().catch((error: unknown) => {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 2;
+});

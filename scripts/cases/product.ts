@@ -1,0 +1,104 @@
+import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import type { Case } from './caseFiles.ts';
+import { type Output, Terminal } from './terminal.ts';
+
+/** How the user of a case calls `log-lens`. */
+export interface Invocation {
+  /** The file that `incidents` gets instead of the whole folder. */
+  readonly input?: string;
+  /** The file that is piped in instead. */
+  readonly stdin?: string;
+  /** Options for every command. */
+  readonly options?: readonly string[];
+  /** The time zone of the user's machine. UTC by default. */
+  readonly readerZone?: string;
+}
+
+/** The fields of `merge --json` that checks read. */
+export interface MergedRecord {
+  readonly file: string;
+  readonly line: number;
+  readonly endLine: number;
+  readonly instant: number;
+  readonly format: string;
+  readonly kind?: string;
+  readonly message: string;
+}
+
+/** A build of Log Lens in the folder of one case. It runs each command once. */
+export class Product {
+  readonly folder: string;
+  readonly dist: string;
+  /** The argument that names the case's logs. */
+  readonly input: string;
+  readonly #terminal: Terminal;
+  readonly #invocation: Invocation;
+  readonly #outputs = new Map<string, Output>();
+
+  constructor(terminal: Terminal, folder: string, invocation: Invocation) {
+    this.folder = folder;
+    this.dist = terminal.dist;
+    this.input = invocation.stdin ? '-' : (invocation.input ?? '.');
+    this.#terminal = terminal;
+    this.#invocation = invocation;
+  }
+
+  async run(args: readonly string[], zone = this.#invocation.readerZone ?? 'UTC'): Promise<Output> {
+    const { stdin, options = [] } = this.#invocation;
+    const key = JSON.stringify([args, zone]);
+    const output =
+      this.#outputs.get(key) ??
+      (await this.#terminal.run({
+        args: [...args, ...options, '--no-cache'],
+        cwd: this.folder,
+        zone,
+        stdin: stdin === undefined ? undefined : readFileSync(join(this.folder, stdin)),
+      }));
+    this.#outputs.set(key, output);
+    return output;
+  }
+
+  /** The answer has no fields if the input was refused. */
+  async json<Answer>(args: readonly string[], zone?: string): Promise<Partial<Answer>> {
+    return JSON.parse((await this.run([...args, '--json'], zone)).stdout || '{}') as Partial<Answer>;
+  }
+
+  incidents(): Promise<Partial<IncidentsAnswer>> {
+    return this.json(['incidents', this.input]);
+  }
+
+  async merge(options: readonly string[], zone?: string): Promise<MergedRecord[]> {
+    const { stdout } = await this.run(['merge', this.input, ...options, '--json'], zone);
+    return stdout.split('\n').flatMap((line) => (line ? (JSON.parse(line) as MergedRecord) : []));
+  }
+}
+
+const MAX_PROCESSES = 8;
+
+/** Calls `visit` for each case, one per core, in a temporary folder whose name gives nothing away. */
+export async function visitCases(
+  cases: readonly Case[],
+  dist: string,
+  visit: (each: Case, product: Product) => Promise<void>,
+): Promise<void> {
+  const queue = cases.entries();
+  const work = async (): Promise<void> => {
+    const terminal = new Terminal(dist);
+    const parent = realpathSync(mkdtempSync(join(tmpdir(), 'case-')));
+    try {
+      for (const [index, each] of queue) {
+        if (process.stderr.isTTY) process.stderr.write(`${index + 1} of ${cases.length}\r`);
+        const folder = join(parent, `case-${index}`, 'logs');
+        await each.writeTo(folder);
+        await visit(each, new Product(terminal, folder, each.truth));
+      }
+    } finally {
+      terminal.close();
+      rmSync(parent, { recursive: true, maxRetries: 5 });
+    }
+  };
+  await Promise.all(Array.from({ length: Math.min(availableParallelism(), MAX_PROCESSES) }, work));
+}

@@ -1,0 +1,67 @@
+import { type ChildProcess, fork } from 'node:child_process';
+import { join } from 'node:path';
+
+export interface Command {
+  readonly args: readonly string[];
+  readonly cwd: string;
+  /** The time zone of the machine. */
+  readonly zone: string;
+  readonly stdin?: Uint8Array | undefined;
+}
+
+export interface Output {
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** A command frees nothing when it ends, so its process is replaced after this many. */
+const COMMANDS_PER_PROCESS = 60;
+const TIMEOUT_MS = 300_000;
+
+/** Runs the `log-lens` of a build, one command at a time. */
+export class Terminal {
+  readonly dist: string;
+  #host: ChildProcess | undefined;
+  #count = 0;
+
+  constructor(dist: string) {
+    this.dist = dist;
+  }
+
+  async run(command: Command): Promise<Output> {
+    if (++this.#count % COMMANDS_PER_PROCESS === 0) this.close();
+    const host = (this.#host ??= fork(
+      join(import.meta.dirname, 'commandHost.cjs'),
+      [join(this.dist, 'cli.js')],
+      {
+        execArgv: [],
+        serialization: 'advanced',
+        stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+        env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined },
+      },
+    ));
+    const timer = setTimeout(() => host.kill(), TIMEOUT_MS);
+    try {
+      return await new Promise<Output>((resolve, reject) => {
+        let errors = '';
+        host.stderr?.on('data', (chunk: Buffer) => (errors += String(chunk)));
+        host.once('message', resolve);
+        host.once('close', () => {
+          this.#host = undefined;
+          reject(
+            new Error(`log-lens ${command.args.join(' ')} crashed or timed out. ${errors.slice(-2000)}`),
+          );
+        });
+        host.send(command);
+      });
+    } finally {
+      clearTimeout(timer);
+      host.removeAllListeners('close').stderr?.removeAllListeners('data');
+    }
+  }
+
+  close(): void {
+    this.#host?.disconnect();
+    this.#host = undefined;
+  }
+}

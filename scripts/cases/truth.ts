@@ -1,0 +1,80 @@
+import { checkComplaint, checkWitnesses } from './checks/correlate.ts';
+import { checkHover, checkPivot } from './checks/editor.ts';
+import { checkCause, checkNoAlarm, checkSession } from './checks/causes.ts';
+import { type Failure, type Failures, wrong } from './checks/failure.ts';
+import { checkHistory } from './checks/history.ts';
+import { checkPlannedWork } from './checks/plannedWork.ts';
+import { checkReading } from './checks/reading.ts';
+import { checkNoWrites, checkServing, checkStarts } from './checks/states.ts';
+import { checkTrigger } from './checks/trigger.ts';
+import { checkFindings, checkText } from './checks/wording.ts';
+import type { Invocation, Product } from './product.ts';
+
+/** The checks by name. The first parameter of each documents its fields. */
+const CHECKS = {
+  text: checkText,
+  findings: checkFindings,
+  cause: checkCause,
+  'no-alarm': checkNoAlarm,
+  session: checkSession,
+  'no-writes': checkNoWrites,
+  serving: checkServing,
+  starts: checkStarts,
+  history: checkHistory,
+  'planned-work': checkPlannedWork,
+  complaint: checkComplaint,
+  witnesses: checkWitnesses,
+  trigger: checkTrigger,
+  reading: checkReading,
+  hover: checkHover,
+  pivot: checkPivot,
+};
+
+type CheckName = keyof typeof CHECKS;
+
+export type Check = {
+  [Name in CheckName]: { readonly check: Name; readonly because?: string } & Parameters<
+    (typeof CHECKS)[Name]
+  >[0];
+}[CheckName];
+
+/** What is known about a case, as `test/cases/SET/CASE.json` has it. */
+export interface Truth extends Invocation {
+  /** What happened, or what the user asked. */
+  readonly about?: string;
+  /** The report that the lines were written after. */
+  readonly source?: string;
+  /** How the truth is known: by construction, or model-labelled. */
+  readonly labelled: string;
+  readonly checks: readonly Check[];
+}
+
+export interface FailedCheck {
+  /** The check's name and its position in the truth, such as `text#2`. */
+  readonly check: string;
+  readonly verdict: Failure['verdict'];
+  readonly reasons: readonly string[];
+}
+
+/** Runs the checks of a truth, and returns those that fail. An error counts as a false answer. */
+export async function judge({ checks }: Truth, product: Product): Promise<FailedCheck[]> {
+  const failed: FailedCheck[] = [];
+  for (const [index, check] of checks.entries()) {
+    const failures: Failure[] = [];
+    try {
+      if (!(check.check in CHECKS))
+        throw new Error(`Use one of the checks ${Object.keys(CHECKS).join(', ')}`);
+      const run = CHECKS[check.check] as (check: Check, product: Product) => Failures;
+      for await (const failure of run(check, product)) failures.push(failure);
+    } catch (error) {
+      failures.push(wrong(String(error)));
+    }
+    if (failures.length === 0) continue;
+    failed.push({
+      check: `${check.check}#${index + 1}`,
+      verdict: failures.some(({ verdict }) => verdict === 'false') ? 'false' : 'incomplete',
+      reasons: [...new Set(failures.map(({ reason }) => reason))],
+    });
+  }
+  return failed;
+}
