@@ -53,7 +53,7 @@ describe('an emptied ZooKeeper without its earlier logs', () => {
   for (const session of ['', '(0x100000a2b3c0001)'])
     it(`leads with the lost data, and restarts no client early: Refusing session${session}`, async () => {
       const { summary, problems } = await diagnose(restarted('0x0', refusals('10:00', session)));
-      assert.match(summary?.[0]?.words ?? '', /^ZooKeeper probably lost all its data/);
+      assert.match(summary[0]?.words ?? '', /^ZooKeeper probably lost all its data/);
       assert.deepEqual(
         problems.map(({ cause }) => cause.id),
         [LOST, 'newer-zxid/client-ahead'],
