@@ -119,6 +119,8 @@ export interface EnsembleState {
   details: string;
   /** A line that shows it. */
   at?: LineLocation;
+  /** With `unknown`: the clients that logged a lost connection within 30 s, and those that logged none. */
+  clients?: { lost: string[]; others: string[] };
 }
 
 export interface NearestFinding {

@@ -81,8 +81,8 @@ export const silencesBeforeSuspensions = cached(async (client: ClientLog): Promi
 });
 
 /** Returns all files of a client's log, oldest first. */
-const allPartsOf = cached(async ({ parts, otherParts }: ClientLog): Promise<DatedLog[]> => {
-  const all = await mapConcurrently([...parts, ...otherParts], 1, async (part) => ({
+const allPartsOf = cached(async ({ mainFiles }: ClientLog): Promise<DatedLog[]> => {
+  const all = await mapConcurrently(mainFiles, 1, async (part) => ({
     ...part,
     first: (await firstStampOf(part.log)) ?? 0,
   }));

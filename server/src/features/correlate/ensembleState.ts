@@ -3,7 +3,9 @@ import { sentences } from '../../advice/step.ts';
 import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
+import { witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { MAX_TRANSACTIONS } from '../../facts/storage/writes.ts';
+import { witnessSentences } from '../../incidents/witnessTexts.ts';
 import type { Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { FileLocation } from '../../log/server.ts';
@@ -14,7 +16,7 @@ import { formatDuration } from '../../protocol/spans.ts';
 const LOOK_BACK_MS = 30_000;
 
 /** Says whether ZooKeeper accepted writes at a pivot, and in the time that leads up to it. */
-export function ensembleStateAt(answer: Correlation, history: History): EnsembleState {
+export async function ensembleStateAt(answer: Correlation, history: History): Promise<EnsembleState> {
   const { pivot, window } = answer;
   const moment = { from: pivot.instant, to: pivot.instant + (pivot.resolutionMs ?? 1) };
   const span = {
@@ -30,15 +32,25 @@ export function ensembleStateAt(answer: Correlation, history: History): Ensemble
   if (stop) return stoppedState(stop, moment);
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
   if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
-  const title = atMoment.some(({ writes }) => writes === 'yes')
-    ? t('ZooKeeper had a quorum for at least a part of this time.')
-    : t("ZooKeeper's state is unknown.");
-  return stateOf(
+  const witnesses = await witnessesAt(moment, history.cluster);
+  const [title = t("ZooKeeper's state is unknown."), ...details] = [
+    ...(atMoment.some(({ writes }) => writes === 'yes')
+      ? [t('ZooKeeper had a quorum for at least a part of this time.')]
+      : []),
+    ...(witnesses ? witnessSentences(witnesses) : []),
+  ];
+  const state = stateOf(
     'unknown',
     title,
-    [whyUnknown(moment, history), transactionsText(answer)],
-    answer.writers?.[0]?.first,
+    [...details, whyUnknown(moment, history), transactionsText(answer)],
+    witnesses?.lost[0]?.event ?? answer.writers?.[0]?.first,
   );
+  if (!witnesses) return state;
+  const { lost, others } = witnesses;
+  return {
+    ...state,
+    clients: { lost: lost.map(({ client }) => client.name), others: others.map(({ name }) => name) },
+  };
 }
 
 /** Whether the only server is presumed down just because it logged nothing more before its next start. */

@@ -26,6 +26,7 @@ import {
   episodesAt,
   isLogOf,
 } from '../sessions/lineDisruption.ts';
+import { withOtherClients } from '../sessions/sharedLosses.ts';
 
 /** The effects of an incident are still logged for this long after it. */
 export const INCIDENT_EFFECTS_MS = 10_000;
@@ -37,6 +38,8 @@ const FRESH_MS = 60_000;
 const ONSET_MS = 30_000;
 /** The same for programs on the client's host. */
 const HOST_ONSET_MS = 300_000;
+/** A lost connection matters to other programs until it is back, but for at most this long. */
+const MAX_LOSS_MS = 3_600_000;
 
 type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
 
@@ -84,8 +87,16 @@ export async function findingAt(
   const occurrences = await occurrencesAt(pivot, listed, cluster, control);
   const clients = clientsOfPivot(pivot, cluster, snapshot);
   const disruption = await diagnoseEpisodes(episodesOfPivot(pivot, clients), at, all, snapshot);
+  const occasion = [...listed.disruptions.values()]
+    .flat()
+    .find((members) => disruption && members.some(({ events }) => events[0] === disruption.events[0]));
   const own = disruption && {
-    ...(await disruptionToIncident(disruption, cluster)),
+    ...(await withOtherClients(
+      await disruptionToIncident(disruption, cluster),
+      disruption,
+      occasion ?? [],
+      cluster,
+    )),
     ...rowOf(disruption, listed, serverIncidents, cluster),
   };
   const isNear = (span: Span): boolean => span.from - timeoutMs <= to && at <= span.to + INCIDENT_EFFECTS_MS;
@@ -167,11 +178,13 @@ function isBackground(
   pivot: PivotHit,
   clients: readonly ClientLog[],
 ): boolean {
-  const { incident, client, onsets, ms } = found;
+  const { incident, client, onsets, loss, ms } = found;
   const isOfClient = client !== undefined || (incident.kind === 'problem' && isOfClients(incident.cause));
   if (pivot.uri === undefined || !isOfClient) return false;
   // An application reacts at once to its own failed request.
   if (concerns(found, pivot, clients) && ms <= INCIDENT_EDGE_MS) return false;
+  if (loss && loss.from <= pivot.instant && pivot.instant <= Math.min(loss.to, loss.from + MAX_LOSS_MS))
+    return false;
   return !onsets.some(
     (onset) => onset - INCIDENT_EFFECTS_MS <= pivot.instant && pivot.instant - onset <= ONSET_MS,
   );
@@ -187,7 +200,10 @@ function rowOf(
   const { events, cause, from, to } = disruption;
   const problem = problems.find(
     (row) =>
-      disruptions.get(row)?.some((member) => member.events[0] === events[0]) ??
+      disruptions
+        .get(row)
+        ?.flat()
+        .some((member) => member.events[0] === events[0]) ??
       (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from),
   );
   if (problem) return listedAs(problem);

@@ -1,22 +1,33 @@
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
-import type { NearestFinding } from '../../protocol/correlation.ts';
+import type { NearestFinding, PivotHit } from '../../protocol/correlation.ts';
+import type { Problem } from '../../protocol/incidents.ts';
 import { pageTargetOf } from '../../protocol/page.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 
-/** Finds the incident or problem that began or ended nearest to an instant. Rejects with the signal's reason. */
+/** A problem of another host that is further away than this says nothing about a line. */
+const OTHER_HOST_MS = 120_000;
+
+/** Finds the incident or problem that began or ended nearest to a pivot. Rejects with the signal's reason. */
 export async function nearestFinding(
-  at: number,
+  { instant: at, uri }: PivotHit,
   all: ClusterIncidents,
   snapshot: Snapshot,
   control: TaskControl,
 ): Promise<NearestFinding | undefined> {
   const { cluster, serverIncidents, expiryIncidents } = all;
-  const problems = (await prepareProblems(all, snapshot)).problems.filter(({ undated }) => !undated);
   const distanceOf = ({ from, to }: Span): number => Math.min(Math.abs(from - at), Math.abs(to - at));
+  const mayMatter = (problem: Problem): boolean =>
+    uri === undefined ||
+    distanceOf(problem) <= OTHER_HOST_MS ||
+    problem.lines.some((line) => originOf(line.uri, snapshot).host === originOf(uri, snapshot).host);
+  const problems = (await prepareProblems(all, snapshot)).problems.filter(
+    (problem) => !problem.undated && mayMatter(problem),
+  );
   const [nearest] = [...serverIncidents, ...expiryIncidents, ...problems].sort(
     (a, b) => distanceOf(a) - distanceOf(b),
   );

@@ -66,8 +66,8 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  const state = ensembleStateAt(extended, nearbyIncidents.history);
-  const nearest = incident ? undefined : await nearestFinding(at, incidents, snapshot, control);
+  const state = await ensembleStateAt(extended, nearbyIncidents.history);
+  const nearest = incident ? undefined : await nearestFinding(pivot, incidents, snapshot, control);
   const lines = await chooseKeyLines(
     extended,
     { cluster, at, window: windowSpan, span, pauses: loggedPauses },

@@ -2,15 +2,16 @@ import type { Diagnosed, ProblemFinding } from '../../diagnosis/rule.ts';
 import { isOrdinaryForClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { isSameLine } from '../../facts/evidence.ts';
+import { enclosingSpan } from '../../facts/omissions.ts';
 import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
-import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import type { Span } from '../../log/instant.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
 import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { costliest, disruptionToIncident } from '../sessions/lineDisruption.ts';
+import { lossOf, type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
 import { clientOf, type FoundProblems, toProtocolProblem } from './problems.ts';
 
 /** One occurrence of a problem of the list, which may have many over weeks. */
@@ -20,6 +21,8 @@ export interface Occurrence {
   readonly present: readonly Span[];
   /** When it began, or ended a session. Empty if it is routine by now. */
   readonly onsets: readonly number[];
+  /** The time in which its client had no connection, unless that is routine. */
+  readonly loss?: Span | undefined;
   /** Whether the pivot is one of its lines. */
   readonly hasPivot?: boolean;
   readonly client?: ClientLog | undefined;
@@ -78,11 +81,12 @@ const isRoutine = (all: readonly Span[], { from }: Span): boolean =>
   all.filter(({ to }) => from - ROUTINE_MS <= to && to < from).length >= MIN_ROUTINE_COUNT;
 
 async function nearestDisruption(
-  group: readonly DiagnosedDisruption[],
+  occasions: readonly Occasion[],
   pivot: PivotHit,
   cluster: Cluster,
 ): Promise<Occurrence | undefined> {
-  const nearest = group[indexOfNearest(group, pivot)];
+  const group = occasions.map(([main]) => main);
+  const nearest = group[indexOfNearest(occasions.map(enclosingSpan), pivot)];
   const simultaneous = nearest
     ? group.filter(({ from, to }) => from <= nearest.to && to >= nearest.from)
     : [];
@@ -91,9 +95,11 @@ async function nearestDisruption(
     (await costliest(simultaneous, cluster));
   if (!found) return undefined;
   const start = isRoutine(group, found) ? [] : [found.events[0]?.at ?? found.from];
+  const occasion = occasions[group.indexOf(found)] ?? [found];
   return {
-    incident: await disruptionToIncident(found, cluster),
-    present: [found],
+    incident: await withOtherClients(await disruptionToIncident(found, cluster), found, occasion, cluster),
+    present: occasion,
+    loss: start.length > 0 && lossOf(found) ? enclosingSpan(occasion) : undefined,
     onsets: found.end ? [...start, found.end.at] : start,
     client: found.client,
     session: found.id,

@@ -8,7 +8,13 @@ import {
   type ExplainedSpan,
 } from '../../diagnosis/diagnoseExcerpts.ts';
 import type { Diagnosed, ProblemFinding } from '../../diagnosis/rule.ts';
-import { faultKey, harmsClients, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
+import {
+  faultKey,
+  harmsClients,
+  isApplicationPause,
+  isClientPause,
+  isOnlyProcessEnd,
+} from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
 import { ALL_TIME } from '../../facts/messages/messages.ts';
@@ -20,12 +26,12 @@ import {
   hasServerLogs,
   isUnnamedClient,
 } from '../../facts/sessions/clientLogs.ts';
-import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -34,13 +40,14 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { harmToClient, wereClientsDisturbed, whichClientText } from '../sessions/clientFailures.ts';
 import { isSmallEnoughToAnalyse } from '../sessions/disruptions.ts';
 import { disruptionProblems } from '../sessions/expiredSessions.ts';
+import type { Occasion } from '../sessions/sharedLosses.ts';
 import { toProtocolCause } from './protocolCause.ts';
 
 export interface FoundProblems {
   readonly problems: Problem[];
   /** What each problem was made from. A group of warnings has no entry. */
   readonly findings: ReadonlyMap<Problem, Diagnosed<ProblemFinding>>;
-  readonly disruptions: ReadonlyMap<Problem, readonly DiagnosedDisruption[]>;
+  readonly disruptions: ReadonlyMap<Problem, readonly Occasion[]>;
   readonly omissions: readonly Omission[];
   /** What the incidents and these problems account for in the servers' logs. */
   readonly explained: readonly ExplainedSpan[];
@@ -182,6 +189,17 @@ async function readProblems(
     [...mainCauses, ...remaining],
     control,
   );
+  // A lost session says all that its client's own report of the pause does.
+  const pauses = [...ofSessions.disruptions.values()].flat(2).filter(({ cause }) => isClientPause(cause));
+  for (const [problem, finding] of findings) {
+    const isListed = (at: number | undefined): boolean =>
+      pauses.some(
+        ({ client, from, to }) =>
+          client?.name === finding.subject && at !== undefined && from <= at && at <= to + SAME_EVENT_MS,
+      );
+    if (isApplicationPause(finding) && isListed(finding.evidence[0]?.quote?.instant))
+      findings.delete(problem);
+  }
   return {
     ...ofSessions,
     problems: [...findings.keys(), ...ofSessions.disruptions.keys()],

@@ -11,13 +11,15 @@ import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf, FAILURES } from '../../facts/sessions/episodes.ts';
 import { reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
+import { witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import { formatClientList, witnessSentences } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
-import type { ClientLane } from '../../protocol/session.ts';
+import type { ClientLane, SessionDisruption } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -28,6 +30,7 @@ import {
   isSmallEnoughToAnalyse,
   sessionRecordsOf,
 } from './disruptions.ts';
+import { findOccasions, isShared, lossOf, type Occasion, withOtherClients } from './sharedLosses.ts';
 
 /** The maximum number of expiries that are diagnosed, over all clients. The latest are kept. */
 const MAX_EXPIRIES = 5_000;
@@ -70,7 +73,7 @@ export async function disruptionsOfClients(
 
 /**
  * Groups the lost sessions and failed connections of clients by cause and client, even if the cause is unknown.
- * Those that an outage or a `reported` cause explains are left out.
+ * The losses that several clients had together are one group. Those that an outage or a `reported` cause explains are left out.
  */
 export async function disruptionProblems(
   snapshot: Snapshot,
@@ -78,7 +81,7 @@ export async function disruptionProblems(
   { from = -Infinity, to = Infinity }: IncidentsParams,
   reported: readonly (ExplainedSpan & { readonly subject?: string })[],
   control: TaskControl,
-): Promise<{ disruptions: Map<Problem, DiagnosedDisruption[]>; omissions: Omission[] }> {
+): Promise<{ disruptions: Map<Problem, Occasion[]>; omissions: Omission[] }> {
   const { cluster } = incidents;
   const isExplained = (disruption: DiagnosedDisruption): boolean =>
     (disruption.cause.isEffect === true && disruption.outages.length > 0) ||
@@ -127,30 +130,33 @@ export async function disruptionProblems(
       (pause) => pause.client === loss.client && pause.from <= loss.to && pause.to >= loss.from,
     );
   const groups = [
-    ...listsBy(
-      expiries.filter((expiry) => !isSideEffect(expiry)),
-      ({ cause, client, outcome }) => `${cause.id} ${client?.log.uri} ${outcome === 'expired'}`,
-    ).values(),
+    ...listsBy(findOccasions(expiries.filter((expiry) => !isSideEffect(expiry))), (occasion) => {
+      const [{ cause, client, outcome }] = occasion;
+      return `${cause.id} ${isShared(occasion) || client?.log.uri} ${outcome === 'expired'}`;
+    }).values(),
   ];
-  const problems = await mapConcurrently(groups, 1, async (group): Promise<Problem> => {
-    const last = group.at(-1) as DiagnosedDisruption;
-    const isTruncated = truncatedClients.has(last.client);
-    const { title, words, cause, lines, ...span } = await toProtocolDisruption(last, cluster, {
-      extent: countSentence(last, group.length, isTruncated, cluster),
-    });
-    const heldTwice = await ephemeralOverlapText(last, cluster);
-    const sentencesOf = (disruption: Disruption): string[] =>
-      reactionsTo(disruption).map(({ sentence }) => sentence);
-    const done = sentencesOf(last);
-    const doneEarlier = [...new Set(group.flatMap(sentencesOf))]
+  const problems = await mapConcurrently(groups, 1, async (occasions): Promise<Problem> => {
+    const [group, count, occasion] = [occasions.flat(), occasions.length, occasions.at(-1) as Occasion];
+    const [last] = occasion;
+    const isTruncated = group.some(({ client }) => truncatedClients.has(client));
+    const { title, words, cause, lines, ...span } = await describeLast(occasions, isTruncated, cluster);
+    const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
+    const heldTwice = overlaps.find(Boolean);
+    const sentencesOf = (disruptions: readonly Disruption[]): string[] => [
+      ...new Set(
+        disruptions.flatMap((disruption) => reactionsTo(disruption).map(({ sentence }) => sentence)),
+      ),
+    ];
+    const done = sentencesOf(occasion);
+    const doneEarlier = sentencesOf(group)
       .filter((sentence) => !done.includes(sentence))
       .map((sentence) => t('On an earlier occasion, {0}', sentence));
     const clientImpact = [...done, ...doneEarlier, ...(heldTwice ? [heldTwice] : [])];
     return {
       ensemble: cluster.ensemble.name,
-      from: Math.min(span.from, group.length > 1 ? (group[0]?.from ?? Infinity) : Infinity),
-      to: span.to,
-      count: group.length,
+      from: group.length > 1 ? Math.min(span.from, enclosingSpan(group).from) : span.from,
+      to: enclosingSpan(occasion).to,
+      count,
       ...(isTruncated && { atLeast: true as const }),
       cause,
       ...(clientImpact.length > 0 && { clientImpact }),
@@ -158,8 +164,13 @@ export async function disruptionProblems(
         ? 'clients'
         : group.every(mayBeEffect)
           ? 'other'
-          : harmToClient(cause, group.length, clientImpact.length > 0 || group.some(isLasting)),
-      words: sentences(words, ...doneEarlier),
+          : harmToClient(cause, count, clientImpact.length > 0 || group.some(isLasting)),
+      words: sentences(
+        words,
+        ...done.slice(sentencesOf([last]).length),
+        !overlaps[0] && heldTwice,
+        ...doneEarlier,
+      ),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };
@@ -183,6 +194,46 @@ export async function disruptionProblems(
         : []),
     ],
   };
+}
+
+/** Describes the last occasion of a problem. Where no server log covers it, the other clients are the witnesses. */
+async function describeLast(
+  occasions: readonly Occasion[],
+  isTruncated: boolean,
+  cluster: Cluster,
+): Promise<SessionDisruption> {
+  const occasion = occasions.at(-1) as Occasion;
+  const [last] = occasion;
+  const at = lossOf(last)?.event.at;
+  const isCovered =
+    cluster.span !== undefined && cluster.span.from <= last.to && last.from <= cluster.span.to;
+  const witnesses =
+    at === undefined || isCovered ? undefined : await witnessesAt({ from: at, to: at }, cluster);
+  const seen = witnesses?.lost.some(({ client }) => client === last.client)
+    ? witnessSentences(witnesses)
+    : [];
+  if (!isShared(occasion)) {
+    const extent = countSentence(last, occasions.length, isTruncated, cluster);
+    const own = await toProtocolDisruption(last, cluster, { extent });
+    // A pause needs no witness.
+    return isClientPause(last.cause) ? own : { ...own, words: sentences(own.words, ...seen) };
+  }
+  const shared = await withOtherClients(
+    await toProtocolDisruption(last, cluster, { isBrief: true }),
+    last,
+    occasion,
+    cluster,
+  );
+  const namesOf = (all: readonly Disruption[]): string =>
+    formatClientList(all.flatMap(({ client }) => client ?? []));
+  const words = sentences(
+    ...(seen.length > 0 ? seen : [t('{0} lost their connections.', namesOf(occasion))]),
+    shared.words,
+    occasions.length > 1 &&
+      t('Clients lost their connections together {0} times, and this was the last.', occasions.length),
+    namesOf(occasions.flat()) !== namesOf(occasion) && t('This concerns {0}.', namesOf(occasions.flat())),
+  );
+  return { ...shared, words };
 }
 
 /** Whether the cause of a disruption is at most a guess, so that a fault of the servers explains it better. */

@@ -73,8 +73,8 @@ export async function disruptionOfLine(
   };
 }
 
-export const isLogOf = ({ parts }: ClientLog, uri: string | undefined): boolean =>
-  parts.some(({ log }) => log.uri === uri);
+export const isLogOf = ({ parts, otherLogs, gcLogs }: ClientLog, uri: string | undefined): boolean =>
+  [parts, otherLogs, gcLogs].some((logs) => logs.some(({ log }) => log.uri === uri));
 
 export interface ClientEpisode {
   readonly client: ClientLog;

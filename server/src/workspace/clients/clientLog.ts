@@ -1,17 +1,23 @@
 import type { Program, ProgramFault } from '../../zookeeper/programs/program.ts';
+import { cached } from '../../log/cached.ts';
 import type { ClientLibrary } from '../../log/clientEvent.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import type { ClientEvent, ClientSession } from './clientSessions.ts';
 
-/** The log of an application that is a ZooKeeper client. For a rotated log, this is the newest part. */
+/** A process that is a ZooKeeper client. `log` is the newest part of its main log. */
 export interface ClientLog extends DatedLog {
   /** Its host and program, such as `db1 patroni`, or its own folder: `broker-1`. */
   readonly name: string;
-  /** All parts of the log, oldest first. */
+  /** The names of its single logs, which filters accept too. */
+  readonly aliases: readonly string[];
+  readonly host: string | undefined;
+  /** The files with lines of the client. Those of the main log come first, oldest first. */
   readonly parts: readonly DatedLog[];
-  /** Its rotated files that have no line of the client. */
-  readonly otherParts: readonly DatedLog[];
+  /** All rotated files of the main log, with or without such lines. */
+  readonly mainFiles: readonly DatedLog[];
+  /** The files of the process that have no such lines, such as Kafka's controller.log. */
+  readonly otherLogs: readonly DatedLog[];
   readonly library: ClientLibrary | undefined;
   /** Undefined if it is not in the table of programs, or if the log has lines of several. */
   readonly knownProgram: Program | undefined;
@@ -42,4 +48,20 @@ export type ClientNotice = Omit<ClientEvent, 'wasConnected'> & {
 
 /** Indexes the clients' logs, with their clocks, by URI. */
 export const clientLogsByUri = (clients: readonly ClientLog[] = []): ReadonlyMap<string, DatedLog> =>
-  new Map(clients.flatMap(({ parts }) => parts.map((part) => [part.log.uri, part])));
+  new Map(
+    clients.flatMap(({ parts, otherLogs }) => [...parts, ...otherLogs].map((part) => [part.log.uri, part])),
+  );
+
+/** Finds the client that wrote a log. Undefined for a GC log that several may have written. */
+export const clientOfLog = (
+  uri: string | undefined,
+  clients: readonly ClientLog[] | undefined,
+): ClientLog | undefined => clients && clientsByUri(clients).get(uri);
+
+const clientsByUri = cached((clients: readonly ClientLog[]) => {
+  const byUri = new Map<string | undefined, ClientLog | undefined>();
+  for (const client of clients)
+    for (const { log } of [...client.parts, ...client.otherLogs, ...client.gcLogs])
+      byUri.set(log.uri, byUri.has(log.uri) ? undefined : client);
+  return byUri;
+});

@@ -7,7 +7,7 @@ import type { ClientLines } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 
-/** The logs of one application that is a client of ZooKeeper. */
+/** One log with lines of a ZooKeeper client. `findProcesses` joins those of one process. */
 export interface ApplicationFiles {
   /** Its folder, plus its file name if the folder has other logs too. `nameClients` adds the host. */
   readonly name: string;

@@ -3,52 +3,103 @@ import { withoutDomain } from '../../grouping/hostWords.ts';
 import { isGenericProgram, type Origin, originLabel } from '../../grouping/origins.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { stemOf } from '../origin.ts';
+import type { ClientLog } from './clientLog.ts';
 import type { ApplicationFiles } from './findApplications.ts';
+import { findProcesses, logOf, type ProcessFiles } from './findProcesses.ts';
+
+export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host'>;
+
+/** The end of a start script's name, which a syslog has in place of the program's. */
+const SCRIPT_SUFFIX = /(?<=.)(?:-server)?(?:-start|-daemon)?\.sh$/;
 
 /**
- * Names each client by its host and program: `db1 patroni`. Clients that would share a name get their file's
- * name, or else its path. Without a known host, a client keeps its name.
+ * Names each process by its host and program: `db1 patroni`. Clients that would share a name get their file's
+ * name, or else its path. Without a known host, a client keeps the name of its main log.
  */
 export function nameClients(
   applications: readonly ApplicationFiles[],
   origins: ReadonlyMap<string, Origin>,
-  nameOf: (uri: string) => string,
-): ApplicationFiles[] {
+  {
+    otherLogs: allLogs,
+    nameOf,
+  }: { readonly otherLogs: readonly LogFile[]; readonly nameOf: (uri: string) => string },
+): NamedProcess[] {
+  const processes = findProcesses(applications, allLogs, origins);
   const byHost = listsBy([...origins], ([, { host }]) => host);
-  const namesOf = ({ name, parts, gcLogs }: ApplicationFiles): string[] => {
-    const log = parts[0]?.log;
-    const origin = log?.path === undefined || log.quoted ? undefined : origins.get(log.uri);
-    if (!log || !origin) return [name];
+  const byShortName = listsBy(byHost.keys(), shortHost);
+  const shortened = (host: string): string =>
+    (byShortName.get(shortHost(host)) ?? []).every((other) => other === host || other === shortHost(host))
+      ? shortHost(host)
+      : host;
+  const choicesOf = ({ sources, otherLogs }: ProcessFiles): { host?: string; names: string[] } => {
+    const main = sources[0] as ApplicationFiles;
+    const [{ name, parts }, log] = [main, logOf(main)];
+    const origin = log.path === undefined || log.quoted ? undefined : origins.get(log.uri);
+    if (!origin) return { names: [name] };
     const writers = parts.flatMap((part) => part.writers ?? []);
     const hosts = [...new Set(writers.map(({ host }) => withoutDomain(host)))];
     const tag = only([...new Set(writers.map((writer) => writer.tag))]);
-    if (hosts.length > 1) return [nameOf(log.uri)];
-    const host = origin.isCentral ? (hosts[0] ?? '') : origin.host;
-    if (host === '') return [name, nameOf(log.uri)];
-    const program = (origin.isCentral ? undefined : origin.program) ?? tag ?? '';
-    if (name === `${host}/${program}` && isGenericProgram(program)) return [name, nameOf(log.uri)];
-    const own = new Set([...parts.map((part) => part.log), ...gcLogs].map(({ uri }) => uri));
+    if (hosts.length > 1) return { names: [nameOf(log.uri)] };
+    const host = origin.isCentral ? (hosts[0] ?? '') : shortened(origin.host);
+    if (host === '') return { names: [name, nameOf(log.uri)] };
+    // The part of a syslog is called `host tag`.
+    const program =
+      (origin.isCentral ? undefined : origin.program?.replace(/^\S+ (?=\S+$)/, log.isOwn ? '' : '$&')) ??
+      tag ??
+      '';
+    const own = new Set(
+      [
+        ...sources.flatMap((source) => [...source.parts.map((part) => part.log), ...source.gcLogs]),
+        ...otherLogs,
+      ].map(({ uri }) => uri),
+    );
+    const isAlone = byHost.get(origin.host)?.every(([uri]) => own.has(uri));
     // `broker-1/server.log` is `broker-1`.
     const isNamedByFolder =
-      name === host &&
       program !== tag &&
-      (isGenericProgram(program) || byHost.get(host)?.every(([uri]) => own.has(uri)));
+      (name === origin.host
+        ? isGenericProgram(program) || isAlone
+        : isAlone && name.startsWith(`${origin.host}/`) && sources.length > 1);
+    if (!isNamedByFolder && name === `${origin.host}/${program}` && isGenericProgram(program))
+      return { host, names: [name, nameOf(log.uri)] };
+    const label = originLabel({
+      ...(program !== tag && origin),
+      host,
+      ...(program && { program: program.replace(SCRIPT_SUFFIX, '') }),
+    });
+    return { host, names: [isNamedByFolder ? host : label, `${host} ${stemOf(log)}`, nameOf(log.uri)] };
+  };
+  const aliasesOf = (source: ApplicationFiles): string[] => {
+    const log = logOf(source);
+    const origin = origins.get(log.uri) ?? { host: '' };
+    const programs = [
+      stemOf(log),
+      ...source.parts.flatMap(({ writers = [] }) => writers.map(({ tag }) => tag)),
+    ];
     return [
-      isNamedByFolder ? host : originLabel(program === tag ? { host, program } : origin),
-      `${host} ${stemOf(log)}`,
+      source.name,
       nameOf(log.uri),
+      ...(origin.program ? [originLabel(origin)] : []),
+      ...programs.map((program) => `${origin.host} ${program}`),
     ];
   };
-  const choices = applications.map((application) => [...new Set(namesOf(application))]);
-  const fileNameOf = (log: LogFile): string => `${origins.get(log.uri)?.host} ${stemOf(log)}`;
-  const byFileName = listsBy(applications, ({ parts: [part] }) => part && fileNameOf(part.log));
-  const uses = listsBy(choices.flat(), (name) => name);
-  // Of `store.log` and `store.err.log`, the first keeps the program's name.
-  const isUnique = (name: string, { parts: [part] }: ApplicationFiles): boolean =>
-    uses.get(name)?.length === 1 ||
-    (part !== undefined && fileNameOf(part.log) === name && only(byFileName.get(name)) !== undefined);
-  return applications.map((application, index) => ({
-    ...application,
-    name: choices[index]?.find((name) => isUnique(name, application)) ?? application.name,
+  const choices = processes.map((process) => ({ process, ...choicesOf(process) }));
+  const uses = listsBy(
+    choices.flatMap(({ names }) => [...new Set(names)]),
+    (name) => name,
+  );
+  const byFileName = listsBy(choices, ({ names }) => names[1]);
+  return choices.map(({ process, host, names }) => ({
+    ...process,
+    host,
+    // Of `store/store.log` and `store/backup.log`, the first keeps the program's name.
+    name:
+      names.find((name) => only(uses.get(name)) ?? only(byFileName.get(name))?.process === process) ??
+      (process.sources[0] as ApplicationFiles).name,
+    aliases: process.sources.flatMap(aliasesOf),
   }));
 }
+
+/** Drops the domain of a host name. A folder such as `kafka-3.9` has none. */
+const shortHost = (host: string): string =>
+  /^[\w-]+(?:\.[a-z][\w-]*)+$/i.test(host) ? withoutDomain(host) : host;

@@ -2,6 +2,7 @@ import { isOverLoopback } from '../../../facts/sessions/attempts.ts';
 import { t } from '@vscode/l10n';
 import { clientEvidence, expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { isOnlyLoss } from '../../../facts/sessions/witnesses.ts';
 import type { Rule } from '../../rule.ts';
 
 export const clientLink: Rule = {
@@ -16,7 +17,7 @@ export const clientLink: Rule = {
       "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
   },
-  whyDisrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster) {
     const [loss, ...later] = disruption.events;
     const timeouts = later.filter(({ kind }) => kind === 'connect-timeout');
     if (loss?.kind !== 'read-timeout' || findCausingOutages(disruption, cluster).length > 0) return undefined;
@@ -27,6 +28,7 @@ export const clientLink: Rule = {
     const hasServerLogs = cluster.servers.some(({ periods }) => (periods[0]?.from ?? Infinity) <= loss.at);
     // Without the session timeout, nothing shows that the client gave up on time, and so was not paused.
     if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
+    const mayBeLeader = !hasServerLogs && !(await isOnlyLoss(loss, cluster));
     const fix = t(
       "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
     );
@@ -38,7 +40,7 @@ export const clientLink: Rule = {
       detail: disruption.timeoutMs
         ? t('The client kept running, but its attempts to connect timed out.')
         : t('Its attempts to connect timed out too.'),
-      fix: () => [!hasServerLogs && t("Add the servers' logs to rule out a paused leader."), fix],
+      fix: () => [mayBeLeader && t("Add the servers' logs to rule out a paused leader."), fix],
       evidence: [
         lossEvidence(disruption),
         clientEvidence(attempt, disruption, t('the next attempt timed out too')),

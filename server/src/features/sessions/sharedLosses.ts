@@ -1,0 +1,96 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
+import { isClientPause, mayBeNetworkFault } from '../../diagnosis/traits.ts';
+import type { Cluster } from '../../facts/cluster.ts';
+import { readEvidence } from '../../facts/evidence.ts';
+import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.ts';
+import { areTogether, canWitness, type Loss, lossesOf } from '../../facts/sessions/witnesses.ts';
+import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
+import { formatClientList } from '../../incidents/witnessTexts.ts';
+import { bisect } from '../../log/bisect.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { SessionDisruption } from '../../protocol/session.ts';
+
+/** The disruptions of one fault. The first one says most about it. */
+export type Occasion = readonly [DiagnosedDisruption, ...DiagnosedDisruption[]];
+
+/** How many other clients' lines a finding quotes. */
+const MAX_QUOTED = 3;
+
+/** Finds the lost connection that a disruption is a part of. */
+export function lossOf({ client, events: [event] }: Disruption): Loss | undefined {
+  if (!client || !event) return undefined;
+  const losses = lossesOf(client);
+  const loss = losses[bisect(losses.length, (index) => (losses[index]?.to ?? 0) >= event.at)];
+  return loss && loss.from <= event.at ? loss : undefined;
+}
+
+/**
+ * Joins the disruptions of one fault: the failed attempts that follow a lost connection, and the losses that
+ * several clients had together without a reason of their own. Keeps their time order.
+ */
+export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occasion[] {
+  const byLoss = listsBy(disruptions, (disruption) => {
+    const { cause } = disruption;
+    return (
+      ((cause.isSymptom || (mayBeNetworkFault(cause) && !isClientPause(cause))) && lossOf(disruption)) ||
+      disruption
+    );
+  });
+  const occasions: DiagnosedDisruption[][] = [];
+  let open: { earliest: Loss; members: DiagnosedDisruption[] } | undefined;
+  for (const [loss, members] of byLoss) {
+    const mayBeShared = 'event' in loss && canWitness(loss.client) && areTogether([loss]);
+    if (mayBeShared && open && open.earliest.client !== loss.client && areTogether([open.earliest, loss])) {
+      open.members.push(...members);
+      if (loss.event.at < open.earliest.event.at) open.earliest = loss;
+      continue;
+    }
+    occasions.push(members);
+    if (mayBeShared) open = { earliest: loss, members };
+  }
+  const weightOf = ({ outcome, cause }: DiagnosedDisruption): number =>
+    2 * Number(outcome === 'expired') + Number(!cause.isSymptom);
+  return occasions.flatMap((members): Occasion[] => {
+    const [main, ...others] = members.toSorted((a, b) => weightOf(b) - weightOf(a)) as [...Occasion];
+    // The sessions of one client are counted one by one, and a second cause is not hidden.
+    const isFollowUp = ({ cause, events }: DiagnosedDisruption): boolean =>
+      cause.isSymptom === true && !events[0]?.wasConnected;
+    return isShared([main, ...others]) || others.every(isFollowUp)
+      ? [[main, ...others]]
+      : members.map((member) => [member]);
+  });
+}
+
+export const isShared = ([main, ...others]: Occasion): boolean =>
+  others.some(({ client }) => client !== main.client);
+
+/** Adds to the description of one client's disruption the other clients that had it too. */
+export async function withOtherClients<
+  Described extends Pick<SessionDisruption, 'title' | 'words' | 'lines'>,
+>(
+  described: Described,
+  { client, cause }: DiagnosedDisruption,
+  occasion: readonly DiagnosedDisruption[],
+  cluster: Cluster,
+): Promise<Described> {
+  const others = [...listsBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
+    other === client ? [] : members.slice(0, 1),
+  );
+  if (others.length === 0) return described;
+  const namesOf = (all: readonly Disruption[]): string =>
+    formatClientList(all.flatMap((member) => member.client ?? []));
+  const expired = others.filter(({ outcome }) => outcome === 'expired');
+  const disconnected = others.filter(({ outcome }) => outcome !== 'expired');
+  const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
+  return {
+    ...described,
+    title: t('{0} · {1}', cause.label, namesOf(occasion)),
+    words: sentences(
+      described.words,
+      expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+      disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+    ),
+    lines: [...described.lines, ...lines],
+  };
+}

@@ -1,0 +1,202 @@
+import { programAmong } from '../../zookeeper/programs/index.ts';
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
+import { isFromOtherProgram } from '../../files/logFile.ts';
+import { readOnce } from '../../files/passResults.ts';
+import { countBelow } from '../../log/bisect.ts';
+import { cached } from '../../log/cached.ts';
+import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
+import { instant } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
+import type { ClientLines } from '../../passes/clientLines.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { DatedLog } from '../clocks/datedLogs.ts';
+import { rotationKey } from '../clocks/sampledStamps.ts';
+import type { DatedTable } from '../sessions/creatorRoles.ts';
+import { type Settings, settingFor } from '../settings.ts';
+import { alignClient, type Alignment, inZone } from './alignClient.ts';
+import type { ClientLog, ClientNotice } from './clientLog.ts';
+import { type ClientEvent, type ClientSession, trackSessions } from './clientSessions.ts';
+import type { ApplicationFiles } from './findApplications.ts';
+import type { NamedProcess } from './nameClients.ts';
+import { withFaults } from './programFaults.ts';
+
+type Part = DatedLog & ClientLines;
+
+/** Reads the sessions of one process from all its logs, and aligns their clocks with the servers'. */
+export async function readClient(
+  { sources, otherLogs, ...names }: NamedProcess,
+  byUri: ReadonlyMap<string, DatedLog>,
+  tables: readonly DatedTable[],
+  settings: Settings,
+): Promise<ClientLog | undefined> {
+  const allowedFor = ({ log, node }: DatedLog): Parameters<typeof alignClient>[2] => ({
+    changeZone:
+      isFromOtherProgram(log) &&
+      log.dialect.timeBase === 'local' &&
+      !settingFor(settings.zones, log.path ?? log.uri, node),
+    correct: settings.correctsClocks && !settingFor(settings.offsets, log.path ?? log.uri, node),
+  });
+  const logs = (await mapConcurrently(sources, 1, (source) => datedParts(source, byUri))).flatMap((parts) => {
+    const newest = parts.at(-1);
+    if (!newest) return [];
+    const sessions = sessionsIn(linesIn(parts));
+    const alignment = alignClient(
+      { name: names.name, sessions, clock: newest.clock },
+      tables,
+      allowedFor(newest),
+    );
+    return { parts, newest, sessions, alignment };
+  });
+  const [main] = logs;
+  if (!main) return undefined;
+  const measured = logs.find(({ alignment }) => alignment) ?? main;
+  const { zone, error } = measured.alignment ?? {};
+  /** A log that shows the creation of no session has the clock of the one that does. */
+  const withProcessClock = <Log extends DatedLog>(dated: Log): Log => {
+    const { changeZone, correct } = allowedFor(dated);
+    const hasZone = zone && changeZone && dated.clock.zone.name === measured.newest.clock.zone.name;
+    const clock = hasZone ? aligned(dated.clock, { zone }) : dated.clock;
+    return { ...dated, clock: correct ? withError(clock, error) : clock };
+  };
+  const partsByLog = logs.map(({ parts, alignment }) =>
+    parts.map((part) =>
+      alignment ? { ...part, clock: aligned(part.clock, alignment) } : withProcessClock(part),
+    ),
+  );
+  const parts = partsByLog.flat();
+  const { log, clock, node } = partsByLog[0]?.at(-1) ?? main.newest;
+  const lines = partsByLog.map(linesIn).reduce(withRemainder);
+  const sessions = zone || error || logs.length > 1 ? sessionsIn(lines) : main.sessions;
+  const events = eventsOf(sessions, lines);
+  const starts = await mapConcurrently(partsByLog, 1, async ([oldest = main.newest]) => {
+    const stamp = await firstStampOf(oldest.log).catch(() => undefined);
+    return stamp === undefined ? (events[0]?.at ?? 0) : oldest.clock.toInstant(stamp);
+  });
+  const ends = partsByLog.map((own) => endOf(own.at(-1) ?? main.newest) || (events.at(-1)?.at ?? 0));
+  const dropped = parts.flatMap((part) =>
+    part.droppedUntil === undefined ? [] : part.clock.toInstant(part.droppedUntil),
+  );
+  const libraries = events.flatMap(({ library }) => library ?? []);
+  const { gcLogs = [], isOnServerHost } = sources.find((source) => source.gcLogs.length > 0) ?? {};
+  const clocks = new Map(parts.map((part) => [part.log.uri, part.clock]));
+  const rotated = (rotationsIn(byUri).get(rotationKey(log)) ?? []).filter(
+    (other) => isFromOtherProgram(other.log) && !clocks.has(other.log.uri),
+  );
+  const withoutLines = (part: Part): DatedLog => ({ log: part.log, clock: part.clock, node });
+  return {
+    ...names,
+    log,
+    clock,
+    node,
+    parts: parts.map(withoutLines),
+    mainFiles: [...(partsByLog[0] ?? []).map(withoutLines), ...rotated.map((other) => ({ ...other, clock }))],
+    otherLogs: otherLogs.flatMap(({ uri }) => byUri.get(uri) ?? []).map(withProcessClock),
+    library: libraries.includes('Curator') ? 'Curator' : libraries[0],
+    address: events.findLast(({ client }) => client)?.client?.replace(/:\d+$/, ''),
+    isAligned: measured.alignment !== undefined && error?.isCorrected !== false,
+    span: { from: instant(Math.min(...starts)), to: instant(Math.max(...ends)) },
+    ...(dropped.length > 0 && { droppedUntil: instant(Math.max(...dropped)) }),
+    gcLogs: gcLogs
+      .flatMap(({ uri }) => byUri.get(uri) ?? [])
+      .map((gcLog) => (isOnServerHost ? gcLog : { ...gcLog, clock: withError(gcLog.clock, error) })),
+    events,
+    sessions,
+    notices: withFaults(lines.filter(isNotice)).filter(({ kind }) => kind !== 'reaction'),
+    knownProgram: programAmong(
+      parts.flatMap(({ programs = [] }) => programs),
+      libraries.length > 0 && libraries.every((library) => library === 'Java' || library === 'Curator'),
+    ),
+    reactions: lines.filter(({ reaction }) => reaction).sort((a, b) => a.at - b.at),
+  };
+}
+
+/** Returns the parts of a log with their clocks, oldest first. */
+async function datedParts(
+  { parts }: ApplicationFiles,
+  byUri: ReadonlyMap<string, DatedLog>,
+): Promise<Part[]> {
+  const all = await mapConcurrently(parts, 1, async (part): Promise<Part[]> => {
+    const dated = byUri.get(part.log.uri);
+    if (!dated?.log.dialect.restamp) return dated ? [{ ...part, ...dated }] : [];
+    const restamped = await readOnce(dated.log, 'clientLines').catch(() => undefined);
+    const own = new Set(part.lines.map(({ line }) => line));
+    return restamped
+      ? [{ ...restamped, ...dated, lines: restamped.lines.filter(({ line }) => own.has(line)) }]
+      : [];
+  });
+  return all.flat().sort((a, b) => endOf(a) - endOf(b));
+}
+
+const endOf = ({ clock, lastStamp }: Part): number =>
+  lastStamp === undefined ? 0 : clock.toInstant(lastStamp);
+
+const linesIn = (parts: readonly Part[]): ClientNotice[] =>
+  parts.flatMap(({ log: { uri, dialect }, clock, lines }) =>
+    lines.map(({ stamp, isAmbiguous: _isAmbiguous, ...line }) => ({
+      uri,
+      at: clock.toInstant(stamp),
+      resolutionMs: dialect.resolution,
+      ...line,
+    })),
+  );
+
+const sessionsIn = (lines: readonly ClientNotice[]): ClientSession[] =>
+  trackSessions(lines.filter((line) => !isNotice(line)));
+
+/** Adds the events that only another log of the process has. It may write the same ones in another layout. */
+function withRemainder(known: ClientNotice[], other: ClientNotice[]): ClientNotice[] {
+  // A syslog makes a record of each line of an exception, so the kinds of a library's events may differ.
+  const keyOf = (line: ClientNotice): string =>
+    line.library && !isNotice(line) ? line.library : `${line.kind} ${line.code} ${line.reaction}`;
+  const times = new Map(
+    Array.from(listsBy(known, keyOf), ([key, lines]) => [
+      key,
+      Float64Array.from(lines, ({ at }) => at).sort(),
+    ]),
+  );
+  const established = new Set(
+    known.flatMap(({ kind, session }) => (kind === 'established' ? [session] : [])),
+  );
+  const added = other.filter((line) => {
+    const own = times.get(keyOf(line)) ?? [];
+    return (
+      (line.kind === 'established' && !established.has(line.session)) ||
+      countBelow(own, line.at - CLOCK_TOLERANCE_MS) === countBelow(own, line.at + CLOCK_TOLERANCE_MS)
+    );
+  });
+  return added.length === 0 ? known : [...known, ...added].sort((a, b) => a.at - b.at);
+}
+
+const rotationsIn = cached((byUri: ReadonlyMap<string, DatedLog>) =>
+  listsBy([...byUri.values()], ({ log }) => rotationKey(log)),
+);
+
+const NOTICES = new Set<ClientNotice['kind']>([
+  'version',
+  'password-sasl-refused',
+  'sasl-not-configured',
+  'request-failed',
+  'not-connected',
+  'library-code',
+  'reaction',
+]);
+
+const isNotice = ({ kind }: ClientNotice): boolean => NOTICES.has(kind);
+
+const withError = (clock: Clock, error: ClockError | undefined): Clock =>
+  error ? correctedClock(clock, error) : clock;
+
+const aligned = (clock: Clock, { zone, error }: Alignment): Clock => ({
+  ...withError(zone ? inZone(clock, zone) : clock, error),
+  doubt: undefined,
+});
+
+/** Returns the events of all sessions in the order of `lines`. */
+export function eventsOf(sessions: readonly ClientSession[], lines: readonly ClientNotice[]): ClientEvent[] {
+  const byUri = new Map<string, Map<number, ClientEvent>>();
+  for (const { events } of sessions)
+    for (const event of events)
+      byUri.set(event.uri, (byUri.get(event.uri) ?? new Map<number, ClientEvent>()).set(event.line, event));
+  return lines.map(({ uri, line }) => byUri.get(uri)?.get(line)).filter((event) => event !== undefined);
+}
