@@ -154,10 +154,10 @@ describe('the name of a client', () => {
       ['h1 master', 'h1 region'],
     ));
 
-  it('keeps its program beside a log of its errors', () =>
+  it('is that of its log of errors too', () =>
     checkClients(
       { 'h1/store/store.log': kafkaLog(connects(1)), 'h1/store/store.err.log': kafkaLog(connects(2)) },
-      ['h1 store', 'h1 store.err'],
+      ['h1 store'],
     ));
 
   it('has its tag in a syslog, unless several programs are clients', () =>
