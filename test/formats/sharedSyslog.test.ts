@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
+import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import type { LogFilter } from '../../server/src/protocol/index.ts';
+import { snapshotIn } from '../features/merge/support.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 
@@ -45,3 +48,15 @@ for (const [name, [messages, logs]] of Object.entries(CASES))
     );
     assert.match((await runCli(['detect', 'mq1/syslog'], { cwd })).out, logs);
   });
+
+it('a stored filter may name the whole syslog, or one of its programs', async () => {
+  const folder = new LogFolder({
+    'mq1/syslog': syslog([...times(25, SERVER), FIREWALL, 'CRON[5]: (root) CMD (sync)']),
+  });
+  const [snapshot, uri] = [await snapshotIn(folder), folder.uri('mq1/syslog')];
+  const count = async (filter: LogFilter): Promise<number> =>
+    (await allLogs(snapshot, { filter })).rows.reduce((sum, { flood }) => sum + (flood?.count ?? 1), 0);
+  assert.equal(await count({ logs: [uri] }), 27);
+  assert.equal(await count({ logs: [`${uri}#mq1%20CRON`] }), 1);
+  assert.equal(await count({ notLogs: [`${uri}#mq1%20CRON`] }), 26);
+});

@@ -2,15 +2,26 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { shortMessage } from '../../server/src/facts/routine/shortMessage.ts';
 import { hostActivity } from '../../server/src/log/hostActivity.ts';
+import { maskSecrets } from '../../server/src/log/secrets.ts';
 
 const SUDO =
   'db1 sudo:      ops : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ip link set eth1 down';
 const REFUSED = SUDO.replace(' : ', ' : command not allowed ; ');
+const become = (command: string): string =>
+  `db1 sudo:   ops : PWD=/home/ops ; USER=root ; COMMAND=/bin/sh -c 'echo BECOME-SUCCESS-abc ; ${command}'`;
 
 describe('the programs of every host', () => {
   for (const [message, activity] of [
     [SUDO, 'command'],
     [REFUSED, undefined],
+    [become('/usr/bin/python3'), 'bookkeeping'],
+    [become('LANG=C /usr/libexec/platform-python /tmp/a/AnsiballZ_copy.py'), 'bookkeeping'],
+    [become('iptables -F'), 'command'],
+    [become('/usr/bin/python3').replace(' : ', ' : command not allowed ; '), undefined],
+    ['db1 ansible-systemd: Invoked with name=ledger state=restarted', 'command'],
+    ['db1 ansible-ansible.legacy.stat[9]: Invoked with path=/etc/hosts', 'bookkeeping'],
+    ['db1 ansible-package_facts: Invoked with strategy=first', 'bookkeeping'],
+    ['db1 ansible-pull[9]: fatal: the task failed', undefined],
     ['db1 CROND[71]: (root) CMD (/opt/backup --full)', 'job'],
     ['db1 CRON[71]: pam_unix(cron:session): session closed for user root', 'bookkeeping'],
     ['db1 sshd[9]: pam_unix(sshd:auth): authentication failure; user=ops', undefined],
@@ -26,6 +37,18 @@ describe('the programs of every host', () => {
   ] as const)
     it(`takes "${message}" for ${activity ?? 'none of theirs'}`, () =>
       assert.equal(hostActivity(message), activity));
+
+  for (const args of [
+    '_raw_params=mysql -uroot -pHunter2 shop _uses_shell=False',
+    'regexp=^ssl.key.password= line=ssl.key.password=Hunter2 state=present',
+    'block=ssl=true#012ssl.key.password=Hunter2#012port=1 state=present',
+    "argv=['deploy', '--password', 'Hunter2'] chdir=None",
+  ])
+    it(`masks the secret in Ansible's ${args}`, () => {
+      const shown = maskSecrets(shortMessage(`db1 ansible-task: Invoked with ${args}`));
+      assert.match(shown, /\*{3}/);
+      assert.doesNotMatch(shown, /Hunter2/);
+    });
 
   it('puts the command and the message in view', () => {
     assert.equal(shortMessage(SUDO), 'sudo ops: ip link set eth1 down');

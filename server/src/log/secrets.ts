@@ -173,6 +173,8 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`Value not specified for key (?=')(?!'(?:username|password)')`),
   // --password …, -storepass …
   form(String.raw`(?<![\w-])--?(?!no-|ask-)([a-z][\w.-]{1,80}) {1,8}(?![ -])`, VALUE, hasSecretName),
+  // The same in a list of arguments, as Ansible logs it.
+  form(String.raw`["']--?(?!no-|ask-)([a-z][\w.-]{1,80})["'], ?(?=["'][^-])`, VALUE, hasSecretName),
   form(String.raw`-pass(?:in|out) pass:`),
   form(
     String.raw`${flagOf('curl', '(?:-[a-z]{0,6}u ?|--(?:proxy-)?user[ =])')}["']?[^\s:"']{0,100}:`,

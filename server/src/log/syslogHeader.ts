@@ -38,7 +38,8 @@ const RFC_5424 = new RegExp(
   String.raw`^<\d{1,3}>1 (\S{19,35}) (\S{1,255}) (\S{1,80}) (\S{1,128}) \S{1,32} (?:-|${STRUCTURED_DATA})(?: {1,2}\ufeff?|$)`,
 );
 /** Other layouts have a level and a logger in the same places. */
-const LEVEL = /^(?:trace|debug|info|notice|warn|warning|error|severe|critical|fatal)$/i;
+const LEVEL =
+  /^(?:trace|debug|info|notice|warn|warning|error|severe|critical|fatal|trc|dbg|inf|wrn|err|ftl)$/i;
 
 let last: { readonly line: string; readonly parts?: SyslogLine | undefined } = { line: '' };
 
@@ -73,9 +74,20 @@ function readJson(line: string): SyslogLine | undefined {
   }
 }
 
-/** Reads an entry of `journalctl -o export`, which has a line for each field. */
-export const readJournalEntry = (lines: readonly string[]): SyslogLine =>
-  fromJournalFields((name) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1));
+/** Reads the record that some lines begin with. `journalctl -o export` has a line for each field. */
+export const readSyslogEntry = (lines: readonly string[]): SyslogLine | undefined =>
+  /^__(?:CURSOR|REALTIME_TIMESTAMP)=/.test(lines[0] ?? '')
+    ? fromJournalFields((name) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1))
+    : readSyslogLine(lines[0] ?? '');
+
+/** Reads the records in a piece of a syslog. */
+export function syslogEntriesIn(text: string): SyslogLine[] {
+  // The last field of an export may be cut off.
+  const entries = text.includes('\n__REALTIME_TIMESTAMP=')
+    ? text.slice(0, text.lastIndexOf('\n')).split('\n\n')
+    : text.split('\n');
+  return entries.flatMap((entry) => readSyslogEntry(entry.split('\n')) ?? []);
+}
 
 const fromJournalFields = (field: (name: string) => string | undefined): SyslogLine => ({
   date: field('__REALTIME_TIMESTAMP') ?? '',
@@ -86,13 +98,45 @@ const fromJournalFields = (field: (name: string) => string | undefined): SyslogL
   priority: field('PRIORITY') ?? '',
 });
 
-/** Reads the host and tag of a syslog line. Undefined for any other line. */
-export function syslogWriterOf(line: string): SyslogWriter | undefined {
-  const parts = readSyslogLine(line);
-  return parts?.host ? { host: parts.host, tag: parts.tag } : undefined;
-}
+/** Restores the tabs before a text, which rsyslog writes as `#011`. */
+export const withTabs = (text: string): string =>
+  text.replace(/^(?:#011)+/, (tabs) => '\t'.repeat(tabs.length / 4));
+
+/** Builds the message of a record. */
+export const syslogMessage = ({ host, tag, pid, text }: SyslogLine): string =>
+  (tag ? `${host} ${tag}${pid && `[${pid}]`}: ${text}` : text).trim();
 
 const HOST_PROGRAM = /^(?:kernel|sudo|su|systemd(?:-logind)?|rsyslogd|ansible-[\w.]{1,80}|\([\w-]{1,20}\))$/;
 
 /** Whether a program is one of those on any host that may log without a process id. */
 export const isHostProgram = (tag: string): boolean => HOST_PROGRAM.test(tag);
+
+export type SyslogMessage = Readonly<Record<'host' | 'program' | 'pid' | 'text', string>>;
+
+const WRITER = new RegExp(String.raw`^(?:(${HOST}) )?([\w./@()-]{1,80})(?:\[(\d{1,10})\])?:(?: |$)`);
+
+/**
+ * Splits any record's message into its writer, which may be none, and the rest. Without a process id, only the
+ * host's own programs can be told from the start of a sentence.
+ */
+export function splitSyslogMessage(message: string): SyslogMessage {
+  const [prefix = '', host = '', program = '', pid = ''] = WRITER.exec(message) ?? [];
+  return pid !== '' || isHostProgram(program)
+    ? { host, program, pid, text: message.slice(prefix.length) }
+    : { host: '', program: '', pid, text: message };
+}
+
+/** Returns the host with which a message of a syslog begins, and the space after it. Otherwise ''. */
+export function hostPrefix(message: string): string {
+  const { host } = splitSyslogMessage(message);
+  return host && `${host} `;
+}
+
+/** Splits the message of a line, which may have any prefix, such as a file's name from grep. */
+export function syslogMessageOn(line: string): SyslogMessage {
+  const parts = readSyslogLine(line);
+  if (parts) return splitSyslogMessage(syslogMessage(parts));
+  const tagStart = line.lastIndexOf(' ', line.indexOf(': '));
+  const withHost = splitSyslogMessage(line.slice(line.lastIndexOf(' ', tagStart - 1) + 1));
+  return withHost.program ? withHost : splitSyslogMessage(line.slice(tagStart + 1));
+}

@@ -1,11 +1,15 @@
+import { hostPrefix } from '../../log/syslogHeader.ts';
+import { withoutHeader } from '../../protocol/messageHeader.ts';
 import type { LoggedMessage, LogMessages } from './logMessages.ts';
 import { cached } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { reportsChange } from '../../log/templates/families.ts';
 import { keyOf, Shape } from '../../log/templates/shape.ts';
-import { withoutSource } from './withoutSource.ts';
 
 const shape = new Shape();
+
+/** Removes from the start of a message the host, thread and class that wrote it. */
+const withoutSource = (text: string): string => withoutHeader(text.slice(hostPrefix(text).length)) || text;
 
 /** Identifies a message in any log, whichever host, thread or class wrote it. */
 export const identityOf = cached(({ template }: LoggedMessage): number =>

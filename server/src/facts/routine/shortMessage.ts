@@ -1,4 +1,5 @@
-import { commandIn, splitSyslogMessage } from '../../log/hostActivity.ts';
+import { commandIn } from '../../log/hostActivity.ts';
+import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { withoutHeader } from '../../protocol/messageHeader.ts';
 
 /** The timestamp and level of a program whose output went to a syslog. */

@@ -50,8 +50,15 @@ export function messageTemplate(record: Message): string {
   const text = shortMessage(line);
   // The names of transient units have ids.
   if (!text.startsWith('systemd: ') && isDistinctAction(line)) return maskSecrets(text);
-  return maskedParts(withoutPayloads(text).replace(NUMBER, '0').slice(0, MAX_LENGTH));
+  return withoutValues(text);
 }
+
+const withoutValues = (text: string): string =>
+  maskedParts(withoutPayloads(text).replace(NUMBER, '0').slice(0, MAX_LENGTH));
+
+/** Stored filters may have a task of Ansible as a plain message, and its line of sudo as a command. */
+const ansibleTemplates = (line: string): string[] =>
+  /ansible-|BECOME-/.test(line) ? [withoutValues(line), maskSecrets(shortMessage(line))] : [];
 
 const shape = new Shape();
 const shapeOf = (template: string): Shape =>
@@ -79,6 +86,7 @@ export function templateTest(templates: readonly string[]): (record: Message) =>
     return (
       texts.has(template) ||
       texts.has(coarseTemplate(messageLine(record))) ||
+      ansibleTemplates(record.message.slice(0, MAX_COMMAND_LENGTH)).some((text) => texts.has(text)) ||
       (families.size > 0 && !!families.familyOf(shapeOf(template)) && !isDistinctAction(record.message))
     );
   };

@@ -1,9 +1,9 @@
 import { TemplateCounts } from '../../facts/routine/template.ts';
+import { hostPrefix } from '../../log/syslogHeader.ts';
 import type { Flood } from '../../protocol/merged.ts';
 import type { MergedRecord } from './mergedRecords.ts';
 import { mainQuantity, type Quantity, quantitiesIn } from './quantities.ts';
 import type { RecordFilter } from './recordFilter.ts';
-import { hostPrefix } from './rowText.ts';
 
 /** A record, which stands for its repeats too if it has a `flood`. */
 export interface FoldedRecord extends MergedRecord {

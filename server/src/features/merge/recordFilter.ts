@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type RecordTest, routineTest } from '../../facts/routine/routine.ts';
-import { templateTest } from '../../facts/routine/template.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { anyOf, longestMatch, PatternError, TextMatcher } from '../../files/textMatcher.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
@@ -19,6 +18,7 @@ import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
 import { hasLabelIn, logsOfServer, type MergeSource } from './sources.ts';
+import { mayNameLog, namesLog, storedTemplateTest } from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 
 /** How much a search parses of the logs in whose bytes it cannot find the text as shown. */
@@ -63,8 +63,8 @@ export class RecordFilter {
   readonly #parsedLogs = new Set<MergeSource>();
   readonly #pinned: ReadonlyMap<string, ReadonlySet<number>>;
   readonly #hide: TextMatcher | undefined;
-  readonly #isLike: RecordTest;
-  readonly #isUnlike: RecordTest;
+  readonly #isLike: (item: RecordLines) => boolean;
+  readonly #isUnlike: (item: RecordLines) => boolean;
   readonly #tracebacksOf = cached(() => new Tracebacks());
   readonly #options: LogFilter;
   readonly #logs: ReadonlySet<DatedLog>;
@@ -84,8 +84,8 @@ export class RecordFilter {
     this.#logs = new Set(
       ofServers.filter(
         (dated) =>
-          (logs.length === 0 || logs.includes(dated.log.uri)) &&
-          !notLogs.includes(dated.log.uri) &&
+          (logs.length === 0 || mayNameLog(logs, dated.log.uri)) &&
+          !namesLog(notLogs, dated.log.uri) &&
           (notServers.length === 0 || !hasLabelIn(notServers, dated, snapshot)),
       ),
     );
@@ -96,8 +96,8 @@ export class RecordFilter {
       ]),
     );
     this.#options = options;
-    this.#isLike = options.like?.length ? templateTest(options.like) : () => true;
-    this.#isUnlike = templateTest(options.unlike ?? []);
+    this.#isLike = options.like?.length ? storedTemplateTest(options.like) : () => true;
+    this.#isUnlike = storedTemplateTest(options.unlike ?? []);
     this.#routineTest = cachedAsync((log: DatedLog) => routineTest(log, () => incidentStarts(snapshot)));
     if (grep.length > 0) this.grep = new TextMatcher(grep);
     if (hide.length > 0) this.#hide = new TextMatcher(hide);
@@ -143,14 +143,16 @@ export class RecordFilter {
   async keep(log: MergeSource, batch: readonly RecordLines[]): Promise<readonly TracedRecord[]> {
     this.counts.parsed += batch.length;
     if (!this.includes(log)) return [];
-    const { hidesRoutine, level = 'TRACE' } = this.#options;
+    const { hidesRoutine, level = 'TRACE', logs = [], notLogs = [] } = this.#options;
     const isRoutine = hidesRoutine ? await this.#routineTest(log) : undefined;
     const candidates = batch.filter(
-      ({ record }) =>
+      ({ record, lines }) =>
+        (logs.length === 0 || namesLog(logs, log.log.uri, lines)) &&
+        !namesLog(notLogs, log.log.uri, lines) &&
         weightOf(record.level) >= weightOf(level) &&
         (!isRoutine?.(record) || this.isPinned(log, record)) &&
-        this.#isLike(record) &&
-        !this.#isUnlike(record),
+        this.#isLike({ record, lines }) &&
+        !this.#isUnlike({ record, lines }),
     );
     const texts = (this.grep ?? this.#hide) ? candidates.map((item) => searchedText(log, item)) : [];
     const [matches, hidden] = [await this.grep?.test(texts), await this.#hide?.test(texts)];

@@ -2,7 +2,7 @@ import { messageLine } from '../../facts/routine/template.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
-import { splitSyslogMessage } from '../../log/hostActivity.ts';
+import { hostPrefix } from '../../log/syslogHeader.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
 import type { MergeSource } from './sources.ts';
 import type { TracedRecord } from './tracebacks.ts';
@@ -17,10 +17,6 @@ const EXCEPTION_LINE =
 
 /** Whether a line below a record's first names an exception or its cause. */
 export const namesException = (line: string): boolean => EXCEPTION_LINE.test(line);
-
-/** Returns the host with which a message of a syslog begins, and the space after it. Otherwise ''. */
-export const hostPrefix = (message: string): string =>
-  splitSyslogMessage(message).program === '' ? '' : (/^[\w.-]+ /.exec(message)?.[0] ?? '');
 
 /** Shortens a message of another program. Its host stays, unless the row names that already. */
 export function withoutPrefixes({ log, host }: MergeSource, message: string): string {

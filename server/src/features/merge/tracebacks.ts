@@ -1,4 +1,4 @@
-import { splitSyslogMessage } from '../../log/hostActivity.ts';
+import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 

@@ -1,5 +1,5 @@
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
-import { splitSyslogMessage } from '../../log/hostActivity.ts';
+import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { type Origin, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';

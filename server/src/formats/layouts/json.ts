@@ -1,4 +1,5 @@
 import { listsBy } from '../../log/listsBy.ts';
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import type { LogCollector, UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
@@ -56,9 +57,10 @@ export function learnJsonCollector(lines: readonly string[]): LogCollector {
   const wrapsLines = (source: string): boolean => verdicts.get(source) ?? areAllWrapped;
   return (line) => {
     const values = jsonValuesIn(line);
-    return (
-      (values && lineOfFields(values, wrapsLines)) ?? { text: line, columnOf: (index) => index, source: '' }
-    );
+    const unwrapped = values && lineOfFields(values, wrapsLines);
+    if (!unwrapped) return { text: line, columnOf: (index) => index, source: '' };
+    const tag = readSyslogLine(line)?.tag;
+    return tag ? { ...unwrapped, source: `${unwrapped.source} ${tag}`.trim() } : unwrapped;
   };
 }
 

@@ -1,10 +1,12 @@
 import { countBelow } from '../../log/bisect.ts';
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
 import { learnJsonCollector } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
+import { syslogCollector } from './syslogCollector.ts';
 
 /** How many header lines are used to learn a prefix. */
 const MAX_HEADERS = 40;
@@ -26,7 +28,9 @@ export function learnCollector(
     const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);
     const isJson =
       headers.length > 0 && headers.filter((line) => jsonValuesIn(line)).length * 2 > headers.length;
-    const prefix = isJson ? undefined : learnPrefix(headers, startOf, texts);
+    const prefix = isJson
+      ? undefined
+      : (syslogPrefix(headers, startOf) ?? learnPrefix(headers, startOf, texts));
     if (prefix && isQuoted(texts, prefix)) return undefined;
     const next = isJson
       ? learnJsonCollector(headers)
@@ -38,6 +42,18 @@ export function learnCollector(
     texts = texts.map((line) => next(line).text);
   }
   return chainCollectors(collector, withoutColours);
+}
+
+type KnownPrefix = Pick<Prefix, 'isOn' | 'strip' | 'opensCell'>;
+
+/** Returns the header of a syslog as the prefix, if the logger's own part of most lines comes after one. */
+function syslogPrefix(headers: readonly string[], startOf: typeof loggerTextStart): KnownPrefix | undefined {
+  const isOn = (line: string): boolean => readSyslogLine(line) !== undefined;
+  const isWrapped = (line: string): boolean =>
+    isOn(line) && (startOf(line) ?? 0) >= syslogCollector(line).columnOf(0);
+  return headers.filter(isWrapped).length * 2 > headers.length
+    ? { isOn, strip: syslogCollector, opensCell: false }
+    : undefined;
 }
 
 /** Removes terminal colour codes from a line. */
@@ -57,7 +73,7 @@ const restOfCell: LogCollector = (line) => {
 };
 
 /** Whether the prefixed lines are mixed with many others, as in a text that quotes them. */
-function isQuoted(lines: readonly string[], prefix: Prefix): boolean {
+function isQuoted(lines: readonly string[], prefix: KnownPrefix): boolean {
   const first = lines.findIndex((line) => prefix.isOn(line));
   const nonBlank = lines.slice(first).filter(hasContent);
   const others = nonBlank.filter((line) => !prefix.isOn(line));

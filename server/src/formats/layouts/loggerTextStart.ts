@@ -1,3 +1,4 @@
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { ANY_DATE } from './dates.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 
@@ -22,9 +23,8 @@ const DATE_AFTER_LEVEL = new RegExp(
  * writes a pod in the same form, so that is excluded.
  */
 const BEFORE_LEVEL = /(?:\[(?!pod\/)[^\s\]]\S{0,120}\] {1,2})?[[(]?$/;
-/** A collector's date and what it adds after it: nanoseconds and a stream, or a host and a program. */
-const COLLECTOR_PREFIX =
-  /^\S{19}(?:\.\d{7,9}\S{1,6} (?:std(?:out|err) [FP] )?|\S{0,13} [\w.-]{1,99} [\w./-]{1,99}\[\d{1,9}\]: )/;
+/** The date of a container runtime, which has nanoseconds, and its stream. */
+const CONTAINER_PREFIX = /^\S{19}\.\d{7,9}\S{1,6} (?:std(?:out|err) [FP] )?/;
 
 /** Returns the column at which JSON or `name=value` pairs start, if they extend to the end of the line. */
 export function jsonStart(line: string): number | undefined {
@@ -48,8 +48,10 @@ export function loggerTextStart(line: string): number | undefined {
   const date = lastDateIn(before);
   if (date === undefined || level.index - date > MAX_LEVEL_DISTANCE) return undefined;
   // The logger wrote no date and relied on the collector's.
-  const collectorPrefix = COLLECTOR_PREFIX.exec(before.slice(date));
-  return collectorPrefix ? date + collectorPrefix[0].length : startBeforeDate(line, date);
+  const syslog = readSyslogLine(before) ?? readSyslogLine(before.slice(date));
+  if (syslog?.pid && before.length - syslog.text.length > date) return before.length - syslog.text.length;
+  const container = CONTAINER_PREFIX.exec(before.slice(date));
+  return container ? date + container[0].length : startBeforeDate(line, date);
 }
 
 /** Works like {@link loggerTextStart}, for a log without levels. */

@@ -1,6 +1,6 @@
 import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
-import { syslogWriterOf } from '../../log/syslogHeader.ts';
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
 import {
   type DateStyle,
@@ -76,12 +76,10 @@ export function learnPositions(
   return areHeadings ? positionsOf(leading).filter((position) => isInOrder(leading, position)) : [];
 }
 
-/** The start of a syslog line, up to its time, whatever its month is called. */
-const SYSLOG_START = /^\S{1,12} {1,2}\d\d? (?=\d\d:\d\d:\d\d [\w.-]{1,255} \S{1,80}: )/;
-
 function hasUnknownSyslogDates(lines: readonly string[], dates: readonly DateMatch[]): boolean {
-  const known = dates.filter(({ line, start }) => start < (SYSLOG_START.exec(line)?.[0].length ?? 0));
-  return lines.filter((line) => SYSLOG_START.test(line)).length - known.length > lines.length * MIN_SHARE;
+  const dayLength = (line: string): number => readSyslogLine(line)?.date.lastIndexOf(' ') ?? -1;
+  const known = dates.filter(({ line, start }) => start <= dayLength(line));
+  return lines.filter((line) => dayLength(line) > 0).length - known.length > lines.length * MIN_SHARE;
 }
 
 /** What may precede a date that begins its line: a bracket, glog's level, or the priority of a syslog. */
@@ -156,7 +154,7 @@ function largestGroup(dates: readonly DateMatch[]): readonly DateMatch[] {
  */
 function isQueryResult(group: readonly DateMatch[]): boolean {
   if (group.length < MAX_EQUAL_DATES || group.some(({ text }) => text !== group[0]?.text)) return false;
-  if (group.every(({ line }) => LEVEL.test(line) || syslogWriterOf(line))) return false;
+  if (group.every(({ line }) => LEVEL.test(line) || readSyslogLine(line))) return false;
   const isRow = ({ after }: DateMatch): boolean =>
     CELL_END.test(after) || FIRST_DATE.test(after) || (after.match(/\s\p{L}{2}/gu) ?? []).length < 2;
   return group.every(isRow);

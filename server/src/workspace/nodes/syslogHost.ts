@@ -1,7 +1,7 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import { only } from '../../log/listsBy.ts';
-import { syslogWriterOf } from '../../log/syslogHeader.ts';
+import { syslogEntriesIn } from '../../log/syslogHeader.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 
 const END_BYTES = 8 << 10;
@@ -21,10 +21,7 @@ export async function syslogHostsOf(log: LogFile): Promise<readonly string[]> {
 const readHosts = cached((log: LogFile) =>
   log.read(async (source) => {
     const hostsAt = async (from: number): Promise<string[]> =>
-      (await bytesAt(source, from, END_BYTES))
-        .toString('latin1')
-        .split('\n')
-        .flatMap((line) => syslogWriterOf(line)?.host ?? []);
+      syslogEntriesIn((await bytesAt(source, from, END_BYTES)).toString()).flatMap(({ host }) => host || []);
     const hosts = await hostsAt(0);
     if (hosts.length > 0 && source.size > END_BYTES) hosts.push(...(await hostsAt(source.size - END_BYTES)));
     return [...new Set(hosts)].filter((host) => !host.startsWith('localhost'));

@@ -1,0 +1,41 @@
+// Filters that an earlier release stored describe the lines of a syslog as that release read them.
+import { templateTest } from '../../facts/routine/template.ts';
+import { fileOf } from '../../files/partAt.ts';
+import { readSyslogEntry } from '../../log/syslogHeader.ts';
+import type { RecordLines } from '../../reading/records/recordsBetween.ts';
+
+/** Builds the test for the records that have one of some templates. */
+export function storedTemplateTest(templates: readonly string[]): (item: RecordLines) => boolean {
+  if (templates.length === 0) return () => false;
+  const matches = templateTest(templates);
+  return (item) => {
+    const message = formerMessage(item);
+    return matches(item.record) || (message !== undefined && matches({ ...item.record, message }));
+  };
+}
+
+/** Returns a record's former message, if it differs: the journal's text alone, or the line without its date. */
+function formerMessage({ record, lines }: RecordLines): string | undefined {
+  const parts = readSyslogEntry(lines);
+  if (!parts) return undefined;
+  const [line = ''] = lines;
+  const at = line.indexOf(parts.date);
+  const withoutDate = line.slice(0, at).trimEnd() + line.slice(at + parts.date.length);
+  const message = parts.priority === undefined ? withoutDate.trim() : parts.text.trimEnd();
+  return message === record.message ? undefined : message;
+}
+
+/** Whether a log has the remaining lines of a shared file, in which each program used to be a log. */
+const isRemainder = (uri: string): boolean => uri.endsWith('#other');
+
+/** Whether some URIs name a log, its file, or the former log of one of its records. */
+export function namesLog(uris: readonly string[], uri: string, lines: readonly string[] = []): boolean {
+  if (uris.length === 0) return false;
+  const parts = isRemainder(uri) ? readSyslogEntry(lines) : undefined;
+  const former = parts ? `${fileOf(uri)}#${encodeURIComponent(`${parts.host} ${parts.tag}`)}` : uri;
+  return [uri, fileOf(uri), former].some((name) => uris.includes(name));
+}
+
+/** Whether some URIs may name any record of a log. */
+export const mayNameLog = (uris: readonly string[], uri: string): boolean =>
+  namesLog(isRemainder(uri) ? uris.map(fileOf) : uris, uri);
