@@ -30,10 +30,12 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
   const items = new CursorStatusItems();
   let timer: NodeJS.Timeout | undefined;
   let latestRequest = 0;
+  const isLog = (document: vscode.TextDocument): boolean =>
+    isHandledLog(document) || (document.languageId === 'log' && server.isEnabledIn(document));
   const refresh = async (): Promise<void> => {
     const editor = vscode.window.activeTextEditor;
     const request = ++latestRequest;
-    if (!editor || !isHandledLog(editor.document)) return;
+    if (!editor || !isLog(editor.document)) return;
     const { active, anchor } = editor.selection;
     const params: CursorParams = {
       uri: editor.document.uri.toString(),
@@ -50,7 +52,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     latestRequest++;
     const document = vscode.window.activeTextEditor?.document;
     // Never show the items of one log while another is active.
-    if (!document || !isHandledLog(document) || document.uri.toString() !== items.shownUri) items.hide();
+    if (!document || !isLog(document) || document.uri.toString() !== items.shownUri) items.hide();
     clearTimeout(timer);
     timer = setTimeout(() => void refresh().catch(() => items.hide()), DELAY_MS);
   };
@@ -67,6 +69,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     }),
     // The server has read more of the logs, so the time zone or the log's server may have changed.
     server.onDidLearnMore(scheduleRefresh),
+    server.onDidSyncDocuments(scheduleRefresh),
     incidents.onDidAnswer(scheduleRefresh),
   );
 }

@@ -26,3 +26,10 @@ export function serverFolderOf(path: string): string {
  * Returns the server name in a file's path: `node2` for `node2/var/log/zookeeper.log`. '' if there is none.
  */
 export const folderOwnerOf = (path: string): string => ownerOf(serverFolderOf(path));
+
+/** Returns a folder and all its ancestors. */
+export function foldersFrom(folder: string | undefined): string[] {
+  const folders: string[] = [];
+  for (let at = folder; at !== undefined && at !== folders.at(-1); at = dirname(at)) folders.push(at);
+  return folders;
+}

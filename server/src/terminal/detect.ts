@@ -117,7 +117,7 @@ async function detectZone(
   });
   const [[log], [other]] = [logs, others];
   if (!log) return other ? zoneOf(other, await clockOfOtherProgram(snapshot, other)) : {};
-  const clocks = await clocksOf(snapshot.logs, settings);
+  const clocks = await clocksOf(snapshot.logs, settings, undefined, snapshot.otherLogs);
   // Files in one folder have the same neighbours, which are slow to open again for each of hundreds.
   for (const sibling of snapshot.logs)
     if (dirname(sibling.uri) === dirname(log.uri))

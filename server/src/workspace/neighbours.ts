@@ -12,8 +12,11 @@ export async function withNeighbourFacts(
   all: Snapshot,
 ): Promise<LogFile[]> {
   const ensemble = await all.ensemble();
-  const clocks = await findZones(all.logs, all.settings, { servers: ensemble.servers });
-  const datedLogs = await dateLogs(all.logs, all.settings, undefined, ensemble.servers);
+  const clocks = await findZones(all.logs, all.settings, {
+    servers: ensemble.servers,
+    otherLogs: all.otherLogs,
+  });
+  const datedLogs = await dateLogs(all.logs, all.settings, undefined, ensemble.servers, all.otherLogs);
   const withFacts = (log: LogFile): LogFile => {
     const node = ensemble.memberOf(log.uri)?.node;
     const myid = node?.facts.find(

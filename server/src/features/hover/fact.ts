@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
 import type { Explanation } from '../../log/token.ts';
 import { formatMoment } from '../../log/zone.ts';
+import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
@@ -54,6 +55,8 @@ export function explainFact(
         ? t('{0} {1} (assumed)', zoneLabel(zone.name), zone.reason)
         : t('{zone} {reason}', { zone: zoneLabel(zone.name), reason: zone.reason }),
     ]);
+  if (times.length > 0 && clock.offsetMs !== 0)
+    times.push([t('Clock'), t('corrected by {0}', formatDelta(-clock.offsetMs))]);
   const change = series && describeValueChange(series, line, context);
   const changes: [string, string][] = change === undefined ? [] : [[t('Change'), change]];
   const pingCard = ping && recordContext && explainPing(ping, recordContext.record, context);

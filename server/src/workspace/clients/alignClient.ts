@@ -15,6 +15,8 @@ export interface Alignment {
   readonly zone?: ZoneSource;
   /** How far its clock is ahead, apart from the time zone. */
   readonly error?: ClockError;
+  /** Set if the sessions show the time zone, but not whether the clock is right. */
+  readonly isZoneOnly?: true;
 }
 
 /** A server usually logs a new session at most this long before its client does, in ms. */
@@ -33,6 +35,9 @@ const MAX_UNCONFIRMED_MS = 60_000;
 const QUARTER_HOUR_MS = 15 * 60_000;
 const MAX_ZONE_MINUTES = 14 * 60;
 const MAX_SESSIONS = 50;
+/** A client and a server log the same trouble of a session within this time. */
+const SAME_TROUBLE_MS = 5 * 60_000;
+const ENDS = new Set(['expired', 'ended', 'closing', 'close-committed', 'expiry-committed']);
 
 /**
  * Measures a client's clock from its newest sessions. The servers created each of them between the client's
@@ -66,7 +71,10 @@ export function alignClient(
     return { ...session, from: session.from + ms, to: session.to + ms };
   });
   const [best] = sharedSessions.sort((a, b) => a.to - b.to);
-  if (!best) return undefined;
+  if (!best) {
+    const zone = allowed.changeZone ? zoneBySharedSessions(sessions, clock, tables) : undefined;
+    return zone && { zone, isZoneOnly: true };
+  }
   const { to } = best;
   const from = Math.max(...sharedSessions.map((session) => session.from));
   if (from - to > MAX_DISAGREEMENT_MS) return undefined;
@@ -105,6 +113,40 @@ export function alignClient(
       error: { aheadMs, steps: [], isCorrected: allowed.correct, isFromClient: true as const, notes },
     }),
   };
+}
+
+/**
+ * Chooses between a client's present time zone, UTC and the servers' by the ends of its sessions.
+ * Undefined if none is better than the present one, and that is known.
+ */
+function zoneBySharedSessions(
+  sessions: readonly ClientSession[],
+  clock: Clock,
+  tables: readonly DatedTable[],
+): ZoneSource | undefined {
+  const shared = sessions
+    .filter(({ id }) => id)
+    .slice(-MAX_SESSIONS)
+    .flatMap(({ id = 0n, events }) =>
+      tables.flatMap(({ table, clock: server }) => {
+        const end = table.get(id)?.steps.find(({ kind }) => ENDS.has(kind));
+        const stamps = events.slice(-MAX_SESSIONS).map(({ at }) => clock.toStamp(at));
+        return end ? { id, stamps, at: server.toInstant(end.stamp), server } : [];
+      }),
+    );
+  // A guess about the servers must not move a client whose time zone has better evidence.
+  const usable = shared.filter(({ server }) => !server.zone.assumed || server.zoneSpan || clock.zone.assumed);
+  for (const name of new Set([clock.zone.name, 'UTC', ...usable.map(({ server }) => server.zone.name)])) {
+    const candidate = inZone(clock, { ...clock.zone, name });
+    const match = usable.find(({ stamps, at }) =>
+      stamps.some((own) => Math.abs(candidate.toInstant(own) - at) <= SAME_TROUBLE_MS),
+    );
+    if (!match) continue;
+    if (name === clock.zone.name && (match.server.zone.assumed || !clock.zone.assumed)) return undefined;
+    const reason = t('from session {0}, which the servers logged too', formatSessionId(match.id));
+    return { name, reason, assumed: match.server.zone.assumed };
+  }
+  return undefined;
 }
 
 /**

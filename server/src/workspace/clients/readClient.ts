@@ -50,7 +50,7 @@ export async function readClient(
   });
   const [main] = logs;
   if (!main) return undefined;
-  const measured = logs.find(({ alignment }) => alignment) ?? main;
+  const measured = logs.find(({ alignment }) => alignment && !alignment.isZoneOnly) ?? main;
   const { zone, error } = measured.alignment ?? {};
   /** A log that shows the creation of no session has the clock of the one that does. */
   const withProcessClock = <Log extends DatedLog>(dated: Log): Log => {
@@ -94,7 +94,8 @@ export async function readClient(
     otherLogs: otherLogs.flatMap(({ uri }) => byUri.get(uri) ?? []).map(withProcessClock),
     library: libraries.includes('Curator') ? 'Curator' : libraries[0],
     address: events.findLast(({ client }) => client)?.client?.replace(/:\d+$/, ''),
-    isAligned: measured.alignment !== undefined && error?.isCorrected !== false,
+    isAligned:
+      measured.alignment !== undefined && !measured.alignment.isZoneOnly && error?.isCorrected !== false,
     span: { from: instant(Math.min(...starts)), to: instant(Math.max(...ends)) },
     ...(dropped.length > 0 && { droppedUntil: instant(Math.max(...dropped)) }),
     gcLogs: gcLogs

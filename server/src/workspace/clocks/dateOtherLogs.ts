@@ -16,14 +16,20 @@ import { abbreviationDoubt, withAbbreviatedZone } from './abbreviatedZone.ts';
 import { type DatedLog, findZones } from './datedLogs.ts';
 import { type SettledLog, settleDayOrder } from './dayOrder.ts';
 import { findTimeDoubt } from './fitZone.ts';
-import { continuedArchives, rotationKey, sampledStamps, spanOfTimes } from './sampledStamps.ts';
+import {
+  affordableStamps,
+  continuedArchives,
+  isLargeArchive,
+  MAX_AFFORDABLE_BYTES,
+  rotationKey,
+  sampledStamps,
+  spanOfTimes,
+} from './sampledStamps.ts';
 import { clockOfUnfolded, unfoldedLog } from './unfold.ts';
 import { addYears, needsYearCount, withCountedYears, withYears, yearReason, yearsToAdd } from './years.ts';
 import type { ServerOfLog } from './zones.ts';
 
 const CONCURRENCY = 8;
-/** A larger log is not decompressed or indexed only to find its clock. */
-const MAX_READ_BYTES = 64 << 20;
 
 /** A log with the local times that it covers. */
 interface PlacedLog extends LogWithClock {
@@ -66,13 +72,15 @@ export async function dateOtherLogs(
   const fallbackZone = usualZone(logs, clocks);
   const orFallback = ({ log, clock }: LogWithClock): LogWithClock => {
     const keepsZone =
-      !clock.zone.assumed || (log.dialect.zoneAbbreviation !== undefined && clock.zoneSpan !== undefined);
+      !clock.zone.assumed ||
+      clock.isFromHost ||
+      (log.dialect.zoneAbbreviation !== undefined && clock.zoneSpan !== undefined);
     const assumed = fallbackZone && !keepsZone ? localClock(fallbackZone, clock.offsetMs) : clock;
     return withAbbreviatedZone({ log, clock: assumed }, referenceTime);
   };
   const continued = continuedArchives(localLogs);
   const placed = await mapConcurrently(withClocks(localLogs), CONCURRENCY, async (entry) =>
-    placeInYears(orFallback(entry), await stampsOf(entry.log, continued), references),
+    placeInYears(orFallback(entry), await affordableStamps(entry.log, continued), references),
   );
   const usedOffsets = [...new Set([...clocks.values()].map(({ zone }) => zone.name))].map((zone) =>
     offsetMinutes(zone, serverSpans[0]?.to ?? 0),
@@ -125,12 +133,6 @@ const folderOf = ({ path, uri }: LogFile): string => serverFolderOf(path ?? uri)
 const hasFullDates = ({ dialect: { timeBase, isYearless } }: LogFile): boolean =>
   !isYearless && (timeBase === 'local' || timeBase === 'utc');
 
-const isLargeArchive = ({ compressed, size }: LogFile): boolean =>
-  compressed?.isUnpacked() === false && size > MAX_READ_BYTES;
-
-const stampsOf = async (log: LogFile, continued: ReadonlySet<LogFile>): Promise<readonly Stamp[]> =>
-  continued.has(log) || isLargeArchive(log) ? [log.compressed?.firstStamp ?? []].flat() : sampledStamps(log);
-
 /** Returns the time that each log covers with its rotated files. */
 async function spansOfRotations(logs: readonly LogWithClock[]): Promise<Span[]> {
   const continued = continuedArchives(logs.map(({ log }) => log));
@@ -139,7 +141,7 @@ async function spansOfRotations(logs: readonly LogWithClock[]): Promise<Span[]> 
     const times: number[] = [];
     for (const part of parts) {
       const isContinued = continued.has(part.log);
-      const stamps = await (isContinued ? stampsOf(part.log, continued) : sampledStamps(part.log));
+      const stamps = await (isContinued ? affordableStamps(part.log, continued) : sampledStamps(part.log));
       const isAmbiguous =
         !isContinued && stamps.some((at) => foldsBetween(part.clock.zone.name, at, at).length > 0);
       const log =
@@ -217,7 +219,7 @@ async function toDated(
     foldsBetween(clock.zone.name, stamp(local.from), stamp(local.to)).length === 0
   )
     return { log, clock: dated };
-  const control = { readAll: log.size <= MAX_READ_BYTES };
+  const control = { readAll: log.size <= MAX_AFFORDABLE_BYTES };
   const unfolded = await unfoldedLog(log, clock, control, {
     years,
     othersEnd: spanOfTimes(others.map(({ to }) => to))?.to,
@@ -225,17 +227,18 @@ async function toDated(
   return unfolded ? { log: unfolded, clock: clockOfUnfolded(unfolded, dated) } : { log, clock: dated };
 }
 
-/** Returns the time zone of most logs, as the fallback for a log that has none. */
+/** Returns the time zone of most logs, as the fallback for a log that has none. A guess keeps its own reason. */
 function usualZone(logs: readonly LogFile[], clocks: ReadonlyMap<string, Clock>): ZoneSource | undefined {
-  const names = logs.flatMap(({ uri, dialect }) =>
-    dialect.timeBase === 'local' ? (clocks.get(uri)?.zone.name ?? []) : [],
+  const zones = logs.flatMap(({ uri, dialect }) =>
+    dialect.timeBase === 'local' ? (clocks.get(uri)?.zone ?? []) : [],
   );
-  const count = (name: string): number => names.filter((other) => other === name).length;
-  const [name] = [...new Set(names)].sort((a, b) => count(b) - count(a));
-  if (name === undefined) return undefined;
+  const known = zones.filter(({ assumed }) => !assumed);
+  const byName = listsBy(known.length > 0 ? known : zones, ({ name }) => name);
+  const zone = [...byName.values()].sort((a, b) => b.length - a.length)[0]?.[0];
+  if (!zone || zone.assumed) return zone;
   return {
-    name,
-    reason: t('assumed, because this log has no time zone and most other logs use {0}', name),
+    name: zone.name,
+    reason: t('assumed, because this log has no time zone and most other logs use {0}', zone.name),
     assumed: true,
   };
 }

@@ -5,9 +5,9 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
+import { withMacOffsetsAssumed } from './macOffsets.ts';
 import { withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
-import { withZonesByJvmStart } from './zoneByJvmStart.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -29,6 +29,8 @@ export type ClockErrors = ReadonlyMap<string, ClockError>;
 export interface ClockOptions extends TaskControl {
   /** The server of each log. A server's other logs may reveal its time zone. */
   readonly servers?: ServerOfLog | undefined;
+  /** The logs of other programs, which may state the UTC offset of a host. */
+  readonly otherLogs?: readonly LogFile[] | undefined;
   /** Measured errors, which the clocks then correct or report. */
   readonly errors?: ClockErrors | undefined;
   /** Reads large logs too, to resolve the hour that repeats when daylight saving time ends. */
@@ -47,7 +49,9 @@ export async function datedLogs(
   options: ClockOptions = {},
 ): Promise<DatedLog[]> {
   const withDates =
-    options.datesUptimes === false ? logs : await dateLogs(logs, settings, options.signal, options.servers);
+    options.datesUptimes === false
+      ? logs
+      : await dateLogs(logs, settings, options.signal, options.servers, options.otherLogs);
   const { logs: all, clocks } = await resolveClocks(withDates, settings, options);
   const names = nodeNames(all);
   return all.flatMap((log) => {
@@ -99,10 +103,14 @@ export async function resolveClocks(
 export async function findZones(
   logs: readonly LogFile[],
   settings: Settings,
-  { servers, ...control }: ClockOptions,
+  { servers, otherLogs, ...control }: ClockOptions,
 ): Promise<ReadonlyMap<string, Clock>> {
-  const clocks = await withZonesByTransactions(logs, await clocksOf(logs, settings, servers), control);
-  return withSeasons(logs, await withZonesByJvmStart(logs, clocks), control);
+  const clocks = await withZonesByTransactions(
+    logs,
+    await clocksOf(logs, settings, servers, otherLogs),
+    control,
+  );
+  return withSeasons(logs, await withMacOffsetsAssumed(logs, clocks), control);
 }
 
 /** Returns the clocks with their errors applied. */

@@ -15,6 +15,8 @@ const OFFSETS = [
 const length = ({ from, to }: Span): number => to - from;
 const overlap = (a: Span, b: Span): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
 
+export const isNear = (a: Span, b: Span): boolean => overlap(a, b) >= -NEAR_SERVER_LOG_MS;
+
 /**
  * Tests whether a log overlaps no server log when read with the offset `minutes`, and finds the offsets with
  * which it would. `usedOffsets` are those of the other logs. Undefined if it overlaps one, or there is none.
@@ -25,8 +27,7 @@ export function findTimeDoubt(
   servers: readonly Span[],
   usedOffsets: readonly number[] = [],
 ): TimeDoubt | undefined {
-  if (servers.length === 0 || servers.some((server) => overlap(span, server) >= -NEAR_SERVER_LOG_MS))
-    return undefined;
+  if (servers.length === 0 || servers.some((server) => isNear(span, server))) return undefined;
   const overlapsHalf = (offset: number, ofMs: (server: Span) => number): boolean => {
     const shiftMs = (minutes - offset) * MINUTE_MS;
     const shifted = { from: span.from + shiftMs, to: span.to + shiftMs };

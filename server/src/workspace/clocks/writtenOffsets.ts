@@ -17,6 +17,9 @@ export interface OffsetPeriod extends Span {
   readonly startedAt?: number;
 }
 
+/** The logs whose timestamps have a UTC offset. */
+export type Offsets = ReadonlyMap<LogFile, readonly OffsetPeriod[]>;
+
 /** The time zone that the timestamps of some logs show, and the time for which they show it. */
 export interface WrittenZone {
   readonly name: string;
@@ -33,7 +36,7 @@ const SMALL_ARCHIVE_BYTES = 1 << 20;
 const CONCURRENCY = 8;
 
 /** Reads the UTC offsets of each log whose timestamps have one. Never rejects. */
-export async function readOffsets(all: readonly LogFile[]): Promise<Map<LogFile, readonly OffsetPeriod[]>> {
+export async function readOffsets(all: readonly LogFile[]): Promise<Offsets> {
   const logs = all.filter(({ dialect }) => dialect.writtenOffset !== undefined);
   const continued = continuedArchives(logs);
   const entries = await mapConcurrently(logs, CONCURRENCY, async (log) => {

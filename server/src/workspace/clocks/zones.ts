@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { basename, dirname } from 'node:path';
 import { usualZoneOfNotes } from '../../files/excerpts/notesZone.ts';
-import type { LogFile } from '../../files/logFile.ts';
+import { foldersFrom } from '../../files/genericFolder.ts';
+import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments } from '../../log/cached.ts';
@@ -11,9 +12,11 @@ import { systemZone } from '../../log/zone.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingFor } from '../settings.ts';
+import { checkBorrowedZones } from './checkZones.ts';
+import { HostZones } from './hostZones.ts';
 import { rotationKey } from './sampledStamps.ts';
 import { clockOfUnfolded } from './unfold.ts';
-import { type OffsetPeriod, readOffsets, type WrittenZone, writtenZone } from './writtenOffsets.ts';
+import { type Offsets, readOffsets, type WrittenZone, writtenZone } from './writtenOffsets.ts';
 
 /** Maps each log's URI to a key for its server. Logs with equal keys belong to one server. */
 export type ServerOfLog = ReadonlyMap<string, string>;
@@ -25,40 +28,57 @@ export type ServerOfLog = ReadonlyMap<string, string>;
  * 2. The setting for the server or file.
  * 3. Another log of the same server that has a UTC offset, preferably one that the server process wrote. The
  * folders or `nodes` identify the server.
- * 4. The offset that the other servers' logs agree on (marked as assumed).
- * 5. This machine's time zone (marked as assumed).
+ * 4. The offset in another program's log on its host, among `logs` or `otherLogs`.
+ * 5. The offset that the other servers' logs agree on, or else the other hosts' logs.
+ * 6. This machine's time zone.
+ *
+ * The last three are marked as assumed. A borrowed offset gives way to UTC if the log lines up only then.
  */
 export const clocksOf: (
   logs: readonly LogFile[],
   settings: Settings,
   nodes?: ServerOfLog,
+  otherLogs?: readonly LogFile[],
 ) => Promise<ReadonlyMap<string, Clock>> = cachedByArguments(findClocks);
 
 async function findClocks(
   logs: readonly LogFile[],
   settings: Settings,
   nodes: ServerOfLog = new Map(),
+  otherLogs: readonly LogFile[] = [],
 ): Promise<ReadonlyMap<string, Clock>> {
   const yielder = new Yielder();
   const names = nodeNames(logs);
   await yielder.yieldIfDue();
-  // Logs of other programs are no evidence, because they may use a different time zone.
+  const offsets = await readOffsets([...logs, ...otherLogs]);
   const evidence = new ZoneEvidence(
     logs.filter(({ recognition }) => !recognition.format.isGeneric),
     nodes,
-    await readOffsets(logs),
+    offsets,
   );
   const clocks = new Map<string, Clock>();
+  const borrowed = new Map<LogFile, Clock>();
   for (const log of logs) {
-    clocks.set(log.uri, clockOf(log, evidence, names.get(log.path ?? ''), settings));
+    const clock = clockOf(log, evidence, names.get(log.path ?? ''), settings);
+    clocks.set(log.uri, clock);
+    if (isBorrowed(log, clock)) borrowed.set(log, clock);
     await yielder.yieldIfDue();
   }
+  for (const [uri, clock] of await checkBorrowedZones(borrowed, offsets)) clocks.set(uri, clock);
   return clocks;
+}
+
+/** Whether a log's time zone is that of another log, and can be checked. ZooKeeper uses that of its own JVM. */
+function isBorrowed(log: LogFile, { zone, zoneSpan }: Clock): boolean {
+  const { dialect, quoted, folds } = log;
+  if (!zoneSpan || quoted || folds || dialect.timeBase !== 'local') return false;
+  const isPlain = !(dialect.isYearless || dialect.dayOrders || dialect.zoneAbbreviation);
+  return isPlain && (isFromOtherProgram(log) || log.isOwn !== undefined || zone.assumed);
 }
 
 function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined, settings: Settings): Clock {
   const offsetMs = settingFor(settings.offsets, log.path ?? log.uri, node)?.value ?? 0;
-  const { brief, zoneSpan, ...zone } = zoneOf(log, evidence, node, settings);
+  const { brief, zoneSpan, isFromHost, ...zone } = zoneOf(log, evidence, node, settings);
   const clock = clockOfUnfolded(
     log,
     (log.dialect.timeBase === 'local' ? localClock : utcClock)(zone, offsetMs),
@@ -67,13 +87,14 @@ function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined,
   return {
     ...clock,
     ...(zoneSpan && { zoneSpan }),
+    ...(isFromHost && { isFromHost }),
     ...(brief ? { brief } : {}),
     ...(undated === undefined ? {} : { undated }),
   };
 }
 
 /** A time zone with a brief version of its reason, if there is one. */
-type FoundZone = ZoneSource & Pick<Clock, 'brief' | 'zoneSpan'>;
+type FoundZone = ZoneSource & Pick<Clock, 'brief' | 'zoneSpan' | 'isFromHost'>;
 
 function zoneOf(
   log: LogFile,
@@ -105,7 +126,9 @@ function zoneOf(
     log.fromNeighbours?.zone ??
     evidence.fromSameServer(log) ??
     evidence.nearby(log) ??
+    evidence.hosts.onHost(log) ??
     evidence.commonOffset ??
+    evidence.hosts.onSite(log) ??
     evidence.inNotes(log) ??
     evidence.systemZone
   );
@@ -142,6 +165,7 @@ class ZoneEvidence {
   readonly commonOffset: FoundZone | undefined;
   /** This machine's time zone, the last resort. */
   readonly systemZone = assumedSystemZone();
+  readonly hosts: HostZones;
   readonly #offsetLogsByNode = new Map<string, LogFile[]>();
   readonly #nodes: ServerOfLog;
   readonly #offsets: Offsets;
@@ -158,6 +182,7 @@ class ZoneEvidence {
 
   constructor(logs: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets) {
     this.#offsets = offsets;
+    this.hosts = new HostZones(offsets);
     this.#inFile = listsBy(
       logs.filter(({ uri }) => uri.includes('#')),
       ({ uri }) => fileOf(uri),
@@ -230,13 +255,6 @@ class ZoneEvidence {
   }
 }
 
-/** Returns a folder and all its ancestors. */
-function foldersFrom(folder: string | undefined): string[] {
-  const folders: string[] = [];
-  for (let at = folder; at !== undefined && at !== folders.at(-1); at = dirname(at)) folders.push(at);
-  return folders;
-}
-
 const hasOffset = (log: LogFile): boolean => log.dialect.writtenOffset !== undefined;
 
 function examineFolder(logs: readonly LogFile[]): FolderSummary {
@@ -286,8 +304,6 @@ function preferServerProcess(offsetLogs: readonly LogFile[]): readonly LogFile[]
 }
 
 const titleOf = (log: LogFile | undefined): string => (log ? t(log.recognition.format.title) : t('log'));
-
-type Offsets = ReadonlyMap<LogFile, readonly OffsetPeriod[]>;
 
 /** A time zone, and a log that shows it. */
 type SourcedZone = WrittenZone & { readonly source: LogFile | undefined };

@@ -36,6 +36,7 @@ export async function dateLogs(
   settings: Settings,
   signal?: AbortSignal,
   owners?: ServerOfLog,
+  otherLogs: readonly LogFile[] = [],
 ): Promise<LogFile[]> {
   const undated = logs.filter((log) => log.dialect.timeBase === 'uptime');
   if (undated.length === 0) return [...logs];
@@ -43,14 +44,15 @@ export async function dateLogs(
   const nodeOf: NodeOf = ({ uri, path }) => owners?.get(uri) ?? names.get(path ?? '');
   // A log that is too large to decompress for dating becomes usable once something else has decompressed it.
   const state = [
-    [...logs],
+    [...logs, ...otherLogs],
     settings,
     logs.map(nodeOf),
     logs.map(({ compressed }) => compressed?.isUnpacked()),
   ];
   const cachedResult = recentResults.find((entry) => areSame(entry.state, state));
   if (cachedResult) return [...cachedResult.result];
-  const result = await dateAll(logs, undated, nodeOf, settings, signal);
+  const clocks = await clocksOf(logs, settings, undefined, otherLogs);
+  const result = await dateAll(logs, undated, nodeOf, clocks, signal);
   if (logs.some(couldNotBeRead)) return result;
   recentResults.unshift({ state, result });
   recentResults.length = Math.min(recentResults.length, MAX_KEPT);
@@ -67,10 +69,9 @@ async function dateAll(
   logs: readonly LogFile[],
   undated: readonly LogFile[],
   nodeOf: NodeOf,
-  settings: Settings,
+  clocks: ReadonlyMap<string, Clock>,
   signal: AbortSignal | undefined,
 ): Promise<LogFile[]> {
-  const clocks = await clocksOf(logs, settings);
   const datedByUri = new Map<string, LogFile>();
   // Only a log with dates, in a format that recognises process starts and exits (`stepAt`), can date another.
   const serverLogs = listsBy(

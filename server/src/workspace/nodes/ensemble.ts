@@ -77,7 +77,13 @@ export async function initialRoster(
     { ...sources, logs: withinDecompressionLimit(sources.logs, maxDecompressedBytes) },
     control,
   );
-  const logs = await dateLogs(sources.logs, sources.settings, control.signal, serversOf(roster));
+  const logs = await dateLogs(
+    sources.logs,
+    sources.settings,
+    control.signal,
+    serversOf(roster),
+    sources.otherLogs,
+  );
   return { logs, roster: areSame(logs, sources.logs) ? roster : withLogs(roster, logs) };
 }
 
@@ -117,6 +123,7 @@ export async function ensembleOf(
     ...control,
     errors,
     servers: serversOf(first),
+    otherLogs: sources.otherLogs,
   });
   const roster = logs === sources.logs ? first : await rosterOf({ ...sources, logs }, control);
   const yielder = new Yielder(control);
