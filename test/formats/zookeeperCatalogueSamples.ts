@@ -34,6 +34,7 @@ S08 NIOServerCnxnFactory INFO binding to port 0.0.0.0/0.0.0.0:2181 ⇒ address=0
 S08 NettyServerCnxnFactory INFO binding to port /10.255.0.96:2181, /0.0.0.0:2181 ⇒ address=10.255.0.96:2181; localAddress=0.0.0.0:2181
 S09 ServerCnxnFactory INFO Using org.apache.zookeeper.server.NIOServerCnxnFactory as server connection factory ⇒ factory=org.apache.zookeeper.server.NIOServerCnxnFactory
 S10 JettyAdminServer INFO Started AdminServer on address 0.0.0.0, port 8080 and command URL /commands ⇒ adminHost=0.0.0.0; port=8080; url=/commands
+S10 JettyAdminServer INFO Started AdminServer on port 8080, command URL /commands ⇒ port=8080; url=/commands
 S11 QuorumPeerMain ERROR Invalid config, exiting abnormally ⇒ problem=Invalid config
 S11 ZooKeeperServerMain ERROR Unable to access datadir, exiting abnormally ⇒ problem=Unable to access datadir
 S11 QuorumPeerMain ERROR Unexpected exception, exiting abnormally ⇒ problem=Unexpected exception
@@ -88,6 +89,7 @@ X02 ZKAuditProvider INFO ZooKeeper audit is disabled.
 X03 ServerCnxnFactory WARN maxCnxns is not configured, using default value 0. ⇒ value=0
 X03 ServerCnxnFactory WARN maxCnxns should be greater than or equal to 0, using default value 0. ⇒ value=0
 X04 QuorumPeer INFO currentEpoch not found! Creating with a reasonable default of 273. This should only happen when you are upgrading your installation ⇒ file=currentEpoch; epoch=273
+X04 QuorumPeer INFO currentEpoch not found! Creating with a reasonable default. This should only happen when you are upgrading your installation ⇒ file=currentEpoch
 X05 AdminServerFactory WARN Unable to load jetty, not starting JettyAdminServer
 X05 QuorumPeer WARN Problem starting AdminServer
 X05 QuorumPeer WARN Problem stopping AdminServer
@@ -260,6 +262,7 @@ X13 LearnerHandler WARN Ignoring unexpected exception
 X13 LearnerHandler WARN Unexpected interruption
 X14 Leader$LearnerCnxAcceptor WARN Exception while shutting down acceptor.
 X14 Leader WARN Ignoring unexpected exception during close ServerSocket[addr=/10.255.0.109,localport=2888]
+X14 Leader WARN exception while shutting down acceptor: java.net.SocketException: Socket closed
 X15 Learner WARN Committing 0x11100200bfb, but next proposal is 0x11100200c00 ⇒ zxid=0x11100200bfb; next=0x11100200c00
 X15 Learner WARN Committing 1172528172027, but next proposal is 1172528172032 ⇒ zxid=0x11100200bfb; next=0x11100200c00
 X15 Learner WARN Committing 11100200bfb, but next proposal is 11100200c00 ⇒ zxid=0x11100200bfb; next=0x11100200c00
@@ -385,6 +388,7 @@ N09b RateLogger WARN [7 times] Message:Error accepting new connection: Too many 
 N17 ClientCnxn$SendThread WARN Client session timed out, have not heard from server in 2671ms for sessionid 0x2001776d0d90000 ⇒ durationMs=2671; sessionId=0x2001776d0d90000
 N17 ClientCnxn$SendThread INFO Client session timed out, have not heard from server in 2671ms for sessionid 0x0, closing socket connection and attempting reconnect ⇒ durationMs=2671; sessionId=0x0
 N17 ClientCnxn$SendThread WARN Client session timed out, have not heard from server in 2671ms for session id 0x2001776d0d90000 ⇒ durationMs=2671; sessionId=0x2001776d0d90000
+N17 ClientCnxn WARN Client connection timed out, have not heard from server in 4000ms for session id 0x100000a2b3c0001 ⇒ durationMs=4000; sessionId=0x100000a2b3c0001
 N16 ClientCnxn$SendThread INFO Session establishment complete on server zk1/10.255.0.143:2181, sessionid = 0x2001776d0d90000, negotiated timeout = 4000 ⇒ address=10.255.0.143:2181; sessionId=0x2001776d0d90000; timeoutMs=4000
 N16 ClientCnxn$SendThread INFO Session establishment complete on server zk1/10.255.0.143:2181, session id = 0x2001776d0d90000, negotiated timeout = 4000 ⇒ address=10.255.0.143:2181; sessionId=0x2001776d0d90000; timeoutMs=4000
 D01 FileTxnLog WARN fsync-ing the write ahead log in SyncThread:2 took 5003ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide ⇒ syncThread=SyncThread:2; durationMs=5003

@@ -79,7 +79,7 @@ export const ZOOKEEPER_NAMES = {
 
   'zookeeper.clientCnxnSocket': ['client'],
   'zk.WithMaxBufferSize': ['client'],
-  'zookeeper.sasl.client': ['client'],
+  'zookeeper.sasl.client': ['client', '3.4.6', '3.5.0'],
   'zookeeper.client.secure': ['client', '3.5.1'],
   'zookeeper.ssl.keyStore.location': ['client', '3.5.1'],
 

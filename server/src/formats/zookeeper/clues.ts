@@ -44,8 +44,8 @@ function boundsIn(lines: readonly string[]): Clue[] {
     const versions =
       header && classify(header.className, withoutNuls.slice(header.messageStart).trimEnd())?.row.versions;
     if (versions === undefined) return;
-    const from = /^(\d+\.\d+(?:\.\d+)?) and later/.exec(versions)?.[1];
-    const upTo = /^(?:up|\d[\d.]*) to (\d+\.\d+(?:\.\d+)?)(?:;|$)/.exec(versions)?.[1];
+    const from = /^(\d+\.\d+(?:\.\d+)?)(?:, [\d.]+)* and later/.exec(versions)?.[1];
+    const upTo = /^[^;]* to (\d+\.\d+(?:\.\d+)?)(?:;|$)/.exec(versions)?.[1];
     const lower = from === undefined ? undefined : boundOf(from, t('{0} or later', from), line);
     const upper = upTo === undefined ? undefined : boundOf(upTo, t('{0} or earlier', upTo), line);
     if (lower && (!lowerBound || compare(lower.version, lowerBound.version) > 0)) lowerBound = lower;

@@ -25,7 +25,7 @@ export const configuration = [
     levels: ['INFO'],
     classes: ['QuorumPeerConfig'],
     templates: ['Defaulting to majority quorums'],
-    versions: '3.2 and later',
+    versions: '3.2 to 3.4.14',
     meaning: 'Normal. A quorum is more than half of the voting servers.',
     distinctive: true,
   },
@@ -200,7 +200,7 @@ export const configuration = [
     levels: ['ERROR'],
     classes: ['PrepRequestProcessor'],
     templates: ['Reconfig operation requested but reconfig feature is disabled.'],
-    versions: '3.5 and later',
+    versions: '3.5.3 and later',
     meaning:
       'A client asked for a reconfig, and nothing changed. That needs reconfigEnabled=true on all servers.',
     distinctive: true,

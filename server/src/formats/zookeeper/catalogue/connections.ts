@@ -21,7 +21,7 @@ export const connections = [
       'Closed socket connection for client {address} which had sessionid {session}',
       'Closed socket connection for client {address} (no session established for client)',
     ],
-    versions: '3.3 to 3.5.10',
+    versions: '3.3 and later',
     meaning:
       'A client connection was closed. Unless the client closed its session too, the session stays valid until it times out.',
     distinctive: true,
@@ -74,7 +74,7 @@ export const connections = [
       'CancelledKeyException causing close of session {session}',
       'CancelledKeyException stack trace',
     ],
-    versions: '3.4.11 and later',
+    versions: '3.4 and later',
     meaning: 'One thread closed the connection while another thread was still using it.',
     harmless: true,
     distinctive: true,
@@ -99,7 +99,7 @@ export const connections = [
       'Refusing session request for client {address} as it has seen zxid {clientZxid:zxid} our last zxid is {lastZxid:zxid} client must try another server',
       'Refusing session({session}) request for client {address} as it has seen zxid {clientZxid:zxid} our last zxid is {lastZxid:zxid} client must try another server',
     ],
-    versions: '3.3 and later',
+    versions: '3.3 and later; includes the session id from 3.9.2',
     meaning:
       'The client has seen a newer zxid than this server has, so it must try another server. If it repeats, the server lost or replaced its data. Restore the data before you restart the client.',
     whatToCheck:
@@ -272,6 +272,7 @@ export const connections = [
     templates: [
       'Client session timed out, have not heard from server in {ms}ms for sessionid {session}…',
       'Client session timed out, have not heard from server in {ms}ms for session id {session}…',
+      'Client connection timed out, have not heard from server in {ms}ms for session id {session}…',
     ],
     versions: 'all, in client logs',
     meaning:
@@ -307,7 +308,7 @@ export const connections = [
     levels: ['ERROR'],
     classes: ['ZooKeeperServer'],
     templates: ['Unable to process request…'],
-    versions: '3.4 and later',
+    versions: '3.4.4 and later',
     meaning: 'A request could not be passed on for processing, and gets no answer. The exception shows why.',
   },
 ] as const satisfies readonly CatalogueRow[];

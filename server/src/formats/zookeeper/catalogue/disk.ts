@@ -251,7 +251,7 @@ export const disk = [
     levels: ['ERROR'],
     classes: ['QuorumPeer'],
     templates: ['Failed to write new file {path}'],
-    versions: 'up to 3.4',
+    versions: '3.4.4 to 3.4.14',
     meaning:
       'The epoch could not be written to disk, so this server cannot join its leader. Check free space and permissions in dataDir.',
     scan: true,
@@ -288,7 +288,7 @@ export const disk = [
     levels: ['ERROR'],
     classes: ['QuorumPeer'],
     templates: ['Error writing next dynamic config file to disk…'],
-    versions: '3.5 and later',
+    versions: '3.5.1 and later',
     meaning:
       'The proposed server list could not be saved beside zoo.cfg. The server keeps running, but reconfiguration needs that directory to be writable.',
     distinctive: true,

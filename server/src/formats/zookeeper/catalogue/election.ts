@@ -136,7 +136,7 @@ export const election = [
       'Ignoring notification from non-cluster member {peer}',
       'Ignoring notification for sid {votedMyid:n} from non-quorum member sid {peer}',
     ],
-    versions: '3.4.13, 3.5.4 and later',
+    versions: '3.4 and later',
     meaning:
       'A vote came from, or was cast for, a server that is not in this configuration. The servers disagree about the ensemble membership.',
     whatToCheck: 'The `server.N` lines on all servers. They must match.',

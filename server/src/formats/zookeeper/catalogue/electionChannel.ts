@@ -271,7 +271,7 @@ export const electionChannel = [
     levels: ['WARN'],
     classes: ['QuorumPeer'],
     templates: ['Failed to resolve address: {host:rest}'],
-    versions: '3.4.7 to 3.5.10',
+    versions: '3.4.7 to 3.4.14, 3.5.1 to 3.5.10',
     meaning:
       'A name in a server.N line does not resolve. This is normal while that pod is down. Otherwise check DNS and /etc/hosts.',
   },

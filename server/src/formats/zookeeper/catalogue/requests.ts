@@ -101,7 +101,7 @@ export const requests = [
       'unknown type {operation:rest}',
       'Received packet at server of unknown type {operation:rest}',
     ],
-    versions: '3.0 and later',
+    versions: '3.4.6 and later',
     meaning:
       'The request type is unknown to this ZooKeeper version. The client is newer than the server, or it is not a ZooKeeper client.',
   },

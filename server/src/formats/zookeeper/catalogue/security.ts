@@ -201,7 +201,7 @@ export const security = [
     levels: ['ERROR'],
     classes: ['ServerCnxnFactory'],
     templates: ['No JAAS configuration section named …'],
-    versions: '3.4 and later',
+    versions: '3.4.4 and later',
     meaning:
       'The JAAS file lacks the section for this server, so the server cannot start. Check the file that java.security.auth.login.config names.',
     distinctive: true,
@@ -239,7 +239,7 @@ export const security = [
     levels: ['ERROR'],
     classes: ['SaslQuorumServerCallbackHandler'],
     templates: ['SASL authorization completed, {user:text} is not authorized to connect'],
-    versions: '3.4 and later',
+    versions: '3.4.10, 3.5.4 and later',
     meaning:
       'Another server authenticated, but the host in its principal is not in the server.N lines of this one.',
     distinctive: true,
@@ -251,7 +251,7 @@ export const security = [
     levels: ['WARN'],
     classes: ['SaslQuorumAuthServer'],
     templates: ['Maintaining learner connection despite SASL authentication failure.…'],
-    versions: '3.4 and later',
+    versions: '3.4.10, 3.5.4 and later',
     meaning:
       'Another server failed SASL authentication, and is accepted because quorum.auth.serverRequireSasl is false.',
     distinctive: true,
@@ -263,7 +263,7 @@ export const security = [
     levels: ['ERROR'],
     classes: ['X509AuthenticationProvider'],
     templates: ['Failed to trust certificate…'],
-    versions: '3.5 and later',
+    versions: '3.5.1 and later',
     meaning:
       'The certificate of a client is not trusted. Check ssl.trustStore.location, and that the certificate is still valid.',
   },
@@ -274,7 +274,7 @@ export const security = [
     levels: ['ERROR'],
     classes: ['X509AuthenticationProvider'],
     templates: ['Failed to create key manager', 'Failed to create trust manager'],
-    versions: '3.5 and later',
+    versions: '3.5.1 and later',
     meaning:
       'The key store or trust store for clients could not be loaded. Check its location, password and type.',
   },

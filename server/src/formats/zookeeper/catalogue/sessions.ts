@@ -260,7 +260,7 @@ export const sessions = [
       'Checking session {session}…',
       'Session closing: {session}',
     ],
-    versions: '3.5 and later',
+    versions: '3.4 and later',
     meaning: 'The session tracker is adding, checking or removing a session.',
   },
 ] as const satisfies readonly CatalogueRow[];

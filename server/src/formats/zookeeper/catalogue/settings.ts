@@ -55,7 +55,10 @@ export const settings = [
     title: 'AdminServer started',
     levels: ['INFO'],
     classes: ['JettyAdminServer'],
-    templates: ['Started AdminServer on address {adminHost:text}, port {port:n} and command URL {url:rest}'],
+    templates: [
+      'Started AdminServer on address {adminHost:text}, port {port:n} and command URL {url:rest}',
+      'Started AdminServer on port {port:n}, command URL {url:rest}',
+    ],
     versions: '3.5.0 and later',
     meaning: 'The AdminServer is listening for HTTP requests on this port.',
     distinctive: true,
@@ -200,6 +203,7 @@ export const settings = [
     classes: ['QuorumPeer'],
     templates: [
       '{file:text} not found! Creating with a reasonable default of {epoch}. This should only happen when you are upgrading your installation',
+      '{file:text} not found! Creating with a reasonable default. This should only happen when you are upgrading your installation',
     ],
     versions: '3.4 and later',
     meaning:

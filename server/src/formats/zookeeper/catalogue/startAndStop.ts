@@ -110,7 +110,7 @@ export const startAndStop = [
     levels: ['INFO'],
     classes: ['ServerCnxnFactory'],
     templates: ['Using {factory:text} as server connection factory'],
-    versions: '3.4.11 and later',
+    versions: '3.4.11, 3.5.4 and later',
     meaning: 'Shows whether client connections use Java NIO or Netty.',
     distinctive: true,
   },

@@ -21,7 +21,7 @@ export const threads = [
     levels: ['INFO'],
     classes: ['ZooKeeperServerListenerImpl', 'ZooKeeperServer'],
     templates: ['Thread {failedThread:text} exits, error code {code:n}'],
-    versions: '3.4.7 and later',
+    versions: '3.4.7, 3.5.1 and later',
     meaning: 'A critical thread died just before this line, so the server shuts down.',
   },
   {
