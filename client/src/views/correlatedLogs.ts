@@ -106,7 +106,7 @@ function children(
     ];
   if (branch.kind === 'node') {
     // GC verdicts name servers by their folders, so match the names of this server's logs too.
-    const names = new Set([branch.node, ...branch.logs.map(({ node }) => node)]);
+    const names = new Set([branch.node, ...branch.logs.map(({ client, node }) => client ?? node)]);
     const gcRows = [...names].flatMap((name) => (name === undefined ? [] : gcBranches(gc, name)));
     return [...gcRows, ...logBranches(branch.logs)];
   }
@@ -145,10 +145,10 @@ function serverBranches({ logs, gc = [], pivot }: Correlation): CorrelationBranc
     else {
       const nodeLogs = [log];
       byNode.set(label, nodeLogs);
-      branches.push({ kind: 'node', label, node: log.node, logs: nodeLogs });
+      branches.push({ kind: 'node', label, node: log.client ?? log.node, logs: nodeLogs });
     }
   }
-  const serversWithLogs = new Set(logs.map(({ node }) => node));
+  const serversWithLogs = new Set(logs.map(({ client, node }) => client ?? node));
   for (const { node } of gc)
     if (node !== undefined && !serversWithLogs.has(node))
       branches.push({

@@ -35,7 +35,7 @@ export function commonStartDay(
 /** Formats `Around 10:32:31.666 +08:00 · server 9 (leader)`. */
 export function correlationTitle({ pivot }: Correlation): string {
   const time = withPrecisionOf(pivot, timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes));
-  const { myid, name = pivot.node, state, role = state } = pivot.member ?? {};
+  const { myid, name = pivot.client ?? pivot.node, state, role = state } = pivot.member ?? {};
   const server = myid === undefined ? name : t('server {0}', myid);
   const label = server !== undefined && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
   return visibleText(

@@ -93,15 +93,15 @@ function foldRoutineGc(rows: (LogHits | FoldedLogs)[], answer: Correlation): (Lo
   return rows.flatMap((row) => (row === parts[0] ? [folded] : routine.has(row) ? [] : [row]));
 }
 
-/** Names the server of a log: `server 4`, with its folder if another folder has the same myid. */
+/** Names the client or server of a log: `server 4`, with its folder if another folder has the same myid. */
 export function serverNameOf(uri: string, { pivot, logs }: Correlation): string | undefined {
   const all = [pivot, ...logs];
-  const { member, node } = all.find((log) => log.uri === uri) ?? {};
+  const { member, client, node } = all.find((log) => log.uri === uri) ?? {};
   const excerptLine = /#L(\d+)(?:\.\d+)?$/.exec(uri)?.[1];
   // The row already shows the Markdown line at which the excerpt starts.
   if (member?.myid === undefined && excerptLine && node === t('excerpt at line {0}', excerptLine))
     return undefined;
-  if (member?.myid === undefined) return member?.name ?? node;
+  if (member?.myid === undefined) return member?.name ?? client ?? node;
   const server = t('server {0}', member.myid);
   const isShared = all.some((log) => log.member?.myid === member.myid && log.member?.name !== member.name);
   return isShared && member.name !== `myid-${member.myid}` ? t('{0} ({1})', server, member.name) : server;
@@ -118,9 +118,11 @@ export function distanceText(ms: number): string {
 
 /** Adds the program to the name of a log's server or host, unless the file's name has it. */
 function sourceNameOf(uri: string, answer: Correlation): string {
-  const { program = '' } = answer.logs.find((log) => log.uri === uri) ?? {};
+  const { client, program = '' } = answer.logs.find((log) => log.uri === uri) ?? {};
   const name = serverNameOf(uri, answer) ?? '';
-  return `${name} ${fileAndLine(uri, undefined)}`.includes(program) ? name : `${name} ${program}`.trim();
+  return client !== undefined || `${name} ${fileAndLine(uri, undefined)}`.includes(program)
+    ? name
+    : `${name} ${program}`.trim();
 }
 
 /** A file's name that would leave no room for the message, and the two ends to keep of it. */

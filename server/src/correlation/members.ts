@@ -6,6 +6,7 @@ import { merged } from '../log/merged.ts';
 import type { Correlation, PivotHit } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
+import { clientOfLog } from '../workspace/clients/clientLog.ts';
 import { ensembleOfLog } from '../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../workspace/nodes/ensemble.ts';
 import { roleChangesIn, serverRoleAt } from './serverRole.ts';
@@ -87,7 +88,9 @@ async function withRoles(answer: Correlation, ensemble: Ensemble, history?: Hist
     const turns = roleChangesIn(member, answer.window, at, history);
     return { ...memberAt(member, at, history), ...(turns.length > 0 && { turns }) };
   });
-  const withMember = <Log extends Pick<PivotHit, 'uri' | 'node' | 'member'>>(log: Log): Log => {
+  const withMember = <Log extends Pick<PivotHit, 'uri' | 'node' | 'member' | 'client'>>(log: Log): Log => {
+    const client = clientOfLog(log.uri, ensemble.clients);
+    if (client) return merged(log, { client: client.name });
     const member = log.uri === undefined ? undefined : ensemble.memberOf(log.uri);
     if (!member) return log;
     const described = describe(member);

@@ -114,6 +114,8 @@ export interface ParsedClientLine extends ClientLine {
    * its library.
    */
   readonly isAmbiguous?: true;
+  /** True if the line, with the rest of its record, passes on the error of another process. */
+  readonly isRemote?: true;
   /** The name of the program that the message identifies. */
   readonly program?: string;
   /** True if the exception below the line was read as a part of it. */

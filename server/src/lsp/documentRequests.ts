@@ -31,6 +31,7 @@ import {
   parseSliceUri,
   type TroubleLines,
 } from '../protocol/index.ts';
+import { clientOfLog } from '../workspace/clients/clientLog.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import type { Context } from './context.ts';
 import { documentInLog, notesIn, withClock } from './documents.ts';
@@ -161,10 +162,12 @@ export async function cursorAt(
   const servers = ensembleSnapshot.ensembleIfBuilt;
   const history = incidentsIfReady(ensembleSnapshot)?.history;
   const uri = documentWithClock.log.convertedUri ?? documentWithClock.log.uri;
-  const member = servers?.memberOf(uri);
-  const owner = servers?.roster.owners.get(uri);
+  const client = clientOfLog(uri, servers?.clients)?.name;
+  const member = client ? undefined : servers?.memberOf(uri);
+  const owner = client ? undefined : servers?.roster.owners.get(uri);
   return {
     ...cursor({ ...documentWithClock, member, history, addresses: servers?.addresses }, params),
+    ...(client && { client }),
     ...(owner && { reason: reasonText(owner.reason, snapshot.nameOf) }),
     // Without any server, a GC log may be that of any Java program.
     ...(servers && owner && !member && servers.members.length > 0 && { isUnassigned: true }),

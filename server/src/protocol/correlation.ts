@@ -1,5 +1,5 @@
 import type { Incident, IncidentLine, LineLocation, PauseOrFreeze, ServerName } from './incidents.ts';
-import type { MemberAt } from './member.ts';
+import type { LogWriter } from './member.ts';
 import type { FindingTarget } from './page.ts';
 import type { UnreadFile } from './unread.ts';
 import type { Unusual } from './unusual.ts';
@@ -265,12 +265,9 @@ export interface Pause {
 }
 
 /** The record or time that a correlation starts from. */
-export interface PivotHit extends Hit {
+export interface PivotHit extends Hit, LogWriter {
   /** Absent if the correlation is around a time instead of a line. */
   uri?: string;
-  node?: string;
-  /** The server of this log, and its role at this instant. Absent if unknown. */
-  member?: MemberAt;
   zone: LogTimeZone;
   /** How far its server's clock is ahead, in ms. Already subtracted from its instant. */
   offsetMs?: number;
@@ -320,13 +317,10 @@ export interface RotationPosition {
 }
 
 /** The records of one log around the pivot. */
-export interface LogHits {
+export interface LogHits extends LogWriter {
   uri: string;
-  node?: string;
   /** For another program's log: that program, unless it is a log of the whole host. */
   program?: string;
-  /** The server of this log, and its role at the pivot's instant. Absent if unknown. */
-  member?: MemberAt;
   format: string;
   zone: LogTimeZone;
   /** How far this server's clock is ahead of true time, in ms. Already subtracted from all instants here. */

@@ -14,6 +14,8 @@ export interface CursorParams {
 export interface CursorAnswer {
   /** Absent while the log's server is unknown. */
   member?: MemberAt;
+  /** In place of `member`: the ZooKeeper client whose process wrote the line. */
+  client?: string;
   /** Present if the servers have been identified, and the log belongs to none of them. */
   isUnassigned?: true;
   /** Why the log belongs to that server, or to none. */

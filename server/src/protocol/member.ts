@@ -42,9 +42,18 @@ export function memberLabel({ myid, name, address, role, state, unsynced }: Memb
   return parts.filter((part) => part !== undefined).join(' · ');
 }
 
-/** Returns the label of a log's server, or else the name from its folders. Undefined if it has neither. */
-export const nodeLabel = ({ member, node }: { member?: MemberAt; node?: string }): string | undefined =>
-  member ? memberLabel(member) : node;
+/** Who wrote a log of a correlation. */
+export interface LogWriter {
+  node?: string;
+  /** The server of this log, and its role at the pivot's instant. Absent if unknown. */
+  member?: MemberAt;
+  /** In place of `member`: the ZooKeeper client whose process wrote it. */
+  client?: string;
+}
+
+/** Returns the label of a log's server or client, or else the name from its folders. Undefined if it has none. */
+export const nodeLabel = ({ member, client, node }: LogWriter): string | undefined =>
+  member ? memberLabel(member) : (client ?? node);
 
 /**
  * Returns a record's text with server names after their addresses: `GOODBYE /10.255.0.141:41168 (server 8)`.

@@ -92,7 +92,8 @@ export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): read
     const { host, program } = originOf(log.uri, snapshot);
     const keepsName = host === '' || host === node || (ensemble && serverNameOf(log, ensemble) !== undefined);
     // Pauses are grouped by `node`, so a client's GC log must not get the name of a server on its host.
-    if (client !== undefined) return keepsName ? dated : { ...dated, node: client, folderName: node };
+    if (client !== undefined)
+      return host === '' || program === 'zookeeper' ? dated : { ...dated, node: client, folderName: node };
     // With several ensembles, a server's name may begin with that of its ensemble.
     return { ...dated, program, ...(!keepsName && { node: basename(host), folderName: node }) };
   });

@@ -7,7 +7,7 @@ import {
   withPrecisionOf,
 } from '../../protocol/correlation.ts';
 import { hasNothingToShow } from '../../protocol/foldLogs.ts';
-import { type MemberAt, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
+import { type LogWriter, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
@@ -184,12 +184,16 @@ function roleChangesNote({ member }: LogHits, shownServers: Set<string>): string
 }
 
 /**
- * Formats `8 · 10.255.0.141 · leader · node8/zookeeper.log`. A label that is a folder in the path is left
+ * Formats `8 · 10.255.0.141 · leader · node8/zookeeper.log`. A label that the path's folders give is left
  * out.
  */
-function logTitle(log: { node?: string; member?: MemberAt }, name: string): string {
+function logTitle(log: LogWriter, name: string): string {
   const label = nodeLabel(log);
-  return label === undefined || name.split(/[\\/]/).includes(label) ? name : `${label} · ${name}`;
+  const words = name.split(/[\\/]/);
+  const isInPath = log.client
+    ? log.client.split(' ').every((word) => name.includes(word))
+    : words.includes(label ?? '');
+  return label === undefined || isInPath ? name : `${label} · ${name}`;
 }
 
 const lineSuffix = ({ line }: Pick<Hit, 'line'>): string => (line === undefined ? '' : `:${line + 1}`);

@@ -1,3 +1,4 @@
+import { isOfClients } from '../../diagnosis/traits.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import type { NearestFinding, PivotHit } from '../../protocol/correlation.ts';
@@ -9,7 +10,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 
-/** A problem of another host that is further away than this says nothing about a line. */
+/** The problem of a client on another host that is further away than this says nothing about a line. */
 const OTHER_HOST_MS = 120_000;
 
 /** Finds the incident or problem that began or ended nearest to a pivot. Rejects with the signal's reason. */
@@ -23,15 +24,14 @@ export async function nearestFinding(
   const distanceOf = ({ from, to }: Span): number => Math.min(Math.abs(from - at), Math.abs(to - at));
   const mayMatter = (problem: Problem): boolean =>
     uri === undefined ||
+    (problem.harm === undefined && !isOfClients(problem.cause)) ||
     distanceOf(problem) <= OTHER_HOST_MS ||
     problem.lines.some((line) => originOf(line.uri, snapshot).host === originOf(uri, snapshot).host);
-  const problems = (await prepareProblems(all, snapshot)).problems.filter(
-    (problem) => !problem.undated && mayMatter(problem),
-  );
+  const problems = (await prepareProblems(all, snapshot)).problems.filter(({ undated }) => !undated);
   const [nearest] = [...serverIncidents, ...expiryIncidents, ...problems].sort(
     (a, b) => distanceOf(a) - distanceOf(b),
   );
-  if (!nearest) return undefined;
+  if (!nearest || ('title' in nearest && !mayMatter(nearest))) return undefined;
   const finding =
     'title' in nearest
       ? nearest

@@ -8,6 +8,7 @@ import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
+import { clientOfLog } from '../../workspace/clients/clientLog.ts';
 import { originLabel } from '../../workspace/origin.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -130,6 +131,8 @@ function sourceOf(all: readonly LocatedObservation[], snapshot: Snapshot): strin
   const serverList =
     servers.length > MAX_NAMED_SERVERS ? t('{0} servers', servers.length) : formatServerList(servers);
   const others = all.flatMap(({ origin, citations: [{ dated }] }) => {
+    const client = clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients);
+    if (client) return client.name;
     const isOfServer = serverOf(dated, snapshot) && (origin.program ?? 'zookeeper') === 'zookeeper';
     return isOfServer ? [] : originLabel(origin) || nameOf(dated.log);
   });

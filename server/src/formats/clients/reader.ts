@@ -16,6 +16,10 @@ import {
 } from './programLines.ts';
 
 const MAX_TEXT_LENGTH = 300;
+/** An HBase master quotes a region server below this text. */
+const REMOTE_REPORT = 'reported a fatal error:';
+/** What precedes the error of a process that the writer called. */
+const REMOTE_ERROR = /Remote\w{0,20}Exception|Error from server at /;
 const ALL_MESSAGES = [...PROGRAM_MESSAGES, ...CLIENT_MESSAGES];
 
 /**
@@ -27,6 +31,7 @@ export const clientReader: ClientReader = {
     ...new Set([
       ...CLIENT_MESSAGES.flatMap(([, messages]) => messages.map(([text]) => text)),
       ...PROGRAM_TEXTS,
+      REMOTE_REPORT,
     ]),
   ],
   programsIn,
@@ -34,6 +39,7 @@ export const clientReader: ClientReader = {
 };
 
 function readClientLine(line: string, below: string): ParsedClientLine | undefined {
+  if (line.endsWith(REMOTE_REPORT)) return { kind: 'routine', text: REMOTE_REPORT, isRemote: true };
   if (!hasProgramText(line)) return readMessage(line, below, CLIENT_MESSAGES);
   const [parsed, reaction] = [readMessage(line, below, ALL_MESSAGES), reactionOn(line)];
   if (!reaction) return parsed;
@@ -109,6 +115,7 @@ function readMessage(
     ...(state && { state: state.toUpperCase() as NonNullable<ClientLine['state']> }),
     ...(kind === 'paused' && readGcFlag(rest + next)),
     ...(isAmbiguous && { isAmbiguous }),
+    ...(REMOTE_ERROR.test(line.slice(0, start)) && { isRemote: true as const }),
   };
 }
 

@@ -12,6 +12,8 @@ export interface ClientLog extends DatedLog {
   /** The names of its single logs, which filters accept too. */
   readonly aliases: readonly string[];
   readonly host: string | undefined;
+  /** Those of its logs that are not its own alone, such as a syslog, notes, or the GC log of an embedded server. */
+  readonly sharedUris: readonly string[];
   /** The files with lines of the client. Those of the main log come first, oldest first. */
   readonly parts: readonly DatedLog[];
   /** All rotated files of the main log, with or without such lines. */
@@ -52,7 +54,7 @@ export const clientLogsByUri = (clients: readonly ClientLog[] = []): ReadonlyMap
     clients.flatMap(({ parts, otherLogs }) => [...parts, ...otherLogs].map((part) => [part.log.uri, part])),
   );
 
-/** Finds the client that wrote a log. Undefined for a GC log that several may have written. */
+/** Finds the client that wrote a log. Undefined if other processes may have written to it too. */
 export const clientOfLog = (
   uri: string | undefined,
   clients: readonly ClientLog[] | undefined,
@@ -62,6 +64,6 @@ const clientsByUri = cached((clients: readonly ClientLog[]) => {
   const byUri = new Map<string | undefined, ClientLog | undefined>();
   for (const client of clients)
     for (const { log } of [...client.parts, ...client.otherLogs, ...client.gcLogs])
-      byUri.set(log.uri, byUri.has(log.uri) ? undefined : client);
+      byUri.set(log.uri, byUri.has(log.uri) || client.sharedUris.includes(log.uri) ? undefined : client);
   return byUri;
 });

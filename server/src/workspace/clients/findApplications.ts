@@ -110,7 +110,16 @@ async function readClientLogs(
     // An unreadable log is reported by the answers that need it.
     ...(await readOnce(log, 'clientLines').catch(() => ({ lines: [] }))),
   }));
-  return results.filter(({ lines }) => lines.length > 0);
+  return results
+    .map((result) => (logs.length > 1 && !result.log.quoted ? withoutRemoteErrors(result) : result))
+    .filter(({ lines }) => lines.length > 0);
+}
+
+/** Drops the errors of other processes. A paste or a single log keeps them, because they are what is asked about. */
+function withoutRemoteErrors<Log extends ClientLines>(log: Log): Log {
+  if (!log.lines.some(({ isRemote }) => isRemote)) return log;
+  const lines = log.lines.filter(({ isRemote }) => !isRemote);
+  return { ...log, lines: lines.every(({ isAmbiguous }) => isAmbiguous) ? [] : lines };
 }
 
 const folderOf = ({ path, uri }: LogFile): string => (path === undefined ? uri : serverFolderOf(path));

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Origin } from '../../grouping/origins.ts';
 import { cached } from '../../log/cached.ts';
@@ -86,19 +86,14 @@ const writersOf = ({ parts }: ApplicationFiles): Set<string> =>
 function rankOf(source: ApplicationFiles, host: string | undefined): number {
   const log = logOf(source);
   const isMain =
-    /\.log\b/.test(fileNameOf(log)) && !KAFKA_LOG.test(stemOf(log)) && !STREAM_SUFFIX.test(stemOf(log));
+    /\.log\b/.test(basename(log.uri)) && !KAFKA_LOG.test(stemOf(log)) && !STREAM_SUFFIX.test(stemOf(log));
   return (host ? 0 : 3) + (writersOf(source).size > 0 ? 2 : isMain ? 0 : 1);
 }
-
-const fileNameOf = ({ uri }: LogFile): string => uri.slice(uri.lastIndexOf('/') + 1);
 
 /** Returns a key that is equal for the files that one process names alike. */
 function nameKeyOf(log: LogFile): string {
   if (log.path === undefined || log.quoted) return log.uri;
-  const isKafka = KAFKA_LOG.test(stemOf(log)) || /^server\.log[^#]*#kafka$/.test(fileNameOf(log));
-  return isKafka
-    ? `${dirname(log.uri)} server`
-    : `${dirname(log.uri)} ${log.uri.includes('#') ? log.path : stemOf(log).replace(STREAM_SUFFIX, '')}`;
+  return `${dirname(log.path)} ${stemOf(log).replace(KAFKA_LOG, 'server').replace(STREAM_SUFFIX, '')}`;
 }
 
 /** How well a log shows that a session is its own. */

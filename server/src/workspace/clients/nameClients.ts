@@ -1,13 +1,16 @@
+import { basename } from 'node:path';
+import { folderOwnerOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
 import { isGenericProgram, type Origin, originLabel } from '../../grouping/origins.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import { rotationStem } from '../nodes/nodeNames.ts';
 import { stemOf } from '../origin.ts';
 import type { ClientLog } from './clientLog.ts';
 import type { ApplicationFiles } from './findApplications.ts';
 import { findProcesses, logOf, type ProcessFiles } from './findProcesses.ts';
 
-export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host'>;
+export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host' | 'sharedUris'>;
 
 /** The end of a start script's name, which a syslog has in place of the program's. */
 const SCRIPT_SUFFIX = /(?<=.)(?:-server)?(?:-start|-daemon)?\.sh$/;
@@ -31,7 +34,8 @@ export function nameClients(
     (byShortName.get(shortHost(host)) ?? []).every((other) => other === host || other === shortHost(host))
       ? shortHost(host)
       : host;
-  const choicesOf = ({ sources, otherLogs }: ProcessFiles): { host?: string; names: string[] } => {
+  const choicesOf = (process: ProcessFiles): { host?: string; names: string[] } => {
+    const { sources } = process;
     const main = sources[0] as ApplicationFiles;
     const [{ name, parts }, log] = [main, logOf(main)];
     const origin = log.path === undefined || log.quoted ? undefined : origins.get(log.uri);
@@ -42,17 +46,8 @@ export function nameClients(
     if (hosts.length > 1) return { names: [nameOf(log.uri)] };
     const host = origin.isCentral ? (hosts[0] ?? '') : shortened(origin.host);
     if (host === '') return { names: [name, nameOf(log.uri)] };
-    // The part of a syslog is called `host tag`.
-    const program =
-      (origin.isCentral ? undefined : origin.program?.replace(/^\S+ (?=\S+$)/, log.isOwn ? '' : '$&')) ??
-      tag ??
-      '';
-    const own = new Set(
-      [
-        ...sources.flatMap((source) => [...source.parts.map((part) => part.log), ...source.gcLogs]),
-        ...otherLogs,
-      ].map(({ uri }) => uri),
-    );
+    const program = (origin.isCentral || log.isOwn ? tag : undefined) ?? origin.program ?? tag ?? '';
+    const own = new Set(filesOf(process).map(({ uri }) => uri));
     const isAlone = byHost.get(origin.host)?.every(([uri]) => own.has(uri));
     // `broker-1/server.log` is `broker-1`.
     const isNamedByFolder =
@@ -69,19 +64,19 @@ export function nameClients(
     });
     return { host, names: [isNamedByFolder ? host : label, `${host} ${stemOf(log)}`, nameOf(log.uri)] };
   };
-  const aliasesOf = (source: ApplicationFiles): string[] => {
-    const log = logOf(source);
+  const aliasesOf = (log: LogFile): string[] => {
     const origin = origins.get(log.uri) ?? { host: '' };
-    const programs = [
-      stemOf(log),
-      ...source.parts.flatMap(({ writers = [] }) => writers.map(({ tag }) => tag)),
-    ];
+    const inFolder = `${folderOwnerOf(log.path ?? '')}/${rotationStem(basename(log.path ?? ''))}`;
     return [
-      source.name,
       nameOf(log.uri),
+      inFolder,
+      `${origin.host} ${stemOf(log)}`,
       ...(origin.program ? [originLabel(origin)] : []),
-      ...programs.map((program) => `${origin.host} ${program}`),
     ];
+  };
+  const isShared = (log: LogFile): boolean => {
+    const { program, isCentral = false } = origins.get(log.uri) ?? {};
+    return log.dialect.hasPauses ? program === 'zookeeper' : program === undefined || isCentral;
   };
   const choices = processes.map((process) => ({ process, ...choicesOf(process) }));
   const uses = listsBy(
@@ -96,9 +91,19 @@ export function nameClients(
     name:
       names.find((name) => only(uses.get(name)) ?? only(byFileName.get(name))?.process === process) ??
       (process.sources[0] as ApplicationFiles).name,
-    aliases: process.sources.flatMap(aliasesOf),
+    aliases: [
+      ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
+    ],
+    sharedUris: filesOf(process)
+      .filter(isShared)
+      .map(({ uri }) => uri),
   }));
 }
+
+const filesOf = ({ sources, otherLogs }: ProcessFiles): LogFile[] => [
+  ...sources.flatMap(({ parts, gcLogs }) => [...parts.map(({ log }) => log), ...gcLogs]),
+  ...otherLogs,
+];
 
 /** Drops the domain of a host name. A folder such as `kafka-3.9` has none. */
 const shortHost = (host: string): string =>

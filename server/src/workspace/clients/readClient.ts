@@ -69,11 +69,16 @@ export async function readClient(
   const lines = partsByLog.map(linesIn).reduce(withRemainder);
   const sessions = zone || error || logs.length > 1 ? sessionsIn(lines) : main.sessions;
   const events = eventsOf(sessions, lines);
-  const starts = await mapConcurrently(partsByLog, 1, async ([oldest = main.newest]) => {
+  // A syslog goes on without the process.
+  const ownLogs = partsByLog.filter(
+    ([part], index) => index === 0 || !names.sharedUris.includes(part?.log.uri ?? ''),
+  );
+  const times = logs.length > 1 ? [lines[0], lines.at(-1)].flatMap((line) => line?.at ?? []) : [];
+  const starts = await mapConcurrently(ownLogs, 1, async ([oldest = main.newest]) => {
     const stamp = await firstStampOf(oldest.log).catch(() => undefined);
     return stamp === undefined ? (events[0]?.at ?? 0) : oldest.clock.toInstant(stamp);
   });
-  const ends = partsByLog.map((own) => endOf(own.at(-1) ?? main.newest) || (events.at(-1)?.at ?? 0));
+  const ends = ownLogs.map((own) => endOf(own.at(-1) ?? main.newest) || (events.at(-1)?.at ?? 0));
   const dropped = parts.flatMap((part) =>
     part.droppedUntil === undefined ? [] : part.clock.toInstant(part.droppedUntil),
   );
@@ -96,7 +101,7 @@ export async function readClient(
     address: events.findLast(({ client }) => client)?.client?.replace(/:\d+$/, ''),
     isAligned:
       measured.alignment !== undefined && !measured.alignment.isZoneOnly && error?.isCorrected !== false,
-    span: { from: instant(Math.min(...starts)), to: instant(Math.max(...ends)) },
+    span: { from: instant(Math.min(...starts, ...times)), to: instant(Math.max(...ends, ...times)) },
     ...(dropped.length > 0 && { droppedUntil: instant(Math.max(...dropped)) }),
     gcLogs: gcLogs
       .flatMap(({ uri }) => byUri.get(uri) ?? [])
