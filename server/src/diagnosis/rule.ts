@@ -144,6 +144,8 @@ export interface Finding extends BaseFinding {
 export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   /** One clause: `the client paused 56 s for GC`. */
   readonly text: string;
+  /** Findings of one rule are counted together only if this is equal. */
+  readonly variant?: string;
 }
 
 /** A cause that several outages share. */

@@ -40,10 +40,12 @@ export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Prom
     if (!('needles' in format))
       return { lines: (await lastLines(source)).map(toRawLine), isTruncated: isLarge };
     const { needles } = format;
+    const isWanted = ({ text }: NumberedLine): boolean =>
+      needles.some((needle) => text.includes(needle)) && !('noise' in format && format.noise.test(text));
     // A byte search misses a needle that has a colour code in it, so it is used only for large files.
-    const found = (isLarge ? await lastLinesWith(source, needles) : await lastLines(source))
+    const found = (isLarge ? await lastLinesWith(source, needles, isWanted) : await lastLines(source))
       .map(toRawLine)
-      .filter(({ text }) => needles.some((needle) => text.includes(needle)));
+      .filter(isWanted);
     return { lines: found.slice(-MAX_MATCHES), isTruncated: found.length > MAX_MATCHES };
   });
 }
@@ -66,12 +68,16 @@ async function lastLines(source: ByteSource): Promise<NumberedLine[]> {
  * Finds the last lines that contain a needle. Returns one more than the limit, so that the caller can detect
  * that some were dropped.
  */
-async function lastLinesWith(source: ByteSource, needles: readonly string[]): Promise<NumberedLine[]> {
+async function lastLinesWith(
+  source: ByteSource,
+  needles: readonly string[],
+  isWanted: (line: NumberedLine) => boolean,
+): Promise<NumberedLine[]> {
   let lines: NumberedLine[] = [];
   const wanted = needles.map((needle) => Buffer.from(needle));
   await findText(source, wanted, (found) => {
     const more = found.flatMap(({ bytes, line }) => (bytes ? { text: decodeText(bytes), line } : []));
-    lines = [...lines, ...more].slice(-MAX_MATCHES - 1);
+    lines = [...lines, ...more.filter(isWanted)].slice(-MAX_MATCHES - 1);
   });
   return lines;
 }

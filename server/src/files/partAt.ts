@@ -29,3 +29,6 @@ async function headerLine(log: LogFile, line: number, control?: TaskControl): Pr
 
 /** Returns the URI of the file that contains a log. */
 export const fileOf = (uri: string): string => uri.replace(/#.*/s, '');
+
+/** Whether a log has those lines of a shared file that belong to no other. */
+export const isRemainder = (uri: string): boolean => uri.endsWith('#other');

@@ -13,6 +13,7 @@ import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';
 import { otherProgramsIn, rotationStem } from './nodes/nodeNames.ts';
 
+export { withoutDomain };
 export { type Origin, originLabel } from '../grouping/origins.ts';
 
 /** The part of a snapshot that origins are found from. */

@@ -1,4 +1,6 @@
 import { t } from '@vscode/l10n';
+import { isRemainder } from '../../files/partAt.ts';
+import { readSyslogLine, syslogMessage } from '../../log/syslogHeader.ts';
 import { ATTACHMENT_FORMATS, type AttachmentKind } from '../../zookeeper/attachments.ts';
 import { type Attachment, modifiedAt, type RawLine } from '../../files/attachment.ts';
 import { linesOfAttachment } from '../../files/attachmentLines.ts';
@@ -17,6 +19,7 @@ export type { RawLine };
 
 /** A file collected with the logs, such as `dmesg` output, with the lines that are relevant for its kind. */
 export interface AttachedFile {
+  readonly uri: string;
   /** The file's name. */
   readonly name: string;
   /** The name with its folder, for messages. */
@@ -38,7 +41,9 @@ const CONCURRENCY = 4;
 /** Reads the files of one kind that were collected with the logs. Skipped files are reported as omissions. */
 export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Promise<AttachedFile[]> {
   const { omissions, ensemble } = cluster;
-  const all = ensemble.roster.attachments.filter((file) => file.kind === kind);
+  const all = [...ensemble.roster.attachments, ...sharedSyslogs(cluster)].filter(
+    (file) => file.kind === kind,
+  );
   if (all.length > MAX_FILES)
     omissions.add(
       t(
@@ -49,7 +54,7 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
       ),
     );
   return mapConcurrently(await newestFiles(all), CONCURRENCY, async (file) => {
-    const { name, path } = file;
+    const { uri, name, path } = file;
     const folder = path && folderOwnerOf(path);
     const label = folder ? `${folder}/${name}` : name;
     const { lines, isTruncated } = await contentOf(file).catch((error: unknown) => {
@@ -58,9 +63,23 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
     });
     if (isTruncated)
       omissions.add(t('{0} was read only from line {1} on.', label, (lines[0]?.line ?? 0) + 1));
-    return { name, label, server: ownerOf(file, cluster), lines, modified: await modifiedOf(file) };
+    return { uri, name, label, server: ownerOf(file, cluster), lines, modified: await modifiedOf(file) };
   });
 }
+
+/** The hosts' own lines in the syslogs that a server writes to. */
+const sharedSyslogs = cached(({ otherLogs = [], ensemble }: Cluster): Attachment[] =>
+  otherLogs
+    .filter(({ log: { uri } }) => isRemainder(uri) && ensemble.roster.statedHosts.get(uri)?.length)
+    .map(({ log }) => ({
+      kind: 'system-log',
+      margin: '',
+      uri: log.uri,
+      name: nameOf(log),
+      path: log.path,
+      read: (use) => log.read(use),
+    })),
+);
 
 const contentOf = cached((file: Attachment) => linesOfAttachment(file));
 const modifiedOf = cached((file: Attachment) => modifiedAt(file));
@@ -123,12 +142,20 @@ export const quotedLine = (
     line: raw.line,
     title,
     quote: {
-      text: raw.text.trim().replaceAll(/\s+/g, ' ').slice(0, 300),
+      text: (at === undefined ? raw.text : withoutDate(raw.text))
+        .trim()
+        .replaceAll(/\s+/g, ' ')
+        .slice(0, 300),
       ...(server && { node: server.node }),
       ...(server?.myid !== undefined && { myid: server.myid }),
       ...(at !== undefined && { instant: at }),
     },
   };
+
+function withoutDate(line: string): string {
+  const parts = readSyslogLine(line);
+  return parts ? syslogMessage(parts) : line;
+}
 
 /** Whether a line is in a file, which has a modification time, and not in a piped or selected text. */
 export const isInFile = ({ uri }: RawLine): boolean => nameOfText(uri) === undefined;

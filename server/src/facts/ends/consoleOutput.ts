@@ -14,7 +14,7 @@ import type { ServerOutage } from '../outages/outages.ts';
 import { ZOOKEEPER_NAME } from './endReport.ts';
 
 /** The lines that a JVM or a start script printed without a timestamp. */
-export interface ConsoleOutput extends Omit<AttachedFile, 'name' | 'label'> {
+export interface ConsoleOutput extends Omit<AttachedFile, 'uri' | 'name' | 'label'> {
   /** False if it may be another program's. */
   readonly isAboutZooKeeper: boolean;
   /** Set if it is the end of a server's log, as in a container: the time of the last record before it. */

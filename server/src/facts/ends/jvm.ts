@@ -8,12 +8,8 @@ import { parseLineTime } from './parseLineTime.ts';
 export async function endsInJvmOutput(cluster: Cluster): Promise<EndReport[]> {
   const crashes = (await attachmentsOf(cluster, 'jvm-crash')).flatMap((file) => {
     const command = file.lines.find(({ text }) => /^(?:Command Line|java_command): /.test(text));
-    const isOurs = file.lines.some(({ text }) => /QuorumPeerMain|ZooKeeperServerMain/.test(text));
-    const at = parseLineTime(
-      file.lines.find(({ text }) => /^[Tt]ime: /.test(text)),
-      file,
-      cluster,
-    );
+    const isOurs = isCrashOfServer(file);
+    const at = parseLineTime(timeLineOf(file), file, cluster);
     return command && !isOurs ? [] : reportOf(file, at, isOurs);
   });
   const consoleReports = (await consoleOutputs(cluster)).flatMap((output) =>
@@ -28,8 +24,14 @@ export async function endsInJvmOutput(cluster: Cluster): Promise<EndReport[]> {
   ];
 }
 
+export const isCrashOfServer = ({ lines }: AttachedFile): boolean =>
+  lines.some(({ text }) => /QuorumPeerMain|ZooKeeperServerMain/.test(text));
+
+export const timeLineOf = ({ lines }: AttachedFile): RawLine | undefined =>
+  lines.find(({ text }) => /^[Tt]ime: /.test(text));
+
 function reportOf(
-  { lines, server, modified }: Omit<AttachedFile, 'name' | 'label'>,
+  { lines, server, modified }: Omit<AttachedFile, 'uri' | 'name' | 'label'>,
   at: EndReport['at'],
   isAboutZooKeeper: boolean,
 ): EndReport[] {

@@ -1,4 +1,4 @@
-import { localClock } from '../../log/clock.ts';
+import { type Clock, localClock } from '../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../log/instant.ts';
 import { monthNamed } from '../../log/monthNames.ts';
 import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
@@ -12,23 +12,26 @@ const NUMERIC =
   /(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)[ T](?<time>\d\d:\d\d:\d\d)(?: (?<zone>[A-Z]{3,5}|[+-]\d{2,4})(?=;|$))?/;
 /** `Nov  6 05:17:33 2023 CET` in any language. Syslog has no year, and only a crash report has a zone. */
 const WITH_MONTH =
-  /(?<month>\d{1,2}(?=[月월])|\p{L}{3,9})[月월.]? {1,2}(?<day>\d{1,2}) (?<time>\d\d:\d\d:\d\d)(?: (?<year>\d{4})\b(?: (?<zone>[A-Z]{3,5})\b)?)?/u;
+  /(?<month>\d{1,2}(?=[月월])|\p{L}{3,9})[月월.]? {1,2}(?<day>\d{1,2}) (?<time>\d\d:\d\d:\d\d)(?:\.(?<ms>\d{3}))?(?: (?<year>\d{4})\b(?: (?<zone>[A-Z]{3,5})\b)?)?/u;
 
 const MINUTE_MS = 60_000;
 const HALF_YEAR_MS = 183 * 86_400_000;
 
 /**
  * Reads the time on a line of Kubernetes, systemd, syslog, `dmesg -T` or a crash report. Without a time zone,
- * the one that was set or fitted for its file is used, or else that of the server's log.
+ * the one that was set or fitted for its file is used, or else that of `clock` or of the server's log.
  */
 export function parseLineTime(
   raw: RawLine | undefined,
-  { server }: Pick<AttachedFile, 'server'>,
+  {
+    server,
+    clock: hostClock = server?.logs[0]?.clock,
+  }: Pick<AttachedFile, 'server'> & { readonly clock?: Clock | undefined },
   { servers, span, otherLogs }: Cluster,
 ): Instant | undefined {
   const text = raw?.text.slice(0, 120) ?? '';
-  const clock = (server?.logs[0] ?? servers[0]?.logs[0])?.clock;
-  const offsetMs = server ? (clock?.offsetMs ?? 0) : 0;
+  const clock = hostClock ?? servers[0]?.logs[0]?.clock;
+  const offsetMs = hostClock?.offsetMs ?? 0;
   const absolute = Date.parse(WITH_OFFSET.exec(text)?.[0].replace(',', '.') ?? '');
   if (Number.isFinite(absolute)) return instant(absolute - offsetMs);
   const parsed = wallClockIn(text, span?.to ?? Date.now());
@@ -56,10 +59,10 @@ function wallClockIn(text: string, near: number): { wall: number; zone: string |
     .filter((match) => match !== null)
     .sort((a, b) => a.index - b.index);
   if (!first?.groups) return undefined;
-  const { year, month = '', day, time = '', zone } = first.groups;
+  const { year, month = '', day, time = '', ms = 0, zone } = first.groups;
   const [hours, minutes, seconds] = time.split(':').map(Number);
   const inYear = (number: number): number =>
-    Date.UTC(number, (monthNamed(month) ?? NaN) - 1, Number(day), hours, minutes, seconds);
+    Date.UTC(number, (monthNamed(month) ?? NaN) - 1, Number(day), hours, minutes, seconds, Number(ms));
   // A line from January may follow logs that end in December.
   const nearYear = new Date(near + HALF_YEAR_MS / 6).getUTCFullYear();
   const wall = inYear(Number(year ?? (inYear(nearYear) > near + HALF_YEAR_MS ? nearYear - 1 : nearYear)));

@@ -7,11 +7,12 @@ import { outagesOf, type ServerOutage } from '../outages/outages.ts';
 import { findFullHeap, fullHeapsOf } from '../pauses/fullHeap.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import { outputAtEnd } from './consoleOutput.ts';
-import { type EndReport, ZOOKEEPER_NAME } from './endReport.ts';
-import { endsOnHosts, parseSystemdEnd } from './host.ts';
+import { END_ORDER, type EndReport, isServerUnit, REPORT_SLACK_MS } from './endReport.ts';
+import { endsOnHosts } from './host.ts';
 import { endInOutput, endsInJvmOutput } from './jvm.ts';
 import { endsInKubernetes } from './kubernetes.ts';
 import { processEndOf } from './processEnd.ts';
+import { hostEndsIn } from './systemLog.ts';
 
 /** The reports about the end of one process. */
 export interface ReportedEnd {
@@ -23,17 +24,6 @@ export interface ReportedEnd {
   readonly certainty: Certainty;
 }
 
-/** Report types by priority. Causes come before the signals that result from them. */
-const ORDER: readonly EndReport['how'][] = [
-  'java-memory',
-  'native-memory',
-  'jvm-crash',
-  'oom-kill',
-  'probe',
-  'sigkill',
-  'sigterm',
-];
-
 /** All reports about ended processes in the files that were collected with the logs. */
 export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> => [
   ...(await endsInJvmOutput(cluster)),
@@ -41,8 +31,6 @@ export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> 
   ...(await endsOnHosts(cluster)),
 ]);
 
-/** The tolerance for times in other files, in ms. They have only whole seconds, and those of dmesg drift. */
-const REPORT_SLACK_MS = 5_000;
 /**
  * The longest gap in a log that still links a report to its server. After a longer one, the report may be
  * about another JVM.
@@ -66,7 +54,17 @@ export const reportedEndOf = cached(
       if (matchesEnd(report, server, span, at !== undefined && at >= from && at <= outage.to))
         attachedReports.push(report);
     }
-    const reports = [...loggedEnds, ...attachedReports]
+    // An init script's unit stays active when its process dies, and can be stopped much later.
+    const mayFollowEnd = ({ stop, at, line }: EndReport): boolean =>
+      stop === 'requested' &&
+      (at ?? Infinity) > from + REPORT_SLACK_MS &&
+      (end.how === 'killed' || / (?:LSB|SYSV): /.test(line.text));
+    const isAttached = ({ line }: EndReport): boolean =>
+      attachedReports.some(
+        (other) => other.server && other.at !== undefined && other.line.text === line.text,
+      );
+    const reports = [...loggedEnds.filter((report) => !isAttached(report)), ...attachedReports]
+      .filter((report) => !mayFollowEnd(report))
       // A JVM that shut down cleanly got SIGTERM.
       .filter(({ how }) => !end.jvmEnd || how === 'probe' || how === 'sigterm' || how === 'java-memory')
       .filter((report) => !end.jvmEnd || report.how !== 'java-memory' || loggedEnds.includes(report))
@@ -89,12 +87,12 @@ export const reportedEndOf = cached(
 );
 
 /**
- * Ranks a report by {@link ORDER}, lowest first. One that has no date and may be about another program ranks
+ * Ranks a report by {@link END_ORDER}, lowest first. One that has no date and may be about another program ranks
  * after all causes, but before the signals.
  */
 const rank = ({ how, at, isAboutZooKeeper }: EndReport): number =>
-  ORDER.indexOf(how) +
-  (at === undefined && !isAboutZooKeeper ? ORDER.indexOf('sigkill') - 0.5 - ORDER.indexOf(how) : 0);
+  END_ORDER.indexOf(how) +
+  (at === undefined && !isAboutZooKeeper ? END_ORDER.indexOf('sigkill') - 0.5 - END_ORDER.indexOf(how) : 0);
 
 /** How many of a server's latest process ends are considered for a report without a time. */
 const MAX_ENDS = 20;
@@ -134,7 +132,11 @@ function matchesEnd(
 ): boolean {
   if (report.at === undefined) return matchesUndated && report.server?.node === node;
   const belongsToServer = report.server ? report.server.node === node : !report.pod;
-  return belongsToServer && report.at >= from - REPORT_SLACK_MS && report.at <= to + REPORT_SLACK_MS;
+  return (
+    belongsToServer &&
+    (report.until ?? report.at) >= from - REPORT_SLACK_MS &&
+    report.at <= to + REPORT_SLACK_MS
+  );
 }
 
 /**
@@ -144,13 +146,9 @@ async function endsInOwnLog(outage: ServerOutage): Promise<EndReport[]> {
   const lines = await outputAtEnd(outage);
   const base = { server: outage.server, at: undefined, isAboutZooKeeper: true };
   const jvmReport = endInOutput(lines);
-  const signals = lines.flatMap((line) => {
-    const how =
-      line.text.includes('.service') && ZOOKEEPER_NAME.test(line.text)
-        ? parseSystemdEnd(line.text)
-        : undefined;
-    return how ? [{ ...base, how, line }] : [];
-  });
+  const signals = hostEndsIn(lines)
+    .filter(({ unit, killed }) => !killed && isServerUnit(unit))
+    .map((end) => ({ ...base, ...end }));
   return [...(jvmReport ? [{ ...base, ...jvmReport }] : []), ...signals];
 }
 

@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
-import type { Interval } from '../../log/instant.ts';
+import type { Instant, Interval } from '../../log/instant.ts';
 import type { SessionOutcome } from '../../protocol/session.ts';
 import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Server, ServerPause } from '../cluster.ts';
+import type { ClientEnd } from '../ends/clientEnds.ts';
 import { type Evidence, asEvidence, withRole } from '../evidence.ts';
 import type { ClientEvent, ClientLog } from './clientLogs.ts';
 
@@ -34,6 +35,10 @@ export interface Disruption extends Interval {
   /** The servers' tickTime. Sessions expire only at multiples of it. */
   readonly tickMs: number;
   readonly client: ClientLog | undefined;
+  /** When the client first logged the session. */
+  readonly startedAt?: Instant | undefined;
+  /** Set if the client's process ended after it had noticed the disruption. */
+  readonly clientEnd?: ClientEnd | undefined;
   /** The client's lines, from the first failure on. Empty if only the servers show the disruption. */
   readonly events: readonly ClientEvent[];
   /** The events that the servers logged for the session over its whole lifetime. */

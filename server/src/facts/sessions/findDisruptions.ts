@@ -5,6 +5,7 @@ import type { SessionOutcome } from '../../protocol/session.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Cluster, Server } from '../cluster.ts';
+import { CLEANUP_MS, findClientEnds } from '../ends/clientEnds.ts';
 import { type ClientEvent, type ClientLog, type ClientSession } from './clientLogs.ts';
 import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_MS } from './disruption.ts';
 import { type Episode, episodesOf, MAX_FAILURE_GAP_MS, silenceBefore } from './episodes.ts';
@@ -51,6 +52,7 @@ export async function findDisruptions(
     requestedMs: session?.requestedMs,
     tickMs,
     client,
+    startedAt: session?.events[0]?.at,
     events,
     life,
     end,
@@ -91,13 +93,17 @@ export async function findDisruptions(
     const noticedAt = openEpisode?.to ?? refusalOf({ life, end: expiry })?.at ?? expiry.at;
     const from = instant(Math.min(openEpisode?.from ?? Infinity, lastHeard));
     const span = { from, to: instant(Math.max(noticedAt, expiry.at)) };
-    return [...disruptions, disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry)];
+    return [
+      ...disruptions,
+      await withClientEnd(disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry), cluster),
+    ];
   }
   const outcome =
     openEpisode &&
     (outcomeOf(openEpisode, timeoutMs, tickMs) ??
       (!close && isUnintended(openEpisode) ? 'refused' : undefined));
-  if (openEpisode && outcome) disruptions.push(disruptionOf(openEpisode, outcome, openEpisode.events));
+  if (openEpisode && outcome)
+    disruptions.push(await withClientEnd(disruptionOf(openEpisode, outcome, openEpisode.events), cluster));
   const closedEvent = session?.events.find(({ kind }) => kind === 'closed');
   const closedAt = close?.at ?? (outcome ? undefined : closedEvent?.at);
   if (closedAt !== undefined)
@@ -105,6 +111,15 @@ export async function findDisruptions(
       disruptionOf({ from: closedAt, to: closedAt }, 'closed', closedEvent ? [closedEvent] : [], close),
     );
   return disruptions;
+}
+
+/** Adds the end of the client's process, if that came with its last lines about the disruption. */
+async function withClientEnd(disruption: Disruption, cluster: Cluster): Promise<Disruption> {
+  const { client, events } = disruption;
+  const [first, last] = [events[0], events.at(-1)];
+  if (!client || !first || !last) return disruption;
+  const span = { since: first.at, from: last.at, to: shift(last.at, CLEANUP_MS) };
+  return { ...disruption, clientEnd: (await findClientEnds(client, span, cluster))[0] };
 }
 
 /**

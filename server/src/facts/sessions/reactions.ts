@@ -3,6 +3,8 @@ import { reactionOf } from '../../zookeeper/programs/index.ts';
 import type { Reaction } from '../../zookeeper/programs/program.ts';
 import { bisect } from '../../log/bisect.ts';
 import type { Span } from '../../log/instant.ts';
+import { clientEndEvidence, clientEndSentence } from '../ends/clientEndTexts.ts';
+import { ENDING_WORD } from '../ends/lastRecords.ts';
 import type { Evidence } from '../evidence.ts';
 import { type ClientLog, isUnnamedClient } from './clientLogs.ts';
 import { clientEvidence, type Disruption } from './disruption.ts';
@@ -60,7 +62,7 @@ export function reactionsIn(
 
 /** Finds what an application did when one of its sessions was disrupted. */
 export function reactionsTo(disruption: Disruption): LoggedReaction[] {
-  const { client, outcome, events } = disruption;
+  const { client, outcome, events, clientEnd } = disruption;
   // Without a line of the client, what its log has may be of a later process.
   if (outcome === 'closed' || !events[0]) return [];
   const lost = outcome === 'expired' ? 'session' : events[0].wasConnected ? 'connection' : undefined;
@@ -72,11 +74,21 @@ export function reactionsTo(disruption: Disruption): LoggedReaction[] {
       : after === 'session'
         ? at - AT_ONCE_MS
         : -Infinity;
-  return reactionsIn(
+  const reactions = reactionsIn(
     client,
     [disruption],
     lost,
     outcome === 'survived' ? AT_ONCE_MS : REACTION_MS,
     earliestOf,
   );
+  if (
+    !client ||
+    !clientEnd ||
+    reactions.some(({ evidence }) => ENDING_WORD.test(evidence?.quote?.text ?? ''))
+  )
+    return reactions;
+  const who = isUnnamedClient(client) ? t('the client') : client.name;
+  const did = (name: string): string => clientEndSentence(clientEnd, name);
+  const evidence = clientEndEvidence(clientEnd, client);
+  return [...reactions, { texts: [], did, at: clientEnd.at ?? at, who, sentence: did(who), evidence }];
 }

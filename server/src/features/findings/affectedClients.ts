@@ -101,8 +101,8 @@ function reactionsWithoutDisruptions(
 
 /** Says in one sentence for each reaction which applications logged it. */
 const reactionTexts = (reactions: readonly LoggedReaction[]): string[] =>
-  [...listsBy(reactions, ({ did }) => did)].map(([did, same]) =>
-    did(formatNameList([...new Set(same.map(({ who }) => who))], MAX_NAMES)),
+  [...listsBy(reactions, ({ did }) => did('')).values()].flatMap(
+    (same) => same[0]?.did(formatNameList([...new Set(same.map(({ who }) => who))], MAX_NAMES)) ?? [],
   );
 
 type AffectedClients = NonNullable<Incident['affectedClients']>;

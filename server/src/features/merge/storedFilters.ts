@@ -1,6 +1,6 @@
 // Filters that an earlier release stored describe the lines of a syslog as that release read them.
 import { templateTest } from '../../facts/routine/template.ts';
-import { fileOf } from '../../files/partAt.ts';
+import { fileOf, isRemainder } from '../../files/partAt.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 
@@ -25,10 +25,7 @@ function formerMessage({ record, lines }: RecordLines): string | undefined {
   return message === record.message ? undefined : message;
 }
 
-/** Whether a log has the remaining lines of a shared file, in which each program used to be a log. */
-const isRemainder = (uri: string): boolean => uri.endsWith('#other');
-
-/** Whether some URIs name a log, its file, or the former log of one of its records. */
+/** Whether some URIs name a log, its file, or a record's program, which used to be a log of its own. */
 export function namesLog(uris: readonly string[], uri: string, lines: readonly string[] = []): boolean {
   if (uris.length === 0) return false;
   const parts = isRemainder(uri) ? readSyslogEntry(lines) : undefined;

@@ -132,7 +132,7 @@ export async function disruptionProblems(
   const groups = [
     ...listsBy(findOccasions(expiries.filter((expiry) => !isSideEffect(expiry))), (occasion) => {
       const [{ cause, client, outcome }] = occasion;
-      return `${cause.id} ${isShared(occasion) || client?.log.uri} ${outcome === 'expired'}`;
+      return `${cause.id} ${cause.variant} ${isShared(occasion) || client?.log.uri} ${outcome === 'expired'}`;
     }).values(),
   ];
   const problems = await mapConcurrently(groups, 1, async (occasions): Promise<Problem> => {

@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
 import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
 import type { EndReport } from '../../../facts/ends/endReport.ts';
 import { logsItsEnd, type ProcessEnd, processEndOf } from '../../../facts/ends/processEnd.ts';
 import { reportedEndOf } from '../../../facts/ends/reportedEnds.ts';
-import { lastLineUpTo, lineOfRole, asEvidence } from '../../../facts/evidence.ts';
+import { logCovering, systemLogsOf } from '../../../facts/ends/systemLog.ts';
+import { lastLineUpTo, lineOfRole, asEvidence, withRole } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findFullHeap } from '../../../facts/pauses/fullHeap.ts';
@@ -16,6 +18,8 @@ import { troubleEvidence } from '../../troubleEvidence.ts';
 export interface ExitWithoutError extends ProcessEnd {
   /** The report of the signal that ended the process, from systemd or Kubernetes. */
   readonly signal?: EndReport;
+  /** The report of its exit code, if there was no signal. */
+  readonly exit?: EndReport;
 }
 
 /** Finds how a process ended. Undefined if an error, a pause, a full heap or another file explains why. */
@@ -29,6 +33,7 @@ export async function findExitWithoutError(
   const reported = await reportedEndOf(outage, cluster);
   if (!reported) return end;
   const { report, certainty } = reported;
+  if (report.how === 'failed') return certainty === 'proven' ? { ...end, exit: report } : end;
   if (report.how !== 'sigkill' && report.how !== 'sigterm') return undefined;
   if (certainty !== 'proven') return end;
   return { ...end, how: report.how === 'sigkill' ? 'killed' : 'stopped', signal: report };
@@ -43,7 +48,7 @@ const MISLEADING_SILENCE_MS = 600_000;
  */
 export async function endEvidence(
   outage: ServerOutage,
-  { how, jvmEnd, silentSince, signal }: ExitWithoutError,
+  { how, jvmEnd, silentSince, signal, exit }: ExitWithoutError,
   cluster: Cluster,
 ): Promise<Pick<Finding, 'evidence' | 'moreEvidence' | 'detail'>> {
   const { server, nextRole, from } = outage;
@@ -54,7 +59,14 @@ export async function endEvidence(
       t('last log line of {0} before its process ended', name),
     ),
   ];
-  if (signal) return { evidence: [quotedLine(signal.line, t('{0} exited', name), signal)], moreEvidence };
+  const report = signal ?? exit;
+  if (report) {
+    const did = report.stop ? t('systemd stopped {0}', name) : t('{0} exited', name);
+    return {
+      evidence: [withRole(signal?.stop && 'cause', quotedLine(report.line, did, report))],
+      moreEvidence,
+    };
+  }
   const peerReport = peerReportOf(outage);
   if (peerReport) {
     const trouble = peerReport.reporter.troubles.find(
@@ -90,3 +102,41 @@ export async function endEvidence(
     ...(!jvmEnd && !logsItsEnd(outage) && { moreEvidence }),
   };
 }
+
+/** The files of a server's host that may show why its process ended, and that advice must not ask for. */
+export interface CollectedFiles {
+  /** The name of the syslog that covers the time. */
+  readonly syslog: string | undefined;
+  readonly hasKernelLog: boolean;
+  readonly hasConsole: boolean;
+}
+
+export async function collectedFilesOf(
+  { server, from }: ServerOutage,
+  cluster: Cluster,
+): Promise<CollectedFiles> {
+  const logs = (await systemLogsOf(cluster)).filter((file) => file.server?.node === server.node);
+  const isKernelLog = ({ name }: { readonly name: string }): boolean => /dmesg|kern/.test(name);
+  const outputs = (await consoleOutputs(cluster)).filter((output) => output.after === undefined);
+  return {
+    syslog: (
+      await logCovering(
+        logs.filter((file) => !isKernelLog(file)),
+        from,
+        cluster,
+      )
+    )?.label,
+    hasKernelLog: logs.some(isKernelLog),
+    hasConsole:
+      server.logs.some(({ log }) => /\.out\b[^/]{0,40}$/.test(log.uri)) ||
+      outputs.some((output) => output.server?.node === server.node),
+  };
+}
+
+/** Builds the step for an end that the collected syslog may explain. */
+export const readSyslogStep = (syslog: string, { server }: ServerOutage): string =>
+  t(
+    'If this was not planned, look for the command or job that ended {0}, just before this time in {1}.',
+    serverName(server),
+    syslog,
+  );

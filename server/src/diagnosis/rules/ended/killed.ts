@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
-import { restartIfStillOut } from '../../../advice/restart.ts';
-import { serverName } from '../../../facts/names.ts';
+import { restartIfStillOut, startUnlessStopIntended } from '../../../advice/restart.ts';
+import { sentences } from '../../../advice/step.ts';
+import { formatNameList, serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { endEvidence, findExitWithoutError } from './exitWithoutError.ts';
+import { collectedFilesOf, endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
 export const killed: Rule = {
   id: 'ended/killed',
@@ -20,6 +21,24 @@ export const killed: Rule = {
   async whyDown(outage, cluster) {
     const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'killed' || end.silentSince !== undefined) return undefined;
+    const name = serverName(outage.server);
+    const { hasConsole, hasKernelLog } = await collectedFilesOf(outage, cluster);
+    const missing = [
+      !hasConsole && 'zookeeper.out',
+      !end.signal && 'hs_err_pid*.log',
+      !hasKernelLog && t('dmesg (or kubectl describe pod)'),
+    ].filter((file) => file !== false);
+    const text = sentences(
+      end.signal && t('Find out who killed {0}.', name),
+      missing.length > 0
+        ? t(
+            'Collect {0} from {1}, to see whether it ran out of memory.',
+            formatNameList(missing, missing.length),
+            name,
+          )
+        : undefined,
+    );
+    const isSlowStop = end.signal?.stop === 'timed-out';
     const finding: Finding = {
       // A missing line proves nothing: the GC log may be cut off, or come from a JVM that words it differently.
       certainty: end.signal ? 'proven' : 'likely',
@@ -29,14 +48,15 @@ export const killed: Rule = {
       verbPhraseForAll: () => t('were killed or crashed'),
       text: t('killed or crashed: the GC log shows no JVM shutdown'),
       fix: (deployment, servers) => [
-        checkKernelLog(
-          t(
-            'Collect zookeeper.out, hs_err_pid*.log and dmesg (or kubectl describe pod) from {0}. They show whether it ran out of memory or was killed.',
-            serverName(outage.server),
-          ),
-          servers,
-        ),
-        restartIfStillOut(deployment, servers),
+        isSlowStop
+          ? t(
+              'If {0} is slow to stop again, take a thread dump with jstack while systemd waits for it.',
+              name,
+            )
+          : hasKernelLog
+            ? text
+            : checkKernelLog(text, servers),
+        (isSlowStop ? startUnlessStopIntended : restartIfStillOut)(deployment, servers),
       ],
       plannedRestart: 'no',
       ...(await endEvidence(outage, end, cluster)),
@@ -48,16 +68,7 @@ export const killed: Rule = {
       verbPhrase: t('was killed with SIGKILL'),
       verbPhraseForAll: () => t('were killed with SIGKILL'),
       text: t('killed with SIGKILL'),
-      fix: (deployment, servers) => [
-        checkKernelLog(
-          t(
-            'Find out who killed {0}. Check dmesg for the OOM killer, and zookeeper.out for an OutOfMemoryError.',
-            serverName(outage.server),
-          ),
-          servers,
-        ),
-        restartIfStillOut(deployment, servers),
-      ],
+      ...(isSlowStop && { detail: t('systemd was stopping it, and that took longer than TimeoutStopSec.') }),
     };
   },
 };

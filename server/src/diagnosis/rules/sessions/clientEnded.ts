@@ -1,7 +1,16 @@
 import { t } from '@vscode/l10n';
-import { asEvidence } from '../../../facts/evidence.ts';
+import { sentences } from '../../../advice/step.ts';
+import { clientEndEvidence, clientEndSentence } from '../../../facts/ends/clientEndTexts.ts';
+import {
+  CLEANUP_MS,
+  type ClientEnd,
+  findClientEnds,
+  systemLogOfClient,
+} from '../../../facts/ends/clientEnds.ts';
+import { asEvidence, withRole } from '../../../facts/evidence.ts';
 import { expiryEvidence, expiryOf, refusalOf } from '../../../facts/sessions/disruption.ts';
 import { connectionErrors, textWithReasons } from '../../../facts/sessions/serverLines.ts';
+import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 
 export const clientEnded: Rule = {
@@ -12,7 +21,7 @@ export const clientEnded: Rule = {
   doc: {
     title: 'The client ended without closing its session',
     evidence:
-      "`Unable to read additional data from client` one timeout before the expiry, and the client never comes back. Or the client's log just ends.",
+      "`Unable to read additional data from client` one timeout before the expiry, and the client never comes back. Or the client's log just ends. The reason is quoted from systemd, the kernel, the JVM's output or the client's last error.",
     lookalike:
       'A proxy or firewall that closed the connection. A client that lives on tries the other servers, so this needs all their logs, or the end of its own.',
     fix: 'Find out why the process ended: the OOM killer, `kill -9`, a crash. Close the ZooKeeper client at shutdown, so that its ephemeral znodes go at once.',
@@ -31,7 +40,36 @@ export const clientEnded: Rule = {
     const hasReconnected = life.some(
       ({ kind, at }) => at > since && /^(?:moved|renewing|established)$/.test(kind),
     );
-    if (hasReconnected || (!hangUp && !hasLogEnded)) return undefined;
+    if (hasReconnected) return undefined;
+    // A client pings three times in each timeout.
+    const latest = hangUp?.at ?? shift(from, (disruption.timeoutMs ?? 0) / 3);
+    const span = {
+      from: shift(since, -disruption.tickMs),
+      to: shift(latest, CLEANUP_MS),
+      since: disruption.startedAt ?? from,
+      closedAt: hangUp?.at,
+    };
+    const [end, next] = client ? await findClientEnds(client, span, cluster) : [];
+    const evidence = [asEvidence(hangUp, t("the client's socket was closed")), expiryEvidence(disruption)];
+    if (client && end) {
+      const [text, fix] = describeEnd(end);
+      return {
+        certainty: 'likely',
+        servers: [],
+        label: t('Client ended'),
+        variant: end.how,
+        text,
+        detail: clientEndSentence(end, client.name),
+        fix: () => fix,
+        evidence: [
+          withRole('cause', clientEndEvidence(end, client)),
+          clientEndEvidence(next, client),
+          ...evidence,
+        ],
+      };
+    }
+    if (!hangUp && !hasLogEnded) return undefined;
+    const syslog = client && (await systemLogOfClient(client, since, cluster));
     // A client that is still running tries the other servers, which only their logs show.
     const isKnownGone =
       hasLogEnded || cluster.servers.filter(({ logs }) => logs.length > 0).length >= cluster.voters;
@@ -47,11 +85,53 @@ export const clientEnded: Rule = {
           t(
             "Check whether the client's process kept running. If it did, check what lies between it and the servers.",
           ),
-        t(
-          'Find out why the client process ended (OOM killer, kill -9, crash). Close the ZooKeeper client at shutdown, so that its ephemeral znodes are deleted at once.',
+        sentences(
+          syslog
+            ? t('Look for what ended the client around this time in {0}.', syslog.label)
+            : t('Find out why the client process ended (OOM killer, kill -9, crash).'),
+          closeAtShutdown(),
         ),
       ],
-      evidence: [asEvidence(hangUp, t("the client's socket was closed")), expiryEvidence(disruption)],
+      evidence,
     };
   },
 };
+
+const closeAtShutdown = (): string =>
+  t('Close the ZooKeeper client at shutdown, so that its ephemeral znodes are deleted at once.');
+
+function describeEnd({ how, stop, line }: ClientEnd): [text: string, fix: string] {
+  if (stop === 'timed-out')
+    return [
+      t('the client was killed by systemd after a slow stop'),
+      t('Find out why the client is slow to stop, or raise TimeoutStopSec in its unit.'),
+    ];
+  const memoryFix = t("Compare the client's memory use with the limits of its JVM, its unit and its host.");
+  switch (how) {
+    case 'java-memory':
+    case 'native-memory':
+      return [
+        t('the client ran out of memory'),
+        /heap space|GC overhead/.test(line.text)
+          ? t(
+              "Find out what filled the client's heap (-XX:+HeapDumpOnOutOfMemoryError). Raise its -Xmx if the host has memory to spare.",
+            )
+          : memoryFix,
+      ];
+    case 'oom-kill':
+      return [t('the client was killed by the OOM killer'), memoryFix];
+    case 'jvm-crash':
+      return [t('the client crashed'), t("Look up the problematic frame of the JVM's crash report.")];
+    case 'sigkill':
+      return [
+        t('the client was killed with SIGKILL'),
+        t('Find out who killed the client: a user, a script, the OOM killer or -XX:OnOutOfMemoryError.'),
+      ];
+    case 'error':
+    case 'failed':
+      return [t('the client exited with an error'), t("Read the client's last lines before it exited.")];
+    case 'probe':
+    case 'sigterm':
+      return [t('the client was stopped without closing its session'), closeAtShutdown()];
+  }
+}

@@ -1,0 +1,29 @@
+import { t } from '@vscode/l10n';
+import { syslogMessageOn } from '../../log/syslogHeader.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
+import { quotedLine } from '../attachments/attachments.ts';
+import type { Evidence } from '../evidence.ts';
+import type { ClientLog } from '../sessions/clientLogs.ts';
+import type { ClientEnd } from './clientEnds.ts';
+
+const MAX_QUOTE_LENGTH = 160;
+
+/** Says who reported the end of a client, and quotes them. */
+export function clientEndSentence({ how, line }: ClientEnd, who: string): string {
+  const message = syslogMessageOn(line.text);
+  const text = (message.program ? message.text : line.text).replace(/^[#\s]+|\.{1,3}$/g, '');
+  const quoted = quoteLog(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text);
+  if (how === 'error') return t('The last lines of {0} include the error {1}.', who, quoted);
+  return ['java-memory', 'native-memory', 'jvm-crash'].includes(how)
+    ? t('The JVM of {0} printed {1}.', who, quoted)
+    : t('The host of {0} logged {1}.', who, quoted);
+}
+
+export function clientEndEvidence(end: ClientEnd | undefined, { name }: ClientLog): Evidence | undefined {
+  const evidence = quotedLine(
+    end?.line,
+    end?.how === 'error' ? t("the client's last error") : t("the client's process ended"),
+    end,
+  );
+  return evidence?.quote && { ...evidence, quote: { ...evidence.quote, node: name } };
+}
