@@ -116,6 +116,16 @@ describe("the state from the clients' logs", () => {
     assert.equal(await stateOf(files), "ZooKeeper's state is unknown.");
   });
 
+  it('does not say "only" if the requests of another client failed', async () => {
+    const files = brokers(MOVED, [LATER], ['10:02:00 KeeperErrorCode = ConnectionLoss for /a', LATER]);
+    assert.match(await stateOf(files), /^mq1 lost its connection\. mq2 logged no loss\./);
+  });
+
+  it('does not count the session of an earlier process', async () => {
+    const restarted = ['10:01:20 Client environment:zookeeper.version=3.8.4', LATER];
+    assert.match(await stateOf(brokers(NO_QUORUM, NO_QUORUM, restarted)), /1 s\. That points to ZooKeeper/);
+  });
+
   it('counts an idle client whose GC log goes on', async () => {
     const { state } = await correlate({ ...brokers(MOVED, []), 'mq2/gc.log': gcLogUntil('10:08:00') });
     assert.deepEqual(state?.clients?.others, ['mq2']);
@@ -148,6 +158,13 @@ describe('the problems of several clients', () => {
     assert.deepEqual([incident?.alsoSeen, incident?.listedAs?.began], [[], problem?.from]);
   });
 
+  it('are one if their server paused', async () => {
+    const lines = [timedOut('10:02:00'), accepted('10:02:01', 2), LATER];
+    const [problem, ...more] = await problemsOf(brokers(lines, lines, [LATER]));
+    assert.deepEqual(more, []);
+    assert.match(problem?.words ?? '', /^mq1 and mq2 lost .* mq3 logged no loss\. .* all to “10.0.0.1:2181”/);
+  });
+
   it('do not point to servers whose logs show no fault', async () => {
     const [problem, ...more] = await problemsOf({ ...serversWithSessions(), ...allCutOff });
     assert.deepEqual(more, []);
@@ -161,6 +178,22 @@ describe('the problems of several clients', () => {
       [timedOut('10:02:01', 50_000)],
     );
     assert.equal((await problemsOf(files)).length, 3);
+  });
+
+  it('suspect a pause of the client only if no other host timed out with it', async () => {
+    const lines = [timedOut('10:02:00'), LATER];
+    assert.match(JSON.stringify(await problemsOf(brokers(lines, [LATER]))), /pause of the client/);
+    assert.doesNotMatch(
+      JSON.stringify(await problemsOf(brokers(lines, lines))),
+      /pause of the client|GC log/,
+    );
+  });
+
+  it('include the retries of a request that is too large, but not a later loss', async () => {
+    const drops = (...seconds: number[]): string[] =>
+      seconds.flatMap((second) => [closed(`10:02:${second}.100`), accepted(`10:02:${second + 1}`, 1)]);
+    assert.equal((await problemsOf(brokers(drops(10, 11, 12, 13, 20, 30)))).length, 1);
+    assert.equal((await problemsOf(brokers(drops(10, 11, 12, 13, 50)))).length, 2);
   });
 
   it('suspect no leader if only one client was cut off', async () => {

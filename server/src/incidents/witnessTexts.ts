@@ -16,19 +16,22 @@ export const formatClientList = (clients: readonly ClientLog[]): string =>
   );
 
 /** Says how many clients lost their connection, and then what follows from that. */
-export function witnessSentences({ lost, others }: Witnesses): [count: string, ...details: string[]] {
+export function witnessSentences(witnesses: Witnesses): [count: string, ...details: string[]] {
+  const { lost, others, mayBeMore } = witnesses;
+  if (lost.length === 0 && mayBeMore) return [t('{0} logged no lost connection.', formatClientList(others))];
   if (lost.length === 0) return [t('None of {0} clients logged a lost connection.', others.length)];
   const details = [
     others.length > 0 && t('{0} logged no loss.', formatClientList(others)),
     suspectText(lost, others.length === 0),
   ];
-  return [countText(lost, others.length === 0), ...details.filter((text) => typeof text === 'string')];
+  return [countText(witnesses), ...details.filter((text) => typeof text === 'string')];
 }
 
-function countText(lost: readonly Loss[], isAll: boolean): string {
+function countText({ lost, others, mayBeMore }: Witnesses): string {
   const names = formatClientList(lost.map(({ client }) => client));
-  if (lost.length === 1) return t('Only {0} lost its connection.', names);
-  const who = isAll && lost.length > 2 ? t('All {0} clients', lost.length) : names;
+  if (lost.length === 1)
+    return mayBeMore ? t('{0} lost its connection.', names) : t('Only {0} lost its connection.', names);
+  const who = others.length === 0 && lost.length > 2 ? t('All {0} clients', lost.length) : names;
   const times = lost.map(({ event }) => event.at);
   const seconds = Math.max(1, Math.ceil((Math.max(...times) - Math.min(...times)) / 1_000));
   // A log may begin after its client lost the connection.

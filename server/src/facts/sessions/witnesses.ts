@@ -1,5 +1,6 @@
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { alreadyRead } from '../../files/passResults.ts';
+import { bisect, countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
@@ -8,6 +9,7 @@ import { stampBefore } from '../../reading/records/nearbyHeaders.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
 import { type ClientEvent, type ClientLog, clientsOf, isUnnamedClient } from './clientLogs.ts';
+import { type Disruption, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { type Episode, episodesOf, FAILURES, MAX_FAILURE_GAP_MS } from './episodes.ts';
 import { eventsBetween } from './eventsBetween.ts';
 
@@ -28,50 +30,86 @@ export interface Witnesses {
   readonly lost: readonly Loss[];
   /** The clients whose logs would show a loss, and have none. */
   readonly others: readonly ClientLog[];
+  /** True if a client that is not counted may have had a loss too, as its failed requests suggest. */
+  readonly mayBeMore: boolean;
 }
 
 /** A loss counts if it is this close to the moment. */
-export const WITNESS_MS = 30_000;
+const WITNESS_MS = 30_000;
+/** The longest session timeout that servers grant by default. */
+const MAX_DEFAULT_TIMEOUT_MS = 40_000;
 const [HALF_HOUR_MS, MAX_ZONE_MS] = [1_800_000, 14 * 3_600_000];
 
 /** Counts the clients that lost their connection around a moment. Undefined if fewer than two logs cover it. */
 export async function witnessesAt(moment: Span, cluster: Cluster): Promise<Witnesses | undefined> {
-  const clients = clientsOf(cluster).filter(canWitness);
+  const clients = witnessesIn(cluster);
   if (clients.length < 2) return undefined;
-  clients.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const nearestLosses = (span: Span): Loss[] =>
-    clients.flatMap((client) =>
-      lossesOf(client)
-        .filter((loss) => distance(loss, span) <= WITNESS_MS)
-        .sort((a, b) => distance(a, moment) - distance(b, moment))
-        .slice(0, 1),
-    );
-  const near = nearestLosses(moment);
-  const [nearest] = near.toSorted((a, b) => distance(a, moment) - distance(b, moment));
+  const nearestOf = (losses: readonly Loss[]): Loss | undefined =>
+    losses.toSorted((a, b) => distance(a, moment) - distance(b, moment))[0];
+  const near = clients.map((client) => nearestOf(lossesIn(client, moment, WITNESS_MS)));
+  const nearest = nearestOf(near.filter((loss) => loss !== undefined));
   // A client that fell with the nearest one counts as lost, even if it was back sooner.
   const lost = clients.flatMap(
-    (client) =>
-      lossesOf(client).find(
-        (loss) => nearest && (client === nearest.client ? loss === nearest : areTogether([loss, nearest])),
-      ) ??
-      near.find((loss) => loss.client === client) ??
-      [],
+    (client, index) => (nearest && lossWith(nearest, client)) ?? near[index] ?? [],
   );
-  const span = nearest ? { from: nearest.event.at, to: nearest.event.at } : moment;
+  const span = nearest ? momentOf(nearest.event) : moment;
   const lostClients = new Set(lost.map(({ client }) => client));
+  const doubtful = new Set(
+    clientsOf(cluster).filter(
+      (client) =>
+        !lostClients.has(client) && (hasErrorsNear(span, client) || (nearest && mayShare(nearest, client))),
+    ),
+  );
   const others: ClientLog[] = [];
   for (const client of clients) {
-    if (lostClients.has(client) || !wasConnectedIn(span, client) || (nearest && mayShare(nearest, client)))
-      continue;
+    if (lostClients.has(client) || doubtful.has(client) || !hadSessionIn(span, client)) continue;
     const { from, to } = await coverageOf(client);
     if (from <= span.from && span.to <= to + 1) others.push(client);
   }
-  return lost.length + others.length > 1 ? { lost, others } : undefined;
+  return lost.length + others.length > 1 ? { lost, others, mayBeMore: doubtful.size > 0 } : undefined;
 }
 
 /** Whether other clients kept their connections while one lost its own. */
-export const isOnlyLoss = async ({ at }: ClientEvent, cluster: Cluster): Promise<boolean> =>
-  (await witnessesAt({ from: at, to: at }, cluster))?.lost.length === 1;
+export async function isOnlyLoss(event: ClientEvent, cluster: Cluster): Promise<boolean> {
+  const witnesses = await witnessesAt(momentOf(event), cluster);
+  return witnesses?.lost.length === 1 && !witnesses.mayBeMore;
+}
+
+/** Finds the lost connection that a disruption is a part of. */
+export const lossOf = ({ client, events: [event] }: Disruption): Loss | undefined =>
+  client && event && lossesIn(client, momentOf(event), 0)[0];
+
+/** Whether a client on another host lost its connection together with this one. */
+export function isSharedByHosts(disruption: Disruption, cluster: Cluster): boolean {
+  const loss = lossOf(disruption);
+  return (
+    loss?.client.host !== undefined &&
+    witnessesIn(cluster).some(
+      (other) => other.host && other.host !== loss.client.host && lossWith(loss, other),
+    )
+  );
+}
+
+const witnessesIn = cached((cluster: Cluster) =>
+  clientsOf(cluster)
+    .filter(canWitness)
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
+);
+
+const momentOf = ({ at }: { readonly at: number }): Span => ({ from: at, to: at });
+
+function lossesIn(client: ClientLog, { from, to }: Span, marginMs: number): Loss[] {
+  const losses = lossesOf(client);
+  return losses.slice(
+    bisect(losses.length, (index) => (losses[index]?.to ?? 0) >= from - marginMs),
+    bisect(losses.length, (index) => (losses[index]?.from ?? 0) > to + marginMs),
+  );
+}
+
+const lossWith = (loss: Loss, client: ClientLog): Loss | undefined =>
+  lossesIn(client, { from: loss.from, to: loss.event.at }, CLOCK_TOLERANCE_MS).find((own) =>
+    areTogether([own, loss]),
+  );
 
 /** Excerpts may be of one client, and leave lines out. */
 export const canWitness = (client: ClientLog): boolean =>
@@ -86,12 +124,14 @@ export const areTogether = (losses: readonly Loss[]): boolean =>
     Math.min(...losses.map(({ event }) => event.at)) + CLOCK_TOLERANCE_MS;
 
 /** Returns the lost connections of a client, in time order. Those of its sessions that overlap are one. */
-export const lossesOf = cached((client: ClientLog): Loss[] => {
+const lossesOf = cached((client: ClientLog): Loss[] => {
   const episodes = client.sessions
     .flatMap((session) => episodesOf(session).map((episode) => ({ ...episode, session })))
     .filter((episode) => !mayBeClose(episode))
     .sort((a, b) => a.from - b.from);
   const losses: Loss[] = [];
+  const usualMs =
+    client.sessions.findLast(({ negotiatedMs }) => negotiatedMs)?.negotiatedMs ?? MAX_DEFAULT_TIMEOUT_MS;
   for (const { from, to, events, session } of episodes) {
     const [event, last] = [events[0] as ClientEvent, losses.at(-1)];
     const hadSession =
@@ -113,7 +153,7 @@ export const lossesOf = cached((client: ClientLog): Loss[] => {
         isOwnFault:
           event.kind === 'packet-too-large' ||
           event.kind === 'auth-failed' ||
-          event.at - from > (session.negotiatedMs ?? WITNESS_MS),
+          event.at - from > READ_TIMEOUT_SHARE * (session.negotiatedMs ?? usualMs) + CLOCK_TOLERANCE_MS,
         isBeyondServer: events.some(
           ({ kind, server }) => kind.startsWith('connect') && FAILURES.has(kind) && server !== event.server,
         ),
@@ -140,36 +180,57 @@ function suspensionsOf(client: ClientLog): Loss[] {
   });
 }
 
-/** Whether a client had a session in a span, and logged no trouble with its connection around it. */
-function wasConnectedIn({ from, to }: Span, client: ClientLog): boolean {
-  const hasSession = client.sessions.some(({ events, creation }) => {
-    const first = events.find(({ kind, wasConnected }) => wasConnected || kind === 'established');
-    const last = events.findLast(
-      ({ kind }) => kind === 'established' || kind === 'closed' || kind.startsWith('expir'),
-    );
-    return (
-      first && (!creation || first.at <= to) && (!last || last.kind === 'established' || last.at >= from)
-    );
-  });
-  return (
-    hasSession &&
-    !eventsBetween(client, from - WITNESS_MS, to + WITNESS_MS).some(({ kind }) => FAILURES.has(kind)) &&
-    !client.notices.some(
-      ({ at, kind, code }) =>
-        (kind === 'not-connected' || code === 'ConnectionLoss' || code === 'SessionExpired') &&
-        from - WITNESS_MS <= at &&
-        at <= to + WITNESS_MS,
-    )
-  );
+/** Whether a client had a session at some time in a span. */
+function hadSessionIn({ from, to }: Span, client: ClientLog): boolean {
+  const { starts, ends } = sessionBoundsOf(client);
+  return countBelow(starts, to + 1) > countBelow(ends, from);
 }
 
-/** Whether a client may have logged the same loss in a time zone that is not known. */
-const mayShare = ({ event, client: loser }: Loss, client: ClientLog): boolean =>
-  [loser, client].some(({ clock, isAligned }) => clock.zone.assumed && !isAligned) &&
-  lossesOf(client).some((other) => {
-    const ms = Math.abs(other.event.at - event.at) + CLOCK_TOLERANCE_MS;
-    return ms <= MAX_ZONE_MS && ms % HALF_HOUR_MS <= 2 * CLOCK_TOLERANCE_MS;
+const sessionBoundsOf = cached(({ sessions, notices }: ClientLog) => {
+  // A new process logs its library's version. The sessions of the one before may have no logged end.
+  const restarts = sortedTimes(notices.filter(({ kind }) => kind === 'version'));
+  const spans = sessions.flatMap(({ events, creation }) => {
+    const first = events.find(({ kind, wasConnected }) => wasConnected || kind === 'established');
+    const last = events.findLast(({ kind }) => /^(?:established|closed|expir)/.test(kind)) ?? first;
+    if (!first || !last) return [];
+    const isEnd = /^(?:closed|expir)/.test(last.kind);
+    return {
+      from: creation ? first.at : -Infinity,
+      to: isEnd ? last.at : (restarts[countBelow(restarts, last.at + 1)] ?? Infinity),
+    };
   });
+  return {
+    starts: Float64Array.from(spans, ({ from }) => from).sort(),
+    ends: Float64Array.from(spans, ({ to }) => to).sort(),
+  };
+});
+
+const sortedTimes = (lines: readonly { readonly at: number }[]): Float64Array =>
+  Float64Array.from(lines, ({ at }) => at).sort();
+
+const errorTimesOf = cached(({ events, notices }: ClientLog) =>
+  sortedTimes(
+    [...events, ...notices].filter(
+      ({ kind, code, state }) =>
+        FAILURES.has(kind) ||
+        kind === 'not-connected' ||
+        state === 'SUSPENDED' ||
+        code === 'ConnectionLoss' ||
+        code === 'SessionExpired',
+    ),
+  ),
+);
+
+const hasErrorsNear = ({ from, to }: Span, client: ClientLog, marginMs = WITNESS_MS): boolean =>
+  countBelow(errorTimesOf(client), to + marginMs) > countBelow(errorTimesOf(client), from - marginMs);
+
+/** Whether a client may have logged the same loss in a time zone that is not known. */
+function mayShare({ event, client: loser }: Loss, client: ClientLog): boolean {
+  if ([loser, client].every(({ clock, isAligned }) => !clock.zone.assumed || isAligned)) return false;
+  for (let ms = -MAX_ZONE_MS; ms <= MAX_ZONE_MS && errorTimesOf(client).length > 0; ms += HALF_HOUR_MS)
+    if (hasErrorsNear(momentOf({ at: event.at + ms }), client, CLOCK_TOLERANCE_MS)) return true;
+  return false;
+}
 
 /** Finds the time in which a client's log would show a loss. An idle process may write only to its other logs. */
 const coverageOf = cached(async (client: ClientLog): Promise<Span> => {

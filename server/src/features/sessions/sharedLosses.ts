@@ -1,13 +1,12 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
-import { isClientPause, mayBeNetworkFault } from '../../diagnosis/traits.ts';
+import { categoryOf, isOfClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
 import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.ts';
-import { areTogether, canWitness, type Loss, lossesOf } from '../../facts/sessions/witnesses.ts';
+import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions/witnesses.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
-import { bisect } from '../../log/bisect.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 
@@ -16,14 +15,10 @@ export type Occasion = readonly [DiagnosedDisruption, ...DiagnosedDisruption[]];
 
 /** How many other clients' lines a finding quotes. */
 const MAX_QUOTED = 3;
+/** An application sends a failed request again within this time. */
+const RETRY_MS = 15_000;
 
-/** Finds the lost connection that a disruption is a part of. */
-export function lossOf({ client, events: [event] }: Disruption): Loss | undefined {
-  if (!client || !event) return undefined;
-  const losses = lossesOf(client);
-  const loss = losses[bisect(losses.length, (index) => (losses[index]?.to ?? 0) >= event.at)];
-  return loss && loss.from <= event.at ? loss : undefined;
-}
+export { lossOf };
 
 /**
  * Joins the disruptions of one fault: the failed attempts that follow a lost connection, and the losses that
@@ -32,10 +27,7 @@ export function lossOf({ client, events: [event] }: Disruption): Loss | undefine
 export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occasion[] {
   const byLoss = listsBy(disruptions, (disruption) => {
     const { cause } = disruption;
-    return (
-      ((cause.isSymptom || (mayBeNetworkFault(cause) && !isClientPause(cause))) && lossOf(disruption)) ||
-      disruption
-    );
+    return ((cause.isSymptom || !isOfClients(cause)) && lossOf(disruption)) || disruption;
   });
   const occasions: DiagnosedDisruption[][] = [];
   let open: { earliest: Loss; members: DiagnosedDisruption[] } | undefined;
@@ -51,7 +43,7 @@ export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occa
   }
   const weightOf = ({ outcome, cause }: DiagnosedDisruption): number =>
     2 * Number(outcome === 'expired') + Number(!cause.isSymptom);
-  return occasions.flatMap((members): Occasion[] => {
+  const joined = occasions.flatMap((members): Occasion[] => {
     const [main, ...others] = members.toSorted((a, b) => weightOf(b) - weightOf(a)) as [...Occasion];
     // The sessions of one client are counted one by one, and a second cause is not hidden.
     const isFollowUp = ({ cause, events }: DiagnosedDisruption): boolean =>
@@ -59,6 +51,31 @@ export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occa
     return isShared([main, ...others]) || others.every(isFollowUp)
       ? [[main, ...others]]
       : members.map((member) => [member]);
+  });
+  return withRetries(joined);
+}
+
+/** Adds to a request that was too large the unexplained losses of its session that follow closely. */
+function withRetries(occasions: readonly Occasion[]): Occasion[] {
+  const open = new Map<bigint | undefined, [...Occasion]>();
+  return occasions.flatMap((occasion) => {
+    const [main] = occasion;
+    const previous = open.get(main.id);
+    const last = previous?.at(-1);
+    const isRetry =
+      last &&
+      occasion.length === 1 &&
+      main.cause.isSymptom &&
+      main.outcome === last.outcome &&
+      main.events[0]?.kind === last.events[0]?.kind &&
+      main.from - last.to <= RETRY_MS;
+    if (isRetry) {
+      previous?.push(main);
+      return [];
+    }
+    const members: [...Occasion] = [...occasion];
+    if (main.id && categoryOf(main.cause) === 'packet-too-large') open.set(main.id, members);
+    return [members];
   });
 }
 

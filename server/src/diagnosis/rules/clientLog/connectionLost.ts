@@ -14,6 +14,7 @@ import {
   lossEvidence,
   READ_TIMEOUT_SHARE,
 } from '../../../facts/sessions/disruption.ts';
+import { isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 import { quoteThrown, searchForException } from '../exceptions/texts.ts';
@@ -152,13 +153,15 @@ function describeTimeout(
   const sessionMs = timeoutMs ?? impliedMs ?? Infinity;
   // The 10% margin allows for a client that notices its timeout a little late.
   const isShort = sessionMs <= SHORT_TIMEOUT_MS * 1.1;
+  const mayBePaused = !isSharedByHosts(disruption, cluster);
   return {
     label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Client timed out'),
     text: silentMs
       ? t('it timed out after {0} without an answer from its server', formatDuration(silentMs))
       : t('it timed out without an answer from its server'),
     detail: sentences(
-      t('A pause of the client, a pause of the server and a network fault all look like this.'),
+      mayBePaused &&
+        t('A pause of the client, a pause of the server and a network fault all look like this.'),
       isShort &&
         timeoutMs !== undefined &&
         t('The session timeout is only {0}, so a short delay is enough.', formatDuration(timeoutMs)),
@@ -169,6 +172,7 @@ function describeTimeout(
           formatDuration(impliedMs),
         ),
       !isShort &&
+        mayBePaused &&
         impliedMs !== undefined &&
         t(
           'If its session timeout is well below {0}, the client noticed late, and was paused itself.',
@@ -177,7 +181,7 @@ function describeTimeout(
     ),
     fix: (deployment) => [
       isShort && raiseSessionTimeout(disruption.client?.knownProgram, deployment, disruption),
-      checkClientPauses(disruption.client),
+      mayBePaused && checkClientPauses(disruption.client),
       serverLogStep(disruption, cluster),
     ],
   };
