@@ -7,7 +7,9 @@ const INTRODUCTION = `# Programs that depend on ZooKeeper
 
 For these programs, a finding says what the application logged that it did, and advice names its own setting. Their lines work in a log, in notes and pasted. Any other program is read by the lines of its [client library](formats.md#logs-of-zookeeper-clients).
 
-A program is recognised by its messages and loggers. If a log has those of several, none is named. A reaction is reported only if the same log has it during trouble with ZooKeeper, or up to 10 s later.
+A program is recognised by its messages and loggers. Those of a library that other programs use too do not count. If a log has those of several, none is named. A reaction is reported only if the same log has it during trouble with ZooKeeper, or up to 10 s later.
+
+Only the versions in the table were run against ZooKeeper. Everything else comes from the programs' source code and from public logs, and other releases may word their lines differently.
 
 The servers grant at most their \`maxSessionTimeout\`, whatever a program asks for. That is 20 ticks by default, which is usually 40 s. The defaults below are those of recent releases.
 `;
@@ -16,8 +18,8 @@ const UNITS = { ms: 'Milliseconds', s: 'Seconds', duration: 'Written with the nu
 
 const codes = (texts) => [...new Set(texts)].map((text) => `\`${text.trim()}\``).join(', ');
 
-const timeoutRow = ({ name, timeout: { setting, unit, defaultMs, note } }) =>
-  `| [${name}](#${name.toLowerCase()}) | ${setting ? codes([setting]) : 'None'} | ${setting ? UNITS[unit] : ''} | ${defaultMs / 1_000} s | ${note?.() ?? ''} |`;
+const timeoutRow = ({ name, versionsRun = ['None'], timeout: { setting, unit, defaultMs, note } }) =>
+  `| [${name}](#${name.toLowerCase()}) | ${versionsRun.join(', ')} | ${setting ? codes([setting]) : 'None'} | ${setting ? UNITS[unit] : ''} | ${defaultMs / 1_000} s | ${note?.() ?? ''} |`;
 
 function section({
   name,
@@ -44,8 +46,8 @@ export function programsPage() {
   const programs = PROGRAMS.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
   return [
     INTRODUCTION,
-    '| Program | Session timeout setting | Unit | Default | Note |',
-    '| --- | --- | --- | --- | --- |',
+    '| Program | Versions run | Session timeout setting | Unit | Default | Note |',
+    '| --- | --- | --- | --- | --- | --- |',
     ...programs.map(timeoutRow),
     '',
     ...programs.map(section),

@@ -227,7 +227,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client ${timeoutType} t
         "10:02:00.100 Finalizing session 72058118478692353. finalization_started: false, queue_finished: false, reason: 'Exception in sendThread'",
       ),
     });
-    assert.match(words, /timed out after 20 s.*at any error, here “Exception in sendThread”/);
+    assert.match(words, /timed out after 20 s.*by itself, with the reason “Exception in sendThread”/);
   });
 
   it("blames the Go client's buffer limit for a response that is too large", () =>

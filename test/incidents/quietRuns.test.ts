@@ -130,6 +130,12 @@ describe('the end of a quiet process', () => {
       { 'app.log': clientLines(2181, ['15:00:00', RESET]) },
       '15:00 unknown, 20:00 down',
     ],
+    ['is shown by a client in another folder', { 'app-1/app.log': lost(2181) }, '15:00 down'],
+    [
+      'is not shown by one that got back before the next start',
+      { 'app-1/app.log': lost(2181) + clientLines(2181).replaceAll('08:01', '16:00') },
+      unseen,
+    ],
     ['is not shown by the client of another server', { 'app.log': lost(2182) }, unseen],
     [
       'is not after the lines of a client in its file',

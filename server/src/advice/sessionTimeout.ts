@@ -1,11 +1,12 @@
 import { t } from '@vscode/l10n';
+import { isCounterId } from '../zookeeper/ids.ts';
 import type { Program } from '../zookeeper/programs/program.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Deployment } from './deployment.ts';
 import { type AdviceStep, sentences } from './step.ts';
 
-type Timeouts = Partial<Pick<Disruption, 'timeoutMs' | 'requestedMs'>>;
+type Timeouts = Partial<Pick<Disruption, 'id' | 'timeoutMs' | 'requestedMs'>>;
 
 /** Advises a longer session timeout, for one that ordinary delays exceed. */
 export function raiseSessionTimeout(
@@ -22,7 +23,7 @@ export function raiseSessionTimeout(
             "Raise the application's session timeout, for example to 30 s. A client that dies then keeps its locks that much longer.",
           ),
     program && settingText(program),
-    capped ?? sessionTimeoutCap(deployment),
+    capped ?? sessionTimeoutCap(deployment, timeouts),
   );
   return { text, isAboutSessionTimeout: true };
 }
@@ -50,7 +51,7 @@ export function nameSessionTimeout(
   return sentences(
     !capped && setting && advice,
     settingText(program),
-    (setting && capped) || sessionTimeoutCap(deployment),
+    (setting && capped) || sessionTimeoutCap(deployment, timeouts),
   );
 }
 
@@ -77,7 +78,9 @@ function settingText({ name, timeout: { setting, unit, defaultMs, note } }: Prog
 }
 
 /** States the servers' limit on session timeouts, with its value if those that logged it agree. */
-export function sessionTimeoutCap({ members }: Deployment): string {
+export function sessionTimeoutCap({ members }: Deployment, { id = 0n }: Timeouts = {}): string | undefined {
+  // The server is not ZooKeeper.
+  if (isCounterId(id)) return undefined;
   const [capMs, other] = new Set(members.flatMap(({ maxSessionTimeoutMs }) => maxSessionTimeoutMs ?? []));
   return capMs === undefined || other !== undefined
     ? t('The servers grant at most their maxSessionTimeout, which is 20 ticks by default (usually 40 s).')

@@ -26,7 +26,7 @@ import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { hadNoticed, overlapText } from './ephemeralOverlap.ts';
+import { overlapText } from './ephemeralOverlap.ts';
 import type { ClusterIncidents } from './incidents.ts';
 
 export interface DiagnosedDisruption extends Disruption {
@@ -103,7 +103,9 @@ export async function describeDisruption(
   const clientSideExpiry =
     outcome === 'expired' ? events.find(({ kind }) => kind === 'expiry-injected') : undefined;
   const expired = events.find(({ kind }) => kind === 'expired');
-  const wasTimeoutCapped = outcome === 'expired' && timeoutMs > 0 && requestedMs > timeoutMs;
+  // No timeout is long enough for a process that has ended.
+  const wasRunning = events.length > 0 || refusalOf(disruption) !== undefined;
+  const wasTimeoutCapped = outcome === 'expired' && wasRunning && timeoutMs > 0 && requestedMs > timeoutMs;
   // The disruption lasts from the client's last contact to its return. Any timeout longer than that would
   // have kept the session alive.
   const wouldHaveSurvived =
@@ -195,11 +197,7 @@ const isText = (text: string | false | undefined): text is string => typeof text
 function givingUpSentence({ library, reason, ms }: ClientEvent, { client }: Disruption): string {
   if (client?.knownProgram?.endsSessionAtAnyError)
     return reason
-      ? t(
-          '{0} ends its session by itself at any error, here {1}.',
-          client.knownProgram.name,
-          quoteLog(reason),
-        )
+      ? t('{0} ended its session by itself, with the reason {1}.', client.knownProgram.name, quoteLog(reason))
       : t('{0} ends its session by itself at any error.', client.knownProgram.name);
   return library === 'Java' && ms
     ? t('The client gave the session up by itself after {0} without an answer.', formatDuration(ms))
@@ -290,8 +288,5 @@ function lossSentences(
     quoteLog(path),
     formatDuration(Math.max(0, at - disruption.end.at)),
   );
-  const noticed =
-    hadNoticed(successor, disruption) &&
-    t('The first client had noticed its lost connection by then, in time to stop acting as the owner.');
-  return [deleted, created, noticed, overlapText(successor, disruption)].filter(isText);
+  return [deleted, created, overlapText(successor, disruption)].filter(isText);
 }

@@ -18,10 +18,6 @@ export const ephemeralOverlapText = async (
 ): Promise<string | undefined> =>
   overlapText((await deletedZnodes(disruption, cluster))?.successor, disruption);
 
-/** Whether a client logged the loss of its connection, and was still running, before another took its znode. */
-export const hadNoticed = ({ at }: { readonly at: number }, { events: [, next] }: Disruption): boolean =>
-  next !== undefined && next.at + next.resolutionMs < at;
-
 /** Like `ephemeralOverlapText`, for a caller that already knows which session recreated the znode. */
 export function overlapText(
   successor: DeletedZnodes['successor'],
@@ -32,7 +28,7 @@ export function overlapText(
       /^(?:expired|expiry-injected|leadership-lost|closed|auth-failed)$/.test(kind),
     ) ?? refusalOf(disruption);
   const overlapMs = (expiryNoticed?.at ?? -Infinity) - (successor?.at ?? Infinity);
-  if (!successor || overlapMs < MIN_OWNER_OVERLAP_MS || hadNoticed(successor, disruption)) return undefined;
+  if (!successor || overlapMs < MIN_OWNER_OVERLAP_MS) return undefined;
   return t(
     'For {0}, until the first client learned of its expiry, two clients could believe that they held {1}.',
     formatDuration(overlapMs),

@@ -81,12 +81,20 @@ const allOnesNote = (): string =>
  */
 const MIN_EPOCH_STAMP = 3.2e11;
 
+/** Whether an id is a plain counter. As ZooKeeper's, it would be from the first second of its host's uptime. */
+export const isCounterId = (id: bigint): boolean => id > 0n && id >> 16n < 1_000n;
+
 function clockOf(id: bigint, stampMs: number): Pick<DecodedSessionId, 'clock' | 'reason'> {
   if (id === 0n)
     return { clock: 'unknown', reason: t('Session id 0 means that the client has no session yet.') };
   if (id === 1n << 63n) {
     return { clock: 'unknown', reason: t('This value marks a container node; it is not a session.') };
   }
+  if (isCounterId(id))
+    return {
+      clock: 'unknown',
+      reason: t('This id has no myid and no timestamp. ClickHouse Keeper numbers its sessions like this.'),
+    };
   if (stampMs >= MIN_EPOCH_STAMP) {
     return {
       clock: 'epoch',

@@ -51,10 +51,11 @@ const logsWith = (lines: readonly string[], others: AnyFiles = clients): AnyFile
 });
 const LOCKED = `10:01:01 ${OWNER} create /locks/a ephemeral`;
 const DELETED = `10:03:30 ${OTHER} delete /locks/a`;
+const TAKEN = `10:03:31 ${OTHER} create /locks/a ephemeral`;
 
 describe("the deletion of another session's ephemeral znode", () => {
   it('is a problem that names both clients', () =>
-    checkDiagnosis('client-request/ephemeral-deleted', logsWith([LOCKED, DELETED]), {
+    checkDiagnosis('client-request/ephemeral-deleted', logsWith([LOCKED, DELETED, TAKEN]), {
       certainty: 'proven',
       words: /^reports deleted the ephemeral znode “\/locks\/a” of billing\. Its session was still open/,
       evidence: /delete \/locks\/a/,
@@ -65,6 +66,7 @@ describe("the deletion of another session's ephemeral znode", () => {
     const lines = [
       `10:01:01 ${OWNER} multi create=/locks/a=ephemeral create=/locks/b=ephemeral`,
       `10:03:30 ${OTHER} multi delete=/locks/a delete=/locks/b`,
+      TAKEN,
     ];
     const [problem] = (await diagnose(logsWith(lines, {}))).problems;
     assert.equal(
@@ -78,20 +80,23 @@ describe("the deletion of another session's ephemeral znode", () => {
       ...clients,
       'zk-3/version-2/log.100000001': transactions(`10:01:00 ${OWNER} createSession 6000`),
     };
-    assert.equal((await diagnose(logsWith([LOCKED, DELETED], short))).problems[0]?.cause.id, ID);
+    assert.equal((await diagnose(logsWith([LOCKED, DELETED, TAKEN], short))).problems[0]?.cause.id, ID);
   });
 
   it('counts if the owner expired only long afterwards', async () => {
-    const { problems } = await diagnose(logsWith([LOCKED, DELETED, `10:04:30 ${OWNER} expire`]));
+    const { problems } = await diagnose(logsWith([LOCKED, DELETED, TAKEN, `10:04:30 ${OWNER} expire`]));
     assert.ok(problems.some(({ cause }) => cause.id === ID));
   });
 
   const handOver = (path: string): string[] =>
     [LOCKED, DELETED].map((line) => line.replace('/locks/a', path));
 
-  it('counts for a registration, and for any znode that another session takes over', async () => {
+  it('counts if the owner creates it again, or another session takes its place', async () => {
+    const [queued = '', removed = ''] = handOver('/a/n-0000000001');
     for (const lines of [
-      handOver('/brokers/ids/1'),
+      [LOCKED, DELETED, `10:03:40 ${OWNER} create /locks/a ephemeral`],
+      [queued, removed, `10:03:40 ${OWNER} create /a/n-0000000002 ephemeral`],
+      [queued, '10:03:10 0x300007a1b4e0001 create /a/n-0000000002 ephemeral', removed],
       [...handOver('/shards/7'), `10:03:31 ${OTHER} create /shards/7 ephemeral`],
     ])
       assert.equal((await diagnose(logsWith(lines))).problems[0]?.cause.id, ID);
@@ -102,26 +107,37 @@ describe("the deletion of another session's ephemeral znode", () => {
     `10:03:${10 + index} ${OTHER} delete /queue/item-${index}`,
   ]);
   const harmless: Readonly<Record<string, readonly string[]>> = {
-    'the owner deletes it': [LOCKED, `10:03:30 ${OWNER} delete /locks/a`],
-    'it is persistent': [`10:01:01 ${OWNER} create /locks/a`, DELETED],
+    'the owner deletes it': [LOCKED, `10:03:30 ${OWNER} delete /locks/a`, TAKEN],
+    'it is persistent': [`10:01:01 ${OWNER} create /locks/a`, DELETED, TAKEN],
     'it was created again as a persistent znode': [
       LOCKED,
       `10:02:00 ${OWNER} closeSession`,
       `10:03:10 0x300007a1b4e0001 create /locks/a`,
       DELETED,
+      TAKEN,
     ],
     'the deleter created it again': [
       LOCKED,
       `10:02:00 ${OWNER} closeSession`,
       `10:03:10 ${OTHER} create /locks/a ephemeral`,
       DELETED,
+      TAKEN,
     ],
-    'the owner was already gone, and expires': [LOCKED, DELETED, `10:03:34 ${OWNER} expire`],
-    'missing transactions may have changed its owner': [LOCKED, 'gap', DELETED],
+    'the owner was already gone, and expires': [LOCKED, DELETED, TAKEN, `10:03:34 ${OWNER} expire`],
+    'missing transactions may have changed its owner': [LOCKED, 'gap', DELETED, TAKEN],
     'the znodes are the items of a queue': queue.flat(),
     'it hands work over': handOver('/workers/loadQueue/master-1:8083/part_7'),
-    'nothing shows harm': handOver('/blocks/7'),
-    'its multi failed': [LOCKED, `10:03:30 ${OTHER} multi delete=/locks/a error=-103`],
+    'nothing shows harm': [LOCKED, DELETED],
+    'a persistent znode replaces it, as in the migration to KRaft': [
+      `10:01:01 ${OWNER} create /controller ephemeral`,
+      `10:03:30 ${OTHER} multi delete=/controller create=/controller`,
+    ],
+    'a short queue is filled again': [
+      `10:03:29 ${OWNER} create /a/n-0000000001 ephemeral`,
+      `10:03:30 ${OTHER} delete /a/n-0000000001`,
+      `10:03:31 ${OWNER} create /a/n-0000000002 ephemeral`,
+    ],
+    'its multi failed': [LOCKED, `10:03:30 ${OTHER} multi delete=/locks/a error=-103`, TAKEN],
   };
   for (const [name, lines] of Object.entries(harmless))
     it(`is no problem if ${name}`, () =>
@@ -130,10 +146,27 @@ describe("the deletion of another session's ephemeral znode", () => {
   it('is no problem if both sessions are of one application', () =>
     checkNoDiagnosis(
       ID,
-      logsWith([LOCKED, DELETED], {
+      logsWith([LOCKED, DELETED, TAKEN], {
         'billing/app.log': kafkaLog(javaConnects('10:01:00'), javaConnects('10:03:00', OTHER)),
       }),
     ));
+});
+
+describe('a znode that another session created after an expiry', () => {
+  it('may have had two owners, even if the first had noticed its lost connection', async () => {
+    const timesOut = `Client session timed out, have not heard from server in 4001ms for sessionid ${OWNER}`;
+    const { problems } = await diagnose(
+      logsWith([LOCKED, `10:03:30 ${OWNER} expire /locks/a`, TAKEN], {
+        'billing/app.log': kafkaLog(
+          javaConnects('10:01:00'),
+          `10:03:27 ${timesOut}`,
+          '10:03:28 Opening socket connection to server zk2/10.0.0.2:2181.',
+          `10:03:51 Unable to reconnect to ZooKeeper service, session ${OWNER} has expired`,
+        ),
+      }),
+    );
+    assert.match(problems[0]?.words ?? '', /For 20\ss, until .* two clients could believe/);
+  });
 });
 
 describe('a request that an ACL denied', () => {
@@ -246,7 +279,8 @@ describe('the path of a znode in a log', () => {
 describe('the names of clients', () => {
   it('are beside the ids in the list of sessions, and in evidence from transactions', async () => {
     const folder = new LogFolder();
-    for (const [name, content] of Object.entries(logsWith([LOCKED, DELETED]))) folder.write(name, content);
+    for (const [name, content] of Object.entries(logsWith([LOCKED, DELETED, TAKEN])))
+      folder.write(name, content);
     const run = async (command: string): Promise<string> =>
       (await runCli([command, folder.path, '--zone', 'UTC'])).out;
     assert.match(await run('sessions'), new RegExp(`^${OWNER} +billing +server 1`));

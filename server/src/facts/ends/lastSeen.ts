@@ -9,7 +9,7 @@ import type { ClientEvent } from '../../workspace/clients/clientSessions.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { jvmRunOf } from '../../workspace/nodes/jvmRuns.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { type Server, troublesBetween } from '../cluster.ts';
+import { periodAt, type Server, troublesBetween } from '../cluster.ts';
 import { failuresIn } from '../outages/outages.ts';
 import { isLoopback } from '../peers/addresses.ts';
 import { lastPeriod, periodsInRole } from '../roles/periods.ts';
@@ -36,14 +36,14 @@ export async function withLastSightings(
 ): Promise<Server> {
   const member = ensemble.memberOf(server.logs[0]?.log.uri ?? '');
   if (!member || !server.periods.some(isStop)) return server;
+  const isStandalone = server.myid === undefined && periodsInRole(server, 'standalone').length > 0;
   const events = (ensemble.clients ?? [])
-    .flatMap((client) => contactsOf(client, member, ensemble))
+    .flatMap((client) => contactsOf(client, server, member, ensemble))
     .sort((a, b) => a.at - b.at);
   const times = events.map(({ at }) => at);
   const eventsIn = (from: Instant, to: Instant): ClientEvent[] =>
     events.slice(countBelow(times, from), countBelow(times, to));
   const lives = await jvmLivesOf(server.gcLogs);
-  const isStandalone = server.myid === undefined && periodsInRole(server, 'standalone').length > 0;
   const periods: RolePeriod[] = [];
   for (let period of server.periods) {
     const before = periods.at(-1);
@@ -124,23 +124,46 @@ function seenByClients(events: readonly ClientEvent[], known: Sightings): Sighti
 }
 
 /** The events of a client that show whether a server's process ran. Empty unless their clocks agree. */
-function contactsOf(client: ClientLog, { node }: Member, { addresses, members }: Ensemble): ClientEvent[] {
+function contactsOf(
+  client: ClientLog,
+  server: Server,
+  { node }: Member,
+  { addresses, members }: Ensemble,
+): ClientEvent[] {
   const isBeside = node.logs.some(({ uri }) => folderOf(uri) === folderOf(client.log.uri));
-  if (!client.isAligned && !isBeside) return [];
   const portOf = (address: string): string => address.slice(address.lastIndexOf(':') + 1);
   const ports = node.facts.flatMap(({ trait, value }) => (trait === 'client' ? portOf(value) : []));
-  const isOwn = (address: string): boolean =>
-    ports.includes(portOf(address)) &&
-    ((members.length === 1 && isBeside && isLoopback(parseEndpoint(address)?.host)) ||
-      addresses.serverAt(address)?.myid === (node.myid ?? NaN));
-  return client.events.filter(
-    ({ kind, wasConnected, failure, server }) =>
+  const contacts = client.events.filter(
+    ({ kind, wasConnected, failure, server: address = '' }) =>
       (kind === 'established' ||
         (kind === 'connection-refused' && failure === 'refused') ||
         (wasConnected && (kind === 'closed' || kind === 'connection-closed'))) &&
-      server !== undefined &&
-      isOwn(server),
+      ports.includes(portOf(address)),
   );
+  // A standalone server may log neither its address nor a new session, so nothing aligns its clients.
+  const isOnlyServer = members.length === 1 && periodsInRole(server, 'standalone').length > 0;
+  if (isOnlyServer && !client.clock.doubt && fitsRuns(contacts, server)) return contacts;
+  if (!client.isAligned && !isBeside) return [];
+  return contacts.filter(
+    ({ server: address = '' }) =>
+      (members.length === 1 && isBeside && isLoopback(parseEndpoint(address)?.host)) ||
+      addresses.serverAt(address)?.myid === (node.myid ?? NaN),
+  );
+}
+
+/** Whether a client used one server, was refused only while this one was down, and got back only after its start. */
+function fitsRuns(contacts: readonly ClientEvent[], server: Server): boolean {
+  const addresses = new Set(contacts.flatMap((event) => (event.kind === 'established' ? event.server : [])));
+  let refusedIn: RolePeriod | undefined;
+  for (const { kind, at, server: address } of contacts) {
+    const period = periodAt(server, at);
+    if (!period || !addresses.has(address)) continue;
+    if (kind === 'established' && period === refusedIn && period.role === 'down') return false;
+    if (kind !== 'connection-refused') continue;
+    if (period.role === 'standalone' && at - period.from > CLIENT_RETRY_MS) return false;
+    refusedIn = period;
+  }
+  return addresses.size === 1;
 }
 
 const folderOf = (uri: string): string => uri.slice(0, uri.lastIndexOf('/'));

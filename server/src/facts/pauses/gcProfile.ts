@@ -2,7 +2,7 @@ import { blockAt } from '../../files/blockCache.ts';
 import { shift } from '../../log/instant.ts';
 import type { Fields } from '../../log/record.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import type { ServerPause } from '../cluster.ts';
+import type { Server, ServerPause } from '../cluster.ts';
 
 /** The details of one pause in a GC log. */
 export interface GcProfile {
@@ -13,6 +13,21 @@ export interface GcProfile {
   readonly cpu?: { readonly user: number; readonly system: number; readonly real: number };
 }
 
+/** The heap counts as full if this share of it is still in use after a full GC. */
+export const NEARLY_FULL_SHARE = 0.8;
+/**
+ * A single busy GC thread uses as much CPU time as real time. Below this share, the JVM was waiting for the
+ * CPU.
+ */
+const MIN_CPU_SHARE = 0.5;
+
+export const gotNoCpu = ({ cpu }: GcProfile): boolean =>
+  cpu !== undefined && cpu.user + cpu.system < MIN_CPU_SHARE * cpu.real;
+
+/** Whether the JVM's name for a pause says that a program or a tool asked for it. */
+export const isRequestedGc = (title: string): boolean =>
+  /System\.gc|Heap (?:Dump|Inspection)|Diagnostic Command/.test(title);
+
 /** The lines of one GC are within this time of its pause, in ms. */
 const GC_LINES_MS = 1_000;
 
@@ -20,13 +35,11 @@ const GC_LINES_MS = 1_000;
  * Reads the heap sizes and CPU times of a pause. Unified logging has them on separate lines with the same GC
  * number.
  */
-export async function gcProfileOf({
-  server,
-  location,
-  from,
-  to,
-}: ServerPause): Promise<GcProfile | undefined> {
-  const gcLog = server.gcLogs.find(({ log }) => log.uri === location?.uri);
+export async function gcProfileOf(
+  { location, from, to }: Pick<ServerPause, 'location' | 'from' | 'to'>,
+  gcLogs: Server['gcLogs'],
+): Promise<GcProfile | undefined> {
+  const gcLog = gcLogs.find(({ log }) => log.uri === location?.uri);
   if (!gcLog || !location) return undefined;
   const { log, clock } = gcLog;
   const span = { from: clock.toStamp(shift(from, -GC_LINES_MS)), to: clock.toStamp(shift(to, GC_LINES_MS)) };

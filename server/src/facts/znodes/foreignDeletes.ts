@@ -1,5 +1,5 @@
 import { formatSessionId } from '../../zookeeper/ids.ts';
-import { isSequential } from '../../zookeeper/znodes.ts';
+import { isSequential, parentPath } from '../../zookeeper/znodes.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import type { Operation } from '../../files/binary/binaryKind.ts';
@@ -12,9 +12,19 @@ export interface ForeignDelete {
   readonly path: string;
   readonly creation: ZnodeEvent;
   readonly deletion: ZnodeEvent;
-  /** Set if another session then created it as its own, while the owner's session was still open. */
-  isTakenOver?: true;
+  /** Set if another ephemeral znode took its place, while the owner's session was still open. */
+  isReplaced?: true;
 }
+
+/** Work that is handed over in an ephemeral znode is usually taken within this time. */
+const MAX_QUEUED_MS = 5_000;
+
+/** Whether the owner kept the znode for a while, as it keeps a lock or a registration. */
+export const wasHeld = ({ creation, deletion }: ForeignDelete): boolean =>
+  deletion.at - creation.at > MAX_QUEUED_MS;
+
+/** The sequential znodes of one parent compete for one place, as in a lock or an election. */
+const placeOf = (path: string): string => (isSequential(path) ? `${parentPath(path)}/` : path);
 
 /** ZooKeeper's default for the longest session timeout, assumed if the creation of a session is not logged. */
 const DEFAULT_MAX_TIMEOUT_MS = 40_000;
@@ -49,7 +59,9 @@ class EphemeralTracker {
   readonly #reusable = new Map<string, Creation>();
   readonly #timeouts = new Map<bigint, number>();
   readonly #deletes: (ForeignDelete & { readonly owner: bigint })[] = [];
-  /** The last of those deletions of each path, until it is created again. */
+  /** The newest sequential ephemeral znode of each place. */
+  readonly #lastInLine = new Map<string, string>();
+  /** The last deletion of each place, until it is filled again. */
   readonly #vacant = new Map<string, ForeignDelete & { readonly owner: bigint }>();
   /** When the owners of those znodes expired, and their timeouts. */
   readonly #owners = new Map<bigint, { readonly timeoutMs: number; expiredAt?: Instant; isClosed?: true }>();
@@ -81,12 +93,15 @@ class EphemeralTracker {
 
   #create(operation: Operation, log: DatedLog): void {
     const { path, isEphemeral, line } = operation;
-    const lost = this.#vacant.get(path);
+    const place = placeOf(path);
+    const lost = this.#vacant.get(place);
     if (lost) {
-      this.#vacant.delete(path);
-      if (isEphemeral && lost.owner !== operation.session && !this.#owners.get(lost.owner)?.isClosed)
-        lost.isTakenOver = true;
+      this.#vacant.delete(place);
+      const isTakenOver = lost.path === path && lost.owner !== operation.session;
+      if (isEphemeral && (isTakenOver || wasHeld(lost)) && !this.#owners.get(lost.owner)?.isClosed)
+        lost.isReplaced = true;
     }
+    if (isEphemeral && place !== path) this.#lastInLine.set(place, path);
     // The znodes of a closed session stay in the tables, because only a new creation can bring them back.
     if (isEphemeral)
       this.#tableOf(path).set(path, { session: operation.session, time: operation.time, line, log });
@@ -99,18 +114,22 @@ class EphemeralTracker {
     const creation = table.get(path);
     if (!creation) return;
     table.delete(path);
+    const place = placeOf(path);
+    if (this.#lastInLine.get(place) === path) this.#lastInLine.delete(place);
     const { session: owner, line, time } = creation;
     if (owner === operation.session) return;
     const at = creation.log.clock.toInstant(stamp(time));
     this.#owners.set(owner, { timeoutMs: this.#timeouts.get(owner) ?? DEFAULT_MAX_TIMEOUT_MS });
-    const found = {
+    const found: ForeignDelete & { readonly owner: bigint } = {
       path,
       owner,
       creation: { uri: creation.log.log.uri, line, at, session: formatSessionId(owner) },
       deletion: eventOf(operation, log),
     };
+    const waiting = this.#sequential.get(this.#lastInLine.get(place) ?? '');
+    if (waiting && waiting.session !== owner && wasHeld(found)) found.isReplaced = true;
     this.#deletes.push(found);
-    this.#vacant.set(path, found);
+    this.#vacant.set(place, found);
   }
 
   #closeSession(operation: Operation, log: DatedLog): void {

@@ -32,7 +32,8 @@ type SessionContext = Pick<HoverContext, 'sessions' | 'dialect' | 'correlateLink
 export function explainSession(id: bigint, position: IdPosition, context: SessionContext): string {
   const { sessions, clock, dialect } = context;
   const answer = sessions?.answer ?? sessionAnswer(id);
-  if (answer.clock === 'unknown') return card(t('Session {0}', answer.id), '', [], [answer.reason]);
+  if (answer.clock === 'unknown' && !answer.logs)
+    return card(t('Session {0}', answer.id), '', [], [answer.reason]);
   const zone = clock?.zone.name ?? 'UTC';
   const parts = decodedParts(answer, zone, MAX_NAME_WIDTH).map(([name, hex, meaning]) => [
     escapeMarkdown(name),
@@ -62,7 +63,7 @@ export function explainSession(id: bigint, position: IdPosition, context: Sessio
   return [
     `**${escapeMarkdown(decodedTitle(answer))}**`,
     '---',
-    table(['', '', ''], parts),
+    parts.length > 0 ? table(['', '', ''], parts) : escapeMarkdown(answer.reason),
     summary.flatMap((line) => (line ? escapeMarkdown(line) : [])).join('  \n'),
     footer(answer, position, isOnDatedLine ? context.correlateLink?.(position.line) : undefined, sessions),
   ]

@@ -33,9 +33,9 @@ const NOTABLE_KINDS: ReadonlySet<string | undefined> = new Set<MessageKind>([
 
 /**
  * Explains the lines of a short excerpt, and says which are harmless. Used if no incident or problem was
- * found.
+ * found. `isAlone` is false beside whole logs, where an unknown warning is not what the user asks about.
  */
-export async function lineNotes(cluster: Cluster): Promise<string[]> {
+export async function lineNotes(cluster: Cluster, isAlone = true): Promise<string[]> {
   const excerpts = await excerptsOf(cluster);
   const records = excerpts.flatMap(recordsToExplain);
   const warnings = records.filter(isWarning);
@@ -51,7 +51,7 @@ export async function lineNotes(cluster: Cluster): Promise<string[]> {
       reason ??
       whyExpired(record, records) ??
       meaningOf(record) ??
-      (excerpts.length === 1 && warnings.includes(record)
+      (isAlone && excerpts.length === 1 && warnings.includes(record)
         ? t('This message is not known, so it may or may not matter.')
         : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;

@@ -32,12 +32,18 @@ export async function withUndated(
   const lineExplanations: string[] = [];
   let clientNotes: readonly string[] | undefined;
   const superseded = new Set<Incident>();
+  const isAlone = [...snapshot.logs, ...snapshot.otherLogs].every(
+    ({ recognition, quoted }) => recognition.standIn ?? quoted,
+  );
   let servers = 0;
   for (const { standIn, snapshot: standInSnapshot } of standIns) {
     const standInAnswer = await diagnose(standInSnapshot);
     servers = Math.max(servers, standInSnapshot.logs.length);
     // The notes of a harmless excerpt would deny what another one shows.
-    if (standInSnapshot.logs.length === 0 && (undated.length === 0 || standInAnswer.problems.length > 0))
+    if (
+      standInSnapshot.logs.length === 0 &&
+      ((isAlone && undated.length === 0) || standInAnswer.problems.length > 0)
+    )
       clientNotes = standInAnswer.notes;
     // Lines without times cannot show that sessions expired at once.
     const outages = standInAnswer.incidents.filter(({ kind }) => kind !== 'sessions-expired');
@@ -46,7 +52,7 @@ export async function withUndated(
       ...standInAnswer.problems,
     ];
     if (all.length === 0)
-      lineExplanations.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster)));
+      lineExplanations.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster, isAlone)));
     const isNewUndatedCause = ({ cause, lines }: Problem): boolean =>
       standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated === true && !knownCauseIds.has(cause.id);
     const firstOfEach = all

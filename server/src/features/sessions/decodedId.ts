@@ -9,8 +9,9 @@ import { shortened } from '../text/shortened.ts';
 export type IdPart = readonly [name: string, hex: string, meaning: string];
 
 /** Formats `Session 0x400021d7c6d0000 = 0x04 00021d7c6d 0000 · broker-1`, with the client's name if it is known. */
-export function decodedTitle({ id, clientName }: SessionAnswer): string {
-  const decoded = `${t('Session {0}', id)} = 0x${splitId(id).join(' ')}`;
+export function decodedTitle({ id, clock, clientName }: SessionAnswer): string {
+  const title = t('Session {0}', id);
+  const decoded = clock === 'unknown' ? title : `${title} = 0x${splitId(id).join(' ')}`;
   return clientName === undefined ? decoded : `${decoded} · ${shortened(clientName, MAX_CLIENT_WIDTH)}`;
 }
 
@@ -19,6 +20,7 @@ const MAX_CLIENT_WIDTH = 30;
 
 /** Decodes myid, timestamp and counter. Host names and addresses are cut to `maxNameWidth` columns. */
 export function decodedParts(answer: SessionAnswer, zone: string, maxNameWidth = Infinity): IdPart[] {
+  if (answer.clock === 'unknown') return [];
   const [myid, timestamp, counter] = splitId(answer.id);
   return [
     ['myid', `0x${myid}`, myidText(answer, maxNameWidth)],

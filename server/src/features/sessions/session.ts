@@ -3,6 +3,7 @@ import {
   epochOfStamp,
   formatSessionId,
   parseSessionId,
+  isCounterId,
   readSessionId,
   type DecodedSessionId,
 } from '../../zookeeper/ids.ts';
@@ -33,7 +34,8 @@ export function explainSessionId(text: string, lookup?: SessionLookup): SessionA
 export function sessionAnswer(id: bigint, fullLookup?: SessionLookup): SessionAnswer {
   const lookup = fullLookup && { ...fullLookup, catalogue: fullLookup.catalogue.forSession(id) };
   const decoded = readSessionId(id);
-  if (!lookup || decoded.clock === 'unknown' || lookup.catalogue.isEmpty) return { ...decoded };
+  const isSession = decoded.clock !== 'unknown' || isCounterId(id);
+  if (!lookup || !isSession || lookup.catalogue.isEmpty) return { ...decoded };
   const clientName = fullLookup.catalogue.ensemble.addresses.clientOf(decoded.id);
   const { roleStart, ...roleStartDetails } = findRoleStart(id, decoded, lookup);
   return {
@@ -52,6 +54,7 @@ function findRoleStart(
   decoded: DecodedSessionId,
   { catalogue, nameOf }: SessionLookup,
 ): RoleStartInfo {
+  if (decoded.clock === 'unknown') return {};
   if (decoded.clock === 'epoch') {
     const uri = catalogue.creatorOf(id)?.node.logs[0]?.uri ?? '';
     const ahead = catalogue.ensemble.clocks.get(uri)?.offsetMs ?? 0;

@@ -176,6 +176,8 @@ export const CODE_WORDINGS: ReadonlyMap<string, string> = new Map([
   ['session has expired', 'SessionExpired'],
   ['XID overflow', 'SessionExpired'],
   ['xid equal to close_xid', 'SessionExpired'],
+  ['more optimal node', 'SessionExpired'],
+  ['Invalid cluster.id', 'InconsistentClusterId'],
   ['Not authenticated', 'NoAuth'],
   ['node already exists', 'NodeExists'],
   ['node does not exist', 'NoNode'],

@@ -81,7 +81,7 @@ const meanings = (): Partial<Record<ClientEventKind, ClientMeaning>> => ({
   'not-connected': [
     t('No connection'),
     t(
-      'The application has no connection to ZooKeeper. The lines of its client before this one usually show why.',
+      'The application reports that it has no connection to ZooKeeper. The lines of its client before this one show whether it lost one, and why.',
     ),
   ],
   'sasl-not-configured': [
@@ -209,6 +209,15 @@ function exceptionIn(lines: readonly string[], index: number): ExplainedText | u
   if (start === undefined || !nearbyLines.some((text) => CLIENT_WORDS.test(text))) return undefined;
   // Go has codes, but no exceptions.
   const code = /zk: connection closed/.test(line) ? 'ConnectionLoss' : clientReader.parseLine(line, '')?.code;
+  const program =
+    code === 'SessionExpired' ? programAmong(programsIn(lines.slice(0, MAX_LINES).join('\n'))) : undefined;
+  if (program?.reportsExpiryWhileReconnecting) {
+    const meaning = t(
+      '{0} raises this for any request while it reconnects. The session may still be alive.',
+      program.name,
+    );
+    return { start, explanation: toExplanation([t('No connection'), meaning]) };
+  }
   const text = errorCodeOf(code) ? `${code}Exception` : line.slice(start);
   const explanation = explainException([text, ...linesAfter(lines, index)], 'ClientCnxn');
   return explanation && { start, explanation };

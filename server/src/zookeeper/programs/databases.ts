@@ -4,6 +4,7 @@ import type { Program } from './program.ts';
 export const DATABASES: readonly Program[] = [
   {
     name: 'ClickHouse',
+    versionsRun: ['18.16.1'],
     sign: /\b(?:DB|Coordination)::Exception|ReplicatedMergeTreeRestartingThread/,
     library: 'ClickHouse',
     endsSessionAtAnyError: true,
@@ -42,6 +43,7 @@ export const DATABASES: readonly Program[] = [
       ['Cannot resolve any of provided ZooKeeper hosts', /^/],
       ['Cannot use any of provided ZooKeeper nodes', /^/, 'not-connected'],
       ['Finalizing session ', /^\D+ (?<id>-?\d+)\. finalization_started: .*Destructor called/, 'closed'],
+      ['Finalizing session ', /^.{1,120}Connected to a (?<code>more optimal node)/, 'request-failed'],
       [
         'Finalizing session ',
         /^\D+ (?<id>-?\d+)\. finalization_started: (?:false|0)(?:.{0,60} reason:? '?(?<reason>[^']+))?/,
@@ -80,6 +82,16 @@ export const DATABASES: readonly Program[] = [
         fix: () => [t('Retry the queries that failed. If it happens often, send fewer and larger inserts.')],
       },
       {
+        code: 'SessionExpired',
+        near: /more optimal node/,
+        label: () => t('Planned change of server'),
+        explain: () =>
+          t(
+            'ClickHouse ended its session on purpose, to move to a server that it prefers. That is no fault.',
+          ),
+        fix: () => [t('Retry any queries that failed meanwhile.')],
+      },
+      {
         code: 'Exception',
         label: () => t('Client error'),
         explain: (message) => t("ClickHouse's ZooKeeper client failed with {0}.", message),
@@ -97,8 +109,10 @@ export const DATABASES: readonly Program[] = [
   },
   {
     name: 'Patroni',
+    versionsRun: ['3.0.2', '4.1.4'],
     sign: /\bpatroni(?:\[\d|[./]dcs)|communicating with DCS|DCS is not accessible|Lock owner: \S{1,100} I am |no action\. +[Ii] am |[Dd]emot(?:ing|ed) self/,
     library: 'kazoo',
+    reportsExpiryWhileReconnecting: true,
     // It logs the same with etcd or Consul.
     messages: [['Error communicating with DCS', /^/, 'not-connected', true]],
     onLoss: () =>
@@ -129,15 +143,17 @@ export const DATABASES: readonly Program[] = [
   },
   {
     name: 'Solr',
-    sign: /\bo\.a\.s\.c\.(?:ZkController|Overseer|SolrCore|CoreContainer|c\.ConnectionManager)\b|\bsolr\.(?:cloud|core|servlet)\.[A-Z]/,
+    versionsRun: ['9.10.1'],
+    // SolrJ's classes count only in the server's layout.
+    sign: /\bo\.a\.s\.c\.(?:ZkController|Overseer|SolrCore|CoreContainer)\b|\) \[[^\]]{0,200}\] o\.a\.s\.c\.|\bsolr\.(?:cloud|core|servlet)\.[A-Z]/,
     messages: [
-      ['Our previous ZooKeeper session was expired', /^/, 'expired'],
-      ['zkClient has connected', /^/, 'established', true],
       ['Overseer (id=', /^/, 'routine'],
-      ['zkClient has disconnected', /^/, 'not-connected'],
       ['Cannot talk to ZooKeeper', /^/, 'not-connected'],
     ],
     commonMessages: [
+      ['Our previous ZooKeeper session was expired', /^/, 'expired'],
+      ['zkClient has connected', /^/, 'established', true],
+      ['zkClient has disconnected', /^/, 'not-connected'],
       ['Could not connect to ZooKeeper ', /^(?:\S+ ){5}(?<connectString>\S+) within \d/, 'not-connected'],
     ],
     ids: [['-n_000', /(?:id=|\/|\w-|[ [])(-?\d{14,19})-[^\s/]{1,200}-n_\d{10}/dg, 'decimal']],

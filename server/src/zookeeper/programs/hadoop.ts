@@ -4,6 +4,7 @@ import type { Program } from './program.ts';
 export const HADOOP: readonly Program[] = [
   {
     name: 'HBase',
+    versionsRun: ['2.6.4'],
     sign: /\b(?:HRegionServer|HMaster)[:\]@ ]|\b(?:regionserver|master):\d{4,5}-?0x/,
     messages: [[' received expired from ZooKeeper', /^/, 'expired']],
     commonMessages: [['We slept ', /^We slept (?<ms>\d+)ms instead of (?<plannedMs>\d+)ms/, 'paused']],
@@ -21,6 +22,7 @@ export const HADOOP: readonly Program[] = [
   },
   {
     name: 'ZKFC',
+    versionsRun: ['3.3.6', '3.4.2'],
     sign: /ZKFailoverController\b/,
     messages: [
       ['Session disconnected. Entering neutral mode', /^/, 'not-connected'],
@@ -36,12 +38,6 @@ export const HADOOP: readonly Program[] = [
       {
         texts: ['Entering neutral mode and rejoining'],
         did: (who) => t('{0} entered neutral mode, and had to rejoin the election.', who),
-      },
-      {
-        texts: ['Successfully transitioned NameNode'],
-        pattern: /to standby state/,
-        after: 'session',
-        did: (who) => t('{0} put the NameNode into standby.', who),
       },
       {
         texts: ['Got a fatal error, exiting now', 'DFSZKFailOverController exiting'],

@@ -4,6 +4,7 @@ import type { Program } from './program.ts';
 export const MESSAGING: readonly Program[] = [
   {
     name: 'Kafka',
+    versionsRun: ['2.8.2', '3.9.1'],
     sign: /(?<![\w.])kafka\.(?:server|controller|cluster|zookeeper|zk)\.[A-Z]/,
     messages: [
       ['[ZooKeeperClient', /^[^\]]+\] Session expired/, 'expired'],
@@ -20,17 +21,14 @@ export const MESSAGING: readonly Program[] = [
         'request-failed',
       ],
     ],
-    commonMessages: [['zookeeper state changed (Expired)', /^/, 'expired']],
+    commonMessages: [
+      ['zookeeper state changed (Expired)', /^/, 'expired'],
+      // From 3.7. A broker in KRaft mode logs it too.
+      ['Invalid cluster.id in: ', /^(?<code>Invalid cluster\.id)/, 'request-failed', true],
+    ],
     ids: [['Stat of the created znode', / is: (?:-?\d{1,19},){7}(-?\d{14,19}),/dg, 'decimal']],
     onLoss: () => t('A broker that loses its session must register again, and a controller resigns.'),
     reactions: [
-      {
-        // A broker that is not the controller logs this too.
-        texts: ['] Resigned', ' resigned as the controller'],
-        pattern: /\[Controller /,
-        after: 'session',
-        did: (who) => t('{0} resigned from any role as controller.', who),
-      },
       {
         texts: ['Registered broker ', 're-registering broker info in ZK'],
         after: 'session',
@@ -47,16 +45,30 @@ export const MESSAGING: readonly Program[] = [
         code: 'NodeExists',
         path: /\/brokers\/ids\/\d+$/,
         label: () => t('Broker not registered'),
-        explain: (path) =>
+        ownerId: /owner '(-?\w+)'/,
+        explain: (path, owner) =>
+          owner
+            ? t(
+                'The broker could not register, because a session of {1} owned {0} (NodeExists).',
+                path,
+                owner,
+              )
+            : t(
+                'The broker could not register, because another session still owned {0} (NodeExists). Either another broker has the same id, or this one restarted before its earlier session expired.',
+                path,
+              ),
+        fix: (owner) => [
+          owner
+            ? t(
+                'If {0} is still running, two brokers have the same broker.id, and waiting does not help. Correct the one that is wrong.',
+                owner,
+              )
+            : t(
+                'Look for a running broker with the same broker.id. If there is one, correct the id that is wrong.',
+              ),
           t(
-            'The broker could not register, because another session still owned {0} (NodeExists). After a quick restart, that is its own earlier session, which also survives a restart of ZooKeeper.',
-            path,
+            'Otherwise start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
           ),
-        fix: () => [
-          t(
-            'If the broker is still down, start it once ZooKeeper has run for one session timeout. The znode is then gone, so delete no data.',
-          ),
-          t('If it fails again, look for a running broker with the same id.'),
         ],
       },
       {
@@ -81,14 +93,14 @@ export const MESSAGING: readonly Program[] = [
   },
   {
     name: 'Pulsar',
-    sign: /pulsar\.(?:broker|zookeeper)\.|\bPulsarService\b|\bZKSessionWatcher\b/,
+    sign: /pulsar\.broker\.|\bPulsarService\b/,
     embeds: 'BookKeeper',
-    messages: [
+    commonMessages: [
       // The servers may still have the session.
       ['ZooKeeper session reconnection timeout', /^/, 'not-connected'],
       ['ZooKeeper client is disconnected. Waiting to reconnect', /^/, 'not-connected'],
+      ['ZooKeeper session expired', /^\S+ (?<code>session expired)/, 'request-failed'],
     ],
-    commonMessages: [['ZooKeeper session expired', /^\S+ (?<code>session expired)/, 'request-failed']],
     onLoss: () =>
       t(
         'A broker that loses its session reconnects, or shuts down if zookeeperSessionExpiredPolicy says so.',
@@ -109,8 +121,8 @@ export const MESSAGING: readonly Program[] = [
   },
   {
     name: 'BookKeeper',
-    sign: /bookkeeper\.bookie\.|\bBookie(?:Impl|Server|StateManager)\b|\bZooKeeperWatcherBase\b/,
-    messages: [
+    sign: /bookkeeper\.bookie\.|\bBookie(?:Impl|Server|StateManager)\b|shutdown of Bookie/,
+    commonMessages: [
       ['ZooKeeper client is disconnected from zookeeper now', /^/, 'not-connected'],
       [
         'ZooKeeper client connection to the ZooKeeper server has expired',
@@ -118,10 +130,12 @@ export const MESSAGING: readonly Program[] = [
         'request-failed',
       ],
       ['ZooKeeper session ', /^\S+ \S+ (?<hex>[0-9a-f]{1,16}) is expired from/, 'expired'],
+      // From 4.18, values follow the message.
+      ['ZooKeeper session ', /^\S+ \S+ is expired .{0,500}sessionId=(?<hex>[0-9a-f]{1,16})\b/, 'expired'],
     ],
-    ids: [['ZooKeeper session ', /ZooKeeper session ([0-9a-f]{13,16}) is /dg, 'hex']],
+    ids: [['ZooKeeper session ', /(?:ZooKeeper session |sessionId=)([0-9a-f]{13,16})(?: is |[,}])/dg, 'hex']],
     onLoss: () => t('A bookie that loses its session registers again, and stops if that fails.'),
-    reactions: [{ texts: ['Triggering shutdown of Bookie-'], did: (who) => t('{0} shut down.', who) }],
+    reactions: [{ texts: ['Triggering shutdown of Bookie'], did: (who) => t('{0} shut down.', who) }],
     timeout: { setting: 'zkTimeout', unit: 'ms', defaultMs: 10_000 },
   },
 ];

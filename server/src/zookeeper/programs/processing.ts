@@ -21,6 +21,7 @@ export const PROCESSING: readonly Program[] = [
   },
   {
     name: 'Flink',
+    versionsRun: ['2.2.0'],
     sign: /\bflink\.(?:runtime\.(?:leader|entrypoint|jobmaster|dispatcher|resourcemanager)|shaded\.(?:zookeeper|curator))|\bZooKeeperLeader(?:Election|Retrieval)(?:Driver|Service)/,
     commonMessages: [
       ['Connection to ZooKeeper suspended', /^(?:\S+ ){3}suspended[.,]/, 'not-connected'],
@@ -41,7 +42,7 @@ export const PROCESSING: readonly Program[] = [
         did: (who) => t('{0} gave up leadership.', who),
         advice: () =>
           t(
-            'To keep leadership while the connection is suspended, set high-availability.zookeeper.client.tolerate-suspended-connections to true (from Flink 1.14).',
+            'To keep leadership while the connection is suspended, set high-availability.zookeeper.client.tolerate-suspended-connections to true (from Flink 1.14). Raise high-availability.zookeeper.client.max-retry-attempts too, because Flink exits when it runs out of retries.',
           ),
       },
       { texts: ['from state RUNNING to SUSPENDED'], did: (who) => t('{0} suspended a job.', who) },
@@ -50,6 +51,7 @@ export const PROCESSING: readonly Program[] = [
   },
   {
     name: 'Spark',
+    versionsRun: ['3.5.5'],
     sign: /\bZooKeeperLeaderElectionAgent\b|\bspark\.deploy\.master\.|revoked -- master shutting down/,
     onLoss: () =>
       t('The active master of a standalone cluster shuts down as soon as its connection is suspended.'),

@@ -3,6 +3,8 @@ import type { ClientLibrary, ClientMessage } from '../../log/clientEvent.ts';
 /** A program that depends on ZooKeeper. Texts are functions, so that they are translated when shown. */
 export interface Program {
   readonly name: string;
+  /** The releases that were run against ZooKeeper. Without any, its rows come from source code and public logs. */
+  readonly versionsRun?: readonly string[];
   /** Matches its own loggers. It must not match those of a library that other programs use to talk to it. */
   readonly sign: RegExp;
   /** The program whose classes it runs too. A log with the signs of both is this program's. */
@@ -11,7 +13,7 @@ export interface Program {
   readonly library?: ClientLibrary;
   /** Its messages about ZooKeeper. Each identifies the program, unless it is ambiguous. */
   readonly messages?: readonly ClientMessage[];
-  /** Those that other programs word alike. */
+  /** Those that other programs word alike, or log through a shared library. */
   readonly commonMessages?: readonly ClientMessage[];
   readonly ids?: readonly IdNotation[];
   /** What a lost connection or session makes it do, for hovers. Findings state only `reactions`. */
@@ -23,6 +25,8 @@ export interface Program {
   readonly hides?: { readonly logger: string; readonly file: string };
   /** Set if it gives up its session at any error, and not only after a timeout. */
   readonly endsSessionAtAnyError?: true;
+  /** Set if it fails requests with SessionExpired although the session may be alive. */
+  readonly reportsExpiryWhileReconnecting?: true;
 }
 
 /** Session ids in a program's own lines. Such a line contains `text`, and the id is the pattern's first group. */
@@ -60,7 +64,9 @@ export interface ProgramFault {
   /** Set if `explain` says "probably". */
   readonly isInferred?: true;
   readonly label: () => string;
-  /** Gets the path, or else the message, as a quotation. */
-  readonly explain: (quoted: string) => string;
-  readonly fix: () => readonly string[];
+  /** Its first group is the id of the session that owns the znode. */
+  readonly ownerId?: RegExp;
+  /** Gets the path, or else the message, as a quotation. `owner` names another client that owns the znode. */
+  readonly explain: (quoted: string, owner?: string) => string;
+  readonly fix: (owner?: string) => readonly string[];
 }

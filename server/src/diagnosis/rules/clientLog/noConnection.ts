@@ -14,6 +14,7 @@ import { silencesBeforeSuspensions } from '../../../facts/sessions/clientSilence
 import { FAILURES, MAX_FAILURE_GAP_MS } from '../../../facts/sessions/episodes.ts';
 import { reactionsIn } from '../../../facts/sessions/reactions.ts';
 import { slowStartsOf } from '../../../facts/sessions/slowStarts.ts';
+import { bisect } from '../../../log/bisect.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { withReactions } from '../../withReactions.ts';
@@ -25,7 +26,7 @@ export const clientNoConnection: Rule = {
   id: 'unknown/client-no-connection',
   kind: 'unknown',
   doc: {
-    title: 'The application had no connection to ZooKeeper',
+    title: 'The application reported that it had no connection to ZooKeeper',
     evidence:
       "`ConnectionLoss`, `Session expired`, `State change: SUSPENDED` or a timeout of the application, and no line of ZooKeeper's client that gives the reason.",
     fix: "Send `srvr` from the client's host. Add the lines of `ClientCnxn` from the application's log, and the servers' logs.",
@@ -50,7 +51,14 @@ export const clientNoConnection: Rule = {
 const wasSuspendedBefore = ({ line }: { readonly line: number }, client: ClientLog | undefined): boolean =>
   client?.events.some((event) => event.state === 'SUSPENDED' && event.line < line) === true;
 
-const isExpiry = ({ code, state }: ClientNotice): boolean => code === 'SessionExpired' || state === 'LOST';
+/** Whether only the application complains, while its client's last line is that of a new connection. */
+function isOnlyReported(lines: readonly ClientNotice[], { events }: ClientLog): boolean {
+  const own = events.filter(({ library }) => library && library !== 'Curator');
+  return lines.every(({ kind, library, at }) => {
+    const next = bisect(own.length, (index) => (own[index]?.at ?? Infinity) > at);
+    return kind === 'not-connected' && !library && own[next - 1]?.kind === 'established';
+  });
+}
 
 const isTimeout = ({ code }: ClientNotice): boolean => code === 'OperationTimeout';
 
@@ -61,22 +69,34 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
     !line.fault &&
     !duringStart.has(line) &&
     !silences.some(({ to }) => to <= line.at && line.at <= to + MAX_FAILURE_GAP_MS);
+  const isExpiry = ({ code, state }: ClientNotice): boolean =>
+    state === 'LOST' || (code === 'SessionExpired' && !client.knownProgram?.reportsExpiryWhileReconnecting);
   const all = [...client.notices, ...client.events].sort((a, b) => a.at - b.at || a.line - b.line);
   const lines = all
     .filter(isUnexplained)
     .filter(
       (line) =>
-        isExpiry(line) ||
+        line.state === 'LOST' ||
+        line.code === 'SessionExpired' ||
         line.code === 'ConnectionLoss' ||
         isTimeout(line) ||
         line.kind === 'not-connected' ||
         line.state === 'SUSPENDED',
     );
+  if (isOnlyReported(lines, client))
+    return clientProblem(client, lines, t('the application reports a failure'), ({ at, text }) => ({
+      label: t('Reported by the application'),
+      text: t(
+        'The application reported {0}, but its ZooKeeper client logged no lost connection. A slow reply can cause that.',
+        quoteLog(text),
+      ),
+      fix: () => [checkClientPauses(client), serverLogStep({ from: at, to: at }, cluster)],
+    })).map((problem) => withReactions(problem, client));
   const connectString = all.findLast((line) => line.connectString)?.connectString;
   const isBack = all
     .slice(all.lastIndexOf(lines.at(-1) as ClientNotice))
     .some(({ kind, state }) => kind === 'established' || state === 'RECONNECTED');
-  const hasExpired = lines.some(({ code }) => code === 'SessionExpired');
+  const hasExpired = lines.filter(isExpiry).some(({ code }) => code === 'SessionExpired');
   // The Java client fails a request on a closed handle with the same code. A real expiry has more lines.
   const mayBeClosed = lines.every(({ text }) => text.includes('KeeperErrorCode = Session expired'));
   const isLost = lines.some(isExpiry);
@@ -102,12 +122,12 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         hasExpired
           ? mayBeClosed
             ? t("The client's session had expired, or the application had closed it, as it does at shutdown.")
-            : t("The client's session had expired.")
+            : t('The client reported that its session had expired.')
           : isLost
             ? t('The client had no connection to ZooKeeper, and reported that it lost its session.')
             : lines.every(isTimeout)
               ? t('A request of the client got no answer in time.')
-              : t('The client had no connection to ZooKeeper.'),
+              : t('The client reported that it had no connection to ZooKeeper.'),
         connectString && t('Its connect string is {0}.', quoteLog(connectString)),
         t('These lines do not show why.'),
         isBack && t('A later attempt succeeded.'),
@@ -116,6 +136,7 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         isLost ? checkClientPauses(client) : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
         showClientLines(client) ??
           (mayRunInJvm(client) &&
+            !client.events.some(({ kind }) => kind === 'connecting') &&
             t(
               "Add the earlier lines of the application's log. Those of ClientCnxn, at level INFO, show each attempt and why it failed.",
             )),

@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../../advice/step.ts';
+import { formatSessionId, parseSessionId } from '../../../zookeeper/ids.ts';
 import type { ProgramFault } from '../../../zookeeper/programs/program.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
-import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -17,7 +18,7 @@ export const clientZnodeOwned: Rule = {
     title: "Another session owns an application's znode",
     evidence: '`NodeExists` for the znode with which a [known program](programs.md) registers.',
     lookalike: 'A lost election, which also gives `NodeExists`. The path decides.',
-    fix: 'Start it again after one session timeout. If it still fails, another process has the same id.',
+    fix: 'Look for a running process with the same id. If there is none, start it again after one session timeout.',
   },
   problems: (cluster) => findFaults(cluster, ({ code }) => code === 'NodeExists'),
 };
@@ -46,14 +47,29 @@ async function findFaults(
       const [problem] = await requestProblem(
         { client, lines, title: t('a request failed') },
         cluster,
-        ({ path, text }, change) => ({
-          label: fault.label(),
-          text: sentences(fault.explain(quoteLog(path ?? text)), change?.text),
-          fix: fault.fix,
-        }),
+        ({ path, text }, change) => {
+          const owner = otherOwner(fault.ownerId?.exec(text)?.[1] ?? change?.session, client, cluster);
+          return {
+            label: fault.label(),
+            text: sentences(fault.explain(quoteLog(path ?? text), owner), change?.text),
+            fix: () => fault.fix(owner),
+          };
+        },
       );
       const certainty = fault.isInferred ? 'likely' : 'proven';
       if (problem) problems.push(withReactions({ ...problem, certainty }, client, 'connection'));
     }
   return problems;
+}
+
+/** Names the client of a session, unless that is `client` itself. */
+function otherOwner(
+  session: string | undefined,
+  client: ClientLog,
+  { ensemble }: Cluster,
+): string | undefined {
+  const id = parseSessionId(session ?? '');
+  if (!id || client.sessions.some((own) => own.id === id)) return undefined;
+  const name = ensemble.addresses.clientOf(formatSessionId(id));
+  return name === client.name ? undefined : name;
 }

@@ -5,21 +5,14 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { formatNameList } from '../../../facts/names.ts';
 import { clientText, withClientAddresses } from '../../../facts/storage/writes.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
-import { findForeignDeletes, type ForeignDelete } from '../../../facts/znodes/foreignDeletes.ts';
+import { findForeignDeletes, type ForeignDelete, wasHeld } from '../../../facts/znodes/foreignDeletes.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 const MAX_NAMES = 3;
-/** A parent with this many deletions, most of them this soon after the creation, is a queue. */
+/** A parent with this many deletions, most of them soon after the creation, is a queue. */
 const MIN_QUEUE_ITEMS = 20;
-const MAX_QUEUED_MS = 5_000;
-/** Words in the paths of locks and elections, of registrations, and of work that is handed over. */
-const LOCK =
-  /\b(?:lock|mutex|latch|lease|leader|elect|election|elector|master|primary|controller|owner|active)s?\b/;
-const REGISTRATION =
-  /\b(?:ids|rs|live|alive|available|online|discovery|registry|(?:announcement|broker|consumer|endpoint|instance|member|node|provider|registration|server|service|worker)s?)\b|:\d{4,5}$/;
-const HAND_OVER = /\b(?:queue|task|inbox|message|request|response|assignment|barrier|work)s?\b/;
 
 export const ephemeralDeleted: Rule = {
   id: 'client-request/ephemeral-deleted',
@@ -28,7 +21,9 @@ export const ephemeralDeleted: Rule = {
   doc: {
     title: "A client deleted another client's ephemeral znode",
     evidence:
-      'The transaction log shows one session creating an ephemeral znode, and another deleting it. The path is named like a lock or a registration, or another session took it over, or a request then failed on it. It does not count if the owner expired within its timeout, if both sessions are of one application, or if the znodes are consumed at once, as in a queue.',
+      'The transaction log shows one session creating an ephemeral znode, and another deleting it. There must be a sign of harm: another session took its place, its owner had to create it again, or a request failed on it. It does not count if the owner expired within its timeout, if both sessions are of one application, or if the znodes are consumed at once, as in a queue.',
+    lookalike:
+      "A step of the application's protocol, as when Kafka's migration to KRaft replaces `/controller` with a persistent znode.",
     fix: 'Find out why that client deletes the path, and stop it. Check that the owners noticed the loss of their lock or registration.',
   },
   async problems(cluster) {
@@ -44,10 +39,11 @@ export const ephemeralDeleted: Rule = {
     const queues = new Set([...byParent].flatMap(([parent, own]) => (isQueue(own) ? parent : [])));
     const failures = deletes.length > 0 ? [...(await changesBeforeFailures(cluster)).values()] : [];
     const missed = new Set(failures.flatMap(({ kind, path }) => (kind === 'delete' ? path : [])));
-    const matters = ({ path, isTakenOver }: ForeignDelete): boolean =>
-      isTakenOver ?? (missed.has(path) || isLockOrRegistration(path));
+    const harmful = new Set(
+      deletes.filter(({ path, isReplaced }) => isReplaced ?? missed.has(path)).map(sweepOf),
+    );
     const byDeleter = listsBy(
-      deletes.filter((found) => !queues.has(parentOf(found)) && matters(found)),
+      deletes.filter((found) => !queues.has(parentOf(found)) && harmful.has(sweepOf(found))),
       deleterOf,
     );
     return Promise.all([...byDeleter.values()].map((group) => describeDeletes(group, cluster)));
@@ -56,17 +52,11 @@ export const ephemeralDeleted: Rule = {
 
 const parentOf = ({ path }: ForeignDelete): string => parentPath(path);
 
-function isLockOrRegistration(path: string): boolean {
-  const words = path.replace(/(?<=[a-z])(?=[A-Z\d])|_/g, ' ').toLowerCase();
-  // A host may be named like a role, as in `/tasks/master-1:8091/task-7`.
-  if (LOCK.test(words.replace(/\/[^/:]{1,255}:\d{1,5}(?=\/)/g, ''))) return true;
-  return REGISTRATION.test(words) && !HAND_OVER.test(words);
-}
+/** One session's deletions under one parent are judged together. */
+const sweepOf = (found: ForeignDelete): string => `${found.deletion.session} ${parentOf(found)}`;
 
 const isQueue = (deletes: readonly ForeignDelete[]): boolean =>
-  deletes.length >= MIN_QUEUE_ITEMS &&
-  deletes.filter(({ creation, deletion }) => deletion.at - creation.at <= MAX_QUEUED_MS).length >
-    deletes.length / 2;
+  deletes.length >= MIN_QUEUE_ITEMS && deletes.filter(wasHeld).length < deletes.length / 2;
 
 async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Cluster): Promise<ProblemFinding> {
   const [first, last] = [deletes[0], deletes.at(-1)] as [ForeignDelete, ForeignDelete];

@@ -7,17 +7,16 @@ import { heapName } from '../../../advice/settings.ts';
 import { type Advice, type AdviceStep, sentences, type Steps } from '../../../advice/step.ts';
 import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
-import { type GcProfile, gcProfileOf } from '../../../facts/pauses/gcProfile.ts';
+import {
+  type GcProfile,
+  gcProfileOf,
+  gotNoCpu,
+  isRequestedGc,
+  NEARLY_FULL_SHARE,
+} from '../../../facts/pauses/gcProfile.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { explainHeap, type HeapContents } from '../memory/heapContents.ts';
 
-/** The heap counts as full if this share of it is still in use after a full GC. */
-const NEARLY_FULL_SHARE = 0.8;
-/**
- * A single busy GC thread uses as much CPU time as real time. Below this share, the JVM was waiting for the
- * CPU.
- */
-const MIN_CPU_SHARE = 0.5;
 /** Any collector that gets CPU time is far faster than this, in MB of heap per second. */
 const MIN_MB_PER_S = 20;
 /** ZGC is ready for production from this JDK on. */
@@ -32,7 +31,7 @@ export const stalledThread = ({ title = '' }: ServerPause): string | undefined =
  * slow collector.
  */
 export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advice> {
-  const profile = await gcProfileOf(pause);
+  const profile = await gcProfileOf(pause, pause.server.gcLogs);
   const { server, title = '' } = pause;
   const [name, servers] = [serverName(server), [server]];
   const { usedMb = 0, capacityMb = Infinity } = profile?.heap ?? {};
@@ -81,7 +80,7 @@ export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advic
       ];
     if (cpuStep) return [cpuStep, checkPauses()];
     if (isTooLongForHeap(profile, pause)) return [smallHeapStep(server), checkPauses()];
-    if (/System\.gc|Heap (?:Dump|Inspection)|Diagnostic Command/.test(title))
+    if (isRequestedGc(title))
       return [
         t(
           'This GC was requested. Find what calls System.gc() on {0}, or runs jmap or jcmd against it, and stop that.',
@@ -98,15 +97,12 @@ const STARVED_SHARE = 0.2;
 
 /** Says that the collector is not to blame for a pause, if the GC log shows that. */
 export async function cpuStarvationSentence(pause: ServerPause): Promise<string | undefined> {
-  const profile = await gcProfileOf(pause);
+  const profile = await gcProfileOf(pause, pause.server.gcLogs);
   const { user = 0, system = 0, real = 0 } = profile?.cpu ?? {};
   return profile && gotNoCpu(profile) && user + system < STARVED_SHARE * real
     ? t('The JVM got almost no CPU time during this GC.')
     : undefined;
 }
-
-const gotNoCpu = ({ cpu }: GcProfile): boolean =>
-  cpu !== undefined && cpu.user + cpu.system < MIN_CPU_SHARE * cpu.real;
 
 /**
  * Whether a pause is too long for the heap size. This is the only sign of CPU starvation if the log has no

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import { mayRunInJvm } from '../../../advice/clients.ts';
+import { lacksGcLog, mayRunInJvm } from '../../../advice/clients.ts';
+import { sentences } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { periodBegunBy } from '../../../facts/roles/periods.ts';
 import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
@@ -43,6 +44,7 @@ export const clientFrozen: Rule = {
     const freeze = findFreeze(disruption, cluster);
     if (!client || !freeze) return undefined;
     const { certainty, length, line, since, detail } = freeze;
+    const isWithoutGc = line.isGc === false;
     const gcMs = (await findCausingGcPauses(disruption, cluster)).reduce(
       (sum, pause) => sum + pause.to - pause.from,
       0,
@@ -69,7 +71,7 @@ export const clientFrozen: Rule = {
         evidence,
       };
     const isJava = mayRunInJvm(client);
-    const mayBeGc = isJava && !(await hasClientGcLogAt(from, client));
+    const mayBeGc = isJava && !isWithoutGc && !(await hasClientGcLogAt(from, client));
     const summary = mayBeGc ? t('the client paused or froze') : t('the client froze');
     return {
       certainty,
@@ -78,9 +80,18 @@ export const clientFrozen: Rule = {
       label: mayBeGc ? t('Client paused or frozen') : t('Client frozen'),
       text: length === undefined ? summary : t('{0} for {1}', summary, length),
       ...(detail && { detail }),
-      ...(isJava && !mayBeGc && { detail: t('Its GC log has no pause that explains this.') }),
+      ...(isJava &&
+        !mayBeGc && {
+          detail: isWithoutGc
+            ? t('Its pause monitor detected no GC.')
+            : t('Its GC log has no pause that explains this.'),
+        }),
+      ...(mayBeGc &&
+        !lacksGcLog(client) && {
+          detail: sentences(detail, t('Its GC log has no dated lines from that time.')),
+        }),
       fix: () =>
-        mayBeGc
+        mayBeGc && lacksGcLog(client)
           ? t(
               "Add the client's GC log (-Xlog:gc). If it has no pause then, check the client's host for swapping, CPU throttling or a suspended VM.",
             )
@@ -185,10 +196,11 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
   if (!loss || loss.kind === 'closed') return undefined;
   const withinMs = CLIENT_RESUME_MS + loss.resolutionMs;
   const nearby = client ? eventsBetween(client, loss.at - withinMs, loss.at + withinMs) : [];
-  const reported = nearby.find(
+  const reports = nearby.filter(
     ({ kind, ms = 0 }) =>
       (kind === 'paused' || kind === 'deadline-exceeded') && ms >= (timeoutMs ?? 6_000) / 3,
   );
+  const reported = reports.find(({ isGc }) => isGc !== undefined) ?? reports[0];
   if (reported?.ms)
     return {
       certainty: 'proven',

@@ -1,4 +1,12 @@
 import { t } from '@vscode/l10n';
+import type { Steps } from '../../../advice/step.ts';
+import {
+  type GcProfile,
+  gcProfileOf,
+  gotNoCpu,
+  isRequestedGc,
+  NEARLY_FULL_SHARE,
+} from '../../../facts/pauses/gcProfile.ts';
 import { findCausingGcPauses } from '../../../facts/sessions/clientPauses.ts';
 import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -16,7 +24,7 @@ export const clientGc: Rule = {
     evidence:
       "The client's GC log, or its JvmPauseMonitor, has a pause that ends as the client loses its connection. Consecutive pauses add up. A pause longer than the session timeout also explains an expiry up to 2 min later.",
     lookalike: "A freeze of the client's host. Its GC log then has no pause at that time.",
-    fix: "Shorten the client's GC pauses: look for a memory leak, resize the heap, or use a low-pause collector. A longer session timeout only hides them.",
+    fix: 'Follow the reason in the GC log: stop what requested the GC, or check the host if the GC got no CPU. Otherwise shorten the pauses. A longer session timeout only hides them.',
   },
   async whyDisrupted(disruption, cluster) {
     const { client, timeoutMs, outcome, end, events } = disruption;
@@ -32,6 +40,8 @@ export const clientGc: Rule = {
     const isProven =
       !client.log.quoted && timeoutMs !== undefined && (outcome !== 'expired' || ms >= timeoutMs / 2);
     const longest = pauses.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, MAX_QUOTED);
+    const [worst = pauses[0]] = longest;
+    const profile = await gcProfileOf({ ...worst, location: worst }, client.gcLogs);
     return {
       certainty: isProven ? 'proven' : 'likely',
       servers: [],
@@ -41,14 +51,7 @@ export const clientGc: Rule = {
         pauses.length === 1
           ? t('the client paused {0} for GC', formatDuration(ms))
           : t('the client paused {0} for GC, in {1} consecutive pauses', formatDuration(ms), pauses.length),
-      fix: () => [
-        t(
-          "Check whether the client's host swapped or was short of CPU then. If so, a larger heap does not help.",
-        ),
-        t(
-          "Shorten the client's GC pauses: look for a memory leak, resize its heap, or use a low-pause collector. A longer session timeout only hides them.",
-        ),
-      ],
+      fix: () => stepsFor(worst.text, profile),
       evidence: [
         ...longest.map(({ uri, line, from, to, at, text }) => ({
           uri,
@@ -63,3 +66,43 @@ export const clientGc: Rule = {
     };
   },
 };
+
+/** Chooses the advice by the logged reason for a pause, and by what made it long. */
+function stepsFor(title: string, profile: GcProfile | undefined): Steps {
+  const { cpu, heap } = profile ?? {};
+  const isStarved = profile !== undefined && gotNoCpu(profile);
+  const hostStep =
+    cpu && isStarved
+      ? t(
+          'The GC got only {0} of CPU time in {1}, so another collector would not help. Check the host of {2} for CPU throttling, swapping and a slow disk under the GC log.',
+          formatDuration(1000 * (cpu.user + cpu.system)),
+          formatDuration(1000 * cpu.real),
+          t('the client'),
+        )
+      : (!cpu || cpu.system > cpu.user) &&
+        t(
+          "Check whether the client's host swapped or was short of CPU then. If so, a larger heap does not help.",
+        );
+  if (isRequestedGc(title))
+    return [
+      t(
+        'This GC was requested. Find what calls System.gc() on {0}, or runs jmap or jcmd against it, and stop that.',
+        t('the client'),
+      ),
+      hostStep,
+    ];
+  const mayBeFull = !heap || heap.usedMb >= NEARLY_FULL_SHARE * heap.capacityMb;
+  return [
+    hostStep,
+    !isStarved &&
+      (mayBeFull
+        ? t(
+            "Shorten the client's GC pauses: look for a memory leak, resize its heap, or use a low-pause collector. A longer session timeout only hides them.",
+          )
+        : t(
+            "Shorten the client's GC pauses, for example with a low-pause collector. Only {0} of {1} MB were in use after the GC.",
+            heap.usedMb,
+            heap.capacityMb,
+          )),
+  ];
+}
