@@ -152,7 +152,7 @@ describe('the problems of several clients', () => {
     const [problem, ...more] = await problemsOf(allCutOff);
     assert.deepEqual([problem?.count, more], [1, []]);
     assert.match(problem?.words ?? '', /^All 3 clients .* share\. mq1 .* mq2 and mq3 also lost a session\./);
-    assert.match(JSON.stringify(problem?.cause), /rule out a paused leader/);
+    assert.match(JSON.stringify(problem?.cause), /rule out a paused leader.*load balancers that they share/);
     const { incident } = await correlate(allCutOff, 'mq2/server.log:5');
     assert.match(incident?.words ?? '', /^mq2 .* mq1 and mq3 also lost a session\./);
     assert.deepEqual([incident?.alsoSeen, incident?.listedAs?.began], [[], problem?.from]);

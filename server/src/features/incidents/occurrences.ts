@@ -5,13 +5,14 @@ import { isSameLine } from '../../facts/evidence.ts';
 import { enclosingSpan } from '../../facts/omissions.ts';
 import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
+import { lossOf } from '../../facts/sessions/witnesses.ts';
 import type { Span } from '../../log/instant.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
 import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { costliest, disruptionToIncident } from '../sessions/lineDisruption.ts';
-import { lossOf, type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
+import { type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
 import { clientOf, type FoundProblems, toProtocolProblem } from './problems.ts';
 
 /** One occurrence of a problem of the list, which may have many over weeks. */

@@ -11,7 +11,7 @@ import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { episodesOf, FAILURES } from '../../facts/sessions/episodes.ts';
 import { reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
-import { witnessesAt } from '../../facts/sessions/witnesses.ts';
+import { lossOf, witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
@@ -30,7 +30,7 @@ import {
   isSmallEnoughToAnalyse,
   sessionRecordsOf,
 } from './disruptions.ts';
-import { findOccasions, isShared, lossOf, type Occasion, withOtherClients } from './sharedLosses.ts';
+import { findOccasions, isShared, type Occasion, withOtherClients } from './sharedLosses.ts';
 
 /** The maximum number of expiries that are diagnosed, over all clients. The latest are kept. */
 const MAX_EXPIRIES = 5_000;
@@ -223,6 +223,7 @@ async function describeLast(
     last,
     occasion,
     cluster,
+    { areCounted: true },
   );
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap(({ client }) => client ?? []));

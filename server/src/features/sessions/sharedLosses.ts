@@ -18,8 +18,6 @@ const MAX_QUOTED = 3;
 /** An application sends a failed request again within this time. */
 const RETRY_MS = 15_000;
 
-export { lossOf };
-
 /**
  * Joins the disruptions of one fault: the failed attempts that follow a lost connection, and the losses that
  * several clients had together without a reason of their own. Keeps their time order.
@@ -82,7 +80,10 @@ function withRetries(occasions: readonly Occasion[]): Occasion[] {
 export const isShared = ([main, ...others]: Occasion): boolean =>
   others.some(({ client }) => client !== main.client);
 
-/** Adds to the description of one client's disruption the other clients that had it too. */
+/**
+ * Adds to the description of one client's disruption the other clients that had it too. With `areCounted`,
+ * an earlier sentence states their lost connections.
+ */
 export async function withOtherClients<
   Described extends Pick<SessionDisruption, 'title' | 'words' | 'lines'>,
 >(
@@ -90,6 +91,7 @@ export async function withOtherClients<
   { client, cause }: DiagnosedDisruption,
   occasion: readonly DiagnosedDisruption[],
   cluster: Cluster,
+  { areCounted = false } = {},
 ): Promise<Described> {
   const others = [...listsBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
     other === client ? [] : members.slice(0, 1),
@@ -106,7 +108,7 @@ export async function withOtherClients<
     words: sentences(
       described.words,
       expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
-      disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+      disconnected.length > 0 && !areCounted && t('{0} also lost a connection.', namesOf(disconnected)),
     ),
     lines: [...described.lines, ...lines],
   };

@@ -2,7 +2,7 @@ import { isOverLoopback } from '../../../facts/sessions/attempts.ts';
 import { t } from '@vscode/l10n';
 import { clientEvidence, expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
-import { isOnlyLoss } from '../../../facts/sessions/witnesses.ts';
+import { isOnlyLoss, isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
 import type { Rule } from '../../rule.ts';
 
 export const clientLink: Rule = {
@@ -29,9 +29,14 @@ export const clientLink: Rule = {
     // Without the session timeout, nothing shows that the client gave up on time, and so was not paused.
     if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
     const mayBeLeader = !hasServerLogs && !(await isOnlyLoss(loss, cluster));
-    const fix = t(
-      "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
-    );
+    const fix = (): string =>
+      isSharedByHosts(disruption, cluster)
+        ? t(
+            "Check the network between the clients' hosts and the servers: the firewalls, routes and load balancers that they share.",
+          )
+        : t(
+            "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
+          );
     return {
       certainty: onOtherServer && hasServerLogs ? 'likely' : 'possible',
       servers: [],
@@ -40,7 +45,7 @@ export const clientLink: Rule = {
       detail: disruption.timeoutMs
         ? t('The client kept running, but its attempts to connect timed out.')
         : t('Its attempts to connect timed out too.'),
-      fix: () => [mayBeLeader && t("Add the servers' logs to rule out a paused leader."), fix],
+      fix: () => [mayBeLeader && t("Add the servers' logs to rule out a paused leader."), fix()],
       evidence: [
         lossEvidence(disruption),
         clientEvidence(attempt, disruption, t('the next attempt timed out too')),
