@@ -147,6 +147,23 @@ describe('the diagnosis of address and port problems', () => {
     await checkNoDiagnosis('unreachable-port/quorum', noVotes);
   });
 
+  it('blames no firewall while the leader hangs in an fsync', async () => {
+    const withFsync = (time: string): Files => ({
+      ...ensemble({
+        3: [
+          `${time} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:3 took 55000ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide`,
+        ],
+      }),
+      ...onlyServer1(cannotFollow('/10.0.0.3:2888', REFUSED)),
+    });
+    await checkNoDiagnosis('unreachable-port/quorum', withFsync('10:04:55'));
+    await checkDiagnosis('unreachable-port/quorum', withFsync('10:02:00'), {
+      certainty: 'likely',
+      words: /firewall/,
+      evidence: /connecting to/,
+    });
+  });
+
   it('finds peers that do not connect back', async () => {
     await checkDiagnosis(
       'unreachable-port/no-callback',

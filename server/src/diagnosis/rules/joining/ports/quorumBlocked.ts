@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Server } from '../../../../facts/cluster.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { type Dial, dialsOf } from '../../../../facts/peers/dials.ts';
@@ -12,9 +13,25 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
+import { bisect } from '../../../../log/bisect.ts';
+import { cached } from '../../../../log/cached.ts';
 import { listsBy } from '../../../../log/listsBy.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findingParts.ts';
+
+/** Whether the peer hung in an fsync. A leader that steps down then has closed its port, but still votes as one. */
+const isInFsync = ({ peer, at }: Dial): boolean => {
+  const fsyncs = peer ? fsyncsOf(peer) : [];
+  const next = fsyncs[bisect(fsyncs.length, (index) => (fsyncs[index]?.at ?? 0) >= at - FSYNC_MARGIN_MS)];
+  return next !== undefined && next.at - (next.ms ?? 0) <= at;
+};
+
+/** The time that a leader needs to step down after its fsync. */
+const FSYNC_MARGIN_MS = 1_000;
+
+const fsyncsOf = cached(({ troubles }: Server) =>
+  troubles.filter(({ category }) => category === 'disk-slow'),
+);
 
 export const quorumBlocked: Rule = {
   id: 'unreachable-port/quorum',
@@ -41,7 +58,8 @@ export const quorumBlocked: Rule = {
     const failed = quorum.filter(
       (dial) =>
         (dial.failure === 'blocked' || (dial.failure === 'refused' && isLeading(dial))) &&
-        isRunning(dial.peer, dial.at) !== false,
+        isRunning(dial.peer, dial.at) !== false &&
+        !(dial.failure === 'refused' && isInFsync(dial)),
     );
     // The last attempts may follow a repair, and go to another address.
     const [dials = []] = [...listsBy(failed, ({ address }) => showAddress(address)).values()].sort(
