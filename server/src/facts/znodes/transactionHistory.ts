@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { formatSessionId } from '../../zookeeper/ids.ts';
+import { formatSessionId, parseZxid } from '../../zookeeper/ids.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -24,6 +24,8 @@ export interface TransactionHistory {
   /** True if older files were left out for their size, or all files. */
   readonly isPartial: boolean;
   readonly bytes: number;
+  /** The zxids of the snapshots beside those logs, or else of all collected ones. */
+  readonly snapshots: readonly bigint[];
 }
 
 /** Who did something to a znode, when, and on which line. */
@@ -48,15 +50,24 @@ export const diagnosedHistory = cachedAsync(({ logs }: Cluster): Promise<Transac
 export async function chooseHistory(all: readonly DatedLog[], maxBytes: number): Promise<TransactionHistory> {
   const logs = all.filter(({ log }) => log.decoded?.transactions);
   let best = await newestWithin(logs, maxBytes);
-  if (best.isPartial) return best;
-  for (const inFolder of listsBy(logs, ({ log: { uri } }) => uri.slice(0, uri.lastIndexOf('/'))).values()) {
+  for (const inFolder of best.isPartial ? [] : listsBy(logs, folderOf).values()) {
     const history = await newestWithin(inFolder, maxBytes);
     if (history.bytes > best.bytes) best = history;
   }
-  return best;
+  const own = snapshotsIn(all.filter((log) => folderOf(log) === folderOf(best.logs[0])));
+  return { ...best, snapshots: own.length > 0 ? own : snapshotsIn(all) };
 }
 
-async function newestWithin(all: readonly DatedLog[], maxBytes: number): Promise<TransactionHistory> {
+const folderOf = (dated?: DatedLog): string | undefined =>
+  dated?.log.uri.slice(0, dated.log.uri.lastIndexOf('/'));
+
+const snapshotsIn = (logs: readonly DatedLog[]): bigint[] =>
+  logs.flatMap(({ log }) => parseZxid(/\/snapshot\.([\da-f]{1,16})\b/.exec(log.uri)?.[1] ?? '', 16) ?? []);
+
+async function newestWithin(
+  all: readonly DatedLog[],
+  maxBytes: number,
+): Promise<Omit<TransactionHistory, 'snapshots'>> {
   const candidates = transactionLogsFor({ from: -Infinity, to: Number.MAX_VALUE }, all);
   const logs: DatedLog[] = [];
   let [bytes, cost] = [0, 0];
@@ -92,17 +103,26 @@ const MAX_EPOCH_GAP_MS = 60_000;
  * as after a server was synced from a snapshot. Rejects with an I/O error or the signal's reason.
  */
 export async function eachOperationOf(
-  { logs }: TransactionHistory,
+  { logs, snapshots }: TransactionHistory,
   visit: (operation: Operation, log: DatedLog) => void,
   onGap: () => void,
   control: TaskControl = {},
 ): Promise<void> {
   let [lastEpoch, lastCounter, lastTime] = [-1, 0, -Infinity];
+  // A server skips transactions only by taking a snapshot in their place. Between files, a file may be missing too.
+  const wasOnlyQuiet = ({ zxid }: Operation, isSameFile: boolean): boolean => {
+    const last = (BigInt(lastEpoch) << 32n) + BigInt(lastCounter);
+    return (
+      (isSameFile || snapshots.some((taken) => taken <= last)) &&
+      !snapshots.some((taken) => taken > last && taken < zxid)
+    );
+  };
   await mapConcurrently(logs, 1, async (datedLog) => {
     let [line, isRepeated] = [-1, false];
     await datedLog.log.decoded?.transactions?.eachOperation((operation) => {
       if (operation.line !== line) {
         const { epoch, counter, time } = operation;
+        const isSameFile = line >= 0;
         ({ line } = operation);
         // A server that rejoined stores some transactions twice.
         isRepeated = (epoch - lastEpoch || counter - lastCounter) <= 0 && time <= lastTime;
@@ -110,7 +130,9 @@ export async function eachOperationOf(
         const isNext =
           epoch === lastEpoch
             ? counter === lastCounter + 1
-            : epoch > lastEpoch && counter <= 1 && time - lastTime <= MAX_EPOCH_GAP_MS;
+            : epoch > lastEpoch &&
+              counter <= 1 &&
+              (time - lastTime <= MAX_EPOCH_GAP_MS || wasOnlyQuiet(operation, isSameFile));
         if (!isNext) onGap();
         lastEpoch = epoch;
         lastCounter = counter;
