@@ -48,6 +48,8 @@ export interface ZnodeComparison extends Record<DifferenceKind, number> {
   a: number;
   b: number;
   verdict: 'same' | 'behind' | 'diverged' | 'unknown';
+  /** Set if `a` has diverged only by its last writes, which were probably never committed. */
+  uncommitted?: true;
   /** A few paths of each kind. Those that later transactions do not explain come first. */
   examples: Record<DifferenceKind, string[]>;
 }

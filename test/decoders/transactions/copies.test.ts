@@ -194,6 +194,22 @@ describe('comparing copies', () => {
     assert.doesNotMatch(out, /hunter/);
   });
 
+  it('takes only the brief last writes of a minority for uncommitted', async () => {
+    const elected = Object.assign(started(), { epoch: 2n }).run('create /after');
+    const leader = started().run('create /jobs/b');
+    const { out } = await ask(filesOf(elected, elected, leader));
+    assert.match(out, /^The last writes on server 3 were probably never committed[^]*Rejoining discards/);
+    assert.doesNotMatch(out, /which copy is right/);
+    const damaged = leader.clone();
+    damaged.tree.delete('/jobs/a');
+    for (const servers of [
+      [elected, leader, leader],
+      [elected, elected, started().run(...creates('/jobs/', 30))],
+      [elected, elected, damaged.snapshot()],
+    ])
+      assert.match((await ask(filesOf(...servers))).out, /^Server \d has diverged/);
+  });
+
   it('finds a lost znode although the transactions agree', async () => {
     const faulty = started();
     faulty.tree.delete('/jobs/a');

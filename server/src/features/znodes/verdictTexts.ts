@@ -72,7 +72,17 @@ function describe(pair: ZnodeComparison, a: readonly ZnodeCopy[], b: readonly Zn
   };
 }
 
-function sentenceOf({ verdict }: ZnodeComparison, a: readonly ZnodeCopy[], b: readonly ZnodeCopy[]): string {
+function sentenceOf(
+  { verdict, uncommitted }: ZnodeComparison,
+  a: readonly ZnodeCopy[],
+  b: readonly ZnodeCopy[],
+): string {
+  if (uncommitted)
+    return t(
+      'The last writes on {0} were probably never committed: {1} went on without them.',
+      namesOf(a),
+      namesOf(b),
+    );
   if (verdict === 'behind')
     return a.length === 1
       ? t('{0} is behind {1}, whose later transactions explain every difference.', namesOf(a), namesOf(b))

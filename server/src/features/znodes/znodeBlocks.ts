@@ -63,7 +63,16 @@ export function znodeBlocks(answer: Znodes, style: ZnodeStyle): OutputBlock[] {
       index === 0 ? { heading: verdict.text } : linkedText({ text: verdict.text }),
       ...(index < MAX_DETAILED_VERDICTS ? differenceTable(verdict, style) : []),
     ]),
-    ...(comparisons.some(({ verdict }) => verdict === 'diverged')
+    ...(comparisons.some(({ uncommitted }) => uncommitted)
+      ? [
+          {
+            text: t(
+              'Rejoining discards such writes. If the other servers were restored from older data, the writes may have been committed, so keep that copy.',
+            ),
+          },
+        ]
+      : []),
+    ...(comparisons.some(({ verdict, uncommitted }) => verdict === 'diverged' && !uncommitted)
       ? [{ text: t('Neither a higher zxid nor more znodes show which copy is right.') }]
       : []),
     { heading: t('Totals') },

@@ -71,5 +71,19 @@ export async function compareCopies(
     const doubts = [...first.doubts, t('The files changed while they were being read.')];
     summaries[index] = { ...summary, state: { ...first, doubts } };
   }
-  return { summaries, comparisons: pairs.map((pair) => pair.finish()) };
+  const comparisons = pairs.map((pair): ZnodeComparison => {
+    const result = pair.finish();
+    const isUncommitted =
+      result.verdict === 'diverged' && pair.hasAbandonedWrites && isOutvoted(pair.a, pairs);
+    return isUncommitted ? { ...result, uncommitted: true } : result;
+  });
+  return { summaries, comparisons };
+}
+
+/** Whether most copies went on without the last writes of one. */
+function isOutvoted(copy: LoadedCopy, pairs: readonly Differences[]): boolean {
+  const own = pairs.filter(({ a, b }) => a === copy || b === copy);
+  return (
+    2 * own.filter(({ a, hasAbandonedWrites }) => a === copy && hasAbandonedWrites).length > own.length + 1
+  );
 }

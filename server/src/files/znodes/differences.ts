@@ -6,6 +6,8 @@ import type { CopyState, Znode } from './scanCopy.ts';
 import type { ZnodeHashes } from './znodeHashes.ts';
 
 const MAX_EXAMPLES = 20;
+/** With the usual tickTime and syncLimit, a leader without a quorum stops logging writes within this time. */
+const MAX_UNCOMMITTED_MS = 15_000;
 
 export interface LoadedCopy {
   readonly index: number;
@@ -35,6 +37,8 @@ export class Differences {
   readonly #tallies = { onlyInA: new Tally(), onlyInB: new Tally(), changed: new Tally() };
   /** B's transactions after A's last. Undefined if its files do not reach back that far. */
   #later: Replay | undefined;
+  /** A's last transactions, if B began a later epoch without them and nothing else is unexplained. */
+  #abandoned: Replay | undefined;
   /** True if B has a znode that was written after A's last transaction, but not in B's logs. */
   #hasUnloggedWrite = false;
 
@@ -48,11 +52,23 @@ export class Differences {
     return !this.isUnreliable && this.a.hashes !== this.b.hashes;
   }
 
+  /** Whether B went on without A's last writes, and that explains all. Valid once all znodes were added. */
+  get hasAbandonedWrites(): boolean {
+    return this.#abandoned !== undefined && !this.isUnreliable;
+  }
+
   /** Rejects with the signal's reason. */
   async readLaterTransactions(control: TaskControl): Promise<void> {
     const [{ zxid }, { copy, state }] = [this.a.state, this.b];
     if (copy.logs.some((log) => log.zxid <= zxid + 1n) || copy.snapshots.some((file) => file.zxid <= zxid))
       this.#later = await new Replay(copy, zxid, state.zxid).read(control);
+    const { before, first } = this.#later ?? {};
+    if (!before || !first || before.zxid === zxid) return;
+    if (before.zxid >> 32n !== zxid >> 32n || first.zxid >> 32n === zxid >> 32n) return;
+    const rest = await new Replay(this.a.copy, before.zxid, zxid).read(control);
+    const isShared = rest.before?.time === before.time && rest.before.session === before.session;
+    const isBrief = rest.first && rest.last && rest.last.time - rest.first.time <= MAX_UNCOMMITTED_MS;
+    if (isShared && isBrief && !rest.hasGap) this.#abandoned = rest;
   }
 
   /** Takes a znode of the copy with this index. */
@@ -84,6 +100,8 @@ export class Differences {
         ? change?.isDeleted === true || this.#later?.isClosed(znode.owner)
         : (change?.creation ?? (kind === 'changed' && change?.write));
     if (kind !== 'onlyInA' && !change && znode.zxid > this.a.state.zxid) this.#hasUnloggedWrite = true;
+    if (!isExplained && !this.#abandoned?.changes.has(path) && !this.#abandoned?.isClosed(znode.owner))
+      this.#abandoned = undefined;
     const tally = this.#tallies[kind];
     const examples = isExplained ? tally.explained : tally.unexplained;
     tally.count++;
