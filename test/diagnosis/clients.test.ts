@@ -135,6 +135,7 @@ describe('oversized packets', () => {
         certainty: 'proven',
         words: /a request of 2000100 bytes exceeded jute\.maxbuffer/,
         evidence: /Len error/,
+        fix: /needs a restart.* Restart the clients on which you changed it/,
       },
     ));
 

@@ -19,7 +19,7 @@ export const requestTooLarge: Rule = {
     title: "A client's request exceeds jute.maxbuffer",
     evidence:
       'The server closes the connection of a session with `Len error`. Port scans and HTTP probes cause the same error, and are ignored.',
-    fix: 'Make the client send less at once: smaller znodes, smaller `multi` calls, fewer watches. Otherwise raise `-Djute.maxbuffer` to the same value on all servers and [restart](#restart) them, and only then on the clients.',
+    fix: 'Make the client send less at once: smaller znodes, smaller `multi` calls, fewer watches. Otherwise raise `-Djute.maxbuffer` to the same value on all servers and on the clients that read this data. [Restart](#restart) the servers and then those clients, before the request is sent again.',
   },
   async problems(cluster) {
     const refusals = await collectMessages(
@@ -67,11 +67,12 @@ export const requestTooLargeFix =
   (deployment) => [
     t('Make the client send less at once: smaller znodes, smaller multi calls, or fewer watches to restore.'),
     t(
-      'If it cannot, add -Djute.maxbuffer={0} to {2} of {1}, and to clients that read this data. Pause such requests until every server has it.',
+      'If it cannot, add -Djute.maxbuffer={0} to {2} of {1}, and to clients that read this data. Pause such requests until all of them have it.',
       suggestedMaxBuffer(bytes),
       formatTargets(deployment, 'all'),
       jvmOptionsName(deployment, 'all'),
     ),
     restartIfChanged(deployment),
+    t('Restart the clients on which you changed it, before the large request is sent again.'),
     verifyLogsAreClean(),
   ];
