@@ -13,6 +13,7 @@ import {
 import { joinGroups } from './joinGroups.ts';
 import { type Decision, ownerOf } from './ownerOf.ts';
 import { ServerLookup } from './serverLookup.ts';
+import { settleUnidentified } from './unidentified.ts';
 import { correctWrongIds } from './wrongIds.ts';
 
 /** All collected files, as plain data that can be sent to a thread. */
@@ -40,7 +41,7 @@ export function groupByServer(files: GroupingInput): GroupingResult {
     reasons.set(file.uri, reason);
   }
   correctWrongIds(parts);
-  const joined = joinGroups(parts);
+  const joined = settleUnidentified(joinGroups(parts), hosts);
   const isAnonymous = (group: Group): boolean => group.names.length === 0 && idOf(group) === undefined;
   for (const group of joined.filter(isAnonymous)) group.names = [nameWithoutId(group, joined) ?? []].flat();
   const groups = joined.filter((group) => !isAnonymous(group) || joined.length === 1);

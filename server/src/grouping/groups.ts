@@ -15,6 +15,8 @@ export interface CollectedFile {
   readonly folder: string | undefined;
   /** The server name that its folders suggest. */
   readonly name: string | undefined;
+  /** Set if that name is a program's, and so no server's. */
+  readonly isInProgramFolder?: boolean;
   readonly facts: readonly LocatedFact[];
   /** The myid or name of the server that the user assigned it to. */
   readonly assignedTo?: string | undefined;

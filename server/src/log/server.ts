@@ -15,7 +15,8 @@ export type Role =
  * The property that a fact describes. `client`, `quorum` and `election` are the `host:port` addresses on
  * which the server listens. `seen` is the host from which it connected to another server. `mode` is its role
  * at an unknown time, from the output of a four-letter word. `socket` is a connection to its quorum port, as the
- * local and the remote endpoint. `leader` is the quorum address of a leader that it connected to.
+ * local and the remote endpoint. `leader` is the quorum address of a leader that it connected to. `config` is
+ * the path of its configuration.
  */
 export type Trait =
   | 'myid'
@@ -26,6 +27,7 @@ export type Trait =
   | 'socket'
   | 'leader'
   | 'host'
+  | 'config'
   | 'ZooKeeper'
   | 'JDK'
   | 'mode'

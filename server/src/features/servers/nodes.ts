@@ -160,7 +160,7 @@ function toProtocolNode(
     })),
     ...toProtocolLastRole({ node, periods }, clocks),
     conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(toRecordLocation) })),
-    evidence: node.facts.map(({ trait, value, count, at }) => ({
+    evidence: node.facts.filter(({ trait }) => trait !== 'config').map(({ trait, value, count, at }) => ({
       what: trait,
       value,
       count,

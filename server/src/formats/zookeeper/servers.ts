@@ -204,6 +204,9 @@ function factsOf(record: LogRecord): readonly ServerFact[] {
   add('myid', fields['myid']);
   add('client', clientOfThread(fields['thread']));
   switch (kind) {
+    case 'process-started':
+      add('config', fields['path']);
+      break;
     case 'zookeeper-version':
       if (message.startsWith('Server ')) add('ZooKeeper', fields['version']);
       break;

@@ -1,12 +1,14 @@
 import { basename, dirname } from 'node:path';
-import { folderOwnerOf, isGeneric } from '../../files/genericFolder.ts';
+import { ownerOf } from '../../files/archives/bundleName.ts';
+import { isGeneric, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
+import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import { cachedByText, cachedByArguments } from '../../log/cached.ts';
+import { hostsOfProgramFolders } from './programFolders.ts';
 
-export { otherProgramsIn } from '../../grouping/hostWords.ts';
-export { isGeneric };
+export { isGeneric, otherProgramsIn };
 
-type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'>;
+type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded' | 'recognition'>;
 
 /**
  * Maps the path of each log to a server name from its folders: `node2` for `node2/log/zookeeper.log`. A
@@ -16,12 +18,26 @@ type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'>;
 export const nodeNames: (logs: readonly LocatedLog[]) => ReadonlyMap<string, string> =
   cachedByArguments(findNames);
 
+const foldersOf = cachedByArguments((logs: readonly LocatedLog[]) => {
+  const folders = new Map<string, boolean>();
+  for (const { path, dialect } of logs) {
+    const folder = path && serverFolderOf(path);
+    if (folder && !folders.get(folder)) folders.set(folder, dialect.catalogue !== undefined);
+  }
+  return { folders, hostFolders: hostsOfProgramFolders(folders) };
+});
+
+/** Lists the folder names that stand for a program, such as `solr` in `search1/solr` and `search2/solr`. */
+export const programNames = (logs: readonly LocatedLog[]): ReadonlySet<string | undefined> =>
+  new Set([...foldersOf(logs).hostFolders.keys()].map(ownerOf));
+
 function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
   const sharedFolderSet = sharedFolders(logs);
   const hosts = hostsByFolder(logs);
   const names = new Map<string, string>();
   const suffixes = serverSuffixes(logs);
-  for (const { path, decoded } of logs) {
+  const { folders, hostFolders } = foldersOf(logs);
+  for (const { path, decoded, dialect, recognition } of logs) {
     if (path === undefined) continue;
     const suffix = suffixOf(path);
     if (suffix !== undefined && suffixes.get(dirname(path))?.has(suffix)) {
@@ -34,7 +50,12 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
       continue;
     }
     if (isShared) continue;
-    const owner = folderOwnerOf(path);
+    const folder = serverFolderOf(path);
+    // Another program's log is named after that program.
+    const host = recognition.format.isGeneric && !folders.get(folder) ? undefined : hostFolders.get(folder);
+    // A GC log in a program's folder need not be that of the server on its host.
+    const isOtherJvm = dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
+    const owner = ownerOf(isOtherJvm ? folder : (host ?? folder));
     if (owner) names.set(path, owner);
   }
   return names;

@@ -20,7 +20,7 @@ import { alsoForCopies, findCopies } from './copies.ts';
 import { type Assumption, contradictedAssignments, guessedJoins } from './doubts.ts';
 import { findJvmEvidence } from './jvmEvidence.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
-import { nodeNames, rotationStem } from './nodeNames.ts';
+import { nodeNames, otherProgramsIn, programNames, rotationStem } from './nodeNames.ts';
 import { howToAssign, reasonText } from './ownerTexts.ts';
 import { quorumAddressesInSockets } from './quorumSockets.ts';
 import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
@@ -129,7 +129,9 @@ export async function rosterOf(
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
   const yielder = new Yielder(control);
   const quorumAddresses = quorumAddressesInSockets(factsByLog);
-  const names = nodeNames(logs);
+  const [names, programs] = [nodeNames(logs), programNames(all)];
+  const isOtherJvm = ({ dialect, path = '' }: LogFile): boolean =>
+    dialect.hasPauses === true && otherProgramsIn(basename(path)).length > 0;
   const factsOf = ({ uri, fromNeighbours }: LogFile): readonly LocatedFact[] => {
     const stated = (factsByLog.get(uri)?.facts ?? []).filter(({ trait }) => trait !== 'socket');
     const facts = stated.concat(quorumAddresses.get(uri) ?? []);
@@ -157,6 +159,7 @@ export async function rosterOf(
     ...logs.map((log): CollectedFile => ({
       ...placeOf(log, names.get(log.path ?? ''), settings),
       kind: log.dialect.catalogue ? 'server-log' : 'log',
+      isInProgramFolder: programs.has(names.get(log.path ?? '')) || (isOtherJvm(log) && otherProgramsIn(names.get(log.path ?? '') ?? '').length > 0),
       activity: activityIn(log, factsByLog),
       facts: factsOf(log),
     })),
@@ -209,7 +212,7 @@ export async function rosterOf(
       nodes.set(group, { ...node, name: `server ${node.myid}` });
   const contradicted = contradictedAssignments(groups, nameOf);
   const assumptions = [...contradicted, ...guessedJoins(groups, nameOf)];
-  const unassignedLogs = originals.filter(({ uri }) => !nodes.has(owners.get(uri)?.group));
+  const unassignedLogs = originals.filter((log) => !nodes.has(owners.get(log.uri)?.group) && !isOtherJvm(log));
   const looseLogs = nodes.size === 0 ? [] : unassignedLogs.filter(({ quoted, path }) => !quoted && path);
   return {
     nodes: [...nodes.values()].sort(byId),

@@ -1,0 +1,44 @@
+import { listsBy, only } from '../log/listsBy.ts';
+import { areConcurrent } from './activity.ts';
+import { activitiesOf, addGroup, type Group, idOf, valuesOf } from './groups.ts';
+import { isNumbered } from './hostFolders.ts';
+import { withoutDomain } from './hostWords.ts';
+
+/**
+ * Decides about the groups whose logs state no myid, as when their start has been rotated away or failed. Returns
+ * the groups that remain servers. `configured` has the hosts of each myid.
+ */
+export function settleUnidentified(
+  groups: readonly Group[],
+  configured: ReadonlyMap<number, ReadonlySet<string>>,
+): Group[] {
+  const byId = listsBy(groups, idOf);
+  const withoutId = byId.get(undefined) ?? [];
+  if (withoutId.length === 0) return [...groups];
+  const shortName = (host: string): string => withoutDomain(host).toLowerCase();
+  const idsByHost = listsBy(
+    [...configured].flatMap(([id, hosts]) => [...new Set([...hosts].map(shortName))].map((host) => ({ id, host }))),
+    ({ host }) => host,
+  );
+  const identified = groups.filter((group) => idOf(group) !== undefined);
+  const configOf = ({ ownFacts }: Group): string | undefined => valuesOf(ownFacts, 'config')[0];
+  const byConfig = listsBy(identified, configOf);
+  byConfig.delete(undefined);
+  const areAllKnown = configured.size > 2 && [...configured.keys()].every((id) => byId.has(id));
+  const dropped = new Set<Group>();
+  for (const group of withoutId) {
+    const [name] = group.names;
+    const id = only(idsByHost.get(shortName(name ?? '')))?.id;
+    if (id !== undefined && !byId.has(id)) byId.set((group.inferredId = id), [group]);
+    if (id !== undefined || name === undefined || isNumbered(name) || valuesOf(group.ownFacts, 'host')[0]) continue;
+    // A path identifies a server only if the servers' paths differ.
+    const server = byConfig.size > 1 ? only(byConfig.get(configOf(group))) : undefined;
+    const isSame = server && !activitiesOf(server).some((a) => activitiesOf(group).some((b) => areConcurrent(a, b)));
+    if (isSame) {
+      addGroup(server, group);
+      if (server.names.length > 0) server.names.push(name);
+    }
+    if (isSame || areAllKnown) dropped.add(group);
+  }
+  return groups.filter((group) => !dropped.has(group));
+}
