@@ -23,6 +23,7 @@ import { captures, transactions } from './binaryFiles.mjs';
 import {
   backups,
   clientFloods,
+  copies,
   dropouts,
   firstIncidents,
   followUp,
@@ -42,6 +43,7 @@ const PARTS = {
   dropouts,
   backups,
   'client-floods': clientFloods,
+  copies,
   incidents: firstIncidents,
   'follow-up': followUp,
   ...requestParts,

@@ -183,6 +183,51 @@ export function manyLogsFolder(count, dir) {
   return { folder, logs };
 }
 
+/** Generates `count` small logs in one folder, once. All cover the same time, and every second one is a copy. */
+export function manyCopiesFolder(count, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, `${GENERATION}-${count}-copies`);
+  mkdirSync(folder, { recursive: true });
+  for (let job = readdirSync(folder).length >> 1; job < count / 2; job++) {
+    const lines = Array.from(
+      { length: 40 },
+      (_, at) => `${new Date(START + at * 1_001).toISOString()} INFO [job-${job}] Stored order ${at}\n`,
+    );
+    writeFileSync(join(folder, `job${job}.log`), lines.join(''));
+    writeFileSync(join(folder, `job${job}.out`), lines.slice(0, 30).join(''));
+  }
+  return folder;
+}
+
+/** Generates a server log once, with its console in a file or in the journal. The console has one line more. */
+export function consoleCopyFolder(size, isJournal, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, `${GENERATION}-${size}-console${isJournal ? '-journal' : ''}`);
+  const options = {
+    node: 1,
+    layout: 'log4j1',
+    size,
+    hours: (HOURS_PER_GB * size) / 1e9,
+    seed: 9,
+    start: START,
+  };
+  function* consoleOutput() {
+    let time = new Date(START).toISOString().slice(0, 19);
+    const inJournal = (line) => {
+      if (/^\d{4}-/.test(line)) time = line.slice(0, 19).replace(' ', 'T');
+      return `${time}+0000 zk-1 zkServer.sh[812]: ${line}`;
+    };
+    for (const chunks of [['ZooKeeper JMX enabled by default\n'], zookeeperLog(options)])
+      for (const chunk of chunks) yield isJournal ? chunk.replace(/^.+/gm, inJournal) : chunk;
+  }
+  const logs = ['zookeeper.log', isJournal ? 'journal.txt' : 'zookeeper.out'].map((name) =>
+    join(folder, 'zk-1', name),
+  );
+  mkdirSync(join(folder, 'zk-1'), { recursive: true });
+  if (!existsSync(logs[0])) write(logs[0], zookeeperLog(options));
+  if (!existsSync(logs[1])) write(logs[1], consoleOutput());
+  warmPageCache(logs);
+  return folder;
+}
+
 const FIRST_LINE = /^(\S+) (\S+) \[myid:\] - (\w+) +\[(.*):([\w.$]+)@\d+\] - (.*)$/;
 
 /**

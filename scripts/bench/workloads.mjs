@@ -4,10 +4,12 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { FLOODS } from './clientFlood.mjs';
 import { isInstalled, measure, shellQuote } from './commands.mjs';
-import { MAX_PEAK, median, ratioFigure, runFigure } from './figures.mjs';
+import { MAX_PEAK, median, megabytes, ratioFigure, runFigure } from './figures.mjs';
 import {
   backupsFolder,
   clientFloodFolder,
+  consoleCopyFolder,
+  manyCopiesFolder,
   otherProgramsFolder,
   stormFolder,
   weeksFolder,
@@ -96,6 +98,32 @@ export async function backups(run) {
     ...(run.against ? [row(otherSeconds, 'the other build', 0.2)] : []),
     row(part.seconds, 'a tenth of the data files', 2),
   ];
+}
+
+/** Times `incidents` on thousands of copies, and on a large log with the copy from its console. */
+export async function copies(run) {
+  const timeOf = async (folder) =>
+    (await medianRuns({ ...run, against: undefined }, [['incidents', folder]]))[0];
+  const [few, many] = [
+    await timeOf(manyCopiesFolder(1_000, run.dir)),
+    await timeOf(manyCopiesFolder(4_000, run.dir)),
+  ];
+  const label = '4,000 logs, half of them copies: `incidents`';
+  const figures = [
+    ratioFigure(label, many.seconds / few.seconds, '1,000 logs', 5, { seconds: many.seconds }),
+  ];
+  for (const place of ['a file', 'the journal']) {
+    const { seconds, peak } = await timeOf(consoleCopyFolder(run.size, place !== 'a file', run.dir));
+    figures.push({
+      ...runFigure(
+        `A log of ${megabytes(run.size)} with its console in ${place}: \`incidents\``,
+        seconds,
+        peak,
+      ),
+      ...(peak > 0 && { goal: `≤ ${megabytes(MAX_PEAK)}`, isReached: peak <= MAX_PEAK }),
+    });
+  }
+  return figures;
 }
 
 /** Times the question that the list of incidents suggests next. The folder must have two incidents. */

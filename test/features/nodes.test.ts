@@ -139,10 +139,11 @@ describe('the list of servers', () => {
     );
   });
 
-  it('notes once that several logs of a server cover the same time', async () => {
+  it('notes once that several different logs of a server cover the same time', async () => {
     const text = incident['node8/log/zookeeper.log'];
     const names = ['zookeeper.log', 'zookeeper.out', 'journal.txt'].map((name) => `zk-8/${name}`);
-    const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, `${text}End of ${name}\n`])));
+    const entries = names.map((name, at) => [name, text.replaceAll(/@\d+/g, `@${at}`)] as const);
+    const folder = new LogFolder(Object.fromEntries(entries));
     const { notes } = await answerOf(folder);
     assert.deepEqual(notes, [
       'zk-8 has 3 logs that cover the same time. Its roles are read only from zk-8/journal.txt.',

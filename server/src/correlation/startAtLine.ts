@@ -1,14 +1,17 @@
 import { t } from '@vscode/l10n';
 import { isNote } from '../files/discover.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
-import { isLog, type LogFile } from '../files/logFile.ts';
+import { isFromOtherProgram, isLog, type LogFile } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { partAt } from '../files/partAt.ts';
 import type { LogRecord } from '../log/record.ts';
 import { findTimestamp } from '../protocol/enteredTime.ts';
+import { waitUpTo } from '../reading/promises.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
-import { resolveExportLine, resolveLine } from '../workspace/resolveLine.ts';
+import { findCopies } from '../workspace/copies/findCopies.ts';
+import { findOriginalLine } from '../workspace/copies/originalLine.ts';
+import { type LineOfLog, resolveExportLine, resolveLine } from '../workspace/resolveLine.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { CorrelationStart } from './correlateLogs.ts';
 import { CannotAnswer } from './pivot.ts';
@@ -32,7 +35,7 @@ export async function startAtLine(
     throw new CannotAnswer(t('This line is not a single log message. Correlate from a line of {0}.', name));
   }
   const start = log && (await resolveLine(snapshot, log, line, control));
-  if (start && !log.quoted && !isNote(uri)) return start;
+  if (start && !log.quoted && !isNote(uri)) return orOriginal(start, snapshot);
   const part = log && (await partAt(log, line, control));
   const ownLine = part ? toLineOfLog(part, line) : line;
   const record = part && (await datedRecordAt(part, ownLine, control));
@@ -43,6 +46,22 @@ export async function startAtLine(
   if (time === undefined) return start;
   // Notes mix layouts, so a line that begins with a date may have been read as part of the record above.
   return record && (lines[line] ?? '').indexOf(time) > MAX_HEADER_COLUMN ? start : { time };
+}
+
+/** How long a correlation waits to learn which logs are copies. */
+const COPIES_WAIT_MS = 100;
+
+/** Moves to the line that another program's line repeats, because findings know a client by its own log. */
+async function orOriginal(start: LineOfLog, snapshot: Snapshot): Promise<LineOfLog> {
+  if (!isFromOtherProgram(start.log)) return start;
+  const copies =
+    snapshot.ensembleIfBuilt?.roster.copies ?? (await waitUpTo(COPIES_WAIT_MS, findCopies(snapshot)));
+  const sources = (copies?.get(start.log.uri)?.sources ?? [])
+    .flatMap((uri) => snapshot.findAny(uri) ?? [])
+    .filter(isLog);
+  const original =
+    sources.length > 0 && (await findOriginalLine(start.log, start.line, sources).catch(() => undefined));
+  return original ? { ...original, isCopy: true } : start;
 }
 
 async function datedRecordAt(

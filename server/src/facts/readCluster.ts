@@ -3,6 +3,7 @@ import { instant, type Interval } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { distinctLogs } from '../workspace/copies/distinctLogs.ts';
 import { type Ensemble, isObserver, type Member } from '../workspace/nodes/ensemble.ts';
 import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
@@ -14,7 +15,6 @@ import { withLastSightings } from './ends/lastSeen.ts';
 import { withEndsSeenByPeers } from './ends/seenByPeers.ts';
 import { withQuietEnds } from './history/coverage.ts';
 import { combinedCoverage, type Coverage, findCoverage } from './history/logCoverage.ts';
-import { withoutCopies } from './messages/copies.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
@@ -39,10 +39,11 @@ const QUORUM_ROLES: ReadonlySet<string> = new Set(['looking', 'following', 'lead
  */
 export async function readCluster(
   ensemble: Ensemble,
-  datedLogs: readonly DatedLog[],
+  allLogs: readonly DatedLog[],
   snapshot: Snapshot,
   control: TaskControl = {},
 ): Promise<Cluster> {
+  const datedLogs = distinctLogs(allLogs, ensemble.roster.copies);
   const omissions = new Omissions(snapshot);
   const byUri = new Map(datedLogs.map((datedLog) => [datedLog.log.uri, datedLog]));
   const coverage = findCoverage(ensemble, datedLogs);
@@ -72,8 +73,7 @@ export async function readCluster(
         omissions.onUnreadable(datedLog.log, control.signal)(error);
       }
     }
-    allTroubles.sort((a, b) => a.at - b.at);
-    const troubles = serverLogs.length > 1 ? withoutCopies(allTroubles) : allTroubles;
+    const troubles = allTroubles.sort((a, b) => a.at - b.at);
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
     const tick = tickTime?.value ?? DEFAULTS.tickTime;
     const mayBeStandalone =
@@ -85,7 +85,10 @@ export async function readCluster(
       myid: node.myid === 0 && mayBeStandalone ? undefined : node.myid,
       periods,
       logs: serverLogs,
-      completeLogs: serverLogs.filter(({ log }) => coverage.of(log.uri) === 'complete'),
+      // The gaps in a remainder are no silences.
+      completeLogs: serverLogs
+        .filter(({ log }) => coverage.of(log.uri) === 'complete')
+        .map((dated) => (dated.log.whole ? { ...dated, log: dated.log.whole } : dated)),
       isObserver: isObserver(member),
       isUnnamed:
         isExcerptName(node.name) ||
@@ -126,7 +129,7 @@ export async function readCluster(
     coverage,
     notesUris: snapshot.notes,
     logs: datedLogs,
-    otherLogs: await snapshot.dateOtherLogs(),
+    otherLogs: distinctLogs(await snapshot.dateOtherLogs(), ensemble.roster.copies),
     dataCopies: () => dataCopiesOf(snapshot),
   };
 }

@@ -21,6 +21,8 @@ import { type ByteSource, bytesAt, yieldingSource } from '../reading/source/byte
 import { eachLine } from '../reading/text/lines.ts';
 import type { OpenedLog } from './logReader.ts';
 
+export { myidOn };
+
 /** The lines of one log, in a file that holds several servers' logs without a prefix. */
 export interface LinesOfServer {
   /** `server-2`. Undefined for scattered lines whose server is unknown. */
@@ -177,7 +179,7 @@ export const onlyLinesOf = (file: OpenedLog, lines: LinesOfServer): OpenedLog =>
  * Presents a file up to one server's last line, with spaces in place of all other lines. Line numbers and byte
  * offsets stay those of the file.
  */
-function withOthersBlank(source: ByteSource, { bounds }: LinesOfServer): ByteSource {
+export function withOthersBlank(source: ByteSource, { bounds }: Pick<LinesOfServer, 'bounds'>): ByteSource {
   const size = Math.min(source.size, bounds.at(-1) ?? 0);
   return {
     size,

@@ -10,7 +10,6 @@ export interface Activity {
    */
   readonly changes: readonly number[];
   readonly lastStart: number;
-  readonly isStandalone?: boolean;
   /** The server's values for each of {@link HOST_TRAITS}. */
   readonly hostValues: readonly (readonly string[])[];
 }
@@ -43,7 +42,6 @@ export function activityOf({ first, last, unread, facts, roleChanges }: LogSumma
     to: last,
     changes: unread ? [] : changes.map(({ stamp }) => stamp),
     lastStart: changes.findLast(({ change }) => change.kind === 'start')?.stamp ?? -Infinity,
-    isStandalone: roleChanges.some(({ change }) => 'role' in change && change.role === 'standalone'),
     hostValues: HOST_TRAITS.map((trait) =>
       ownFacts.flatMap((fact) => (fact.trait === trait ? fact.value.replace(ANY_HOST, '') : [])),
     ),
@@ -59,11 +57,8 @@ const ANY_HOST = /^[[\]0:.]+(?=:\d+$)/;
 export const areConcurrent = (a: Activity, b: Activity): boolean =>
   Math.min(a.to, b.to) - Math.max(a.from, b.from) >= MIN_OVERLAP_MS;
 
-/**
- * Whether two logs are copies, because they have a role change in common. One may have been exported in
- * another time zone or without milliseconds.
- */
-export function isCopy(a: Activity, b: Activity): boolean {
+/** Whether two logs have a role change at the same time, in any time zone and with or without milliseconds. */
+function shareChange(a: Activity, b: Activity): boolean {
   const unit = [a, b].some(({ changes }) => changes.every((at) => at % 1000 === 0)) ? 1000 : 1;
   const isIn = (at: number, { changes }: Activity): boolean =>
     changes.some((other) => (Math.floor(at / unit) - Math.floor(other / unit)) % (ZONE_STEP_MS / unit) === 0);
@@ -71,14 +66,6 @@ export function isCopy(a: Activity, b: Activity): boolean {
     log.changes.slice(0, MAX_COMPARED_CHANGES).some((at) => isIn(at, other));
   return sharesEarlyChange(a, b) || sharesEarlyChange(b, a);
 }
-
-/** Whether two logs of a standalone server end in the same millisecond. Only servers of an ensemble act together. */
-export const endAlike = (a: Activity, b: Activity): boolean =>
-  a.to === b.to &&
-  a.to % 1000 !== 0 &&
-  [a, b].some(({ isStandalone }) => isStandalone) &&
-  areConcurrent(a, b) &&
-  !ranConcurrently(a, b);
 
 /** Whether the hosts or addresses of two logs contradict each other. */
 export const areOnDifferentHosts = (a: Activity, b: Activity): boolean =>
@@ -101,5 +88,5 @@ export function ranConcurrently(a: Activity, b: Activity): boolean {
   const lacksChanges = (log: Activity, other: Activity): boolean =>
     hasChanges(other) &&
     (hasChanges(log) || (log.changes.length > 0 && Number.isFinite(log.lastStart) && log.lastStart <= from));
-  return !isSameHost && (lacksChanges(a, b) || lacksChanges(b, a)) && !isCopy(a, b);
+  return !isSameHost && (lacksChanges(a, b) || lacksChanges(b, a)) && !shareChange(a, b);
 }

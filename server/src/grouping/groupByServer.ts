@@ -27,13 +27,24 @@ export interface GroupingResult {
 }
 
 /** Finds the servers from their server logs, and then gives every other file to its server. */
-export function groupByServer(files: GroupingInput): GroupingResult {
-  const hosts = configuredHosts(files.flatMap(({ facts }) => facts));
+export function groupByServer(all: GroupingInput): GroupingResult {
+  const uris = new Set<string | undefined>(all.map(({ uri }) => uri));
+  // A log that overlaps another goes wherever that one goes.
+  const overlapping = listsBy(all, ({ original }) => (uris.has(original) ? original : undefined));
+  const files = overlapping.get(undefined) ?? [];
+  const reasons = new Map<string, Reason>();
+  const addOverlapping = (group: Group, { uri }: CollectedFile): void => {
+    for (const file of overlapping.get(uri) ?? []) {
+      addFile(group, file);
+      reasons.set(file.uri, { by: 'overlap', value: uri });
+    }
+  };
+  const hosts = configuredHosts(all.flatMap(({ facts }) => facts));
   const ofKind = (kind: CollectedFile['kind']): CollectedFile[] => files.filter((file) => file.kind === kind);
   const parts = groupServerLogs(ofKind('server-log').filter(({ assignedTo }) => assignedTo === undefined));
+  for (const group of parts) for (const log of group.logs) addOverlapping(group, log);
   const beforeJoining = new ServerLookup(parts, hosts);
   // A configuration may provide the myid by which two folders are joined.
-  const reasons = new Map<string, Reason>();
   for (const file of ofKind('other').filter(({ facts }) => facts.length > 0)) {
     const { owner, reason } = ownerOf(file, beforeJoining);
     if (typeof owner !== 'object') continue;
@@ -41,11 +52,12 @@ export function groupByServer(files: GroupingInput): GroupingResult {
     reasons.set(file.uri, reason);
   }
   correctWrongIds(parts);
-  const joined = settleUnidentified(joinGroups(parts), hosts);
+  const joined = settleUnidentified(joinGroups(parts), hosts, reasons);
   const isAnonymous = (group: Group): boolean => group.names.length === 0 && idOf(group) === undefined;
   for (const group of joined.filter(isAnonymous)) group.names = [nameWithoutId(group, joined) ?? []].flat();
   const groups = joined.filter((group) => !isAnonymous(group) || joined.length === 1);
-  for (const { logs } of groups) for (const log of logs) reasons.set(log.uri, reasonOfServerLog(log));
+  for (const { logs } of groups)
+    for (const log of logs) reasons.set(log.uri, reasons.get(log.uri) ?? reasonOfServerLog(log));
   const servers = new ServerLookup(groups, hosts);
   const myidFiles = ofKind('other').filter(
     ({ uri, facts }) => !reasons.has(uri) && valuesOf(facts, 'myid')[0],
@@ -79,6 +91,7 @@ export function groupByServer(files: GroupingInput): GroupingResult {
     reasons.set(file.uri, group || decision.owner === undefined ? decision.reason : { by: 'nothing' });
     if (!group) continue;
     addFile(group, file);
+    addOverlapping(group, file);
     const { name, kind } = file;
     const isNewFolder =
       kind !== 'other' &&

@@ -4,8 +4,6 @@ import {
   areConcurrent,
   areDisjoint,
   areOnDifferentHosts,
-  endAlike,
-  isCopy,
   ranConcurrently,
 } from './activity.ts';
 import {
@@ -97,8 +95,6 @@ function joinWithinFolder(series: readonly Group[], namesDiffer: boolean): Group
       areDisjoint(hostsOf(group), hostsOf(other)) || (labelOf(other) !== '' && hasNumber(label));
     return (
       only(possible.filter((other) => label !== '' && labelOf(other) === label)) ??
-      only(possible.filter((other) => anyPair(group, other, isCopy))) ??
-      only(others.filter((other) => !hasNumber(label) && anyPair(group, other, endAlike))) ??
       (others.length === 1 && !namesDiffer ? only(possible) : undefined) ??
       only(
         possible.filter(

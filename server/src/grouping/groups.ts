@@ -20,6 +20,8 @@ export interface CollectedFile {
   readonly facts: readonly LocatedFact[];
   /** The myid or name of the server that the user assigned it to. */
   readonly assignedTo?: string | undefined;
+  /** The URI of a log that has some of its records. */
+  readonly original?: string | undefined;
   /** Set for a server log with timestamps. */
   readonly activity?: Activity | undefined;
   /** The host that every line of a syslog names. */
@@ -47,6 +49,8 @@ export interface Reason {
     | 'host'
     | 'address'
     | 'same-file'
+    | 'overlap'
+    | 'config'
     | 'name'
     | 'folder'
     | 'pause'

@@ -74,5 +74,6 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
   if (jvm?.match) yield [servers.find('file', jvm.match.path), jvm.match.by, jvm.match.value];
   if (file.kind === 'other' && !file.facts.some(({ serverId }) => serverId))
     yield [servers.below(folder), 'folder'];
-  if (isApart && name !== undefined && !file.isInProgramFolder) yield [servers.namedIn(name) ?? name, 'folder'];
+  if (isApart && name !== undefined && !file.isInProgramFolder)
+    yield [servers.namedIn(name) ?? name, 'folder'];
 }

@@ -1,23 +1,26 @@
 import { listsBy, only } from '../log/listsBy.ts';
 import { areConcurrent } from './activity.ts';
-import { activitiesOf, addGroup, type Group, idOf, valuesOf } from './groups.ts';
+import { activitiesOf, addGroup, type Group, idOf, type Reason, valuesOf } from './groups.ts';
 import { isNumbered } from './hostFolders.ts';
 import { withoutDomain } from './hostWords.ts';
 
 /**
  * Decides about the groups whose logs state no myid, as when their start has been rotated away or failed. Returns
- * the groups that remain servers. `configured` has the hosts of each myid.
+ * the groups that remain servers. `configured` has the hosts of each myid. `reasons` gets those of joined logs.
  */
 export function settleUnidentified(
   groups: readonly Group[],
   configured: ReadonlyMap<number, ReadonlySet<string>>,
+  reasons: Map<string, Reason>,
 ): Group[] {
   const byId = listsBy(groups, idOf);
   const withoutId = byId.get(undefined) ?? [];
   if (withoutId.length === 0) return [...groups];
   const shortName = (host: string): string => withoutDomain(host).toLowerCase();
   const idsByHost = listsBy(
-    [...configured].flatMap(([id, hosts]) => [...new Set([...hosts].map(shortName))].map((host) => ({ id, host }))),
+    [...configured].flatMap(([id, hosts]) =>
+      [...new Set([...hosts].map(shortName))].map((host) => ({ id, host })),
+    ),
     ({ host }) => host,
   );
   const identified = groups.filter((group) => idOf(group) !== undefined);
@@ -30,12 +33,15 @@ export function settleUnidentified(
     const [name] = group.names;
     const id = only(idsByHost.get(shortName(name ?? '')))?.id;
     if (id !== undefined && !byId.has(id)) byId.set((group.inferredId = id), [group]);
-    if (id !== undefined || name === undefined || isNumbered(name) || valuesOf(group.ownFacts, 'host')[0]) continue;
+    if (id !== undefined || name === undefined || isNumbered(name) || valuesOf(group.ownFacts, 'host')[0])
+      continue;
     // A path identifies a server only if the servers' paths differ.
     const server = byConfig.size > 1 ? only(byConfig.get(configOf(group))) : undefined;
-    const isSame = server && !activitiesOf(server).some((a) => activitiesOf(group).some((b) => areConcurrent(a, b)));
+    const isSame =
+      server && !activitiesOf(server).some((a) => activitiesOf(group).some((b) => areConcurrent(a, b)));
     if (isSame) {
       addGroup(server, group);
+      for (const { uri } of group.logs) reasons.set(uri, { by: 'config', value: configOf(group) });
       if (server.names.length > 0) server.names.push(name);
     }
     if (isSame || areAllKnown) dropped.add(group);

@@ -122,6 +122,11 @@ async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promi
   if (!recognition) return first;
   const { head, verdict } = file;
   if (!recognition.sourceOf) {
+    // A broker may begin to write to the server's file at any time.
+    const ofBroker =
+      !recognition.parts && hasKafkaLayout(head) ? await findMarkedLines(source, [' (kafka.']) : [];
+    const shared = ofBroker.length > 0 && recogniseHead({ ...head, lines: [...head.lines, ...ofBroker] });
+    if (shared && recognitionOf(shared)?.parts) return shared;
     if (recognition.format.ownFiles?.test(head.name)) return file;
     const marked = await findMarkedLines(source, identifyingTexts(recognition.format));
     return { head: { ...head, lines: [...head.lines, ...marked] }, verdict };

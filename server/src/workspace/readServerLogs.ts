@@ -1,6 +1,9 @@
 import type { LogFile } from '../files/logFile.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
+import { distinctFiles } from './copies/distinctLogs.ts';
+import { findCopies } from './copies/findCopies.ts';
+import { sampleOf } from './copies/samples.ts';
 import { withinDecompressionLimit } from './nodes/ensemble.ts';
 import { newestFirst, SharedRowLimit, shareSamples } from './rotation/sharedLimits.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -12,10 +15,19 @@ const CONCURRENCY = 3;
  * Runs all passes over the server logs. `onProgress` receives the progress, from 0 to 1. Never rejects.
  */
 export async function readServerLogs(
-  { logs, context }: Snapshot,
+  snapshot: Snapshot,
   onProgress?: (share: number) => void,
 ): Promise<void> {
-  const sets = shareSamples(withinDecompressionLimit(logs, context.limits?.maxDecompressedBytes));
+  const { context } = snapshot;
+  const logs = distinctFiles(
+    withinDecompressionLimit(snapshot.logs, context.limits?.maxDecompressedBytes),
+    await findCopies(snapshot),
+  );
+  // Roles are read from the whole of an overlapping log.
+  const sets = [
+    ...shareSamples(logs.map((log) => log.whole ?? log)),
+    ...logs.flatMap((log) => (log.whole && log.dialect.catalogue ? [[log]] : [])),
+  ];
   const total = 2 * sets.flat().reduce((sum, { size }) => sum + size, 0);
   let done = 0;
   const run = async ({ size }: LogFile, read: (control: TaskControl) => Promise<unknown>): Promise<void> => {
@@ -34,8 +46,9 @@ export async function readServerLogs(
     const rowLimit = new SharedRowLimit();
     for (const log of await newestFirst(files)) {
       await run(log, (control) => rowLimit.scan(log, control));
-      // A small or extracted log is indexed while it is still open.
+      // A small or extracted log is indexed and sampled while it is still open.
       if (!log.search) await index(log);
+      if (log.compressed) await sampleOf(log);
     }
   };
   // The slow scans come first, so that no thread is idle at the end.

@@ -109,6 +109,14 @@ export function settingFor<Value>(
   return best;
 }
 
+/** Returns the server that the user assigned a file to. The editor names a file in an archive by its URI. */
+export const assignmentOf = (
+  { uri, path }: { readonly uri: string; readonly path: string | undefined },
+  name: string | undefined,
+  { servers }: Settings,
+): string | undefined =>
+  (servers.find(({ pattern }) => pattern === uri) ?? settingFor(servers, path ?? uri, name))?.value;
+
 /** Spells a path with slashes, and without a leading `./` or `../`. Windows and macOS ignore letter case. */
 function comparable(path: string): string {
   const slashed = path.replaceAll('\\', '/').replace(/^(?:\.\.?\/)+|\/$/g, '');

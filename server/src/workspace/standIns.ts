@@ -27,10 +27,11 @@ const standInLogOf = cached(
  * Returns the stand-ins of all logs that have one. Their times are artificial, so each is kept apart from
  * every other log.
  */
-export function standInsOf({ logs, otherLogs, context }: Snapshot): StandInLog[] {
+export function standInsOf({ logs, otherLogs, context, ensembleIfBuilt }: Snapshot): StandInLog[] {
   return [...logs, ...otherLogs].flatMap((log) => {
     const { standIn } = log.recognition;
-    return standIn ? standInLogOf(log, standIn, context) : [];
+    // A copy may begin within a record, whose date the original has.
+    return standIn && !ensembleIfBuilt?.roster.copies.has(log.uri) ? standInLogOf(log, standIn, context) : [];
   });
 }
 

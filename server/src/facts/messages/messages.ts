@@ -8,7 +8,6 @@ import { type LogRecord, weightOf } from '../../log/record.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
 import { logsThatMayOverlap } from '../pauses/logSilences.ts';
-import { withoutCopies } from './copies.ts';
 import {
   type JavaException,
   type LogMessage,
@@ -127,10 +126,7 @@ async function findMessages(
   // A record may have been found twice: in a scan table, and by parsing the log.
   const distinct =
     logsToRead.size > 0 ? all.filter((message, index) => !isSame(message, all[index - 1])) : all;
-  return Object.assign(
-    server.logs.length > 1 ? withoutCopies(distinct) : distinct,
-    isSample ? { isSample: true as const } : {},
-  );
+  return Object.assign(distinct, isSample ? { isSample: true as const } : {});
 }
 
 /** Sorts the logs that overlap a span by their first record. Those that begin together keep their order. */

@@ -11,7 +11,6 @@ import type { CorrelateOptions, Correlation } from '../../protocol/correlation.t
 import type { TaskControl } from '../../reading/yielder.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
-import { originalsAmong } from '../../workspace/nodes/copies.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { withOmissions } from '../incidents/omissions.ts';
 import { disruptionOfLine, withDisruption } from '../sessions/lineDisruption.ts';
@@ -30,12 +29,11 @@ export async function correlateInEnsemble(
   const ensembleScope =
     snapshot === scope.snapshot ? scope : { ...scope, snapshot, ensemble: () => snapshot.ensemble() };
   const lookBack = await disruptionOfLine(start, scope.snapshot);
-  const originals = (): CorrelationScope['logs'] =>
-    originalsAmong(scope.logs, ({ uri }) => uri, scope.snapshot.ensembleIfBuilt?.roster.copies);
-  const logs = originals();
-  const answer = await correlateLogs(start, { ...ensembleScope, logs, lookBack }, options, control);
+  const countCopies = (): number => scope.snapshot.ensembleIfBuilt?.roster.copies.size ?? 0;
+  const copies = countCopies();
+  const answer = await correlateLogs(start, { ...ensembleScope, lookBack }, options, control);
   // The copies may have been found in the meantime.
-  if (originals().length < logs.length) return correlateInEnsemble(start, scope, options, control);
+  if (countCopies() > copies) return correlateInEnsemble(start, scope, options, control);
   return withDisruption(answer, lookBack?.incident);
 }
 

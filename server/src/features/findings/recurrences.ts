@@ -195,7 +195,7 @@ async function compareOccurrences(
   control: TaskControl,
 ): Promise<ComparisonResult> {
   const key = [occurrences[0]?.first.node, occurrences[0]?.from, occurrences.length, all.length].join(' ');
-  const otherLogs = await snapshot.dateOtherLogs();
+  const otherLogs = cluster.otherLogs ?? (await snapshot.dateOtherLogs());
   const tables = countTables([...cluster.logs, ...otherLogs]);
   const known = comparisons(cluster).get(key);
   if (known && (known.result.omitted === undefined || known.tables === tables)) return known.result;

@@ -44,8 +44,9 @@ export async function listFiles(
   const usualZones = new Set(['UTC', ...logs.map(({ clock }) => clock.zone.name)]);
   for (const [uri, doubt] of await timeDoubts(snapshot)) add(uri, describeTimeDoubt(doubt, usualZones));
   for (const [uri, doubt] of ensemble.roster.doubts) add(uri, { doubts: [doubt] });
-  for (const [uri, original] of ensemble.roster.copies)
-    add(uri, { use: 'copy', remark: t('a copy of {0}', snapshot.nameOf(original)) });
+  for (const [uri, { original, remainder }] of ensemble.roster.copies)
+    if (remainder.length > 0) add(uri, { remark: t('it shares lines with {0}', snapshot.nameOf(original)) });
+    else add(uri, { use: 'copy', remark: t('a copy of {0}', snapshot.nameOf(original)) });
   for (const { uri, reason, partly } of unread)
     add(uri, partly ? { doubts: [reason] } : { use: 'unread', doubts: [t('not read: {0}', reason)] });
   for (const uri of snapshot.notes) if (!files.has(uri)) add(uri, { use: 'notes' });

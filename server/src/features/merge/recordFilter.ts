@@ -17,7 +17,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
-import { hasLabelIn, logsOfServer, type MergeSource } from './sources.ts';
+import { hasLabelIn, logsOfServer, type MergeSource, withCopies } from './sources.ts';
 import { mayNameLog, namesLog, storedTemplateTest } from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 
@@ -84,7 +84,7 @@ export class RecordFilter {
     this.#logs = new Set(
       ofServers.filter(
         (dated) =>
-          (logs.length === 0 || mayNameLog(logs, dated.log.uri)) &&
+          (logs.length === 0 || withCopies(dated.log, snapshot).some(({ uri }) => mayNameLog(logs, uri))) &&
           !namesLog(notLogs, dated.log.uri) &&
           (notServers.length === 0 || !hasLabelIn(notServers, dated, snapshot)),
       ),

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
-import { isFromOtherProgram, readingProblem } from '../../files/logFile.ts';
+import { isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
+import { cached } from '../../log/cached.ts';
 import { clockErrorNotes } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { addTo, listsBy, only } from '../../log/listsBy.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -12,7 +13,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
-import { originalsAmong } from '../../workspace/nodes/copies.ts';
+import { type Copies, copiesAmong, distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { syslogHostOf } from '../../workspace/nodes/syslogHost.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
@@ -40,9 +41,15 @@ export async function allDatedLogs(snapshot: Snapshot, control: TaskControl): Pr
   return [...(await snapshot.datedLogs(control)), ...(await snapshot.dateOtherLogs())];
 }
 
-/** Leaves out the logs that are copies of others. */
+/** Leaves out the records that one of these logs repeats from another. */
 export const originalLogs = (logs: readonly DatedLog[], snapshot: Snapshot): readonly DatedLog[] =>
-  originalsAmong(logs, ({ log }) => log.uri, snapshot.ensembleIfBuilt?.roster.copies);
+  distinctLogs(
+    logs,
+    copiesAmong(
+      logs.map(({ log }) => log),
+      snapshot.ensembleIfBuilt?.roster.copies,
+    ),
+  );
 
 /** Indexes all dated logs. `notes` names the others, and doubtful clocks. Rejects with the signal's reason. */
 export async function mergeSources(
@@ -111,21 +118,39 @@ export function serverLabel(dated: DatedLog, snapshot: Snapshot): string {
 const folderLabel = (dated: DatedLog, snapshot: Snapshot): string =>
   serverLabel({ ...dated, node: dated.folderName ?? dated.node }, snapshot);
 
+/** Lists the folder names of a log and of its copies, for which it stands. */
+const foldersOf = ({ log }: DatedLog, snapshot: Snapshot): string[] =>
+  withCopies(log, snapshot).flatMap(({ path }) => (path && folderOwnerOf(path)) || []);
+
+/** Lists a log together with those that repeat its records. */
+export function withCopies(log: LogFile, snapshot: Snapshot): LogFile[] {
+  const copies = snapshot.ensembleIfBuilt?.roster.copies;
+  return [log, ...((copies && copiesBySource(copies, snapshot).get(log.uri)) ?? [])];
+}
+
+const copiesBySource = cached((copies: Copies, { logs, otherLogs }: Snapshot) => {
+  const bySource = new Map<string, LogFile[]>();
+  for (const log of [...logs, ...otherLogs])
+    for (const uri of copies.get(log.uri)?.sources ?? []) addTo(bySource, uri, log);
+  return bySource;
+});
+
 /** Whether a filter's list has the label of a log's server or host, or of its folder. */
 export const hasLabelIn = (labels: readonly string[], dated: DatedLog, snapshot: Snapshot): boolean =>
-  labels.includes(serverLabel(dated, snapshot)) || labels.includes(folderLabel(dated, snapshot));
+  [serverLabel(dated, snapshot), folderLabel(dated, snapshot), ...foldersOf(dated, snapshot)].some((label) =>
+    labels.includes(label),
+  );
 
 /** Finds the logs of a server or host, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
 export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
   const found = logs.filter((dated) => {
     const { myid, aliases = [], addresses = [] } = serverOf(dated, snapshot) ?? {};
-    const folder = folderOwnerOf(dated.log.path ?? '');
     return [
       serverLabel(dated, snapshot),
       myid?.toString(),
       dated.node,
       dated.node && dated.program && `${dated.node} ${dated.program}`,
-      folder,
+      ...foldersOf(dated, snapshot),
       folderLabel(dated, snapshot),
       ...aliases,
       ...addresses,

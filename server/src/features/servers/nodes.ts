@@ -160,12 +160,14 @@ function toProtocolNode(
     })),
     ...toProtocolLastRole({ node, periods }, clocks),
     conflicts: node.conflicts.map(({ words, at }) => ({ words, at: at.map(toRecordLocation) })),
-    evidence: node.facts.filter(({ trait }) => trait !== 'config').map(({ trait, value, count, at }) => ({
-      what: trait,
-      value,
-      count,
-      at: toRecordLocation(at),
-    })),
+    evidence: node.facts
+      .filter(({ trait }) => trait !== 'config')
+      .map(({ trait, value, count, at }) => ({
+        what: trait,
+        value,
+        count,
+        at: toRecordLocation(at),
+      })),
   };
 }
 

@@ -1,11 +1,5 @@
 import { dirname } from 'node:path';
-import {
-  areConcurrent,
-  areDisjoint,
-  areOnDifferentHosts,
-  isCopy,
-  ranConcurrently,
-} from '../../grouping/activity.ts';
+import { areConcurrent, areDisjoint, areOnDifferentHosts, ranConcurrently } from '../../grouping/activity.ts';
 import {
   areUnrelated,
   countOtherAddresses,
@@ -86,11 +80,7 @@ export function compare(large: Candidate, small: Candidate): CandidateComparison
     if (duplicateIds > 1 || (!isLinked && isElsewhere())) return true;
     if (!isLinked && movedServers >= (sharedIds.length > 0 ? 2 : MIN_ENSEMBLE_SIZE)) return true;
     if (!isLinked && haveDisjointIds(large, small)) return true;
-    return (
-      sharedIds.length > 1 &&
-      (repeatsEpoch(large, small) || repeatsEpoch(small, large)) &&
-      !anyPair((a, b) => isCopy(a.activity, b.activity))
-    );
+    return sharedIds.length > 1 && (repeatsEpoch(large, small) || repeatsEpoch(small, large));
   };
   return {
     isDistinct: isDistinct(),

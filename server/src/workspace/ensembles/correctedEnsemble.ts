@@ -1,6 +1,6 @@
 import { findClockErrors } from '../clocks/clockErrors.ts';
 import type { ClockErrors } from '../clocks/datedLogs.ts';
-import { alsoForCopies } from '../nodes/copies.ts';
+import { alsoForCopies } from '../copies/distinctLogs.ts';
 import { type Ensemble, type EnsembleLimits, ensembleOf, type EnsembleSources } from '../nodes/ensemble.ts';
 
 /** Builds an ensemble with its proven clock errors corrected, and returns those errors too. */

@@ -2,7 +2,7 @@ import { orBackupUri } from '../../files/captures/dataFileUris.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import { AddressBook } from '../nodes/addressBook.ts';
-import { alsoForCopies } from '../nodes/copies.ts';
+import { addsNothing, alsoForCopies } from '../copies/distinctLogs.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { Roster } from '../nodes/roster.ts';
 
@@ -25,7 +25,8 @@ export function withOwnerNames(
   );
   const folderNames = new Map(logs.map(({ log, node }) => [log.uri, node]));
   return logs.map((datedLog) => {
-    const uri = ensemble.roster.copies.get(datedLog.log.uri) ?? datedLog.log.uri;
+    const [own, { copies }] = [datedLog.log.uri, ensemble.roster];
+    const uri = (addsNothing(own, copies) && copies.get(own)?.original) || own;
     const folderName = folderNames.get(uri);
     const owner = ensemble.memberOf(uri)?.node ?? ensemble.roster.owners.get(uri)?.node;
     const keepsName = owner
@@ -53,10 +54,9 @@ export function joinEnsembles(ensembles: readonly Ensemble[], all: Roster): Ense
         : { ...member, node: { ...node, name: `${name}/${node.name}` } };
     }),
   );
-  const copies = new Map(ensembles.flatMap(({ roster }) => [...roster.copies]));
   const byUri = alsoForCopies(
     members.flatMap((member) => member.node.logs.map(({ uri }) => [uri, member] as const)),
-    copies,
+    all.copies,
   );
   const nodes = members.map(({ node }) => node);
   const owners = new Map(
@@ -66,7 +66,6 @@ export function joinEnsembles(ensembles: readonly Ensemble[], all: Roster): Ense
     ...all,
     nodes,
     owners,
-    copies,
     assumptions: ensembles.flatMap((part) => part.roster.assumptions),
     doubts: new Map(ensembles.flatMap((part) => [...part.roster.doubts])),
     unassignedLogs: all.unassignedLogs.filter(({ uri }) => !byUri.has(uri)),

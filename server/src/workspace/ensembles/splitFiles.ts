@@ -27,7 +27,13 @@ export async function splitFiles(
   unusable: readonly Unusable[],
   roster: Roster,
 ): Promise<EnsembleFiles[]> {
-  const ensembles = await findEnsembles(firstCandidates(logs, roster), new Yielder());
+  const byUri = new Map(logs.map((log) => [log.uri, log]));
+  const originalOf = (log: LogFile): LogFile => {
+    const original = byUri.get(roster.copies.get(log.uri)?.original ?? '');
+    return original ? originalOf(original) : log;
+  };
+  const originals = logs.filter(({ uri }) => !roster.copies.has(uri));
+  const ensembles = await findEnsembles(firstCandidates(originals, roster), new Yielder());
   if (ensembles.length < 2) return [];
   const ownerOf = ownersAmong(ensembles);
   // A stray log does not take the files around it from the ensemble that was collected.
@@ -37,7 +43,7 @@ export async function splitFiles(
     const owners = serverLogs.flatMap((serverLog) => ownerOf(serverLog) ?? []);
     return owners.find((owner) => owner === main) ?? owners[0];
   };
-  const logOwners = logs.map((log) => {
+  const logOwners = logs.map(originalOf).map((log) => {
     const { hasPauses, describesState, sessions } = log.dialect;
     return (
       ownerOf(log) ??

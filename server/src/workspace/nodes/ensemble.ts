@@ -8,10 +8,10 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { ClientLog } from '../clients/clientLog.ts';
 import { type ClockOptions, resolveClocks } from '../clocks/datedLogs.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
+import { alsoForCopies, distinctFiles } from '../copies/distinctLogs.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { AddressBook } from './addressBook.ts';
 import { roleHistoriesOf } from './roleHistories.ts';
-import { alsoForCopies } from './copies.ts';
 import { withDeathTimes } from './deaths.ts';
 import { type RolePeriod, rolePeriods, servingSince } from './roles.ts';
 import { type Roster, type RosterNode, rosterOf, type RosterSources } from './roster.ts';
@@ -89,7 +89,7 @@ export async function initialRoster(
 
 /** Replaces the logs of a roster with their dated versions. */
 function withLogs(roster: Roster, logs: readonly LogFile[]): Roster {
-  const byUri = new Map(logs.map((log) => [log.uri, log]));
+  const byUri = new Map(distinctFiles(logs, roster.copies).map((log) => [log.uri, log]));
   const replace = (some: readonly LogFile[]): LogFile[] => some.map((log) => byUri.get(log.uri) ?? log);
   const nodes = new Map(roster.nodes.map((node) => [node, { ...node, logs: replace(node.logs) }]));
   return {
@@ -130,7 +130,7 @@ export async function ensembleOf(
   const servers: { readonly node: RosterNode; readonly periods: RolePeriod[]; readonly notes: string[] }[] =
     [];
   for (const node of roster.nodes) {
-    const { roleHistories, notes } = roleHistoriesOf(node, roster.factsByLog, clocks, sources.nameOf);
+    const { roleHistories, notes } = roleHistoriesOf(node, roster, clocks, sources.nameOf);
     servers.push({ node, periods: rolePeriods(roleHistories), notes });
     await yielder.yieldIfDue();
   }
@@ -165,7 +165,7 @@ export async function ensembleOf(
     addresses,
     notes: [...clockErrorNotes(clocks.values()), ...roster.notes, ...servers.flatMap(({ notes }) => notes)],
     partlyReadLogs: logs.filter(({ uri }) => roster.factsByLog.get(uri)?.unread),
-    memberOf: (uri) => byUri.get(roster.copies.get(uri) ?? uri) ?? byUri.get(orBackupUri(uri)),
+    memberOf: (uri) => byUri.get(roster.copies.get(uri)?.original ?? uri) ?? byUri.get(orBackupUri(uri)),
     memberWithId: (myid) => members.find(({ node }) => node.myid === myid),
   };
 }

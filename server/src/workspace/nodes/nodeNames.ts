@@ -8,7 +8,7 @@ import { hostsOfProgramFolders } from './programFolders.ts';
 
 export { isGeneric, otherProgramsIn };
 
-type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded' | 'recognition'>;
+type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'> & Partial<Pick<LogFile, 'recognition'>>;
 
 /**
  * Maps the path of each log to a server name from its folders: `node2` for `node2/log/zookeeper.log`. A
@@ -52,9 +52,10 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
     if (isShared) continue;
     const folder = serverFolderOf(path);
     // Another program's log is named after that program.
-    const host = recognition.format.isGeneric && !folders.get(folder) ? undefined : hostFolders.get(folder);
+    const host = recognition?.format.isGeneric && !folders.get(folder) ? undefined : hostFolders.get(folder);
     // A GC log in a program's folder need not be that of the server on its host.
-    const isOtherJvm = dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
+    const isOtherJvm =
+      dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
     const owner = ownerOf(isOtherJvm ? folder : (host ?? folder));
     if (owner) names.set(path, owner);
   }

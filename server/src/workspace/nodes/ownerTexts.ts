@@ -15,6 +15,10 @@ export function reasonText(reason: Reason | undefined, nameOf: (uri: string) => 
       return t('its sockets have the address {0}', value);
     case 'same-file':
       return t('it shares a file with the server log');
+    case 'overlap':
+      return t('it shares lines with {0}', nameOf(value));
+    case 'config':
+      return t('it reads the configuration {0}', value);
     case 'name':
       return t('its file name matches');
     case 'folder':

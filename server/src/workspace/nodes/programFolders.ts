@@ -29,12 +29,16 @@ export function hostsOfProgramFolders(folders: ReadonlyMap<string, boolean>): Ma
     );
     // `monday/alpha` beside `monday/beta` is a server that was collected twice.
     const isOnlyServer = (climb: Climb): boolean =>
-      !climb.hasServerLog || SHARED_FILE.test(climb.at) || (servers.get(parentOf(climb)) ?? []).every(({ at }) => at === climb.at);
+      !climb.hasServerLog ||
+      SHARED_FILE.test(climb.at) ||
+      (servers.get(parentOf(climb)) ?? []).every(({ at }) => at === climb.at);
     const open = all.filter((climb) => !isNumbered(ownerOf(climb.at)) && isOnlyServer(climb));
     const rising = [...listsBy(open, ({ at }) => ownerOf(at))].flatMap(([name, same]) => {
       const parents = [...new Set(same.map(parentOf))];
       const isProgram =
-        same.some(({ hasServerLog }) => hasServerLog) || otherProgramsIn(name).length > 0 || parents.every((parent) => isNumbered(ownerOf(parent)));
+        same.some(({ hasServerLog }) => hasServerLog) ||
+        otherProgramsIn(name).length > 0 ||
+        parents.every((parent) => isNumbered(ownerOf(parent)));
       return parents.length > 1 && isProgram ? same : same.filter(({ at }) => isInHostSyslog(at));
     });
     if (rising.length === 0) break;

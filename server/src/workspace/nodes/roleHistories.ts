@@ -1,26 +1,30 @@
 import { t } from '@vscode/l10n';
 import { dirname } from 'node:path';
 import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
+import { countBelow } from '../../log/bisect.ts';
 import type { Clock } from '../../log/clock.ts';
+import { instant } from '../../log/instant.ts';
 import { mayBeginRun } from '../../log/roleChangeFilter.ts';
+import type { FileLocation } from '../../log/server.ts';
 import { MAX_DISORDER_MS } from '../../log/tolerances.ts';
+import { type Copy, without } from '../copies/distinctLogs.ts';
 import { nameOf as fileNameOf, rotationDistance } from '../rotation/rotation.ts';
 import { isAtLevelWarn, isFiltered, type LogFacts, writersOf } from './logFacts.ts';
 import type { LogRoleHistory } from './roles.ts';
-import type { RosterNode } from './roster.ts';
+import type { Roster, RosterNode } from './roster.ts';
 
 /**
- * Selects the logs from which a server's roles are read, in time order. Of overlapping logs, only one is
- * used.
+ * Selects the logs from which a server's roles are read, in time order. A log that repeats others adds the
+ * time that they lack. Of other logs that cover the same time, only one is used.
  */
 export function roleHistoriesOf(
   node: RosterNode,
-  factsByLog: ReadonlyMap<string, LogFacts>,
+  { factsByLog, copies }: Pick<Roster, 'factsByLog' | 'copies'>,
   clocks: ReadonlyMap<string, Clock>,
   nameOf: (uri: string) => string,
 ): { roleHistories: LogRoleHistory[]; notes: string[] } {
   const disorders: string[] = [];
-  const all = node.logs.flatMap((log) => {
+  const entries = node.logs.flatMap((log) => {
     const [facts, clock] = [factsByLog.get(log.uri), clocks.get(log.uri)];
     const hasRoles = log.dialect.catalogue !== undefined;
     if (!hasRoles || !facts || !clock) return [];
@@ -29,6 +33,19 @@ export function roleHistoriesOf(
     if (disorder === undefined) return roleHistoryOf(log, facts, clock, name) ?? [];
     disorders.push(disorder);
     return [];
+  });
+  const byUri = new Map(entries.map((entry) => [entry.log.uri, entry]));
+  const all = entries.flatMap((entry) => {
+    const copy = copies.get(entry.log.uri);
+    if (!copy) return entry;
+    const sources = copy.sources
+      .flatMap((uri) => byUri.get(uri) ?? [])
+      .filter((source) => entry.isFiltered || !source.isFiltered);
+    return outside(
+      entry.roleHistory,
+      copy,
+      sources.map(({ roleHistory }) => roleHistory),
+    ).map((roleHistory) => ({ ...entry, roleHistory }));
   });
   all.sort((a, b) => a.roleHistory.from - b.roleHistory.from || b.roleHistory.to - a.roleHistory.to);
   const roleHistories: LogRoleHistory[] = [];
@@ -60,6 +77,27 @@ export function roleHistoriesOf(
     ),
   );
   return { roleHistories, notes: [...disorders, ...notes] };
+}
+
+/** Cuts the history of an overlapping log down to the periods that its sources do not cover. */
+function outside(
+  { unread, ...history }: LogRoleHistory,
+  { remainder }: Copy,
+  sources: LogRoleHistory[],
+): LogRoleHistory[] {
+  const cuts = sources.sort((a, b) => a.from - b.from);
+  const isNew = ({ byteOffset }: FileLocation): boolean => countBelow(remainder, byteOffset + 1) % 2 === 1;
+  return without([history], cuts).map(({ from, to }) => ({
+    ...history,
+    from: instant(from),
+    to: instant(to),
+    roleChanges: history.roleChanges.filter(({ at, location }) =>
+      at === from || at === to ? isNew(location) : from < at && at < to,
+    ),
+    ...(unread &&
+      unread.from < to &&
+      unread.to > from && { unread: { ...unread, to: instant(Math.min(to, unread.to)) } }),
+  }));
 }
 
 /**

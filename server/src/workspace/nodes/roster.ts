@@ -14,9 +14,9 @@ import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications.ts';
-import { settingFor, type Settings } from '../settings.ts';
+import { addsNothing, alsoForCopies, type Copies, distinctFiles } from '../copies/distinctLogs.ts';
+import { assignmentOf, type Settings } from '../settings.ts';
 import { type ClusterFile, clusterFilesAmong, listsInNotes } from './clusterFiles.ts';
-import { alsoForCopies, findCopies } from './copies.ts';
 import { type Assumption, contradictedAssignments, guessedJoins } from './doubts.ts';
 import { findJvmEvidence } from './jvmEvidence.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
@@ -38,8 +38,8 @@ export interface Roster {
   readonly owners: ReadonlyMap<string, { readonly node: RosterNode | undefined; readonly reason: Reason }>;
   /** The hosts on the lines of each syslog, by URI. */
   readonly statedHosts: ReadonlyMap<string, readonly string[]>;
-  /** The original of each log that is a copy, by URI. A copy has an owner, but is not among its `logs`. */
-  readonly copies: ReadonlyMap<string, string>;
+  /** The logs that repeat others. One that adds nothing has an owner, but is not among its `logs`. */
+  readonly copies: Copies;
   /** Guessed joins and contradicted assignments. */
   readonly assumptions: readonly Assumption[];
   /** The sentence of such an assumption, by the URI of each file in it. */
@@ -57,6 +57,7 @@ export interface Roster {
 /** The logs and files from which a roster is built. */
 export interface RosterSources {
   readonly logs: readonly LogFile[];
+  readonly copies?: Copies;
   /** Client applications, whose logs belong to no server. */
   readonly applications?: readonly ApplicationFiles[] | undefined;
   /** Files that are not logs. They are searched for configurations. */
@@ -86,11 +87,13 @@ const CONCURRENCY = 2;
  * for role changes. Rejects with the signal's reason.
  */
 export async function rosterOf(
-  { logs: all, applications, nonLogFiles, otherLogs = [], settings, bundles, reader, nameOf }: RosterSources,
+  sources: RosterSources,
   { readAll = false, ...control }: TaskControl & { readonly readAll?: boolean } = {},
 ): Promise<Roster> {
+  const { logs: all, otherLogs = [], copies = new Map() as Copies } = sources;
+  const { applications, nonLogFiles, settings, bundles, reader, nameOf } = sources;
   const clientUris = clientUrisOf(applications);
-  const logs = clientUris.size > 0 ? all.filter(({ uri }) => !clientUris.has(uri)) : all;
+  const logs = all.filter(({ uri }) => !clientUris.has(uri) && !addsNothing(uri, copies));
   const factsByLog = new Map<string, LogFacts>();
   const notes: string[] = [];
   // Transaction logs say nothing about servers, and their files are far larger than their content.
@@ -129,7 +132,7 @@ export async function rosterOf(
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
   const yielder = new Yielder(control);
   const quorumAddresses = quorumAddressesInSockets(factsByLog);
-  const [names, programs] = [nodeNames(logs), programNames(all)];
+  const [names, programs] = [nodeNames(logs.filter(({ uri }) => !copies.has(uri))), programNames(all)];
   const isOtherJvm = ({ dialect, path = '' }: LogFile): boolean =>
     dialect.hasPauses === true && otherProgramsIn(basename(path)).length > 0;
   const factsOf = ({ uri, fromNeighbours }: LogFile): readonly LocatedFact[] => {
@@ -159,7 +162,10 @@ export async function rosterOf(
     ...logs.map((log): CollectedFile => ({
       ...placeOf(log, names.get(log.path ?? ''), settings),
       kind: log.dialect.catalogue ? 'server-log' : 'log',
-      isInProgramFolder: programs.has(names.get(log.path ?? '')) || (isOtherJvm(log) && otherProgramsIn(names.get(log.path ?? '') ?? '').length > 0),
+      isInProgramFolder:
+        programs.has(names.get(log.path ?? '')) ||
+        (isOtherJvm(log) && otherProgramsIn(names.get(log.path ?? '') ?? '').length > 0),
+      original: copies.get(log.uri)?.original,
       activity: activityIn(log, factsByLog),
       facts: factsOf(log),
     })),
@@ -180,11 +186,9 @@ export async function rosterOf(
     jvms.size === 0
       ? byNames
       : await grouped(collected.map((file) => ({ ...file, jvm: jvms.get(file.uri) })));
-  const copies = await findCopies([...all, ...otherLogs], grouping, factsByLog);
-  const isOriginal = ({ uri }: { readonly uri: string }): boolean => !copies.has(uri);
-  const groups = grouping.groups.filter((group) => group.logs.length === 0 || group.logs.some(isOriginal));
+  const { groups } = grouping;
   const owners = alsoForCopies(grouping.owners, copies);
-  const originals = logs.filter(isOriginal);
+  const originals = distinctFiles(logs, copies);
   await yielder.yieldIfDue();
   const index = new FactIndex(
     groups,
@@ -212,7 +216,9 @@ export async function rosterOf(
       nodes.set(group, { ...node, name: `server ${node.myid}` });
   const contradicted = contradictedAssignments(groups, nameOf);
   const assumptions = [...contradicted, ...guessedJoins(groups, nameOf)];
-  const unassignedLogs = originals.filter((log) => !nodes.has(owners.get(log.uri)?.group) && !isOtherJvm(log));
+  const unassignedLogs = originals.filter(
+    (log) => !nodes.has(owners.get(log.uri)?.group) && !isOtherJvm(log),
+  );
   const looseLogs = nodes.size === 0 ? [] : unassignedLogs.filter(({ quoted, path }) => !quoted && path);
   return {
     nodes: [...nodes.values()].sort(byId),
@@ -236,8 +242,6 @@ export function placeOf(
   settings: Settings,
 ): Omit<CollectedFile, 'kind' | 'facts'> {
   const fileName = basename(path ?? '');
-  // The editor names a file in an archive by its URI.
-  const byUri = settings.servers.find(({ pattern }) => pattern === uri);
   return {
     uri,
     path,
@@ -245,7 +249,7 @@ export function placeOf(
     fileName,
     stem: path === undefined ? uri : join(dirname(path), rotationStem(fileName)),
     folder: path && join(serverFolderOf(path), sep),
-    assignedTo: (byUri ?? settingFor(settings.servers, path ?? uri, name))?.value,
+    assignedTo: assignmentOf({ uri, path }, name, settings),
   };
 }
 

@@ -61,7 +61,6 @@ export function sessionLife(
   const creation = creations.find(({ member }) => member !== undefined && member === creator) ?? creations[0];
   for (const step of all) {
     if (step.kind === 'created' && step !== creation) continue;
-    if (isInCopy(step, steps)) continue;
     const previous = steps.at(-1);
     if (onlyCarriesOutEnd(step, steps)) continue;
     if (previous && previous.kind === step.kind && previous.member === step.member && !ENDS.has(step.kind))
@@ -73,11 +72,6 @@ export function sessionLife(
 }
 
 const withDoubt = (step: LifeStep, doubt: LifeStep['doubt']): LifeStep => (doubt ? { ...step, doubt } : step);
-
-/** Whether a copy of the same log already provided this step. */
-const isInCopy = ({ kind, member, at, uri }: LifeStep, steps: readonly LifeStep[]): boolean =>
-  member !== undefined &&
-  steps.some((step) => step.kind === kind && step.at === at && step.member === member && step.uri !== uri);
 
 const onlyCarriesOutEnd = (step: LifeStep, steps: readonly LifeStep[]): boolean =>
   (step.kind === 'closing' || step.kind === 'ended') &&

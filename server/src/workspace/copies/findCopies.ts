@@ -1,0 +1,273 @@
+import { basename, dirname } from 'node:path';
+import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
+import { withoutCopyMark } from '../../grouping/hostWords.ts';
+import { cached, cachedByArguments, cachedByKey } from '../../log/cached.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { Yielder } from '../../reading/yielder.ts';
+import type { Settings } from '../settings.ts';
+import type { ContextOf } from '../snapshotContext.ts';
+import { type Candidate, findCandidates, mayRepeat, reachOf } from './candidates.ts';
+import { compareLogs, type Comparison, isSmall, linesOf, MANY_LINES, propertiesOf } from './compareLogs.ts';
+import { type Copies, type Copy, without } from './distinctLogs.ts';
+import { LogLines } from './logLines.ts';
+import { type Probe, probeAt } from './samples.ts';
+
+/** The part of a snapshot that copies are found from. One of several ensembles shares those of its parent. */
+interface Files {
+  readonly logs: readonly LogFile[];
+  readonly otherLogs: readonly LogFile[];
+  readonly settings: Settings;
+  readonly context: ContextOf<Files>;
+}
+
+/** How much is extracted just to compare it, the smallest logs first. */
+const MAX_EXTRACTED_BYTES = 32 << 20;
+const PROBED_BLOCK_BYTES = 4 << 10;
+/** How many lines from all over a small copy are looked for, to find its other originals. */
+const MAX_PROBES = 64;
+/** An overlap of fewer lines may be chance. */
+const MIN_OVERLAP_LINES = 3;
+/** After this many missing records, a log is not contained in another. */
+const MAX_MISSING = 200;
+const LOG_NAME = /\.(?:log|out)\b/;
+
+/**
+ * Finds the text logs that repeat records of others. Only logs that share a line at one of their ends are read
+ * beyond a few blocks. Never rejects.
+ */
+export function findCopies(files: Files): Promise<Copies> {
+  const { logs, otherLogs, settings } = files.context.partOf?.parent ?? files;
+  let bytes = 0;
+  const comparable = [...logs, ...otherLogs]
+    .filter(({ decoded, quoted, dialect }) => !decoded && !quoted && dialect.timeBase !== 'none')
+    .sort((a, b) => a.size - b.size)
+    .filter(
+      ({ compressed, size, dialect }) =>
+        compressed?.isUnpacked() !== false ||
+        // These are extracted anyway, to find the clients.
+        (files.context.limits?.readAll === true && dialect.clients !== undefined) ||
+        (bytes += size) <= MAX_EXTRACTED_BYTES,
+    );
+  return decide(comparable.length > 1 ? comparable : [], settings);
+}
+
+const decide = cachedByArguments(async (logs: readonly LogFile[], settings: Settings): Promise<Copies> => {
+  const links = await findLinks(await findCandidates(logs, settings));
+  const folders = listsBy(logs, ({ uri }) => dirname(uri));
+  const merits = cached((candidate: Candidate): number[] => {
+    const { uri, path = '', compressed, isOwn } = candidate.log;
+    return [
+      Number(!isOwn),
+      Number(/\.log/.test(basename(path))),
+      -(links.get(candidate)?.size ?? 0),
+      Number(!compressed),
+      Number(withoutCopyMark(path) === path),
+      folders.get(dirname(uri))?.length ?? 0,
+      -basename(uri).length,
+    ];
+  });
+  /** Among equal files, the original is the one whose place says most about it. */
+  const byMerit = (a: Candidate, b: Candidate): number =>
+    rankOf(b) - rankOf(a) ||
+    (merits(b)
+      .map((merit, at) => merit - (merits(a)[at] ?? 0))
+      .find(Boolean) ??
+      (a.log.uri < b.log.uri ? -1 : 1));
+  const copies = new Map<string, Copy>();
+  const kept = new Set([...links.keys()].sort(byMerit));
+  const sourcesOf = (log: Candidate): Candidate[] =>
+    [...(links.get(log) ?? [])].filter((other) => kept.has(other) && mayRepeat(log, other)).sort(byMerit);
+  for (const log of [...kept].reverse()) {
+    const copy = await asSubset(
+      log,
+      sourcesOf(log).filter((other) => rankOf(other) >= rankOf(log)),
+    );
+    if (copy && kept.delete(log)) copies.set(log.log.uri, copy);
+  }
+  const earlier = new Set<Candidate>();
+  for (const log of [...kept].sort((a, b) => rankOf(b) - rankOf(a) || b.bytes.to - a.bytes.to)) {
+    const copy = await asOverlap(
+      log,
+      sourcesOf(log).filter((other) => earlier.has(other)),
+    );
+    if (copy) copies.set(log.log.uri, copy);
+    earlier.add(log);
+  }
+  return withFinalSources(copies);
+});
+
+/** Replaces the sources that turned out to add nothing themselves. */
+function withFinalSources(copies: Copies): Copies {
+  const sourcesOf: (copy: Copy) => string[] = cached(({ sources }: Copy) => [
+    ...new Set(
+      sources.flatMap((uri) => {
+        const copy = copies.get(uri);
+        return copy?.remainder.length === 0 ? sourcesOf(copy) : uri;
+      }),
+    ),
+  ]);
+  const originalOf: (copy: Copy) => string = cached((copy: Copy) => {
+    const [first = copy.original] = sourcesOf(copy);
+    const next = copy.remainder.length > 0 && copies.get(first);
+    return next ? originalOf(next) : first;
+  });
+  return new Map(
+    [...copies].map(([uri, copy]) => [
+      uri,
+      { ...copy, original: originalOf(copy), sources: sourcesOf(copy) },
+    ]),
+  );
+}
+
+/** A log never gives way to one of a lower rank. So a program's own file stays, and the syslog adds the rest. */
+const rankOf = ({ log, assignedTo, isWrapped, place }: Candidate): number =>
+  [
+    !isFromOtherProgram(log),
+    assignedTo !== undefined,
+    !isWrapped,
+    place !== '' && !log.hasBlankedLines,
+  ].reduce((rank, holds) => 2 * rank + Number(holds), 0);
+
+/** Links the logs that have a line in common. */
+async function findLinks(candidates: readonly Candidate[]): Promise<Map<Candidate, Set<Candidate>>> {
+  const links = new Map<Candidate, Set<Candidate>>();
+  const link = (a: Candidate, b: Candidate): unknown => links.set(a, (links.get(a) ?? new Set()).add(b));
+  const yielder = new Yielder();
+  const search = async (probesOf: (log: Candidate) => Promise<readonly Probe[]>): Promise<void> => {
+    for (const target of candidates) {
+      const lines = probedLines(target);
+      for (const log of target.neighbours) {
+        if (links.get(log)?.has(target) || !(await hasAny(target, lines, log, await probesOf(log)))) continue;
+        link(log, target);
+        link(target, log);
+      }
+      await yielder.yieldIfDue();
+    }
+  };
+  await search(({ probes }) => Promise.resolve(probes));
+  // Saved output of grep may come from many files.
+  await search(
+    cached(async (log) => (links.has(log) && isSmall(log) ? spreadProbes(log).catch(() => []) : [])),
+  );
+  return links;
+}
+
+/** A small syslog is searched whole, because its programs' times need not be in order. */
+const probedLines = (log: Candidate): LogLines =>
+  log.isSyslog && log.bytes.to < 256 << 10 ? linesOf(log) : new LogLines(log, PROBED_BLOCK_BYTES);
+
+async function hasAny(
+  target: Candidate,
+  lines: LogLines,
+  log: Candidate,
+  probes: readonly Probe[],
+): Promise<boolean> {
+  const { from, to } = reachOf(target);
+  for (const probe of probes) {
+    if (!log.log.dialect.isYearless && (probe.at < from || probe.at > to)) continue;
+    if (target.probes.some(({ key }) => key === probe.key)) return true;
+    for (const property of propertiesOf(log, target))
+      if (await lines.find(probe.at, probe[property], property).catch(() => undefined)) return true;
+  }
+  return false;
+}
+
+async function spreadProbes(candidate: Candidate): Promise<Probe[]> {
+  const block = await linesOf(candidate).block(0);
+  const dated = [...block.lines.keys()].filter((index) => block.keyAt(index));
+  const step = Math.ceil(dated.length / MAX_PROBES);
+  return structuredClone(
+    dated.flatMap((index, at) => (at % step === 0 && probeAt(candidate.log, block, index)) || []),
+  );
+}
+
+const comparisons = cachedByKey<Comparison>();
+
+/** Compares two logs once for each state of their files. Only `isWhole` reads on if a large log differs. */
+async function compare(log: Candidate, other: Candidate, isWhole = false): Promise<Comparison> {
+  const run = (limit?: number): Promise<Comparison> =>
+    comparisons(log.log, `${other.log.uri} ${other.log.fingerprint} ${limit}`, () =>
+      compareLogs(log, other, limit),
+    ).catch(() => ({ repeated: [], sharedLines: 0, hasMyid: false, isContained: false }));
+  const quick = await run(MAX_MISSING);
+  return isWhole && !quick.isContained && !isSmall(log) ? run() : quick;
+}
+
+/** Whether two paths are like those of two servers or clients: they differ in their folder, or in a number. */
+function mayBePeers(a: Candidate, b: Candidate): boolean {
+  const [first, second] = [a, b].map(({ log }) => withoutCopyMark(log.path ?? log.uri));
+  const pattern = (path = ''): string => basename(path).replace(/\d+|-[a-z]\b/g, '');
+  return (
+    first !== second &&
+    pattern(first) === pattern(second) &&
+    (a.place === '' || a.place !== b.place || dirname(first ?? '') === dirname(second ?? ''))
+  );
+}
+
+/** Whether the shared lines are too many for chance. Servers log many events in the same millisecond. */
+function isEnough(
+  { sharedLines, hasMyid }: Comparison,
+  log: Candidate,
+  other: Candidate,
+  least: number,
+): boolean {
+  if (mayBePeers(log, other)) return sharedLines >= (hasMyid ? 2 : MANY_LINES);
+  return sharedLines >= (hasMyid ? 1 : least);
+}
+
+/** Describes a log as a copy, if all its records are in the others. */
+async function asSubset(log: Candidate, others: readonly Candidate[]): Promise<Copy | undefined> {
+  const copy = await subtract(log, others, async (other) => {
+    const comparison = await compare(log, other);
+    return isEnough(comparison, log, other, 1) ? comparison : undefined;
+  });
+  return copy?.remainder.length === 0 ? copy : undefined;
+}
+
+/** Finds what a log adds to those that the same process wrote. Undefined if there are none. */
+const asOverlap = (log: Candidate, others: readonly Candidate[]): Promise<Copy | undefined> =>
+  subtract(log, others, async (other) =>
+    (await isSameWriter(log, other)) ? compare(log, other, true) : undefined,
+  );
+
+/** Whether one of two logs has the other's lines wherever they overlap. A short overlap must be equal in both. */
+async function isSameWriter(log: Candidate, other: Candidate): Promise<boolean> {
+  // All JVMs log the same in their first milliseconds.
+  if (log.log.dialect.timeBase === 'uptime') return false;
+  const forward = await compare(log, other);
+  const isLong = forward.sharedLines >= MANY_LINES;
+  if (isLong && forward.isContained) return true;
+  // Two searches of one log each have lines that the other lacks.
+  const [uri, otherUri] = [log.log.uri, other.log.uri];
+  const isSaved =
+    dirname(uri) === dirname(otherUri) && ![uri, otherUri].every((each) => LOG_NAME.test(basename(each)));
+  if (isSaved && forward.hasMyid && log.myid === other.myid) return true;
+  const back = await compare(other, log);
+  return (
+    back.isContained &&
+    (back.sharedLines >= MANY_LINES || (forward.isContained && isEnough(back, log, other, MIN_OVERLAP_LINES)))
+  );
+}
+
+async function subtract(
+  log: Candidate,
+  others: readonly Candidate[],
+  compareWith: (other: Candidate) => Promise<Comparison | undefined>,
+): Promise<Copy | undefined> {
+  let remainder = [log.bytes];
+  const shares: { readonly uri: string; readonly bytes: number }[] = [];
+  for (const other of others) {
+    const comparison = remainder.length > 0 ? await compareWith(other) : undefined;
+    if (!comparison) continue;
+    remainder = without(remainder, comparison.repeated);
+    shares.push({
+      uri: other.log.uri,
+      bytes: comparison.repeated.reduce((sum, { from, to }) => sum + to - from, 0),
+    });
+  }
+  const sources = shares.sort((a, b) => b.bytes - a.bytes).map(({ uri }) => uri);
+  const [original] = sources;
+  return original === undefined
+    ? undefined
+    : { original, sources, remainder: remainder.flatMap(({ from, to }) => [from, to]) };
+}
