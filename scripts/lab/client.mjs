@@ -4,7 +4,16 @@ import { connect } from 'node:net';
 
 const PORT = 2181;
 const TIMEOUT_MS = 10_000;
-const OPERATIONS = { create: 1, delete: 2, setData: 5, getChildren: 8, sync: 9, multi: 14, close: -11 };
+const OPERATIONS = {
+  create: 1,
+  delete: 2,
+  getData: 4,
+  setData: 5,
+  getChildren: 8,
+  sync: 9,
+  multi: 14,
+  close: -11,
+};
 const ALL_PERMISSIONS = 31;
 
 /** @param {number} value @returns {Buffer} */
@@ -110,6 +119,12 @@ export class Session {
   /** @param {string} path */
   async delete(path) {
     await this.#request('delete', [lengthPrefixed(path), int(-1)]);
+  }
+
+  /** @param {string} path @returns {Promise<string>} */
+  async getData(path) {
+    const answer = await this.#request('getData', [lengthPrefixed(path), Buffer.alloc(1)]);
+    return answer.toString('utf8', 4, 4 + answer.readInt32BE(0));
   }
 
   /** @param {string} path @param {string} data */

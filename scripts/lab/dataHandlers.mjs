@@ -5,7 +5,6 @@ import { Session } from './client.mjs';
 import { compareCopies, markersIn, takeCopies } from './copies.mjs';
 import { awaitElectionPort, nothingToDo, readData, runOnEach, serversNamed } from './sentenceHandlers.mjs';
 import { DATA, SPARE_DISK } from './server.mjs';
-import { waitUntil } from './wait.mjs';
 
 /**
  * @typedef {import('./server.mjs').Server} Server
@@ -14,7 +13,8 @@ import { waitUntil } from './wait.mjs';
  * @property {Map<Server, string[]>} znodes the markers of each server whose data could be read
  * @property {string} [copyCommand]
  * @property {import('./copies.mjs').Copies} [copies] the latest copies
- * @property {Server} [chosen] the server whose data is kept
+ * @property {Server} [chosen] the server whose data is kept, unless a backup has more
+ * @property {string} [backup] the folder of the backup that was compared
  * @property {boolean} [skipsStep] set if the advice says to leave out the rest of a step
  * @property {boolean} [skipsToEnd] set if the advice says to go to its last step
  */
@@ -45,19 +45,18 @@ async function moveAside(server, names) {
   for (const folder of foldersOf(server, names)) await server.runOrThrow(`mv ${folder} ${folder}.old`);
 }
 
-/** @param {Task} task @returns {Promise<Server>} */
-async function findLeader({ lab: { ensemble } }) {
-  let leader;
-  await waitUntil(
-    'there is a quorum',
-    async () => (leader = ensemble.servers[(await ensemble.modes()).indexOf('leader')]),
-  );
-  return leader;
-}
-
 /** @param {Task} task */
 async function confirmQuorum(task) {
-  if (!isComplete(task, await markersOf(await findLeader(task)))) throw new Error('The quorum lacks data');
+  if (!isComplete(task, await markersOf(await task.lab.ensemble.leader())))
+    throw new Error('The quorum lacks data');
+}
+
+/** Reads the backup on a server, and notes its markers as that server's. @param {Task} task @param {Server} server */
+async function compareBackup({ lab, notes, takeCommand }, server) {
+  notes.backup = `${lab.ensemble.folder}/backup`;
+  cpSync(server.path(BACKUP), notes.backup, { recursive: true });
+  await compareCopies(notes.backup, takeCommand());
+  notes.znodes.set(server, await markersIn(notes.backup));
 }
 
 /** @param {Task} task @returns {Server[]} */
@@ -103,7 +102,7 @@ export const dataHandlers = [
     sentence: /^Go on only if the other servers have a quorum and all the data to keep\.$/,
     async act(task) {
       await confirmQuorum(task);
-      await readData(await findLeader(task), task.takeCommand());
+      await readData(await task.lab.ensemble.leader(), task.takeCommand());
     },
   },
   {
@@ -118,12 +117,7 @@ export const dataHandlers = [
   },
   {
     sentence: /^Go on only with a backup that has the data to keep\.$/,
-    async act({ lab, notes, servers: [server], takeCommand }) {
-      const folder = `${lab.ensemble.folder}/backup`;
-      cpSync(server.path(BACKUP), folder, { recursive: true });
-      await compareCopies(folder, takeCommand());
-      notes.znodes.set(server, await markersIn(folder));
-    },
+    act: (task) => compareBackup(task, task.servers[0]),
   },
   {
     sentence: /^Put the backup in its place, with the same owner\.$/,
@@ -131,7 +125,14 @@ export const dataHandlers = [
   },
   {
     sentence: /^Choose the server that has the data to keep/,
-    act: (task) => ([task.notes.chosen] = bestNoted(task)),
+    async act(task) {
+      const { ensemble, workload } = task.lab;
+      const [best, markers] = bestNoted(task);
+      const withBackup = ensemble.servers.find((server) => existsSync(server.path(BACKUP)));
+      if (markers.length < workload.markers.length && withBackup && task.words.includes('backup'))
+        await compareBackup(task, withBackup);
+      else task.notes.chosen = best;
+    },
   },
   {
     sentence: /^On every server but the chosen one, move (.+) aside\.$/,
@@ -144,7 +145,13 @@ export const dataHandlers = [
   {
     sentence: /^On those servers, copy the chosen data into its place, /,
     async act(task) {
-      const { chosen } = task.notes;
+      const { chosen, backup } = task.notes;
+      if (!chosen) {
+        // The printed command copies from a server, so it does not apply.
+        task.takeCommand();
+        for (const server of allButChosen(task)) cpSync(backup, server.path(DATA), { recursive: true });
+        return;
+      }
       // The hosts have no ssh, so a file connects the two halves of the command.
       const [, send, receive] = /^ssh CHOSEN_HOST "(.+)" \| (.+)$/.exec(
         task.takeCommand(`ssh CHOSEN_HOST "tar c ${foldersOf(chosen, 'dataLogDir').join(' ')}" | tar x -C /`),
@@ -160,7 +167,7 @@ export const dataHandlers = [
   {
     sentence: /^If the leader has the data to keep, only resync each server that differs or cannot join, /,
     async act(task) {
-      if (!isComplete(task, task.notes.znodes.get(await findLeader(task)))) return;
+      if (!isComplete(task, task.notes.znodes.get(await task.lab.ensemble.leader()))) return;
       for (const server of task.lab.ensemble.servers) {
         if ((await server.mode()) && isComplete(task, task.notes.znodes.get(server))) continue;
         await server.stop();
@@ -172,7 +179,7 @@ export const dataHandlers = [
   {
     sentence: /^If the leader has that data, skip to the last step\.$/,
     act: async (task) =>
-      (task.notes.skipsToEnd = isComplete(task, task.notes.znodes.get(await findLeader(task)))),
+      (task.notes.skipsToEnd = isComplete(task, task.notes.znodes.get(await task.lab.ensemble.leader()))),
   },
   {
     sentence: /^Once srvr reports a Mode on (.+), copy the data again\.$/,
@@ -224,7 +231,7 @@ export const dataHandlers = [
     sentence: /^The server with the data to keep must run first|^Once the server with that data listens/,
     act: nothingToDo,
   },
-  { sentence: /^Do not start .+ yet: /, act: nothingToDo },
+  { sentence: /^Do not start .+ yet: |^Restart no (?:client|broker) /, act: nothingToDo },
   // An earlier sentence or the command of the same step covers these.
   {
     sentence:

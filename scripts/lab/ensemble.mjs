@@ -25,6 +25,11 @@ export class Ensemble {
   collectsData = false;
   /** The logs of applications that `collect` includes, by name. @type {Map<string, string>} */
   clientLogs = new Map();
+  /**
+   * Other hosts, which are booted, collected and removed with the servers.
+   * @type {(import('./host.mjs').Host & { collect(target: string): void })[]}
+   */
+  clientHosts = [];
 
   /**
    * @param {number} size 1 for a standalone server
@@ -42,11 +47,14 @@ export class Ensemble {
    * @param {import('./requirements.mjs').Installation} installation
    */
   async create(installation) {
-    const names = this.servers.map(({ address, domainName, name }) => `${address} ${domainName} ${name}\n`);
+    const hosts = [...this.servers, ...this.clientHosts];
+    const names = hosts.map(({ address, domainName, name }) => `${address} ${domainName} ${name}\n`);
+    for (const host of hosts) {
+      await host.boot();
+      host.write('/etc/hosts', `127.0.0.1 localhost\n${names.join('')}`);
+    }
     for (const server of this.servers) {
       server.install(installation);
-      await server.boot();
-      server.write('/etc/hosts', `127.0.0.1 localhost\n${names.join('')}`);
       for (const [key, value] of Object.entries(SETTINGS)) server.set(key, value);
       if (this.servers.length === 1) continue;
       server.write(`${DATA}/myid`, `${server.id}\n`);
@@ -85,6 +93,16 @@ export class Ensemble {
     return Promise.all(this.servers.map((server) => server.mode()));
   }
 
+  /** Waits for a quorum, and returns its leader. @returns {Promise<Server>} */
+  async leader() {
+    let leader;
+    await waitUntil(
+      'there is a quorum',
+      async () => (leader = this.servers[(await this.modes()).indexOf('leader')]),
+    );
+    return leader;
+  }
+
   /**
    * Copies logs and configuration into one folder per server, as an operator does.
    * @param {string} target
@@ -99,6 +117,7 @@ export class Ensemble {
       if (this.collectsData)
         cpSync(server.path(`${DATA}/version-2`), join(target, server.name, 'version-2'), { recursive: true });
     }
+    for (const host of this.clientHosts) host.collect(join(target, host.name));
     for (const [name, text] of this.clientLogs) {
       mkdirSync(join(target, name));
       writeFileSync(join(target, name, 'app.log'), text);
@@ -106,7 +125,7 @@ export class Ensemble {
   }
 
   async destroy() {
-    for (const server of this.servers) await server.powerOff();
+    for (const host of [...this.servers, ...this.clientHosts]) await host.powerOff();
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -31,6 +31,27 @@ const REQUIREMENT = /^It worked if|\b(?:must|needs?|should|has to|have to)\b/;
 /** @param {string} words @returns {string[]} */
 const sentencesOf = (words) => words.replace(/[“”]/g, '').split(/(?<=\.) (?=\S)/);
 
+/** @param {string} sentence @returns {boolean} */
+const isStatement = (sentence) => STATEMENT.test(sentence) && !REQUIREMENT.test(sentence);
+
+/** @param {SentenceHandler[]} faultHandlers @returns {SentenceHandler[]} */
+const withCommonHandlers = (faultHandlers) => [...faultHandlers, ...dataHandlers, ...sentenceHandlers];
+
+/**
+ * Returns the sentences of the advice that neither a handler nor a command can cover, without running anything.
+ * @param {import('./diagnose.mjs').Step[]} steps
+ * @param {SentenceHandler[]} faultHandlers
+ * @returns {string[]}
+ */
+export function findUnhandled(steps, faultHandlers) {
+  const handlers = withCommonHandlers(faultHandlers);
+  return steps.flatMap(({ words, command }) =>
+    sentencesOf(words)
+      .filter((text) => !isStatement(text) && !handlers.some(({ sentence }) => sentence.test(text)))
+      .slice(command ? 1 : 0),
+  );
+}
+
 /**
  * Carries out the steps of a cause in order, and stops at the first that fails.
  * @param {import('./diagnose.mjs').Cause} cause
@@ -42,7 +63,7 @@ export async function followAdvice(cause, lab, faultHandlers) {
   const startedSteps = [];
   const deferred = [];
   const faulty = cause.servers.map(({ node }) => node);
-  const handlers = [...faultHandlers, ...dataHandlers, ...sentenceHandlers];
+  const handlers = withCommonHandlers(faultHandlers);
   const notes = { znodes: new Map() };
   if (!cause.steps?.length) return { startedSteps, failure: 'The cause has no steps' };
   for (const [index, step] of cause.steps.entries()) {
@@ -92,7 +113,7 @@ async function carryOut({ words, command }, context, handlers) {
   for (const sentence of sentencesOf(words)) {
     const handler = handlers.find((candidate) => candidate.sentence.test(sentence));
     if (handler) await handler.act(task, ...handler.sentence.exec(sentence).slice(1));
-    else if (STATEMENT.test(sentence) && !REQUIREMENT.test(sentence)) continue;
+    else if (isStatement(sentence)) continue;
     else if (pendingCommand) await runOnEach(task);
     else throw new Error(`The lab cannot carry out "${sentence}"`);
     if (context.notes.skipsToEnd || context.notes.skipsStep) return;

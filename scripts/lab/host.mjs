@@ -2,11 +2,13 @@
 // The paths are the same on all hosts.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { PATH } from './requirements.mjs';
 
 const BRIDGE = 'lab';
+const UNUSED_MAC = '02:00:00:00:00:99';
 const COMMAND_TIMEOUT_MS = 60_000;
 export const CLIENT_ADDRESS = '10.77.0.100';
 
@@ -40,11 +42,14 @@ export class Host {
   /** @param {string} name @param {string} address @param {string} folder becomes /srv */
   constructor(name, address, folder) {
     this.name = name;
+    this.domainName = `${name}.lab.test`;
     this.address = address;
     this.folder = folder;
   }
 
   async boot() {
+    mkdirSync(join(this.folder, 'home'), { recursive: true });
+    writeFileSync(join(this.folder, 'hosts'), '');
     const flags = ['--net', '--uts', '--mount', '--pid', '--mount-proc', '--kill-child'];
     this.#process = spawn('unshare', [...flags, 'bash', hostFile('boot.sh'), this.folder, this.name], {
       env: { PATH },
@@ -87,19 +92,42 @@ export class Host {
   }
 
   /**
+   * Cuts the links to other hosts silently, by sending their packets to an unused MAC address.
+   * @param {Host[]} peers
+   */
+  cutLinks(peers) {
+    return this.#onLinks(
+      peers,
+      (to) => `ip neighbour replace ${to} lladdr ${UNUSED_MAC} dev eth0 nud permanent`,
+    );
+  }
+
+  /** @param {Host[]} peers */
+  repairLinks(peers) {
+    return this.#onLinks(peers, (to) => `ip neighbour delete ${to} dev eth0`);
+  }
+
+  /** Runs a command on both ends of each link. @param {Host[]} peers @param {(to: string) => string} command */
+  async #onLinks(peers, command) {
+    await Promise.all(
+      peers.flatMap((peer) => [this.run(command(peer.address)), peer.run(command(this.address))]),
+    );
+  }
+
+  /**
    * Runs a shell command on the host.
    * @param {string} command
    * @returns {Promise<{ ok: boolean, output: string }>}
    */
-  async run(command) {
+  async run(command, timeoutMs = COMMAND_TIMEOUT_MS) {
     const namespaces = `/proc/${this.#process.pid}/ns`;
     const flags = Object.entries({ mount: 'mnt', net: 'net', uts: 'uts', pid: 'pid_for_children' }).map(
       ([flag, file]) => `--${flag}=${namespaces}/${file}`,
     );
     const child = spawn('nsenter', [...flags, 'bash', '-c', `cd && {\n${command}\n} 2>&1`], {
-      env: { PATH: `/srv/zookeeper/bin:${PATH}`, HOME: '/srv/home', USER: 'zookeeper' },
+      env: { PATH: `/srv/zookeeper/bin:${PATH}`, HOME: '/srv/home', USER: 'zookeeper', TZ: process.env.TZ },
       stdio: ['ignore', 'pipe', 'ignore'],
-      timeout: COMMAND_TIMEOUT_MS,
+      timeout: timeoutMs,
     });
     let output = '';
     child.stdout.on('data', (text) => (output += text));
@@ -116,8 +144,8 @@ export class Host {
    * @param {string} command
    * @returns {Promise<string>}
    */
-  async runOrThrow(command) {
-    const { ok, output } = await this.run(command);
+  async runOrThrow(command, timeoutMs = COMMAND_TIMEOUT_MS) {
+    const { ok, output } = await this.run(command, timeoutMs);
     if (!ok)
       throw new Error(`\`${command}\` failed on ${this.name}: ${output.split('\n').slice(-3).join(' ')}`);
     return output;

@@ -7,16 +7,24 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { faults } from './faults/index.mjs';
-import { DEBIAN_SCRIPTS, findJars, findMissing, unshareFlags } from './requirements.mjs';
+import { faultNamed, faults } from './faults/index.mjs';
+import { findUnhandled } from './followAdvice.mjs';
+import { DEFAULT_KAFKA, fetchKafka, fetchZooKeeper } from './jars.mjs';
+import { isRecording, judgeRecording } from './kafka/recording.mjs';
+import { DEBIAN_SCRIPTS, checkJars, findJars, findMissing, unshareFlags } from './requirements.mjs';
+import { reportEach } from './results.mjs';
 
 const USAGE = `Usage: npm run lab -- [OPTION…] [FAULT…]
        npm run lab -- [OPTION…] --chaos SEED…
+       npm run lab -- --judge FOLDER [FAULT…]
 
-  --chaos            Draw faults from each seed, and judge the answers against the truth
-  --class-path PATH  ZooKeeper's jars instead of Debian's, such as 'apache-zookeeper/lib/*'
-  --scripts FOLDER   The folder of zkServer.sh instead of Debian's
-  --keep FOLDER      Keep the logs and the answers of log-lens there
+  --chaos              Draw faults from each seed, and judge the answers against the truth
+  --zookeeper VERSION  Fetch this release with Maven instead of using Debian's, such as 3.9.6
+  --kafka VERSION      The release that Maven fetches for the kafka faults (default: ${DEFAULT_KAFKA})
+  --class-path PATH    ZooKeeper's jars instead of Debian's, such as 'apache-zookeeper/lib/*'
+  --scripts FOLDER     The folder of zkServer.sh instead of Debian's
+  --keep FOLDER        Keep the logs and the answers of log-lens there
+  --judge FOLDER       Judge the kept logs of the kafka faults again, without servers
 
 Faults:
 ${faults.map(({ name, title }) => `  ${name.padEnd(23)} ${title}`).join('\n')}`;
@@ -34,6 +42,9 @@ function readArguments() {
       allowPositionals: true,
       options: {
         'class-path': stringOption,
+        zookeeper: stringOption,
+        kafka: { type: 'string', default: DEFAULT_KAFKA },
+        judge: stringOption,
         scripts: stringOption,
         keep: stringOption,
         chaos: { type: 'boolean' },
@@ -43,6 +54,31 @@ function readArguments() {
   } catch (error) {
     return exitWithUsageError(`${error.message}\n\n${USAGE}`);
   }
+}
+
+/** @param {(version: string) => string[]} fetch @param {string} program @param {string} version @returns {string[]} */
+function fetchOrExit(fetch, program, version) {
+  console.log(`Getting ${program} ${version} with Maven`);
+  try {
+    return fetch(version);
+  } catch (error) {
+    return exitWithUsageError(error.message);
+  }
+}
+
+/** @param {string} kept @param {string[]} chosen @returns {Promise<number>} the exit code */
+function judgeAgain(kept, chosen) {
+  const recorded = faults.map(({ name }) => name).filter((name) => isRecording(join(kept, name)));
+  const absent = chosen.find((name) => !recorded.includes(name));
+  if (absent || recorded.length === 0)
+    exitWithUsageError(`${kept} has no recording of ${absent ?? 'a kafka fault'}.`);
+  return reportEach((chosen.length > 0 ? chosen : recorded).map(faultNamed), async (fault) => {
+    const { cause, failures } = await judgeRecording(join(kept, fault.name), fault);
+    if (cause?.id !== fault.cause) failures.unshift(`The cause is ${fault.cause}`);
+    for (const sentence of findUnhandled(cause?.steps ?? [], fault.handlers ?? []))
+      failures.push(`The lab cannot carry out "${sentence}"`);
+    return { fault: fault.name, cause: cause?.id, failures };
+  });
 }
 
 const { values, positionals } = readArguments();
@@ -55,22 +91,37 @@ if (values.chaos) {
     exitWithUsageError(`--chaos takes seeds of letters and digits.\n\n${USAGE}`);
   values.keep ??= join('node_modules', '.cache', 'chaos');
 } else {
-  const unknown = positionals.find((name) => !faults.some((fault) => fault.name === name));
+  const unknown = positionals.find((name) => !faultNamed(name));
   if (unknown) exitWithUsageError(`There is no fault "${unknown}".\n\n${USAGE}`);
 }
 
-const installation = {
-  jars: findJars(values['class-path']),
-  scripts: resolve(values.scripts ?? DEBIAN_SCRIPTS),
-};
-const missing = findMissing(installation);
+if (values.judge) process.exit(await judgeAgain(values.judge, positionals));
+if (values.zookeeper && values['class-path']) exitWithUsageError('Give either --zookeeper or --class-path.');
+if (values.zookeeper !== undefined && !/^\d+\.\d+\.\d+(?:-\w+)?$/.test(values.zookeeper))
+  exitWithUsageError('--zookeeper takes a full version, such as 3.9.6.');
+if (!/^[23]\.\d+\.\d+$/.test(values.kafka))
+  exitWithUsageError(
+    `--kafka takes a full version such as ${DEFAULT_KAFKA}. Kafka 4 does not use ZooKeeper.`,
+  );
+
+const names = positionals.length > 0 ? positionals : faults.map(({ name }) => name);
+const needsKafka = !values.chaos && names.some((name) => faultNamed(name).kafka);
+const scripts = resolve(values.scripts ?? DEBIAN_SCRIPTS);
+const missing = findMissing(scripts, { maven: needsKafka || Boolean(values.zookeeper), jdk: needsKafka });
 if (missing.length > 0) exitWithUsageError(missing.join('\n'));
+const jars = values.zookeeper
+  ? fetchOrExit(fetchZooKeeper, 'ZooKeeper', values.zookeeper)
+  : findJars(values['class-path']);
+const flaw = checkJars(jars);
+if (flaw) exitWithUsageError(flaw);
+const kafkaJars = needsKafka ? fetchOrExit(fetchKafka, 'Kafka', values.kafka) : [];
 
 const folder = mkdtempSync(join(tmpdir(), 'log-lens-lab-'));
 /** @type {import('./runFaults.mjs').Plan} */
 const plan = {
-  names: positionals.length > 0 ? positionals : faults.map(({ name }) => name),
-  installation,
+  names,
+  installation: { jars, scripts },
+  kafkaJars,
   folder,
   keepFolder: values.keep && resolve(values.keep),
 };

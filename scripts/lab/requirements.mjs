@@ -18,6 +18,8 @@ const DEBIAN_JARS = [
   'servlet-api',
   'jetty9-util-ajax',
 ].map((name) => `/usr/share/java/${name}.jar`);
+const INSTALL_ZOOKEEPER = 'On Debian or Ubuntu: apt-get install zookeeper liblog4j1.2-java.';
+const SERVER_CLASS = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 /** Programs, and the Debian packages that have them. */
 const PROGRAMS = {
   java: 'default-jre-headless',
@@ -61,23 +63,54 @@ export function unshareFlags() {
 
 /**
  * Returns an error message for each requirement that is not met.
- * @param {Installation} installation
+ * @param {string} scripts
+ * @param {{ maven: boolean, jdk: boolean }} needs
  * @returns {string[]}
  */
-export function findMissing({ jars, scripts }) {
+export function findMissing(scripts, { maven, jdk }) {
   if (process.platform !== 'linux') return ['The lab needs Linux. Run it in a virtual machine.'];
   const isOnPath = (program) => PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));
-  const missing = Object.entries(PROGRAMS)
+  const programs = {
+    ...PROGRAMS,
+    ...(maven && { mvn: 'maven' }),
+    ...(jdk && { javac: 'default-jdk-headless' }),
+  };
+  const missing = Object.entries(programs)
     .filter(([program]) => !isOnPath(program))
     .map(([program, debian]) => `${program} is missing. On Debian or Ubuntu: apt-get install ${debian}`);
-  const file = [...jars, join(scripts, 'zkServer.sh')].find((path) => !existsSync(path));
-  if (file)
-    missing.push(
-      `${file} is missing. On Debian or Ubuntu: apt-get install zookeeper liblog4j1.2-java. Or give --class-path and --scripts.`,
-    );
-  else if (jars.length === 0 || jars.some((jar) => !jar.endsWith('.jar')))
-    missing.push("--class-path takes jar files, or 'FOLDER/*' for a folder of them.");
+  const script = join(scripts, 'zkServer.sh');
+  if (!existsSync(script)) missing.push(`${script} is missing. ${INSTALL_ZOOKEEPER} Or give --scripts.`);
   if (missing.length === 0 && spawnSync('unshare', [...unshareFlags(), 'true']).status !== 0)
     missing.push('The lab cannot create namespaces. Run it as root, and in a container with --privileged.');
   return missing;
+}
+
+/**
+ * Returns an error message if ZooKeeper cannot start or log with these jars.
+ * @param {string[]} jars
+ * @returns {string | undefined}
+ */
+export function checkJars(jars) {
+  const file = jars.find((path) => !existsSync(path));
+  if (file) return `${file} is missing. ${INSTALL_ZOOKEEPER} Or give --zookeeper or --class-path.`;
+  if (jars.length === 0 || jars.some((jar) => !jar.endsWith('.jar')))
+    return "--class-path takes jar files, or 'FOLDER/*' for a folder of them.";
+  // Without a configuration, the server only sets up its logger and prints its usage.
+  const { stderr } = spawnSync(
+    'java',
+    ['-XX:TieredStopAtLevel=1', '-cp', jars.join(delimiter), SERVER_CLASS],
+    {
+      encoding: 'utf8',
+      env: { PATH },
+    },
+  );
+  return explainTrialStart(stderr);
+}
+
+/** @param {string} stderr of a server that was started without arguments @returns {string | undefined} */
+export function explainTrialStart(stderr) {
+  if (stderr.includes('(NOP) logger'))
+    return 'The class path has no logger, so ZooKeeper would write no log. Add logback-classic and logback-core, or slf4j-reload4j and reload4j, in versions that suit its slf4j-api. Or give --zookeeper.';
+  const name = /ClassNotFoundException: (\S+)/.exec(stderr)?.[1];
+  return name && !stderr.includes('Usage: ') ? `The class path lacks ${name}.` : undefined;
 }

@@ -5,6 +5,8 @@ import { checkMarkers, checkOutages, checkServing, describeCauseAfterRepair, fin
 import { diagnose, mainCause } from './diagnose.mjs';
 import { Ensemble } from './ensemble.mjs';
 import { followAdvice } from './followAdvice.mjs';
+import { KafkaCluster } from './kafka/cluster.mjs';
+import { judgeRecording } from './kafka/recording.mjs';
 import { poll, sleep } from './wait.mjs';
 import { Workload } from './workload.mjs';
 
@@ -12,6 +14,7 @@ import { Workload } from './workload.mjs';
  * @typedef {object} Lab The ensemble and its client, which faults and steps act on.
  * @property {Ensemble} ensemble
  * @property {Workload} workload
+ * @property {KafkaCluster} [kafka]
  * @typedef {{ fault: string, cause?: string, longestGapMs?: number, causeAfterRepair?: string, failures: string[] }} Result
  */
 
@@ -25,17 +28,20 @@ const DIAGNOSIS_SECONDS = 40;
  * @param {import('./runFaults.mjs').Plan} plan
  * @returns {Promise<Result>}
  */
-export async function runFault(fault, { installation, folder, keepFolder }) {
+export async function runFault(fault, { installation, kafkaJars, folder, keepFolder }) {
   const logs = join(keepFolder ?? folder, fault.name);
   const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'), logs);
-  const lab = { ensemble, workload: new Workload() };
+  const lab = { ensemble, workload: new Workload(), kafka: fault.kafka && new KafkaCluster(ensemble) };
   /** @type {Result} */
   const result = { fault: fault.name, failures: [] };
   try {
     await ensemble.create(installation);
+    // The AdminServer slows down a start, and Kafka's distribution turns it off.
+    if (fault.kafka) for (const server of ensemble.servers) server.set('admin.enableServer', 'false');
     await fault.prepare?.(lab);
     await ensemble.start();
     await lab.workload.createMarkers(ensemble.server(1), MARKERS);
+    await lab.kafka?.start(kafkaJars);
     lab.workload.start(ensemble.servers);
     await fault.provoke(lab);
     const { cause, answer } = await findCause(fault, ensemble, join(logs, 'before'));
@@ -49,6 +55,7 @@ export async function runFault(fault, { installation, folder, keepFolder }) {
       await diagnose(ensemble, join(logs, 'after')),
       fault.cause,
     );
+    if (fault.kafka) result.failures.push(...(await judgeRecording(logs, fault)).failures);
   } catch (error) {
     result.failures.push(`The lab failed: ${error.message}`);
     if (keepFolder) ensemble.collect(join(logs, 'after'));
@@ -80,16 +87,17 @@ async function findCause(fault, ensemble, folder) {
  */
 async function followAndCheck(cause, fault, lab, result) {
   const { ensemble, workload } = lab;
-  const { failures } = result;
+  const failures = [];
   const { startedSteps, failure } = await followAdvice(cause, lab, fault.handlers ?? []);
   if (failure) failures.push(failure);
   else failures.push(...(await checkServing(ensemble)));
   if (failures.length === 0) {
     failures.push(...(await checkMarkers(ensemble, workload)));
+    if (lab.kafka) failures.push(...(await lab.kafka.check()));
     const problem = await fault.checkRepaired?.(lab);
     if (problem) failures.push(problem);
   }
   const gaps = findGaps(workload.writes, startedSteps, Date.now());
-  failures.push(...checkOutages(gaps));
+  result.failures.push(...failures, ...checkOutages(gaps));
   if (gaps.length > 0) result.longestGapMs = Math.max(...gaps.map(({ ms }) => ms));
 }

@@ -17,13 +17,12 @@ export class Server extends Host {
   constructor(id, folder) {
     super(`zk${id}`, `10.77.0.${10 + id}`, join(folder, `zk${id}`));
     this.id = id;
-    this.domainName = `${this.name}.lab.test`;
   }
 
   /** @param {import('./requirements.mjs').Installation} installation */
   install({ jars, scripts }) {
     const at = (...path) => join(this.folder, 'zookeeper', ...path);
-    for (const name of ['bin', 'conf', 'data', 'lib', 'logs', '../disk2', '../home'])
+    for (const name of ['bin', 'conf', 'data', 'lib', 'logs', '../disk2'])
       mkdirSync(at(name), { recursive: true });
     for (const jar of jars) copyFileSync(jar, at('lib', basename(jar)));
     for (const name of readdirSync(scripts).filter((file) => file.endsWith('.sh'))) {
@@ -33,7 +32,7 @@ export class Server extends Host {
     for (const name of ['zkEnv.sh', 'ssh']) copyFileSync(hostFile(name), at('bin', name));
     chmodSync(at('bin', 'ssh'), 0o755);
     for (const name of ['log4j.properties', 'logback.xml']) copyFileSync(hostFile(name), at('conf', name));
-    for (const path of [at('conf', 'java.env'), at('../hosts')]) writeFileSync(path, '');
+    writeFileSync(at('conf', 'java.env'), '');
   }
 
   /**

@@ -23,6 +23,6 @@ export async function poll(check, seconds) {
  * @param {string} description
  * @param {() => unknown} check
  */
-export async function waitUntil(description, check, seconds = 60) {
+export async function waitUntil(description, check, seconds = 120) {
   if (!(await poll(check, seconds))) throw new Error(`Waited ${seconds} s in vain until ${description}`);
 }

@@ -20,35 +20,16 @@ import { poll, sleep } from '../wait.mjs';
 
 const VERSION_DIR = `${DATA}/version-2`;
 const BACKUP = `${SPARE_DISK}/backup`;
-const UNUSED_MAC = '02:00:00:00:00:99';
 const SMALL_MTU = 1000;
 const RESETS = 3;
 
 /** @param {Server} server @param {string} name */
 const signal = (server, name) => server.runOrThrow(`kill -${name} $(cat ${DATA}/zookeeper_server.pid)`);
 
-/**
- * Runs a command on both ends of each link.
- * @param {Server} server
- * @param {Server[]} peers
- * @param {(to: Server) => string} command
- */
-const onLinks = (server, peers, command) =>
-  Promise.all(peers.flatMap((peer) => [server.run(command(peer)), peer.run(command(server))]));
-
-/**
- * Cuts links silently, by sending their packets to an unused MAC address.
- * @param {(context: FaultContext) => Server[]} peersOf
- */
+/** @param {(context: FaultContext) => Server[]} peersOf */
 const cut = (peersOf) => ({
-  begin: (context) =>
-    onLinks(
-      context.server,
-      peersOf(context),
-      ({ address }) => `ip neighbour replace ${address} lladdr ${UNUSED_MAC} dev eth0 nud permanent`,
-    ),
-  repair: (context) =>
-    onLinks(context.server, peersOf(context), ({ address }) => `ip neighbour delete ${address} dev eth0`),
+  begin: (context) => context.server.cutLinks(peersOf(context)),
+  repair: (context) => context.server.repairLinks(peersOf(context)),
 });
 
 /** @type {ChaosFault[]} */

@@ -128,6 +128,9 @@ export const dataFaults = [
         '/srv/zookeeper/conf/log4j.properties',
         (text) => `${text}log4j.logger.org.apache.zookeeper.server.DataTree=OFF\n`,
       );
+      diverged.edit('/srv/zookeeper/conf/logback.xml', (text) =>
+        text.replace('<root', '<logger name="org.apache.zookeeper.server.DataTree" level="OFF" /><root'),
+      );
       await ensemble.start([diverged, emptied]);
       await ensemble.start([complete]);
       await complete.waitForLog('First digest mismatch');

@@ -4,6 +4,7 @@ import { dataFaults } from './data.mjs';
 import { diskFaults } from './disk.mjs';
 import { dropoutFaults } from './dropouts.mjs';
 import { generatedFaults } from './generated.mjs';
+import { kafkaFaults } from './kafka.mjs';
 import { networkFaults } from './network.mjs';
 import { startFaults } from './starts.mjs';
 import { znodeFaults } from './znodes.mjs';
@@ -15,6 +16,7 @@ import { znodeFaults } from './znodes.mjs';
  * @property {string} title
  * @property {string} [cause] the cause id that log-lens must report
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
+ * @property {Omit<import('../kafka/judge.d.mts').Expected, 'cause'>} [kafka] adds Kafka, and says how to judge the answers
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
  * @property {typeof import('../diagnose.mjs').mainCause} [chooseCause] picks the advice to follow, by default the first
@@ -38,4 +40,8 @@ export const faults = [
   ...dropoutFaults,
   ...clientFaults,
   ...znodeFaults,
+  ...kafkaFaults,
 ];
+
+/** @param {string} name @returns {Fault | undefined} */
+export const faultNamed = (name) => faults.find((fault) => fault.name === name);

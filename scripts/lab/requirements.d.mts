@@ -1,0 +1,1 @@
+export function explainTrialStart(stderr: string): string | undefined;
