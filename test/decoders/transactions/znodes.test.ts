@@ -169,6 +169,16 @@ describe('a znode that another session created after an expiry', () => {
   });
 });
 
+describe('a request for a znode that never existed', () => {
+  it('is referred to the transaction log only if that is missing', async () => {
+    const app = {
+      'billing/app.log': kafkaLog(javaConnects('10:01:00'), '10:04:00 KeeperErrorCode = NoNode for /x/y'),
+    };
+    assert.match((await diagnose(app)).problems[0]?.cause.fix ?? '', /transaction log/);
+    assert.match((await diagnose(logsWith([LOCKED], app))).problems[0]?.cause.fix ?? '', /is running\.$/);
+  });
+});
+
 describe('a request that an ACL denied', () => {
   const denied = {
     ...clients,

@@ -6,6 +6,7 @@ import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { clientsOf, type ClientNotice } from '../../../facts/sessions/clientLogs.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
+import { diagnosedHistory } from '../../../facts/znodes/transactionHistory.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
@@ -14,10 +15,11 @@ import { type DescribedChange, requestProblem } from './requestProblem.ts';
 /** The codes that other rules report. */
 const OTHER_CODES = new Set(['NoAuth', 'ConnectionLoss', 'SessionExpired', 'OperationTimeout']);
 
-/** Says what a code means, and what to check. */
+/** Says what a code means, and what to check. `wasSearched` is true if there are transaction logs. */
 function textsOf(
   { code, path }: ClientNotice,
   change?: DescribedChange,
+  wasSearched = false,
 ): readonly [text: string, fix: string] | undefined {
   const { noKeytab } = SECURITY_FAILURES;
   if (code === 'LoginFailed') return [t(noKeytab.meaning), t(noKeytab.check)];
@@ -26,6 +28,13 @@ function textsOf(
   const summary = path
     ? t('A request for {0} failed with {1}.', quoteLog(path), error.name)
     : t('A request failed with {0}.', error.name);
+  if (!change && code === 'NoNode' && path && wasSearched)
+    return [
+      sentences(summary, t(error.meaning)),
+      t(
+        'Check the path and the chroot in the connect string, and that the program which creates the znode is running.',
+      ),
+    ];
   if (!change || code !== 'NoNode')
     return [sentences(summary, change?.text, t(error.meaning)), t(error.check)];
   return [
@@ -87,6 +96,7 @@ export const clientRequestFailed: Rule = {
   async problems(cluster) {
     const ttlStep = await ttlAdvice(cluster);
     const changes = await changesBeforeFailures(cluster);
+    const { logs } = await diagnosedHistory(cluster);
     // Routine tests for a znode must not hide the failures that follow a deletion.
     const keyOf = (line: ClientNotice): string => {
       const change = changes.get(line);
@@ -102,7 +112,8 @@ export const clientRequestFailed: Rule = {
         const { code = '' } = line;
         const lacksSasl =
           code === 'AuthFailed' && group.client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-        const [text = '', fix] = (lacksSasl ? missingSaslTexts() : textsOf(line, change)) ?? [];
+        const [text = '', fix] =
+          (lacksSasl ? missingSaslTexts() : textsOf(line, change, logs.length > 0)) ?? [];
         return {
           label: t('Request failed ({0})', code),
           text,
