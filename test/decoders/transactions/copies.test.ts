@@ -204,7 +204,12 @@ describe('comparing copies', () => {
     damaged.tree.delete('/jobs/a');
     for (const servers of [
       [elected, leader, leader],
-      [elected, elected, started().run(...creates('/jobs/', 30))],
+      [elected, elected, leader.clone().run('create /jobs/c')],
+      [
+        elected,
+        elected,
+        Object.assign(leader.clone(), { time: leader.time + 60_000 }).run('@0x2 create /jobs/c'),
+      ],
       [elected, elected, damaged.snapshot()],
     ])
       assert.match((await ask(filesOf(...servers))).out, /^Server \d has diverged/);

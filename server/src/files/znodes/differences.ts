@@ -68,7 +68,8 @@ export class Differences {
     const rest = await new Replay(this.a.copy, before.zxid, zxid).read(control);
     const isShared = rest.before?.time === before.time && rest.before.session === before.session;
     const isBrief = rest.first && rest.last && rest.last.time - rest.first.time <= MAX_UNCOMMITTED_MS;
-    if (isShared && isBrief && !rest.hasGap) this.#abandoned = rest;
+    // A client usually waits for the commit of one write before it sends the next.
+    if (isShared && isBrief && !rest.hasGap && !rest.repeatsSession) this.#abandoned = rest;
   }
 
   /** Takes a znode of the copy with this index. */

@@ -52,6 +52,9 @@ export class Replay {
   last: TransactionMark | undefined;
   /** True if transactions before the last one are missing, or may be. */
   hasGap = false;
+  /** True if a session has more than one of the replayed transactions. */
+  repeatsSession = false;
+  readonly #sessions = new Set<bigint>();
   readonly #copy: DataCopy;
   readonly #after: bigint;
   readonly #until: bigint | undefined;
@@ -121,6 +124,7 @@ export class Replay {
     }
     this.first ??= mark;
     this.last = mark;
+    this.repeatsSession ||= this.#sessions.size === this.#sessions.add(session).size;
     if (zxid === previous + 1n) return;
     // A server that receives a snapshot from its leader does not log the transactions in it.
     const isSynced = this.#copy.snapshots.some((file) => file.zxid > previous && file.zxid < zxid);
