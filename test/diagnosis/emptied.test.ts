@@ -58,6 +58,7 @@ describe('an emptied ZooKeeper without its earlier logs', () => {
         problems.map(({ cause }) => cause.id),
         [LOST, 'newer-zxid/client-ahead'],
       );
+      assert.equal(problems[0]?.to, problems[1]?.to, 'The loss lasts while clients are refused.');
       for (const { cause } of problems) {
         assert.match(cause.steps?.[0]?.words ?? '', /Restart no client until the data is restored/);
         for (const { words } of cause.steps ?? [])

@@ -1,4 +1,5 @@
 import { cached } from '../../log/cached.ts';
+import { type Instant, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
@@ -18,6 +19,8 @@ export const outlastsLag = (refusals: readonly Message[]): boolean =>
 export interface Emptied {
   readonly start: Message;
   readonly refusal: Message;
+  /** The last refusal of those clients. The data was still missing then. */
+  readonly until: Instant;
 }
 
 /** Finds a loss of all data without the logs from before it, which a restart often overwrites. */
@@ -32,9 +35,11 @@ export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<
   for (const start of (await Promise.all(servers.map(emptyResumptionsOf))).flat()) {
     // A member that runs standalone by mistake says nothing about the data of the others.
     if (standaloneRunOf(start) && Math.max(voters, servers.length) > 1) continue;
-    for (const [refusal] of stuck)
-      if (refusal && refusal.at >= start.at && refusal.at - start.at <= RECONNECT_MS)
-        return { start, refusal };
+    const own = stuck
+      .filter(([first]) => first && first.at >= start.at && first.at - start.at <= RECONNECT_MS)
+      .flat();
+    const until = instant(own.reduce((last, { at }) => Math.max(last, at), -Infinity));
+    if (own[0]) return { start, refusal: own[0], until };
   }
   return undefined;
 });

@@ -18,6 +18,7 @@ import {
   rollbacksOf,
   standaloneRunOf,
 } from '../../../facts/storage/lostWrites.ts';
+import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
@@ -51,7 +52,7 @@ export const lostWrites: Rule = {
       {
         certainty: 'proven',
         from: first.resumed.line.at,
-        to: last.resumed.line.at,
+        to: instant(Math.max(last.resumed.line.at, (await findEmptied(cluster))?.until ?? -Infinity)),
         count: Math.max(1, ownRollbacks.length),
         servers,
         label: t('Data lost'),
@@ -189,13 +190,13 @@ function recover(
 async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefined> {
   const emptied = await findEmptied(cluster);
   if (!emptied) return undefined;
-  const { start, refusal } = emptied;
+  const { start, refusal, until } = emptied;
   const { dataDir } = await directoriesAt(start.server, start.at);
   return [
     {
       certainty: 'likely',
       from: start.at,
-      to: refusal.at,
+      to: until,
       count: 1,
       servers: cluster.servers,
       label: t('Data lost'),
