@@ -151,11 +151,19 @@ describe('the problems of several clients', () => {
   it('are one if a shared network failed', async () => {
     const [problem, ...more] = await problemsOf(allCutOff);
     assert.deepEqual([problem?.count, more], [1, []]);
-    assert.match(problem?.words ?? '', /^All 3 clients .* share\. mq1 .* mq2 and mq3 also lost a session\./);
+    assert.match(problem?.words ?? '', /^All 3 clients .* share\. mq1 .* The same happened to mq2 and mq3\./);
     assert.match(JSON.stringify(problem?.cause), /rule out a paused leader.*load balancers that they share/);
     const { incident } = await correlate(allCutOff, 'mq2/server.log:5');
-    assert.match(incident?.words ?? '', /^mq2 .* mq1 and mq3 also lost a session\./);
+    assert.match(incident?.words ?? '', /^mq2 .* The same happened to mq1 and mq3\./);
     assert.deepEqual([incident?.alsoSeen, incident?.listedAs?.began], [[], problem?.from]);
+  });
+
+  it('say who lost only a connection', async () => {
+    const [problem] = await problemsOf(brokers(MOVED, cutOff('10:02:01')));
+    assert.match(
+      problem?.words ?? '',
+      /mq2 was cut off .* lost its session\..* mq1 also lost a connection\.$/,
+    );
   });
 
   it('are one if their server paused', async () => {
@@ -168,7 +176,7 @@ describe('the problems of several clients', () => {
   it('do not point to servers whose logs show no fault', async () => {
     const [problem, ...more] = await problemsOf({ ...serversWithSessions(), ...allCutOff });
     assert.deepEqual(more, []);
-    assert.match(problem?.words ?? '', /^mq1, mq2 and mq3 lost their connections\. mq1 was cut off/);
+    assert.match(problem?.words ?? '', /^mq1, mq2 and mq3 lost their sessions\. mq1 was cut off/);
   });
 
   it('stay apart at different times, and for a client that paused', async () => {

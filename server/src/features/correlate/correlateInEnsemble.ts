@@ -104,5 +104,11 @@ function joinStates(answers: readonly Correlation[]): Pick<Correlation, 'state'>
   const states = answers.flatMap(({ state }) => state ?? []);
   const writes = only([...new Set(states.map((state) => state.writes))]) ?? 'unknown';
   const title = sentences(...states.map((state) => state.title));
-  return states.length === 0 ? {} : { state: { writes, title, details: '' } };
+  const namesOf = (key: 'lost' | 'others'): string[] => [
+    ...new Set(states.flatMap((state) => state.clients?.[key] ?? [])),
+  ];
+  const counted = states.some((state) => state.clients) && {
+    clients: { lost: namesOf('lost'), others: namesOf('others') },
+  };
+  return states.length === 0 ? {} : { state: { writes, title, details: '', ...counted } };
 }

@@ -12,7 +12,7 @@ import type { Incident, LineLocation, Problem } from '../../protocol/incidents.t
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { costliest, disruptionToIncident } from '../sessions/lineDisruption.ts';
-import { type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
+import { isShared, type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
 import { clientOf, type FoundProblems, toProtocolProblem } from './problems.ts';
 
 /** One occurrence of a problem of the list, which may have many over weeks. */
@@ -92,11 +92,13 @@ async function nearestDisruption(
     ? group.filter(({ from, to }) => from <= nearest.to && to >= nearest.from)
     : [];
   const found =
-    group.find(({ cause }) => cause.evidence.some((line) => isPivot(line, pivot))) ??
+    occasions
+      .flatMap((members) => (isShared(members) ? members : members[0]))
+      .find(({ cause }) => cause.evidence.some((line) => isPivot(line, pivot))) ??
     (await costliest(simultaneous, cluster));
   if (!found) return undefined;
   const start = isRoutine(group, found) ? [] : [found.events[0]?.at ?? found.from];
-  const occasion = occasions[group.indexOf(found)] ?? [found];
+  const occasion = occasions.find((members) => members.includes(found)) ?? [found];
   return {
     incident: await withOtherClients(await disruptionToIncident(found, cluster), found, occasion, cluster),
     present: occasion,

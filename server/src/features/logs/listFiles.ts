@@ -80,9 +80,9 @@ function describeOwners(all: Ensemble, nameOf: Snapshot['nameOf']): Map<string, 
       };
       owners.set(uri, { server });
     }
-  for (const { name, parts, gcLogs } of all.clients ?? [])
-    for (const { log } of [...parts, ...gcLogs])
-      owners.set(log.uri, { ...owners.get(log.uri), client: name, doubts: [] });
+  for (const { name, parts, gcLogs, ownUris } of all.clients ?? [])
+    for (const uri of [...[...parts, ...gcLogs].map(({ log }) => log.uri), ...ownUris])
+      owners.set(uri, { ...owners.get(uri), client: name, doubts: [] });
   return owners;
 }
 

@@ -10,6 +10,7 @@ import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { clientOfLog } from '../../workspace/clients/clientLog.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
@@ -135,13 +136,24 @@ const copiesBySource = cached((copies: Copies, { logs, otherLogs }: Snapshot) =>
   return bySource;
 });
 
+/** A client's GC log also goes by the name of each of that client's logs. */
+const gcAliasesOf = (dated: DatedLog, snapshot: Snapshot): string[] =>
+  dated.log.dialect.hasPauses
+    ? (clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients)?.aliases ?? []).map((node) =>
+        serverLabel({ ...dated, node }, snapshot),
+      )
+    : [];
+
 /** Whether a filter's list has the label of a log's server or host, or of its folder. */
 export const hasLabelIn = (labels: readonly string[], dated: DatedLog, snapshot: Snapshot): boolean =>
-  [serverLabel(dated, snapshot), folderLabel(dated, snapshot), ...foldersOf(dated, snapshot)].some((label) =>
-    labels.includes(label),
-  );
+  [
+    serverLabel(dated, snapshot),
+    folderLabel(dated, snapshot),
+    ...foldersOf(dated, snapshot),
+    ...gcAliasesOf(dated, snapshot),
+  ].some((label) => labels.includes(label));
 
-/** Finds the logs of a server or host, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
+/** Finds the logs of a server, host or client, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
 export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
   const found = logs.filter((dated) => {
     const { myid, aliases = [], addresses = [] } = serverOf(dated, snapshot) ?? {};
@@ -152,6 +164,8 @@ export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: 
       dated.node && dated.program && `${dated.node} ${dated.program}`,
       ...foldersOf(dated, snapshot),
       folderLabel(dated, snapshot),
+      clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients)?.name,
+      ...gcAliasesOf(dated, snapshot),
       ...aliases,
       ...addresses,
     ].some((known) => known?.toLowerCase() === name.toLowerCase());

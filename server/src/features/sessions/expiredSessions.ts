@@ -223,12 +223,14 @@ async function describeLast(
     last,
     occasion,
     cluster,
-    { areCounted: true },
   );
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap(({ client }) => client ?? []));
+  const lost = occasion.every(({ outcome }) => outcome === 'expired')
+    ? t('{0} lost their sessions.', namesOf(occasion))
+    : t('{0} lost their connections.', namesOf(occasion));
   const words = sentences(
-    ...(seen.length > 0 ? seen : [t('{0} lost their connections.', namesOf(occasion))]),
+    ...(seen.length > 0 ? seen : [lost]),
     shared.words,
     occasions.length > 1 &&
       t('Clients lost their connections together {0} times, and this was the last.', occasions.length),

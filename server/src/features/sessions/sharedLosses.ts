@@ -80,18 +80,14 @@ function withRetries(occasions: readonly Occasion[]): Occasion[] {
 export const isShared = ([main, ...others]: Occasion): boolean =>
   others.some(({ client }) => client !== main.client);
 
-/**
- * Adds to the description of one client's disruption the other clients that had it too. With `areCounted`,
- * an earlier sentence states their lost connections.
- */
+/** Adds to the description of one client's disruption the other clients that had it too. */
 export async function withOtherClients<
   Described extends Pick<SessionDisruption, 'title' | 'words' | 'lines'>,
 >(
   described: Described,
-  { client, cause }: DiagnosedDisruption,
+  { client, cause, outcome: own }: DiagnosedDisruption,
   occasion: readonly DiagnosedDisruption[],
   cluster: Cluster,
-  { areCounted = false } = {},
 ): Promise<Described> {
   const others = [...listsBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
     other === client ? [] : members.slice(0, 1),
@@ -99,6 +95,7 @@ export async function withOtherClients<
   if (others.length === 0) return described;
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap((member) => member.client ?? []));
+  const isSame = others.every((other) => other.cause.id === cause.id && other.outcome === own);
   const expired = others.filter(({ outcome }) => outcome === 'expired');
   const disconnected = others.filter(({ outcome }) => outcome !== 'expired');
   const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
@@ -107,8 +104,12 @@ export async function withOtherClients<
     title: t('{0} · {1}', cause.label, namesOf(occasion)),
     words: sentences(
       described.words,
-      expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
-      disconnected.length > 0 && !areCounted && t('{0} also lost a connection.', namesOf(disconnected)),
+      ...(isSame
+        ? [t('The same happened to {0}.', namesOf(others))]
+        : [
+            expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+            disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+          ]),
     ),
     lines: [...described.lines, ...lines],
   };

@@ -12,8 +12,8 @@ export interface ClientLog extends DatedLog {
   /** The names of its single logs, which filters accept too. */
   readonly aliases: readonly string[];
   readonly host: string | undefined;
-  /** Those of its logs that are not its own alone, such as a syslog, notes, or the GC log of an embedded server. */
-  readonly sharedUris: readonly string[];
+  /** The logs that it wrote alone, with their copies. Not a syslog, notes, or the GC log of an embedded server. */
+  readonly ownUris: readonly string[];
   /** The files with lines of the client. Those of the main log come first, oldest first. */
   readonly parts: readonly DatedLog[];
   /** All rotated files of the main log, with or without such lines. */
@@ -63,7 +63,6 @@ export const clientOfLog = (
 const clientsByUri = cached((clients: readonly ClientLog[]) => {
   const byUri = new Map<string | undefined, ClientLog | undefined>();
   for (const client of clients)
-    for (const { log } of [...client.parts, ...client.otherLogs, ...client.gcLogs])
-      byUri.set(log.uri, byUri.has(log.uri) || client.sharedUris.includes(log.uri) ? undefined : client);
+    for (const uri of new Set(client.ownUris)) byUri.set(uri, byUri.has(uri) ? undefined : client);
   return byUri;
 });

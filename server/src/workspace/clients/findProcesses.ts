@@ -4,6 +4,7 @@ import type { Origin } from '../../grouping/origins.ts';
 import { cached } from '../../log/cached.ts';
 import { addTo, listsBy, only } from '../../log/listsBy.ts';
 import type { DatedClientLine } from '../../passes/clientLines.ts';
+import type { Copies } from '../copies/distinctLogs.ts';
 import { stemOf } from '../origin.ts';
 import type { ApplicationFiles } from './findApplications.ts';
 
@@ -20,17 +21,27 @@ type Sources = ApplicationFiles[];
 /** What Kafka writes beside its server.log. */
 const KAFKA_LOG = /^(?:kafkaServer|controller|state-change|log-cleaner|kafka-(?:request|authorizer))$/;
 /** What a program adds to the name of its log for its errors or its console. */
-const STREAM_SUFFIX = /(?:-\d{4,5})?[._-](?:err|error|console|stdout|stderr)$/;
+const STREAM_SUFFIX = /(?:-\d{4,5}-console|[._-](?:err|error|console|stdout|stderr))$/;
 
 /**
- * Decides which logs one process wrote: those that share a session, or a name such as `store.log` and
+ * Decides which logs one process wrote: those that share a session, records, or a name such as `store.log` and
  * `store.err.log`. Each keeps only the lines about its own sessions.
  */
 export function findProcesses(
   applications: readonly ApplicationFiles[],
   otherLogs: readonly LogFile[],
   origins: ReadonlyMap<string, Origin>,
+  copies: Copies,
 ): ProcessFiles[] {
+  if (applications.length === 0) return [];
+  const keys = new Map(otherLogs.map((log) => [log.uri, nameKeyOf(log)]));
+  const isOfProgram = ({ uri }: LogFile): boolean =>
+    origins.get(uri)?.program !== undefined && !origins.get(uri)?.isCentral;
+  /** A copy goes with its originals. What a whole host's log adds to them may be another program's. */
+  const keyOf = (log: LogFile): string => {
+    const originals = isOfProgram(log) ? copies.get(log.uri)?.sources : undefined;
+    return only([...new Set(originals?.map((uri) => keys.get(uri)))]) ?? nameKeyOf(log);
+  };
   const hostOf = (source: ApplicationFiles): string | undefined => origins.get(logOf(source).uri)?.host;
   const isSameWriter = (a: ApplicationFiles, b: ApplicationFiles, id: bigint): boolean =>
     hostOf(a) === hostOf(b) ||
@@ -53,16 +64,20 @@ export function findProcesses(
     });
     // Saved grep output and a syslog may hold the lines of several processes, which must not become one.
     const isMixed = new Set(known).size > 1 || writersOf(source).size > 1;
-    const name = nameKeyOf(logOf(source));
+    // Kafka's controller has no session of its own, as that of another program may.
+    const name =
+      ids.length > 0 && stemOf(logOf(source)) === 'controller' ? logOf(source).uri : keyOf(logOf(source));
     const process = (isMixed ? undefined : (known[0] ?? byName.get(name))) ?? [];
     if (process.push(source) === 1) byMain.set(source, process);
     if (isMixed) mixed.add(process);
-    else if (!byName.has(name) && writersOf(source).size === 0) byName.set(name, process);
+    else if (!byName.has(name) && (writersOf(source).size === 0 || isOfProgram(logOf(source))))
+      byName.set(name, process);
     for (const id of ids) if (!bySession.has(id)) bySession.set(id, { source, process });
   }
   const read = new Set(applications.flatMap(({ parts }) => parts.map(({ log }) => log.uri)));
-  const quiet = listsBy(byName.size > 0 ? otherLogs.filter(({ uri }) => !read.has(uri)) : [], (log) =>
-    byName.get(nameKeyOf(log)),
+  const quiet = listsBy(
+    otherLogs.filter(({ uri }) => !read.has(uri)),
+    (log) => byName.get(keyOf(log)),
   );
   const processes = applications.map((source) => byMain.get(source)).filter((found) => found !== undefined);
   const owners = findOwners(processes, mixed);

@@ -8,9 +8,9 @@ import { rotationStem } from '../nodes/nodeNames.ts';
 import { stemOf } from '../origin.ts';
 import type { ClientLog } from './clientLog.ts';
 import type { ApplicationFiles } from './findApplications.ts';
-import { findProcesses, logOf, type ProcessFiles } from './findProcesses.ts';
+import { logOf, type ProcessFiles } from './findProcesses.ts';
 
-export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host' | 'sharedUris'>;
+export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host' | 'ownUris'>;
 
 /** The end of a start script's name, which a syslog has in place of the program's. */
 const SCRIPT_SUFFIX = /(?<=.)(?:-server)?(?:-start|-daemon)?\.sh$/;
@@ -20,14 +20,10 @@ const SCRIPT_SUFFIX = /(?<=.)(?:-server)?(?:-start|-daemon)?\.sh$/;
  * name, or else its path. Without a known host, a client keeps the name of its main log.
  */
 export function nameClients(
-  applications: readonly ApplicationFiles[],
+  processes: readonly ProcessFiles[],
   origins: ReadonlyMap<string, Origin>,
-  {
-    otherLogs: allLogs,
-    nameOf,
-  }: { readonly otherLogs: readonly LogFile[]; readonly nameOf: (uri: string) => string },
+  nameOf: (uri: string) => string,
 ): NamedProcess[] {
-  const processes = findProcesses(applications, allLogs, origins);
   const byHost = listsBy([...origins], ([, { host }]) => host);
   const byShortName = listsBy(byHost.keys(), shortHost);
   const shortened = (host: string): string =>
@@ -94,8 +90,8 @@ export function nameClients(
     aliases: [
       ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
     ],
-    sharedUris: filesOf(process)
-      .filter(isShared)
+    ownUris: filesOf(process)
+      .filter((log) => !isShared(log))
       .map(({ uri }) => uri),
   }));
 }

@@ -71,7 +71,7 @@ export async function readClient(
   const events = eventsOf(sessions, lines);
   // A syslog goes on without the process.
   const ownLogs = partsByLog.filter(
-    ([part], index) => index === 0 || !names.sharedUris.includes(part?.log.uri ?? ''),
+    ([part], index) => index === 0 || names.ownUris.includes(part?.log.uri ?? ''),
   );
   const times = logs.length > 1 ? [lines[0], lines.at(-1)].flatMap((line) => line?.at ?? []) : [];
   const starts = await mapConcurrently(ownLogs, 1, async ([oldest = main.newest]) => {

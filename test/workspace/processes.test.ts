@@ -1,0 +1,178 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { allDatedLogs, hasLabelIn } from '../../server/src/features/merge/sources.ts';
+import { type Correlation, type CursorAnswer, commands, requests } from '../../server/src/protocol/index.ts';
+import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
+import {
+  FIRST_SESSION,
+  gcLogUntil,
+  hbaseLog,
+  javaConnects,
+  kafkaLog,
+  logWriter,
+  SECOND_SESSION,
+  serversWithSessions,
+} from '../support/clientLogs.ts';
+import type { Files } from '../support/diagnosis.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
+import { runCli } from '../support/terminal.ts';
+import { createWorkspace } from '../support/workspace.ts';
+
+const START = javaConnects('10:01:00');
+const LOSS = `10:02:00.100 Client session timed out, have not heard from server in 21000ms for session id ${FIRST_SESSION}
+10:02:01 Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`;
+const OTHER_START = javaConnects('10:03:00', SECOND_SESSION);
+
+const syslog = (writer: string): ReturnType<typeof logWriter> =>
+  logWriter((time, ms, text) => `2026-03-02T${time}.${ms}+00:00 ${writer}[7]: ${text}`);
+
+const BROKER = {
+  'mq1/kafka/logs/server.log': kafkaLog('10:00:10 Starting', START, LOSS),
+  'mq1/kafka/logs/kafkaServer.out': kafkaLog(START, LOSS),
+  'mq1/kafka/logs/controller.log': kafkaLog(
+    '10:01:01 Elected',
+    '10:02:02 KeeperErrorCode = Session expired for /controller',
+  ),
+  'mq1/kafka/logs/state-change.log': kafkaLog('10:01:02 Became leader', '10:02:03 Became follower'),
+  'mq1/kafka/logs/kafkaServer-gc.log': gcLogUntil('10:02:00'),
+  'mq1/syslog': syslog('mq1 kafka-server-start.sh')(START, LOSS),
+};
+
+const folderOf = (files: Files): LogFolder => new LogFolder({ ...serversWithSessions(), ...files });
+
+const open = (files: Files): Promise<Snapshot> =>
+  createWorkspace(folderOf(files), { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot('');
+
+/** Checks each client's name, and how many events each of its sessions has. */
+async function checkClients(files: Files, ...expected: string[]): Promise<void> {
+  const { clients = [] } = await (await open(files)).ensemble();
+  const found = clients.map(
+    ({ name, sessions }) => `${name}: ${sessions.map(({ events }) => events.length).join(' ')}`,
+  );
+  assert.deepEqual(found.sort(), expected);
+}
+
+const run = async (files: Files, command: string, ...options: string[]): Promise<string> =>
+  (await runCli([command, '.', '--zone', 'UTC', ...options], { cwd: folderOf(files).path })).out;
+
+describe('one process', () => {
+  it('is one client with all its logs', async () => {
+    await checkClients(BROKER, 'mq1 kafka: 6');
+    assert.match(await run(BROKER, 'incidents'), /· 1 problem ·[^]*paused 20 s for GC/);
+  });
+
+  it('has the lines that only its console kept', async () => {
+    const log = { 'mq1/kafka/server.log': kafkaLog(LOSS) };
+    await checkClients({ ...log, 'mq1/kafka/nohup.out': kafkaLog(START, LOSS) }, 'mq1 kafka: 6');
+    await checkClients({ ...log, 'mq1/syslog': BROKER['mq1/syslog'] }, 'mq1 kafka: 6');
+  });
+
+  it('has the same name in a syslog alone', () =>
+    checkClients({ 'mq1/syslog': syslog('mq1.example.org kafka-server-start.sh')(START) }, 'mq1 kafka: 4'));
+
+  it('is not joined with another that has a similar name', async () => {
+    for (const [a, b] of [
+      ['controller', 'server'],
+      ['shop-8081.err', 'shop-8082.err'],
+    ])
+      await checkClients(
+        { [`h1/store/${a}.log`]: kafkaLog(START), [`h1/store/${b}.log`]: kafkaLog(OTHER_START) },
+        `h1 ${a}: 4`,
+        `h1 ${b}: 4`,
+      );
+  });
+
+  it('is not joined with another by a log that has the lines of both', async () => {
+    const logs = {
+      'h1/hbase/master.log': hbaseLog(START, LOSS),
+      'h1/hbase/region.log': hbaseLog(OTHER_START),
+    };
+    for (const both of [
+      { 'h1/syslog': syslog('h1 master')(START, LOSS) + syslog('h1 region')(OTHER_START) },
+      { 'h1/syslog': syslog('h1 java')(START, LOSS, OTHER_START) },
+      { 'found.txt': kafkaLog(START, LOSS, OTHER_START) },
+    ])
+      await checkClients({ ...logs, ...both }, 'h1 master: 6', 'h1 region: 4');
+  });
+});
+
+describe("another process's error", () => {
+  const abort = `***** ABORTING region server rs1: regionserver:16020-${FIRST_SESSION} received expired from ZooKeeper, aborting *****`;
+
+  it('leaves the session with the process that established it', () =>
+    checkClients(
+      {
+        'rs1/app.log': hbaseLog(START, LOSS),
+        'hm1/app.log': hbaseLog(`10:02:02 Task failed: ${abort}`, OTHER_START),
+      },
+      'hm1: 4',
+      'rs1: 6',
+    ));
+
+  it('makes no client of its receiver', async () => {
+    const error = 'Cannot talk to ZooKeeper - Updates are disabled.';
+    const logOf = (text: string): Files => ({
+      'web1/app.log': hbaseLog('10:01:00 Started', text, '10:03:00 Done'),
+    });
+    await checkClients(
+      logOf(`10:02:02 rs1 reported a fatal error:\n${abort}\nCause:\nKeeperErrorCode = Session expired`),
+    );
+    await checkClients(
+      logOf(`10:02:02 Failed\na.RemoteSolrException: Error from server at http://s1/solr: ${error}`),
+    );
+    await checkClients(logOf(`10:02:02 Failed\na.SolrException: ${error}`), 'web1: ');
+  });
+});
+
+describe("a broker's GC log on a server's host", () => {
+  const GC_LOG = 'zk-1/kafkaServer-gc.log';
+  const files = { 'zk-1/kafka.log': kafkaLog(START, LOSS), [GC_LOG]: gcLogUntil('10:02:00') };
+
+  it("has the client's name in Correlate and at the cursor", async () => {
+    const folder = folderOf(files);
+    const editor = await connectClient({ folders: [folder] });
+    const params = { uri: folder.uri(GC_LOG), line: 0 };
+    await editor.open(params.uri, files[GC_LOG]);
+    const { pivot } = (await editor.execute(commands.correlate, {
+      ...params,
+      provisional: false,
+    })) as Correlation;
+    const cursor = await editor.connection.sendRequest<CursorAnswer>(requests.cursor, params);
+    editor.dispose();
+    for (const { client, member } of [pivot, cursor])
+      assert.deepEqual([client, member], ['zk-1 kafka', undefined]);
+  });
+
+  it("is still found by the server's names", async () => {
+    for (const name of ['1', 'zk-1']) assert.match(await run(files, 'merge', '--server', name), /Full GC/);
+  });
+});
+
+describe('the names of single logs', () => {
+  it("work in --server, as does the client's", async () => {
+    for (const name of ['mq1 server', 'mq1 kafkaServer', 'mq1 kafka', 'kafka'])
+      assert.match(await run(BROKER, 'merge', '--server', name), /Full GC/, name);
+  });
+
+  it('work in --offset, --zone and --assign', async () => {
+    const timeWith = async (...options: string[]): Promise<string | undefined> =>
+      /(\d\d:\d\d:\d\d).*Elected/.exec(await run(BROKER, 'merge', ...options))?.[1];
+    for (const name of ['mq1', 'kafka', 'controller.log'])
+      assert.equal(await timeWith('--offset', `${name}=+2s`), '10:00:59');
+    assert.equal(await timeWith('--zone', 'controller.log=+01:00'), '09:01:01');
+    assert.equal(await timeWith('--assign', 'kafka=2', '--server', '2'), '10:01:01');
+  });
+
+  it('work in a stored filter', async () => {
+    const snapshot = await open(BROKER);
+    const logs = await allDatedLogs(snapshot, {});
+    for (const label of ['mq1 server', 'mq1 kafkaServer'])
+      assert.deepEqual(
+        logs
+          .filter((dated) => hasLabelIn([label], dated, snapshot))
+          .map(({ log }) => log.uri.split('/').at(-1)),
+        ['kafkaServer-gc.log'],
+      );
+  });
+});
