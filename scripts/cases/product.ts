@@ -91,7 +91,8 @@ export async function visitCases(
     try {
       for (const [index, each] of queue) {
         if (process.stderr.isTTY) process.stderr.write(`${index + 1} of ${cases.length}\r`);
-        const folder = join(parent, `case-${index}`, 'logs');
+        // Answers may name the folder above `logs`, so it has the same name in every run.
+        const folder = join(parent, String(index), 'case', 'logs');
         await each.writeTo(folder);
         await visit(each, new Product(terminal, folder, each.truth));
       }

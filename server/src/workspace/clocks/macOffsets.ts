@@ -1,11 +1,11 @@
 import type { LogFile } from '../../files/logFile.ts';
-import { HEAD_BYTES } from '../../formats/detect.ts';
 import { cached } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 
 /** How many server logs are searched for the name of the system. */
 const MAX_LOGS = 10;
+const BANNER_BYTES = 64 << 10;
 
 /** Marks the servers' inferred time zones as assumed on macOS, where some JVMs write the wrong sign in GC logs. */
 export async function withMacOffsetsAssumed(
@@ -29,6 +29,6 @@ export async function withMacOffsetsAssumed(
 
 const beginsOnMac = cached((log: LogFile): Promise<boolean> =>
   log
-    .read(async (source) => (await bytesAt(source, 0, HEAD_BYTES)).includes('os.name=Mac OS X'))
+    .read(async (source) => (await bytesAt(source, 0, BANNER_BYTES)).includes('os.name=Mac OS X'))
     .catch(() => false),
 );
