@@ -1,5 +1,5 @@
 import type { Diagnosed, ProblemFinding } from '../../diagnosis/rule.ts';
-import { isOrdinaryForClients } from '../../diagnosis/traits.ts';
+import { isOrdinaryForClients, losesData } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { isSameLine } from '../../facts/evidence.ts';
 import { enclosingSpan } from '../../facts/omissions.ts';
@@ -63,9 +63,11 @@ export function occurrencesAt(
       ? await nearestDisruption(group, pivot, cluster)
       : finding && (await nearestRun(finding, pivot, cluster, control));
     const times = [problem.from, problem.to, ...problem.lines.map(({ instant }) => instant)];
+    // Lost data stays lost between the lines that show it.
+    const spans = losesData(problem.cause) && problem.count === 1 ? [problem] : times.map(moment);
     const occurrence = nearest ?? {
       incident: asIncident(problem),
-      present: (group ?? finding?.occurrences) ? [] : times.map(moment),
+      present: (group ?? finding?.occurrences) ? [] : spans,
       onsets: [problem.from],
     };
     return { ...occurrence, incident: { ...occurrence.incident, ...listedAs(problem) } };
