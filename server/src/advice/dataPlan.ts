@@ -218,7 +218,7 @@ export function restore(
     [
       condition,
       {
-        text: sentences(choice, lastResort),
+        text: sentences(choice, !isAlone && t('A backup replaces the data of every server.'), lastResort),
         ...(isAlone && readCopies('BACKUP_FOLDER')),
       },
       stop(deployment, 'all'),
