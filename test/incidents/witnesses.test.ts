@@ -204,6 +204,15 @@ describe('the problems of several clients', () => {
     assert.equal((await problemsOf(brokers(drops(10, 11, 12, 13, 50)))).length, 2);
   });
 
+  it('do not repeat what the server logged a moment earlier', async () => {
+    const servers = serversWithSessions({
+      1: [
+        '10:01:59.990 WARN NIOServerCnxn: Close of session 0x100007a1b2c0010\njava.io.IOException: Len error 2000000',
+      ],
+    });
+    assert.equal((await problemsOf({ ...servers, ...brokers(MOVED) })).length, 1);
+  });
+
   it('suspect no leader if only one client was cut off', async () => {
     const [problem] = await problemsOf(brokers(cutOff('10:02:00'), [LATER]));
     assert.match(problem?.words ?? '', /Only mq1 lost its connection\. mq2 logged no loss\.$/);

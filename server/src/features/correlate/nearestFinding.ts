@@ -26,7 +26,12 @@ export async function nearestFinding(
     uri === undefined ||
     (problem.harm === undefined && !isOfClients(problem.cause)) ||
     distanceOf(problem) <= OTHER_HOST_MS ||
-    problem.lines.some((line) => originOf(line.uri, snapshot).host === originOf(uri, snapshot).host);
+    problem.lines.some(
+      (line) =>
+        line.uri === uri ||
+        (!cluster.ensemble.memberOf(line.uri) &&
+          originOf(line.uri, snapshot).host === originOf(uri, snapshot).host),
+    );
   const problems = (await prepareProblems(all, snapshot)).problems.filter(({ undated }) => !undated);
   const [nearest] = [...serverIncidents, ...expiryIncidents, ...problems].sort(
     (a, b) => distanceOf(a) - distanceOf(b),

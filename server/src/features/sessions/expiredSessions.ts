@@ -17,6 +17,7 @@ import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { formatClientList, witnessSentences } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
 import type { ClientLane, SessionDisruption } from '../../protocol/session.ts';
@@ -89,7 +90,8 @@ export async function disruptionProblems(
     reported.some(
       (other) =>
         other.from <= disruption.to &&
-        other.to >= disruption.from &&
+        // A client logs a closed connection a moment after its server.
+        other.to + SAME_EVENT_MS >= disruption.from &&
         !clientsOf(cluster).some((client) => client.name === other.subject && client !== disruption.client) &&
         ((categoryOf(other) === categoryOf(disruption.cause) && !isUnknownCause(other)) ||
           isSamePause(other, disruption)),
