@@ -66,7 +66,7 @@ async function findingsIn(folder: string): Promise<string[]> {
     ({ cause, from, to, ...rest }) =>
       `${cause.id} ${cause.certainty} ${cause.servers.map(({ myid }) => myid).join()} ${from} ${to} ${'count' in rest ? rest.count : rest.noWritesMs}`,
   );
-  return [`${answer.servers} servers`, ...findings.sort()];
+  return [`${answer.servers} servers`, ...(answer.omissions ?? []), ...findings.sort()];
 }
 
 describe('lines that are already there change no finding', () => {

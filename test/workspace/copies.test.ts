@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { findCopies } from '../../server/src/workspace/copies/findCopies.ts';
+import { javaConnects, kafkaLog } from '../support/clientLogs.ts';
 import type { AnyFiles } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { countAsyncSteps } from '../support/steps.ts';
@@ -88,6 +89,17 @@ describe('a copy', () => {
       await addedBy({ 'zookeeper.log': lines(server, 0, 20), 'zookeeper.out': lines(anonymous, 5, 20) }),
       { 'zookeeper.out': '' },
     ));
+
+  it('does not make the answer incomplete', async () => {
+    const text = kafkaLog(javaConnects('10:00:00'), javaConnects('10:01:00'));
+    const { path } = new LogFolder({
+      'mq1/server.log': text,
+      'mq1/kafkaServer.out': text,
+      'zk-1/zookeeper.log': lines(server, 0, 20),
+    });
+    const { out, err } = await runCli(['incidents', path]);
+    assert.doesNotMatch(out + err, /Incomplete/);
+  });
 
   it('may span rotated files', async () => {
     const rotated = [3, 2, 1].map(

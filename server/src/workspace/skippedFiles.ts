@@ -4,6 +4,7 @@ import { t } from '@vscode/l10n';
 import { MAX_NOTES_BYTES } from '../files/excerpts/notesLog.ts';
 import { alreadyRead } from '../files/passResults.ts';
 import { MAX_SERVERS } from './clocks/clockErrors.ts';
+import { distinctFiles } from './copies/distinctLogs.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
@@ -20,7 +21,7 @@ export async function skippedFileNotes(snapshot: Snapshot): Promise<string[]> {
   );
   if (servers && servers.length > MAX_SERVERS)
     skipped.push(t('Clocks were not compared, because there are more than {0} servers.', MAX_SERVERS));
-  const unsearched = otherLogs.filter(
+  const unsearched = distinctFiles(otherLogs, snapshot.ensembleIfBuilt?.roster.copies).filter(
     (log) => log.dialect.clients && !log.quoted && !alreadyRead(log, 'clientLines'),
   );
   if (unsearched.length > 0)

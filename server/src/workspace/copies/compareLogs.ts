@@ -59,7 +59,6 @@ class Walk {
   /** Whether the current record is repeated so far. */
   #isRepeat = false;
   #isInOtherLog = false;
-  #isOtherSyslog = false;
   #found = 0;
   #missing = 0;
   #missingAtEnd = 0;
@@ -130,8 +129,8 @@ class Walk {
     this.#isInOtherLog = false;
     const { syslog, isBare } = line;
     const isExpected = !syslog || this.#tags.has(syslog.tag);
-    if (this.#cursor && isBare && isExpected && !this.#isOtherSyslog) {
-      this.#isRepeat = await this.#hasWord(block, index);
+    if (isBare && !this.#other.extent.isSyslog && this.#own.extent.isSyslog) {
+      this.#isRepeat = isExpected && (await this.#hasWord(block, index));
       return;
     }
     for (const property of propertiesOf(this.#own.extent, this.#other.extent)) {
@@ -140,7 +139,6 @@ class Walk {
       if (position.number + position.index > 0) this.#missing += this.#missingAtEdge;
       this.#missingAtEdge = 0;
       [this.#cursor, this.#isRepeat] = [position, true];
-      this.#isOtherSyslog = position.block.keyAt(position.index)?.syslog !== undefined;
       this.#count(line);
       return;
     }

@@ -217,6 +217,9 @@ function isEnough(
 
 /** Describes a log as a copy, if all its records are in the others. */
 async function asSubset(log: Candidate, others: readonly Candidate[]): Promise<Copy | undefined> {
+  // A collector's prefix may make a copy larger, but not by this much.
+  if (!isSmall(log) && log.bytes.to > 5 * others.reduce((sum, { bytes }) => sum + bytes.to, 0))
+    return undefined;
   const copy = await subtract(log, others, async (other) => {
     const comparison = await compare(log, other);
     return isEnough(comparison, log, other, 1) ? comparison : undefined;

@@ -104,6 +104,7 @@ export interface Extent {
   readonly bytes: Span;
   /** The earliest and the latest written time among the sampled lines. */
   readonly span: Span;
+  readonly isSyslog: boolean;
 }
 
 /** Moves a written time into the year that a log without years has for that day. */

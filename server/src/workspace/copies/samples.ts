@@ -18,7 +18,6 @@ export interface Probe {
 export interface Sample extends Extent {
   readonly probes: readonly Probe[];
   readonly isWrapped: boolean;
-  readonly isSyslog: boolean;
   /** The host and the myid, if those lines state just one. */
   readonly host: string | undefined;
   readonly myid: string | undefined;
