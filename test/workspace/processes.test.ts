@@ -155,6 +155,19 @@ describe('the names of single logs', () => {
       assert.match(await run(BROKER, 'merge', '--server', name), /Full GC/, name);
   });
 
+  it('work in --server after any name of their host', async () => {
+    for (const host of ['zk-1', 'server 1', '10.0.0.1'])
+      assert.match(
+        await run({ 'zk-1/mirror.log': kafkaLog(START) }, 'merge', '--server', `${host} mirror`),
+        /Initiating/,
+      );
+  });
+
+  it('work in --server if the log is a copy', async () => {
+    const files = { 'zk-1/mirror.log': kafkaLog(START, LOSS), 'zk-1/nohup.out': kafkaLog(START) };
+    assert.match(await run(files, 'merge', '--server', 'zk-1 nohup'), /Initiating/);
+  });
+
   it('work in --offset, --zone and --assign', async () => {
     const timeWith = async (...options: string[]): Promise<string | undefined> =>
       /(\d\d:\d\d:\d\d).*Elected/.exec(await run(BROKER, 'merge', ...options))?.[1];

@@ -17,6 +17,7 @@ import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import { type Copies, copiesAmong, distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { syslogHostOf } from '../../workspace/nodes/syslogHost.ts';
+import { originOf } from '../../workspace/origin.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -157,17 +158,24 @@ export const hasLabelIn = (labels: readonly string[], dated: DatedLog, snapshot:
 export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
   const found = logs.filter((dated) => {
     const { myid, aliases = [], addresses = [] } = serverOf(dated, snapshot) ?? {};
+    const programs = dated.program
+      ? withCopies(dated.log, snapshot).map(({ uri }) => originOf(uri, snapshot).program)
+      : [];
+    const hosts = [
+      dated.node,
+      ...(myid === undefined ? [] : [t('server {0}', myid)]),
+      ...aliases,
+      ...addresses,
+    ];
     return [
       serverLabel(dated, snapshot),
       myid?.toString(),
-      dated.node,
-      dated.node && dated.program && `${dated.node} ${dated.program}`,
+      ...hosts,
+      ...programs.flatMap((program) => hosts.map((host) => host && program && `${host} ${program}`)),
       ...foldersOf(dated, snapshot),
       folderLabel(dated, snapshot),
       clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients)?.name,
       ...gcAliasesOf(dated, snapshot),
-      ...aliases,
-      ...addresses,
     ].some((known) => known?.toLowerCase() === name.toLowerCase());
   });
   if (found.length > 0) return found;
