@@ -167,14 +167,14 @@ describe('a kazoo session that is older than its log', () => {
     ),
   });
 
-  it('is matched by its refusal, and is no second owner if it noticed the loss in time', async () => {
+  it('is matched by its refusal, and may be a second owner although it noticed the loss', async () => {
     const { words = '' } =
       (await findingAt(logsWith({ 2: [refusal(FIRST_SESSION)] }), 'web/app.log:2')) ?? {};
     assert.match(
       words,
       /^db1 was cut off from the servers \(probably\), and lost its session, which held “\/leader”\./,
     );
-    assert.doesNotMatch(words, /two clients/);
+    assert.match(words, /For 14\ss, .*two clients/);
   });
 
   it('is not matched by a refusal on another server, or by one of two', async () => {
