@@ -101,6 +101,23 @@ describe('a copy', () => {
     assert.doesNotMatch(out + err, /Incomplete/);
   });
 
+  it('keeps its rotated files with the console that holds it', async () => {
+    const host = (at: number, name: string): string =>
+      anonymous(at).replace(
+        /Committing.*/,
+        `Server environment:host.name=${name} (org.apache.zookeeper.server.ZooKeeperServer)`,
+      );
+    const folder = new LogFolder({
+      'server.log.1': host(0, 'desk') + lines(anonymous, 1, 20),
+      'server.log': lines(anonymous, 40, 60),
+      'console.out': host(30, 'laptop') + lines(anonymous, 31, 60),
+      'other.log.1': lines(anonymous, 70, 75),
+    });
+    const ensemble = await (await createWorkspace(folder).snapshot()).ensemble();
+    assert.ok(ensemble.memberOf(folder.uri('server.log')));
+    assert.equal(ensemble.memberOf(folder.uri('server.log')), ensemble.memberOf(folder.uri('server.log.1')));
+  });
+
   it('may span rotated files', async () => {
     const rotated = [3, 2, 1].map(
       (age, at) => [`app.log.${age}`, lines(shop, 30 * at, 30 * at + 30)] as const,

@@ -84,7 +84,7 @@ describe('the host and program of a log', () => {
 
   for (const [program, server] of [
     ['zookeeper', 'zk-1'],
-    ['zookeeper-server', 'server 1'],
+    ['zookeeper-server', 'zk-1'],
   ])
     it(`make one host of a server in host/${program} and the logs around it`, () =>
       checkOrigins(

@@ -5,7 +5,7 @@ import { runOnce } from './runOnce.ts';
 import { withOthersBlank } from './serversInFile.ts';
 
 /** Reduces a log to the byte ranges that it adds to another. Line numbers and offsets stay those of its file. */
-export function remainderOf(whole: LogFile, bounds: readonly number[], original: string): LogFile {
+export function remainderOf(whole: LogFile, bounds: readonly number[]): LogFile {
   // Threads and their caches would read all lines of the file.
   const { search: _search, inThread: _inThread, batched: _batched, compressed: _compressed, ...log } = whole;
   const isOnePiece = bounds.length === 2;
@@ -27,6 +27,5 @@ export function remainderOf(whole: LogFile, bounds: readonly number[], original:
     fingerprint: `${log.fingerprint} ${bounds.length} ${bounds[0]} ${size}`,
     timeIndexIfBuilt: timeIndex.done,
     hasBlankedLines: true,
-    overlaps: original,
   };
 }

@@ -46,9 +46,7 @@ function addedBy(log: LogFile, copy: Copy | undefined): LogFile | undefined {
   return copy.remainder.length === 0 ? undefined : remainders(copy)(log);
 }
 
-const remainders = cached(({ original, remainder }: Copy) =>
-  cached((log: LogFile) => remainderOf(log, remainder, original)),
-);
+const remainders = cached(({ remainder }: Copy) => cached((log: LogFile) => remainderOf(log, remainder)));
 
 /** Gives each log that adds nothing the value of its original, such as its server or its clock error. */
 export function alsoForCopies<Value>(

@@ -25,6 +25,7 @@ const MAX_EXTRACTED_BYTES = 32 << 20;
 const PROBED_BLOCK_BYTES = 4 << 10;
 /** How many lines from all over a small copy are looked for, to find its other originals. */
 const MAX_PROBES = 64;
+const MANY_COPIES = 100;
 /** An overlap of fewer lines may be chance. */
 const MIN_OVERLAP_LINES = 3;
 /** After this many missing records, a log is not contained in another. */
@@ -145,9 +146,11 @@ async function findLinks(candidates: readonly Candidate[]): Promise<Map<Candidat
     }
   };
   await search(({ probes }) => Promise.resolve(probes));
-  // Saved output of grep may come from many files.
+  // Saved output of grep may come from many files. Among many copies, only its name suggests that.
+  const mayBeSaved = (log: Candidate): boolean =>
+    links.has(log) && (links.size < MANY_COPIES || !LOG_NAME.test(basename(log.log.uri)));
   await search(
-    cached(async (log) => (links.has(log) && isSmall(log) ? spreadProbes(log).catch(() => []) : [])),
+    cached(async (log) => (mayBeSaved(log) && isSmall(log) ? spreadProbes(log).catch(() => []) : [])),
   );
   return links;
 }
@@ -163,11 +166,18 @@ async function hasAny(
   probes: readonly Probe[],
 ): Promise<boolean> {
   const { from, to } = reachOf(target);
+  const whole =
+    lines.count === 1 && probes.length > 0 ? await lines.block(0).catch(() => undefined) : undefined;
+  const properties = propertiesOf(log, target);
   for (const probe of probes) {
     if (!log.log.dialect.isYearless && (probe.at < from || probe.at > to)) continue;
     if (target.probes.some(({ key }) => key === probe.key)) return true;
-    for (const property of propertiesOf(log, target))
-      if (await lines.find(probe.at, probe[property], property).catch(() => undefined)) return true;
+    for (const property of properties) {
+      const found = whole
+        ? whole.indexOf(probe[property], property)
+        : await lines.find(probe.at, probe[property], property).catch(() => undefined);
+      if (found !== undefined) return true;
+    }
   }
   return false;
 }

@@ -158,9 +158,11 @@ export async function rosterOf(
       async (log) => [log.uri, await syslogHostsOf(log)] as const,
     ),
   );
+  const stems = adoptedStems(all, copies);
   const collected: GroupingInput = [
     ...logs.map((log): CollectedFile => ({
       ...placeOf(log, names.get(log.path ?? ''), settings),
+      stem: stems.get(log.uri) ?? stemOf(log),
       kind: log.dialect.catalogue ? 'server-log' : 'log',
       isInProgramFolder:
         programs.has(names.get(log.path ?? '')) ||
@@ -235,6 +237,22 @@ export async function rosterOf(
   };
 }
 
+const stemOf = ({ uri, path }: Pick<LogFile, 'uri' | 'path'>): string =>
+  path === undefined ? uri : join(dirname(path), rotationStem(basename(path)));
+
+/** Lets a log, such as the console's, take the place of the rotated files that it holds. By URI. */
+function adoptedStems(logs: readonly LogFile[], copies: Copies): Map<string, string> {
+  const originals = new Map(logs.flatMap((log) => (copies.has(log.uri) ? [] : [[log.uri, stemOf(log)]])));
+  const series = listsBy([...originals.values()], (stem) => stem);
+  return new Map(
+    logs.flatMap((log) => {
+      const { original = '' } = copies.get(log.uri) ?? {};
+      const isSingle = only(series.get(originals.get(original) ?? '')) !== undefined;
+      return isSingle && series.has(stemOf(log)) ? [[original, stemOf(log)]] : [];
+    }),
+  );
+}
+
 /** Describes where a file lies, and whose the user says it is. */
 export function placeOf(
   { uri, path }: Pick<LogFile, 'uri' | 'path'>,
@@ -247,7 +265,7 @@ export function placeOf(
     path,
     name,
     fileName,
-    stem: path === undefined ? uri : join(dirname(path), rotationStem(fileName)),
+    stem: stemOf({ uri, path }),
     folder: path && join(serverFolderOf(path), sep),
     assignedTo: assignmentOf({ uri, path }, name, settings),
   };
