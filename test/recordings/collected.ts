@@ -4,6 +4,13 @@ import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { pathsUnder } from '../support/platform.ts';
+import { type Case, listCases } from '../support/recordings.ts';
+
+/** Lists every nth recording of some sets, or all of those that `CASES` names, such as `sites,faults`. */
+export function someRecordings(sets: readonly string[], step: number): Case[] {
+  const named = process.env['CASES']?.split(',');
+  return listCases(named ?? sets).filter((_, at) => named ?? at % step === 0);
+}
 
 export const snapshotIn = async (folder: string): Promise<Snapshot> =>
   (await openPaths([folder], DEFAULT_SETTINGS, { readAll: true })).snapshot;

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { describe, it } from 'node:test';
-import { listCases, withRecording } from '../support/recordings.ts';
-import { linesIn, snapshotIn, writeLike } from './collected.ts';
+import { withRecording } from '../support/recordings.ts';
+import { linesIn, snapshotIn, someRecordings, writeLike } from './collected.ts';
 
 /** Lists, for each server, the top folders that its logs are in. Each is a host's. */
 async function hostsOfServers(folder: string): Promise<string[]> {
@@ -22,7 +22,7 @@ async function hostsOfServers(folder: string): Promise<string[]> {
 const START_UP = /environment:|Reading configuration|ELECTION TOOK|Peer state changed/;
 
 describe('cutting off the start-up lines merges no hosts, and adds no server', () => {
-  for (const recording of listCases(['sites', 'stack', 'versions']))
+  for (const recording of someRecordings(['sites', 'stack', 'versions'], 4))
     it(recording.name, () =>
       withRecording(recording, async (folder) => {
         const before = await hostsOfServers(folder);

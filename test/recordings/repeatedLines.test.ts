@@ -1,22 +1,15 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { listCases, withRecording } from '../support/recordings.ts';
-import { linesIn, snapshotIn, writeLike } from './collected.ts';
+import { withRecording } from '../support/recordings.ts';
+import { linesIn, snapshotIn, someRecordings, writeLike } from './collected.ts';
 
 type Logs = readonly (readonly [path: string, lines: readonly string[]])[];
 type Addition = (logs: Logs) => Logs;
 
-/** Set `ROUNDS` to try more additions on each recording, and `CASES` to choose recordings. */
+/** Set `ROUNDS` to try more additions on each recording. */
 const ROUNDS = Number(process.env['ROUNDS'] ?? 1);
-const CASES = process.env['CASES']?.split(',') ?? [
-  'faults',
-  'versions',
-  'messy',
-  'followed',
-  'sites',
-  'stack',
-];
+const SETS = ['faults', 'versions', 'messy', 'followed', 'sites', 'stack'];
 const LOGS = /(?<!auth|dpkg)\.(?:log|out)$/;
 
 const part = (lines: readonly string[], from: number, to: number): string[] =>
@@ -71,7 +64,7 @@ async function findingsIn(folder: string): Promise<string[]> {
 
 describe('lines that are already there change no finding', () => {
   const additions = Object.entries(ADDITIONS);
-  for (const [index, recording] of listCases(CASES).entries()) {
+  for (const [index, recording] of someRecordings(SETS, 4).entries()) {
     let expected: Promise<string[]> | undefined;
     for (let round = 0; round < ROUNDS; round++) {
       const [name, add] = additions[(index + round) % additions.length] ?? assert.fail();

@@ -2,7 +2,7 @@ import { myidOn } from '../../files/serversInFile.ts';
 import type { Span } from '../../log/instant.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { Yielder } from '../../reading/yielder.ts';
-import type { LineKey } from './lineKey.ts';
+import { type LineKey, printedText } from './lineKey.ts';
 import { type Block, type Extent, LogLines, type Position, type Property, timeIn } from './logLines.ts';
 
 /** Which records of one log are also in another. */
@@ -108,7 +108,10 @@ class Walk {
     if (!cursor || next === undefined || !this.#isRepeat) return false;
     const isCut = block.isCut && index === block.lines.length - 1;
     const isSame =
-      line === next || (next !== '' && line.slice(-next.length) === next) || (isCut && next.startsWith(line));
+      line === next ||
+      (next !== '' && line.slice(-next.length) === next) ||
+      (isCut && next.startsWith(line)) ||
+      (line.startsWith('{') && printedText(line) === next);
     if (!isSame) return false;
     cursor.index++;
     this.#count(this.#shared.size < MANY_LINES ? block.keyAt(index) : undefined);

@@ -25,7 +25,7 @@ const MAX_TIME_COLUMN = 24;
 export const DAY_MS = 86_400_000;
 
 /** Returns the text that a program printed. */
-function printedText(line: string): string {
+export function printedText(line: string): string {
   const json = DOCKER_JSON.exec(line)?.[1];
   try {
     if (json) return (JSON.parse(json) as string).trimEnd();
