@@ -1,164 +1,336 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { clientTokens } from '../../server/src/formats/clients/tokens.ts';
-import { readSessionId } from '../../server/src/zookeeper/ids.ts';
+import { endAlike } from '../../server/src/grouping/activity.ts';
 import {
   FIRST_SESSION,
   gcLogUntil,
+  hbaseLog,
   javaConnects,
+  kafkaLog,
   logWriter,
-  SECOND_SESSION,
   serversWithSessions,
 } from '../support/clientLogs.ts';
-import { diagnose, type Files } from '../support/diagnosis.ts';
-import { LogFolder } from '../support/logFolder.ts';
-import { runCli } from '../support/terminal.ts';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+  serverLog,
+  starts,
+} from '../support/diagnosis.ts';
+import { explainSession } from '../support/sessionDiagnosis.ts';
 
-const log = logWriter((time, fraction, text) => `2026-03-02 ${time},${fraction} WARN ${text}`);
-const appLog = (...lines: readonly string[]): Files => ({
-  'app/app.log': log('10:00:00 Starting', ...lines),
+const app = (...lines: readonly string[]): Files => ({
+  'app/app.log': hbaseLog('10:00:00 Starting', ...lines),
+});
+const closes = (time: string): string =>
+  `${time} Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`;
+const expires = (time: string): string =>
+  `${time} Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`;
+const fails = (
+  time: string,
+  port = 2181,
+  reason = 'ConnectException: Connection refused',
+  id = '0x0',
+): string =>
+  `${time} Opening socket connection to server zk1/10.0.0.1:${port}.
+${time} Session ${id} for server null, unexpected error, closing socket connection and attempting reconnect
+java.net.${reason}`;
+const fenced = (text: string): string => `Seen here:\n\`\`\`\n${text.trim()}\n\`\`\`\n`;
+
+/** Returns all sentences and advice of an answer. */
+async function said(files: Files, options?: readonly string[]): Promise<string> {
+  const { incidents, problems, notes } = await diagnose(files, options);
+  return [...[...incidents, ...problems].flatMap(({ words, cause }) => [words, cause.fix]), ...notes]
+    .join('\n')
+    .replaceAll('\u00a0', ' ');
+}
+
+const STANDALONE = [
+  '10:00:00 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg',
+  '10:00:00.100 INFO ZooKeeperServerMain: Starting server',
+  '10:00:00.200 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181',
+];
+const serves = (time: string): string =>
+  `${time} INFO ZooKeeperServer: Established session 0x7a1b2c0007 with negotiated timeout 6000 for client /10.0.5.9:4000`;
+const standaloneLog = (...lines: readonly string[]): string =>
+  serverLog(0, ...lines).replaceAll('myid:0', 'myid:');
+
+describe('a GC pause that a client notices late', () => {
+  const files = (connectedAt: string): Files => ({
+    ...app(javaConnects(connectedAt), closes('10:02:20'), expires('10:02:26')),
+    'app/gc.log': gcLogUntil('10:02:00'),
+  });
+
+  it('explains the expiry', async () => assert.match(await said(files('10:01:00')), /paused 20 s for GC/));
+  it('does not explain that of a later session', async () =>
+    assert.doesNotMatch(await said(files('10:02:05')), /for GC/));
 });
 
-const answerTo = async (files: Files): Promise<string> =>
-  (await diagnose(files)).problems
-    .map(({ words, cause }) => `${words} ${cause.fix}`)
-    .join(' ')
-    .replace(/\s/g, ' ');
+describe('a gap in a steady log', () => {
+  const beats = Array.from({ length: 25 }, (_, index) => `10:00:${10 + 2 * index} Sent heartbeat ${index}`);
+  const log = (...lines: readonly string[]): Files => ({
+    'app/app.log': hbaseLog(javaConnects('10:00:08'), ...beats, ...lines),
+  });
 
-const CONNECTS = javaConnects('10:01:00');
-const RESUMES = `10:02:00.010 Client session timed out, have not heard from server in 21000ms for sessionid ${FIRST_SESSION}`;
-const EXPIRES = `10:02:01 Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`;
+  for (const loss of [
+    '11:00:58 State change: SUSPENDED\n11:00:59 State change: LOST',
+    `${closes('11:00:58')}\n${expires('11:00:59')}`,
+  ])
+    it(`explains ${loss.slice(9, 32)}`, () =>
+      checkDiagnosis('client-frozen/silent-log', log(loss, '11:01:00 Sent heartbeat 25'), {
+        certainty: 'likely',
+        words: /froze for 1\sh.*every 2\ss/,
+        evidence: /SUSPENDED|Unable to read/,
+      }));
 
-describe("advice for a client's pause", () => {
-  const afterGc = (cause: string, usedMb: number, userS: number): Promise<string> =>
-    answerTo({
-      ...appLog(CONNECTS, RESUMES, EXPIRES),
-      'app/gc.log': gcLogUntil('10:02:00')
-        .replace('Allocation Failure', cause)
-        .replace('800M', `${usedMb}M`)
-        .replace(
-          '\n',
-          `\n[2026-03-02T10:02:00.000+0000][90.000s][info][gc,cpu] GC(3) User=${userS}.00s Sys=0.00s Real=20.00s\n`,
+  it('is found between rotated files', async () =>
+    assert.match(
+      await said({
+        'app/app.log.1': hbaseLog(...beats),
+        'app/app.log': hbaseLog('11:00:58 State change: SUSPENDED', '11:01:00 Sent heartbeat 25'),
+      }),
+      /froze for 1 h/,
+    ));
+
+  it('proves nothing if the application stays idle', async () => {
+    await checkNoDiagnosis('client-frozen/silent-log', {
+      ...ensemble(),
+      ...log('11:00:58 State change: SUSPENDED'),
+    });
+    assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/);
+  });
+});
+
+describe('a slow first attempt', () => {
+  const log = (time: string): Files =>
+    app(
+      '10:01:00 Initiating client connection, connectString=10.0.0.1:2181 sessionTimeout=6000',
+      ...[
+        '10:01:05 zookeeper not connected',
+        `${time} Opening socket connection to server 10.0.0.1/10.0.0.1:2181. Will not attempt to authenticate using SASL`,
+      ].sort(),
+    );
+
+  it('is probably a lookup', () =>
+    checkDiagnosis('dns/client-slow-start', log('10:01:15'), {
+      certainty: 'likely',
+      words: /waited 15\ss/,
+      evidence: /Initiating/,
+    }));
+  it('is not seen in a prompt one', async () => {
+    await checkNoDiagnosis('dns/client-slow-start', { ...ensemble(), ...log('10:01:01') });
+    assert.doesNotMatch(await said(log('10:01:01')), /DNS/);
+  });
+});
+
+describe('a refused port', () => {
+  const files = (port: number): Files => ({
+    'zk/zookeeper.log': standaloneLog(...STANDALONE, serves('10:05:00')),
+    ...app(fails('10:02:00', port), fails('10:02:01', port)),
+  });
+
+  it("is compared with the server's", () =>
+    checkDiagnosis('unreachable-port/client-wrong-port', files(2281), {
+      certainty: 'likely',
+      words: /2281.*client port is 2181/,
+      evidence: /binding to port/,
+    }));
+  it('is not wrong if the server opened it', async () => {
+    await checkNoDiagnosis('unreachable-port/client-wrong-port', files(2181));
+    assert.doesNotMatch(await said(files(2181)), /wrong port/);
+  });
+});
+
+describe('a general sentence', () => {
+  it('does not call a failed request normal', async () => {
+    for (const code of ['NoNode', 'NodeExists', 'BadVersion']) {
+      const text = await said(app(`10:01:00 Update failed: KeeperErrorCode = ${code} for /jobs/7`));
+      assert.ok(text.includes(code) && !text.includes('normal'), text);
+    }
+  });
+
+  it('does not doubt an address that worked', async () =>
+    assert.match(
+      await said(
+        app(
+          javaConnects('10:01:00'),
+          closes('10:02:00'),
+          fails('10:02:01', 2181, 'NoRouteToHostException: No route to host', FIRST_SESSION),
+        ),
+      ),
+      /had a session there/,
+    ));
+
+  it('asks for more servers only if the connect string has one', async () => {
+    const servers = serversWithSessions({
+      1: [
+        '10:02:00 INFO NIOServerCnxn: Processing ruok command from /10.0.0.9:40000',
+        starts('10:02:20'),
+        follows('10:02:22'),
+      ],
+    });
+    const fixFor = async (connects: string): Promise<string> =>
+      (
+        await explainSession({
+          ...servers,
+          ...app(connects, closes('10:02:01'), fails('10:02:02', 2181, undefined, FIRST_SESSION)),
+        })
+      ).disruptions?.[0]?.cause.fix ?? '';
+    assert.match(await fixFor(javaConnects('10:01:00').replace(',zk2:2181', '')), /list them all/);
+    assert.equal(await fixFor(javaConnects('10:01:00')), 'Fix the cause of that outage.');
+  });
+
+  it('does not call a client frozen that notices its end at once', async () => {
+    const servers = serversWithSessions({
+      3: [`10:02:00 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
+    });
+    const after = (time: string): Promise<string> =>
+      said({ ...servers, ...app(javaConnects('10:01:00'), closes(time), expires('10:02:09')) });
+    assert.match(await after('10:02:00.004'), /so it was running/);
+    assert.match(await after('10:02:08'), /paused or froze/);
+  });
+
+  it('does not blame the client alone if the server expired its session only on waking', async () => {
+    const expiredAt = (time: string): Promise<string> =>
+      said({
+        ...serversWithSessions({
+          3: [`${time} INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
+        }),
+        ...app(
+          javaConnects('10:01:00'),
+          `10:02:50 Client session timed out, have not heard from server in 100000ms for sessionid ${FIRST_SESSION}`,
+          expires('10:02:52'),
+        ),
+      });
+    assert.match(await expiredAt('10:02:50'), /both the client and the server froze/);
+    assert.match(await expiredAt('10:01:17'), /the client paused or froze/);
+  });
+
+  it('does not let a session survive that did not exist yet', async () => {
+    const [request = '', ...rest] = javaConnects('10:01:05').split('\n');
+    const refusal = '10:01:01 Socket error occurred: zk1/10.0.0.1:2181: Connection refused';
+    assert.match(
+      await said(app(request.replace(':05', ':00'), refusal, ...rest)),
+      /connected only after failed/,
+    );
+  });
+
+  it('does not take a stalled write for a failed attempt', async () => {
+    const python = logWriter((time, ms, text) => `2026-03-02 ${time},${ms} WARNING kazoo.client ${text}`);
+    const connects = (time: string): string =>
+      `${time} Connecting to zk1(10.0.0.1):2181, use_ssl: False\n${time} Zookeeper connection established, state: CONNECTED`;
+    const files = {
+      'app.log': python(
+        connects('10:01:00'),
+        '10:02:00 Connection dropped: socket connection broken',
+        connects('10:02:01'),
+        '10:02:08 Connection time-out: socket time-out during write',
+        connects('10:02:09'),
+      ),
+    };
+    assert.equal((await diagnose(files)).problems.length, 1);
+    assert.doesNotMatch(await said(files), /firewall/);
+  });
+
+  it('does not take an HTTP request for a server', async () => {
+    const log = serverLog(
+      1,
+      '10:01:00 INFO QuorumCnxManager$Listener: Received connection request from /10.0.7.7:5000',
+      `10:01:00.002 WARN QuorumCnxManager$RecvWorker: Connection broken for id ${Buffer.from('HEAD / H').readBigInt64BE()}, my id = 1`,
+    );
+    assert.match(
+      await said({ 'zookeeper.log': log }),
+      /“HEAD \/ H”, the start of an HTTP request.*came from “\/?10\.0\.7\.7:5000/,
+    );
+  });
+});
+
+describe('harmless lines', () => {
+  it('do not hide a pause', async () =>
+    assert.match(
+      await said(
+        {
+          'notes.md':
+            fenced(hbaseLog('10:01:00 We slept 43000ms instead of 3000ms')) +
+            fenced(serverLog(1, '10:01:05 INFO QuorumPeer: tickTime set to 2000')),
+        },
+        ['notes.md'],
+      ),
+      /paused for 40 s/,
+    ));
+
+  it('do not hide a client in the same text', async () =>
+    assert.match(
+      await said({
+        'pasted.log':
+          hbaseLog(expires('10:01:00')) +
+          serverLog(
+            1,
+            '10:01:05 INFO QuorumPeer: tickTime set to 2000',
+            '10:01:05 INFO QuorumPeer: initLimit set to 10',
+          ),
+      }),
+      /session expired/,
+    ));
+
+  it('do not deny an expiry', async () => {
+    const text = await said(
+      { 'notes.md': fenced(expires('')) + fenced('Opening socket connection to server zk1/10.0.0.1:2181.') },
+      ['notes.md'],
+    );
+    assert.match(text, /expired/);
+    assert.doesNotMatch(text, /No failed or lost/);
+  });
+});
+
+describe('the writer of a line', () => {
+  it("is not ZooKeeper for another program's launch error", async () =>
+    assert.doesNotMatch(
+      await said({
+        ...app(javaConnects('10:01:00')),
+        'hdfs-zkfd-nn1.out': 'Error: Could not find or load main class zkfd\n',
+      }),
+      /could not start/,
+    ));
+
+  it('is only the server for its stack trace in a shared file', async () => {
+    const server = logWriter(
+      (time, ms, text) =>
+        `[2026-03-02 ${time},${ms}] ${text} (org.apache.zookeeper.server.ZooKeeperServerMain)`,
+    );
+    const text = await said({
+      'server.log':
+        kafkaLog(javaConnects('10:00:00')) +
+        server(
+          '10:01:00 INFO Starting server',
+          '10:01:01 ERROR Unable to access datadir, exiting abnormally',
+          'org.apache.zookeeper.server.persistence.FileTxnSnapLog$DatadirException: Unable to create data directory /data/version-2',
         ),
     });
-
-  it('suspects a leak only if the heap stayed full', async () => {
-    assert.match(await afterGc('Allocation Failure', 890, 40), /^(?!.*swap).*memory leak/);
-    assert.match(await afterGc('Allocation Failure', 90, 40), /^(?!.*leak).*Only 90 of 1000 MB/);
+    assert.doesNotMatch(text, /The client (?:logged|failed)/);
   });
 
-  it('says that a GC was requested', async () =>
-    assert.match(await afterGc('Heap Inspection Initiated GC', 890, 40), /^(?!.*leak).*runs jmap or jcmd/));
-
-  it('points to the host if the GC got no CPU', async () =>
-    assert.match(await afterGc('Allocation Failure', 90, 1), /^(?!.*Shorten).*only 1 s of CPU time in 20 s/));
-
-  it('asks for the GC log only if a GC is possible, and the log is missing', async () => {
-    const slept = '10:02:00 We slept 23000ms instead of 3000ms';
-    const noGc =
-      '10:02:00.020 Detected pause in JVM or host machine (eg GC): pause of approximately 20000ms\nNo GCs detected';
-    assert.match(await answerTo(appLog(CONNECTS, slept, RESUMES, EXPIRES)), /Add the client's GC log/);
-    assert.match(
-      await answerTo(appLog(CONNECTS, slept, RESUMES, noGc, EXPIRES)),
-      /^(?!.*GC log).*client froze.*detected no GC/,
-    );
-    assert.match(
-      await answerTo({ ...appLog(CONNECTS, RESUMES, EXPIRES), 'app/gc.log': gcLogUntil('10:09:00') }),
-      /no dated lines from that time(?!.*Add the client's GC log)/,
-    );
-  });
-
-  it('mentions a capped timeout only if the process still ran', async () => {
-    const servers = serversWithSessions({
-      3: [`10:01:46 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
-    });
-    assert.match(await answerTo({ ...servers, ...appLog(CONNECTS, RESUMES, EXPIRES) }), /granted only/);
-    assert.match(await answerTo({ ...servers, ...appLog(CONNECTS) }), /^(?!.*granted only).*session expired/);
+  it('is one standalone server if two logs end in the same millisecond', () => {
+    const log = { from: 0, to: 60_456, changes: [], lastStart: -Infinity, hostValues: [] };
+    assert.ok(endAlike(log, { ...log, isStandalone: true }));
+    assert.ok(!endAlike(log, log));
+    assert.ok(!endAlike(log, { ...log, isStandalone: true, to: 60_457 }));
   });
 });
 
-describe("an application's own word", () => {
-  it('is no lost connection if its client logged none', async () => {
-    const complaint = '10:02:00 ZooKeeper client is disconnected. Waiting to reconnect';
-    assert.match(await answerTo(appLog(CONNECTS, complaint)), /logged no lost connection(?!.*earlier lines)/);
-    assert.match(await answerTo(appLog(complaint)), /reported that it had no connection.*earlier lines/);
-  });
-
-  it('is no expiry in Patroni', async () => {
-    const trace = (file: string): string[] => [
-      '10:02:00 get_cluster',
-      `  File "${file}", line 208, in get_children`,
-      'kazoo.exceptions.SessionExpiredError',
-    ];
-    const [patroni, other] = [trace('/opt/patroni/dcs/zookeeper.py'), trace('/opt/shop/main.py')];
-    assert.match(
-      await answerTo(appLog(...patroni, '10:02:01 Demoting self (offline)')),
-      /^(?!.*expired).*demoted.*retry_timeout/,
-    );
-    assert.match(await answerTo(appLog(...other)), /session had expired/);
-    assert.match(JSON.stringify(clientTokens(patroni, 2)), /may still be alive/);
-    assert.match(JSON.stringify(clientTokens(other, 2)), /had already expired/);
-  });
-
-  it('is no change of state if a standby NameNode stays one', async () => {
-    const standby =
-      '10:02:02 ZKFailoverController: Successfully transitioned NameNode at nn2:8020 to standby state';
-    assert.match(await answerTo(appLog(RESUMES, EXPIRES, standby)), /^(?!.*standby).*ZKFC/);
-  });
-
-  it('is not listed as unknown beside whole logs', async () => {
-    const output = {
-      'app/app.out': `SLF4J: Class path contains multiple bindings.\nWARN Disk cache is off\n${CONNECTS.replace(/^\S+/gm, 'INFO')}\n`,
+describe("the time zone of an application's GC log", () => {
+  const lossAt = async (gcEnd: string): Promise<string> => {
+    const files = {
+      'app/app.log': hbaseLog(javaConnects('10:08:33'), closes('10:20:00')),
+      'app/gc.log': gcLogUntil(gcEnd, '+0300'),
     };
-    assert.match((await diagnose(output)).notes.join(), /may or may not/);
-    assert.doesNotMatch(
-      (await diagnose({ ...serversWithSessions(), ...output })).notes.join(),
-      /may or may not/,
-    );
-  });
-});
+    return new Date((await diagnose(files, [])).problems[0]?.to ?? 0).toISOString().slice(11, 16);
+  };
 
-describe('a broker that cannot start', () => {
-  const fails = [
-    javaConnects('10:03:00', SECOND_SESSION),
-    `10:03:01 Error while creating ephemeral at /brokers/ids/1, node already exists and owner '${BigInt(FIRST_SESSION)}' does not match`,
-  ];
-
-  it('is told which other broker owns its id', async () => {
-    assert.match(
-      await answerTo({ 'mq-1/server.log': log(CONNECTS), 'mq-2/server.log': log(...fails) }),
-      /a session of mq-1 owned(?!.*earlier session).*waiting does not help/,
-    );
-    assert.match(await answerTo(appLog(CONNECTS, ...fails)), /earlier session(?!.*waiting does not help)/);
-  });
-
-  it("is told of ZooKeeper's cluster id only if it uses ZooKeeper", async () => {
-    const invalid = '10:01:01 Exiting\njava.lang.RuntimeException: Invalid cluster.id in: /d/meta.properties';
-    assert.match(await answerTo(appLog(CONNECTS, invalid)), /cluster id in ZooKeeper/);
-    assert.match(
-      await answerTo(appLog(invalid.replace('Exiting', 'Fatal error during KafkaServer startup.'))),
-      /cluster id/,
-    );
-    assert.equal(await answerTo({ ...serversWithSessions(), ...appLog(invalid) }), '');
-  });
-});
-
-describe('a session of ClickHouse Keeper', () => {
-  it('is still looked up in the logs', async () => {
-    const folder = new LogFolder();
-    folder.write(
-      'ch/ch.log',
-      log('10:00:00 Starting', '10:02:00 Finalizing session 42. finalization_started: false'),
-    );
-    assert.match((await runCli(['session', '0x2a', folder.path])).out, /^(?!.*uptime).*session expired/s);
-  });
-
-  it("gets neither an uptime nor ZooKeeper's limit", async () => {
-    const ends = (id: bigint): Promise<string> =>
-      answerTo(appLog(`10:02:00 Finalizing session ${id}. finalization_started: false, reason: 'Exception'`));
-    assert.match(await ends(42n), /session_timeout_ms(?!.*maxSessionTimeout)/);
-    assert.match(await ends(BigInt(FIRST_SESSION)), /maxSessionTimeout/);
-    assert.equal(readSessionId(42n).clock, 'unknown');
-    assert.equal(readSessionId(20_000n << 16n).clock, 'monotonic');
-  });
+  it('yields to UTC if the log then begins with the JVM', async () =>
+    assert.equal(await lossAt('13:10:00'), '10:20'));
+  it('holds otherwise', async () => assert.equal(await lossAt('10:10:00'), '07:20'));
 });
