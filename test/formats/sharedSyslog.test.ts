@@ -60,3 +60,9 @@ it('a stored filter may name the whole syslog, or one of its programs', async ()
   assert.equal(await count({ logs: [`${uri}#mq1%20CRON`] }), 1);
   assert.equal(await count({ notLogs: [`${uri}#mq1%20CRON`] }), 26);
 });
+
+it('a log file with a single record is read', async () => {
+  const line = '[2026-03-02 10:00:03,000] INFO Starting the cleaner (shop.Cleaner)\n';
+  const { path: cwd } = new LogFolder({ 'mq1/syslog': syslog(times(25, SERVER)), 'mq1/cleaner.log': line });
+  assert.match((await runCli(['merge', '.'], { cwd })).out, /Starting the cleaner/);
+});

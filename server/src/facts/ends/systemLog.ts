@@ -50,7 +50,8 @@ export async function logCovering(
   at: Instant,
   cluster: Cluster,
 ): Promise<SystemLog | undefined> {
-  for (const file of files) {
+  // systemd writes only about logins to these.
+  for (const file of files.filter(({ name }) => !/^(?:auth|secure)\b/.test(name))) {
     const { log, clock } = datedLogsOf(cluster).get(file.uri) ?? {};
     const range = (await log?.timeIndex().catch(() => undefined))?.range;
     if (
@@ -75,7 +76,9 @@ async function asTextLines({ uri, lines }: AttachedFile, cluster: Cluster): Prom
   return mapConcurrently(entries, 1, async (raw) => {
     const records = (await blockAt(log, blockOfLine(timeIndex, raw.line))).records();
     const record = records.findLast(({ line }) => line <= raw.line);
-    return record ? { ...raw, text: `${new Date(record.stamp).toISOString()} ${record.message}` } : raw;
+    return record
+      ? { ...raw, line: record.line, text: `${new Date(record.stamp).toISOString()} ${record.message}` }
+      : raw;
   });
 }
 

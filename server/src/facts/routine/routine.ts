@@ -4,6 +4,7 @@ import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { hostActivity } from '../../log/hostActivity.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
+import { hostPrefix } from '../../log/syslogHeader.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { hasOutlyingNumber, isInFlood } from './deviations.ts';
@@ -69,7 +70,13 @@ export const isWarning = ({ level }: { readonly level?: LogRecord['level'] }): b
 
 /** Whether a message is a warning, or reads like one in a log without levels. */
 export const reportsTrouble = ({ template }: LoggedMessage): boolean =>
-  template.level === undefined ? TROUBLE_WORD.test(template.text) : isWarning(template);
+  template.level === undefined || hasDefaultPriority(template)
+    ? TROUBLE_WORD.test(template.text)
+    : isWarning(template);
+
+/** Whether a message has its level only from the journal, which gives "info" to all console output. */
+const hasDefaultPriority = ({ level, text }: LoggedMessage['template']): boolean =>
+  level === 'INFO' && hostPrefix(text) !== '' && !/\b(?:info?|notice|log)\b/i.test(text);
 
 const WORK_KINDS = new Set([
   'snapshot-started',

@@ -123,7 +123,7 @@ function areSparseRecords(dates: readonly DateMatch[], lines: readonly string[])
   const hasLevels = dates.every(({ line }) => LEVEL.test(line));
   const hasTrace = lines.some((line) => STACK_TRACE.test(line));
   const isFirst = dates[0]?.line.startsWith(lines[0]?.slice(0, MAX_DATE_COLUMN) || '\n') === true;
-  if (dates.length < 2) return isFirst && hasLevels && hasTrace;
+  if (dates.length < 2) return isFirst && hasLevels && (hasTrace || !lines.slice(1).some(Boolean));
   return (
     (hasTrace && (hasLevels || isFirst)) ||
     (hasLevels && isFirst) ||
