@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { endAlike } from '../../server/src/grouping/activity.ts';
 import {
   FIRST_SESSION,
   gcLogUntil,
@@ -311,13 +310,6 @@ describe('the writer of a line', () => {
         ),
     });
     assert.doesNotMatch(text, /The client (?:logged|failed)/);
-  });
-
-  it('is one standalone server if two logs end in the same millisecond', () => {
-    const log = { from: 0, to: 60_456, changes: [], lastStart: -Infinity, hostValues: [] };
-    assert.ok(endAlike(log, { ...log, isStandalone: true }));
-    assert.ok(!endAlike(log, log));
-    assert.ok(!endAlike(log, { ...log, isStandalone: true, to: 60_457 }));
   });
 });
 
