@@ -19,7 +19,7 @@ export interface Expected {
 
 /** The JSON of three commands, as far as it is judged. */
 export interface Answers {
-  incidents: Record<'incidents' | 'problems', { cause: { id: string } }[]>;
+  incidents: Record<'incidents' | 'problems', { cause: { id: string } }[]> & { omissions?: string[] };
   sessions: { sessions: { client?: string }[] };
   correlation: { state?: { writes: string; clients?: { lost: string[]; others: string[] } } };
 }

@@ -18,6 +18,7 @@ function judgeAnyLogs(answers, { lost, others }, { cause, alsoTrue = [] }) {
     .map((finding) => finding.cause.id)
     .filter((id) => id !== cause && !id.startsWith('unknown/') && !alsoTrue.includes(id))
     .map((id) => `${id} is a wrong cause`);
+  failures.push(...(answers.incidents.omissions ?? []));
   const brokers = [...lost, ...others];
   const clients = [...new Set(answers.sessions.sessions.flatMap(({ client }) => client ?? []))];
   // The lab's own sessions have no log, and so at most an address.
@@ -32,6 +33,8 @@ export function judgeAllLogs(answers, truth, expected) {
   const failures = judgeAnyLogs(answers, truth, expected);
   const { length } = findingsOf(answers).filter(({ cause }) => cause.id === expected.cause);
   if (length !== 1) failures.push(`${expected.cause} is listed ${length} times`);
+  const { incidents } = answers.incidents;
+  if (incidents.length > 1) failures.push(`One fault gives ${incidents.length} incidents`);
   const writes = answers.correlation.state?.writes;
   if (writes === (expected.stopsZooKeeper ? 'yes' : 'no')) failures.push(`state.writes is "${writes}"`);
   return failures;
