@@ -11,7 +11,7 @@ import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Cluster, isAnonymous, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
-import { withLastSightings } from './ends/lastSeen.ts';
+import { withLastSightings, withSharedEnds } from './ends/lastSeen.ts';
 import { withEndsSeenByPeers } from './ends/seenByPeers.ts';
 import { withQuietEnds } from './history/coverage.ts';
 import { combinedCoverage, type Coverage, findCoverage } from './history/logCoverage.ts';
@@ -105,8 +105,8 @@ export async function readCluster(
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
   const bounded = await mapConcurrently(logged, 1, (server) => withEndsSeenByPeers(server, logged, control));
-  const withLogs = await mapConcurrently(bounded, 1, (server) =>
-    withLastSightings(server, bounded, ensemble),
+  const withLogs = withSharedEnds(
+    await mapConcurrently(bounded, 1, (server) => withLastSightings(server, bounded, ensemble)),
   );
   const complete = withLogs.filter((server) => !isPartlyLogged(server));
   const excerptIds = withLogs.filter(isPartlyLogged).map(({ myid }) => myid);

@@ -3,13 +3,14 @@ import { t } from '@vscode/l10n';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
-import { type Instant, type Interval, shift, stamp } from '../../log/instant.ts';
+import { type Instant, instant, type Interval, shift, stamp } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import type { ClientEvent } from '../../workspace/clients/clientSessions.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { jvmRunOf } from '../../workspace/nodes/jvmRuns.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { periodAt, type Server, troublesBetween } from '../cluster.ts';
+import { isServing, periodAt, type Server, troublesBetween } from '../cluster.ts';
 import { failuresIn } from '../outages/outages.ts';
 import { isLoopback } from '../peers/addresses.ts';
 import { lastPeriod, periodsInRole } from '../roles/periods.ts';
@@ -63,6 +64,33 @@ export async function withLastSightings(
     periods.push(...withUnloggedRuns(period, lives, sessions, isStandalone));
   }
   return { ...server, periods };
+}
+
+/**
+ * Moves the unlogged ends of servers that went down together to the first one whose time is known. That server
+ * had not lost the others until then. `withDeathTimes` gave them all the same `silentSince`.
+ */
+export function withSharedEnds(servers: readonly Server[]): Server[] {
+  const quietEnds = servers.flatMap(({ periods }) =>
+    periods.filter(({ downBy }, index) => {
+      const before = periods[index - 1];
+      return downBy !== undefined && before !== undefined && isServing(before);
+    }),
+  );
+  const moved = new Map<RolePeriod | undefined, Instant>();
+  for (const together of listsBy(quietEnds, ({ silentSince }) => silentSince).values()) {
+    const at = Math.min(...together.flatMap(({ from, downBy }) => (downBy === from ? from : [])));
+    for (const end of together) if (end.from < at && at < (end.downBy ?? at)) moved.set(end, instant(at));
+  }
+  if (moved.size === 0) return [...servers];
+  return servers.map((server) => ({
+    ...server,
+    periods: server.periods.map((period, index) => ({
+      ...period,
+      from: moved.get(period) ?? period.from,
+      to: moved.get(server.periods[index + 1]) ?? period.to,
+    })),
+  }));
 }
 
 /** Whether a process may have outlived its service: it logged a failure, or a peer timed out meanwhile. */

@@ -94,11 +94,16 @@ function stoppedState({ from, to, phases }: Span & { phases: Phase[] }, moment: 
   );
 }
 
+/** A shorter delay would read as `0 s`. */
+const MIN_DELAY_MS = 50;
+
 function stopText({ from, to }: Span, moment: Span): string {
   if (to <= moment.from)
     return t('A period without writes ended {0} earlier', formatDuration(moment.from - to));
   if (from >= moment.to)
-    return t('ZooKeeper stopped accepting writes {0} later', formatDuration(from - moment.to));
+    return from - moment.to < MIN_DELAY_MS
+      ? t('ZooKeeper stopped accepting writes at this time')
+      : t('ZooKeeper stopped accepting writes {0} later', formatDuration(from - moment.to));
   return from <= moment.from && moment.to <= to
     ? t('ZooKeeper accepted no writes at this time')
     : t('ZooKeeper accepted no writes for a part of this time');
