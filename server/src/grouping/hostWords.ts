@@ -31,6 +31,9 @@ export const hostWords = cachedByText((name): readonly string[] =>
 export const withoutDomain = (host: string): string =>
   /^[\d.]+$/.test(host) ? host : (host.split('.', 1)[0] ?? '');
 
+/** Matches a word that can only be a host's name: `zk-1`, but not `case-1`. */
+export const CERTAIN_HOST = /^(?:zk|zoo|node|server|host)-\d/;
+
 export const hasNumber = (word: string): boolean => /\d/.test(word);
 
 /** Returns a word without its last number: `zk-` for `zk-8`. Hosts that are numbered alike have the same. */

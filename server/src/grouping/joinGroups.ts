@@ -1,6 +1,7 @@
 import { addTo } from '../log/listsBy.ts';
-import { ranConcurrently } from './activity.ts';
+import { areDisjoint, ranConcurrently } from './activity.ts';
 import { activitiesOf, addGroup, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
+import { CERTAIN_HOST, hostWords, seriesOf } from './hostWords.ts';
 
 /**
  * Merges the groups that belong to one server. Groups with the same id are merged unless their hosts or
@@ -96,6 +97,15 @@ function join(server: ServerGroup, group: Group): void {
 
 const isOnDisk = ({ logs }: Group): boolean => logs.some(({ uri }) => uri.startsWith('file:'));
 
+/** Whether two groups are in the folders of different hosts of one series, such as `zk-1` and `zk-2`. */
+function areFiledApart(a: Group, b: Group): boolean {
+  const hostsOf = ({ names }: Group): string[] =>
+    names.flatMap(hostWords).filter((word) => CERTAIN_HOST.test(word));
+  return (
+    areDisjoint(hostsOf(a), hostsOf(b)) && !areDisjoint(hostsOf(a).map(seriesOf), hostsOf(b).map(seriesOf))
+  );
+}
+
 /**
  * Returns a test of whether a server with the same id can be merged with a group. They must not have run at
  * the same time, and must share a host or address if both name any.
@@ -109,6 +119,7 @@ function canMergeWith(group: Group): (server: ServerGroup) => boolean {
     );
     if (pairs.length > 0 && !pairs.some(([values, other]) => values.some((value) => other.has(value))))
       return false;
+    if (pairs.length === 0 && areFiledApart(group, existing)) return false;
     return !activitiesOf(existing).some((a) => activities.some((b) => ranConcurrently(a, b)));
   };
 }

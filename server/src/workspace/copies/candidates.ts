@@ -2,7 +2,7 @@ import { basename, dirname, sep } from 'node:path';
 import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { isNumbered } from '../../grouping/hostFolders.ts';
-import { hostWords } from '../../grouping/hostWords.ts';
+import { CERTAIN_HOST, hostWords } from '../../grouping/hostWords.ts';
 import { cachedByText } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -23,7 +23,6 @@ export interface Candidate extends Sample {
 const MAX_COMPARED = 24;
 /** Among fewer logs, one of an unknown host is compared with all others. */
 const FEW_LOGS = 200;
-const CERTAIN_HOST = /^(?:zk|zoo|node|server|host)-\d/;
 /** Numbered folders that are not hosts. */
 const COLLECTION =
   /^(?:download|day|week|copy|backup|part|run|case|ticket|bundle|collection|logs?|version)(?![a-z])/i;
