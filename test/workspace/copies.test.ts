@@ -116,6 +116,7 @@ describe('a copy', () => {
     const ensemble = await (await createWorkspace(folder).snapshot()).ensemble();
     assert.ok(ensemble.memberOf(folder.uri('server.log')));
     assert.equal(ensemble.memberOf(folder.uri('server.log')), ensemble.memberOf(folder.uri('server.log.1')));
+    assert.match(ensemble.roster.assumptions[0]?.text ?? '', /server\.log\.1 and .* are assumed/);
   });
 
   it('may span rotated files', async () => {
@@ -187,7 +188,7 @@ describe('finding copies', () => {
   async function stepsFor(files: AnyFiles): Promise<number> {
     const snapshot = await createWorkspace(new LogFolder(files)).snapshot();
     const steps = await countAsyncSteps(() => findCopies(snapshot));
-    return [...steps].reduce((sum, [name, count]) => sum + (name.includes('/copies/') ? count : 0), 0);
+    return [...steps].reduce((sum, [name, count]) => sum + (name.includes(' of node:') ? 0 : count), 0);
   }
   const worker =
     (id: number): Layout =>

@@ -20,6 +20,8 @@ export interface CollectedFile {
   readonly facts: readonly LocatedFact[];
   /** The myid or name of the server that the user assigned it to. */
   readonly assignedTo?: string | undefined;
+  /** Set if `stem` is that of a copy of it. That does not show that one server wrote the other rotated files. */
+  readonly hasAdoptedStem?: boolean;
   /** The URI of a log that has some of its records. */
   readonly original?: string | undefined;
   /** Set for a server log with timestamps. */

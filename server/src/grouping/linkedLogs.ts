@@ -34,7 +34,9 @@ export function linkedLogs(
   peerAddresses: () => readonly (readonly string[])[],
 ): CollectedFile[][] {
   const dated = logs.filter(({ activity, assignedTo }) => activity && assignedTo === undefined);
-  const rotations = [...listsBy(dated, ({ stem }) => stem).values()];
+  const rotations = [
+    ...listsBy(dated, ({ stem, uri, hasAdoptedStem }) => (hasAdoptedStem ? uri : stem)).values(),
+  ];
   if (rotations.length < 2) return rotations;
   const peers = peerAddresses();
   const sets: Series[][] = [];

@@ -163,6 +163,7 @@ export async function rosterOf(
     ...logs.map((log): CollectedFile => ({
       ...placeOf(log, names.get(log.path ?? ''), settings),
       stem: stems.get(log.uri) ?? stemOf(log),
+      hasAdoptedStem: stems.has(log.uri) && stems.get(log.uri) !== stemOf(log),
       kind: log.dialect.catalogue ? 'server-log' : 'log',
       isInProgramFolder:
         programs.has(names.get(log.path ?? '')) ||
