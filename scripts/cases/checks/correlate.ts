@@ -48,10 +48,7 @@ export const witnessesCommand = ({ paths, zone, at }: WitnessesCheck): string[] 
 
 /** Checks which clients lost their connection, by their logs alone. */
 export async function* checkWitnesses(check: WitnessesCheck, product: Product): Failures {
-  const { state } = await product.json<{ state: { clients?: { lost: string[]; others: string[] } } }>(
-    witnessesCommand(check),
-    DISTANT_ZONE,
-  );
+  const { state } = await product.json<Correlation>(witnessesCommand(check), DISTANT_ZONE);
   const { lost = [], others = [] } = state?.clients ?? {};
   const isExact =
     lost.length === check.lost.length && check.lost.every((host) => lost.some((name) => name.includes(host)));

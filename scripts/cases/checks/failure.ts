@@ -24,7 +24,7 @@ export function* matchPatterns(
 ): Generator<Failure, void> {
   for (const pattern of mustNotSay) {
     const match = new RegExp(pattern, flags).exec(text);
-    if (match) yield wrong(`says "${match[0].slice(0, 200)}"`);
+    if (match) yield wrong(`says "${unwrapped(match[0]).slice(0, 200)}"`);
   }
   for (const pattern of mustSay)
     if (!new RegExp(pattern, flags).test(text)) yield incomplete(`does not say /${pattern}/`);
