@@ -60,7 +60,11 @@ it(`${REQUEST_COUNT} requests leak neither memory nor file descriptors`, async (
     // A log that is created and deleted.
     async (round) => {
       const name = `passing/zookeeper-${round}.log`;
-      const temporaryUri = folder.write(name, `Collected again\n${incident['node8/log/zookeeper.log']}`);
+      // With the same timestamps, it would be left out as a copy.
+      const temporaryUri = folder.write(
+        name,
+        incident['node8/log/zookeeper.log'].replace(/,\d{3} /g, ',999 '),
+      );
       const answer = (await client.execute('logLens.correlate', { uri, line: 10 })) as Correlation;
       assert.ok(answer.logs.some((log) => log.uri === temporaryUri));
       rmSync(folder.at(name));
