@@ -4,6 +4,7 @@ import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments, cachedByKey } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { Yielder } from '../../reading/yielder.ts';
+import { withinDecompressionLimit } from '../nodes/ensemble.ts';
 import type { Settings } from '../settings.ts';
 import type { ContextOf } from '../snapshotContext.ts';
 import { type Candidate, findCandidates, mayRepeat, reachOf } from './candidates.ts';
@@ -39,7 +40,10 @@ const LOG_NAME = /\.(?:log|out)\b/;
 export function findCopies(files: Files): Promise<Copies> {
   const { logs, otherLogs, settings } = files.context.partOf?.parent ?? files;
   let bytes = 0;
-  const comparable = [...logs, ...otherLogs]
+  const comparable = [
+    ...withinDecompressionLimit(logs, files.context.limits?.maxDecompressedBytes),
+    ...otherLogs,
+  ]
     .filter(({ decoded, quoted, dialect }) => !decoded && !quoted && dialect.timeBase !== 'none')
     .sort((a, b) => a.size - b.size)
     .filter(
