@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import { END_ORDER, type EndReport, REPORT_SLACK_MS } from './endReport.ts';
 import { endInOutput, isCrashOfServer, timeLineOf } from './jvm.ts';
-import { lastErrorIn, lastRecordsOf } from './lastRecords.ts';
+import { anyLogEndsWith, ENDING_WORD, lastErrorIn, lastRecordsOf } from './lastRecords.ts';
 import { parseLineTime } from './parseLineTime.ts';
 import { logCovering, type SystemLog, systemLogsOf, timesOf } from './systemLog.ts';
 
@@ -21,6 +21,7 @@ type DatedEnd = ClientEnd & { readonly at: Instant; readonly mayBeOfOther?: bool
 
 /** A start script may clean up for this long before systemd sees it exit, in ms. */
 export const CLEANUP_MS = 10_000;
+const FATAL_OUTPUT = /# |ing due to |thread "main"|EPERM/;
 
 /**
  * Finds why the process of a client ended in a span, the most informative report first. It is known to have run at
@@ -50,8 +51,14 @@ export async function findClientEnds(
   const end = first ?? closedAt ?? (client.span.to <= to ? client.span.to : undefined);
   if (end === undefined || reports.some(({ how, stop }) => stop ?? (how !== 'sigkill' && how !== 'failed')))
     return reports;
-  const records = await lastRecordsOf(client, { from: since, to: end }).catch(() => []);
   const isKnownGone = (first ?? closedAt) !== undefined;
+  // Most logs end because they were collected.
+  if (
+    !isKnownGone &&
+    !(await anyLogEndsWith(client, [ENDING_WORD, FATAL_OUTPUT, /\bCRIT/]).catch(() => false))
+  )
+    return [];
+  const records = await lastRecordsOf(client, { from: since, to: end }).catch(() => []);
   const printed =
     fatalOutputIn(records.flatMap(({ lines }) => lines)) ??
     (isKnownGone ? await endInConsoleFile(client, end, cluster) : undefined);
@@ -63,7 +70,7 @@ const rank = ({ how }: ClientEnd): number => END_ORDER.findIndex((other) => othe
 
 /** Finds what a JVM prints as it dies. An OutOfMemoryError in one thread does not end the process. */
 function fatalOutputIn(lines: AttachedFile['lines']): ClientEnd | undefined {
-  const end = endInOutput(lines.filter(({ text }) => /# |ing due to |thread "main"|EPERM/.test(text)));
+  const end = endInOutput(lines.filter(({ text }) => FATAL_OUTPUT.test(text)));
   return end && { ...end, at: undefined };
 }
 

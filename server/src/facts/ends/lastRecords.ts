@@ -4,8 +4,10 @@ import type { LogRecord } from '../../log/record.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { isError } from '../../protocol/rankLogs.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { BLOCK_BYTES } from '../../reading/indexing/timeIndex.ts';
 import { sectionOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
+import { bytesAt } from '../../reading/source/byteSource.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { RawLine } from '../attachments/attachments.ts';
 import { shortMessage } from '../routine/shortMessage.ts';
@@ -23,6 +25,21 @@ const MAX_BLOCKS = 2;
 
 /** Matches a message with which any program says that it ends. */
 export const ENDING_WORD = /\b(?:fatal|aborting|exiting|halting|terminating|shut(?:ting)? ?down)\b/i;
+
+/** Whether the end of any log of a client matches a pattern. This needs no index. Rejects with an I/O error. */
+export async function anyLogEndsWith(client: ClientLog, patterns: readonly RegExp[]): Promise<boolean> {
+  const length = MAX_BLOCKS * BLOCK_BYTES;
+  for (const { log } of [...client.parts, ...client.otherLogs]) {
+    if (log.quoted || log.compressed?.isUnpacked() === false) continue;
+    // Other programs may go on writing to a shared file.
+    if (log.isOwn) return true;
+    const tail = String(
+      await log.read((source) => bytesAt(source, Math.max(0, source.size - length), length)),
+    );
+    if (patterns.some((pattern) => pattern.test(tail))) return true;
+  }
+  return false;
+}
 
 /** Reads the last seconds that each log of a client has in a span, in time order. Rejects with an I/O error. */
 export async function lastRecordsOf(client: ClientLog, span: Interval): Promise<LastRecord[]> {
