@@ -26,7 +26,7 @@ describe('the budget of work for the logs of other programs', () => {
       const { out } = await runCli(['incidents', path, '--zone', 'UTC', '--no-cache']);
       assert.match(out, /In common .*copying the volume/);
     });
-    const parsing = stepsIn(steps, 'readTimedLine');
+    const parsing = stepsIn(steps, 'readSyslogRecord');
     assert.ok(parsing > 0 && parsing < noise.length, `${parsing} steps`);
   });
 

@@ -72,14 +72,16 @@ it('finds the addresses and settings that are logged far from the ends and start
 });
 
 describe('the row limit', () => {
-  /** A day's log with 6,000 slow writes. */
-  const flood = (day: number): string =>
+  /** A day's log with 6,000 slow writes. With another `ms`, it is no copy. */
+  const flood = (day: number, ms: number): string =>
     Array.from({ length: 6_000 }, (_, index) => {
       const time = new Date(Date.UTC(2026, 5, day, 0, 0, 14 * index)).toISOString().slice(0, 19);
-      return `${time},000 [myid:1] - WARN  [SyncThread:1:FileTxnLog@394] - fsync-ing the write ahead log in SyncThread:1 took ${1_000 + index}ms which will adversely effect operation latency. File size is 67108880 bytes. See the ZooKeeper troubleshooting guide\n`;
+      return `${time},00${ms} [myid:1] - WARN  [SyncThread:1:FileTxnLog@394] - fsync-ing the write ahead log in SyncThread:1 took ${1_000 + index}ms which will adversely effect operation latency. File size is 67108880 bytes. See the ZooKeeper troubleshooting guide\n`;
     }).join('');
   const scan = async (days: number[]): Promise<{ out: string; records: number }> => {
-    const { path } = new LogFolder(new Map(days.map((day, age) => [`zookeeper.log.${age + 1}`, flood(day)])));
+    const { path } = new LogFolder(
+      new Map(days.map((day, age) => [`zookeeper.log.${age + 1}`, flood(day, age)])),
+    );
     const { out, steps } = await countedRun(path, 'incidents', '--zone', 'UTC');
     return { out, records: steps.get('pass scanLog')?.records ?? NaN };
   };

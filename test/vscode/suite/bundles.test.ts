@@ -1,24 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
-import * as zlib from 'node:zlib';
 import * as vscode from 'vscode';
-import { pack } from 'tar-stream';
 import type { Correlation } from '#protocol';
 import { hoverAt, knownEvent, logUri, openLog } from './incident';
+import { tarGz } from './tarGz';
 
 const SCHEME = 'log-lens-bundle';
 const LOG_IN_ARCHIVE = 'var/log/zookeeper/zookeeper.log';
-
-/** A tar.gz of these files. */
-async function tarGz(files: Readonly<Record<string, Buffer>>): Promise<Buffer> {
-  const tar = pack();
-  for (const [name, bytes] of Object.entries(files)) tar.entry({ name }, bytes);
-  tar.finalize();
-  const parts: Buffer[] = [];
-  for await (const part of tar as AsyncIterable<Buffer>) parts.push(part);
-  return zlib.gzipSync(Buffer.concat(parts));
-}
 
 describe('Log bundles', function () {
   this.timeout(120_000);
@@ -96,8 +85,12 @@ describe('Log bundles', function () {
   });
 
   it('include JSON exports, whose log is correlated and can be opened', async () => {
-    // A copy of the whole log would be left out.
-    const lines = fs.readFileSync(log.fsPath, 'utf8').trimEnd().split('\n').slice(1);
+    // With the same timestamps, it would be left out as a copy.
+    const lines = fs
+      .readFileSync(log.fsPath, 'utf8')
+      .replace(/,\d{3} /g, ',999 ')
+      .trimEnd()
+      .split('\n');
     const entries = lines.map((textPayload) => ({ textPayload })).reverse();
     fs.writeFileSync(path.join(folder, 'export.json'), JSON.stringify(entries, undefined, 2));
     const { logs } = await vscode.commands.executeCommand<Correlation>('logLens.correlate', {

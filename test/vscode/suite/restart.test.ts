@@ -1,14 +1,13 @@
 import * as assert from 'node:assert/strict';
 import * as fs from 'node:fs';
+import * as os from 'node:os';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
-import { hoverAt, knownEvent, logUri, openLog, until } from './incident';
+import { hoverAt, knownEvent, logUri, openLog, readLog, until } from './incident';
+import { tarGz } from './tarGz';
 
-const sample = (): vscode.Uri => {
-  const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
-  return vscode.Uri.file(path.join(extension?.extensionPath ?? '', 'dist/tcpmon-incident.tar.zst'));
-};
+const archive = vscode.Uri.file(path.join(os.tmpdir(), `log-lens-restart-${process.pid}.tar.gz`));
 
 /** Returns the pids of the language servers that this extension host started. */
 function languageServers(): number[] {
@@ -38,14 +37,18 @@ describe('A language server that crashes', function () {
   after(async () => {
     await vscode.commands.executeCommand('logLens.closeLogBundle', {
       kind: 'root',
-      file: sample().toString(),
+      file: archive.toString(),
     });
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+    fs.rmSync(archive.fsPath, { force: true });
   });
 
   it('is restarted, and answers as before from open tabs and archives', async () => {
+    // With the same timestamps, it would be left out as a copy.
+    const text = readLog(pivot.file).replace(/,\d{3} /g, ',999 ');
+    fs.writeFileSync(archive.fsPath, await tarGz({ 'zookeeper.log': Buffer.from(text) }));
     await openLog(uri);
-    await vscode.commands.executeCommand('logLens.openLogBundle', sample());
+    await vscode.commands.executeCommand('logLens.openLogBundle', archive);
     const logs = async (): Promise<string[]> => {
       const params = { uri: uri.toString(), line: pivot.line - 1, provisional: false };
       const answer = await vscode.commands.executeCommand<Correlation>('logLens.correlate', params);

@@ -3,7 +3,9 @@ import * as vscode from 'vscode';
 import type { Correlation } from '#protocol';
 import { hoverAt, openLog, writeLog } from './incident';
 
-const LINE = '2021-03-04 10:32:31,100 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n';
+/** Each log has its own time, so that none is a copy. */
+const lineAt = (ms: number): string =>
+  `2021-03-04 10:32:${(31 + ms / 1000).toFixed(3).replace('.', ',')} [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n`;
 const COUNT = 1_000;
 
 // Runs last: with this many logs, the language server starts a worker thread, which would still be running
@@ -11,7 +13,9 @@ const COUNT = 1_000;
 describe('A thousand logs', () => {
   let logs: vscode.Uri[] = [];
   before(() => {
-    logs = Array.from({ length: COUNT }, (_, at) => writeLog(`many/zk-${at % 5}/zookeeper.log.${at}`, LINE));
+    logs = Array.from({ length: COUNT }, (_, at) =>
+      writeLog(`many/zk-${at % 5}/zookeeper.log.${at}`, lineAt(at)),
+    );
   });
   after(async () => {
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
@@ -19,7 +23,7 @@ describe('A thousand logs', () => {
   });
 
   it('have hovers and correlations, like a few logs', async () => {
-    const uri = writeLog('many/zk-0/zookeeper.log', LINE);
+    const uri = writeLog('many/zk-0/zookeeper.log', lineAt(COUNT));
     await openLog(uri);
     assert.match(await hoverAt(uri, new vscode.Position(0, 12)), /2021/);
     const params = { uri: uri.toString(), line: 0, provisional: false };
