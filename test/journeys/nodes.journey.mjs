@@ -131,9 +131,9 @@ function writeExtraLogs(folder) {
     'incident/$(zap) **stray**/zookeeper.log',
     '2023-10-24 10:30:00,000 [myid:] - INFO  [QuorumPeer[myid=9](plain=10.9.9.9:2181)(secure=disabled):QuorumPeer@1] - LOOKING\n',
   );
-  for (const name of ['one', 'two'])
+  for (const [ms, name] of ['one', 'two'].entries())
     write(
       `loose/${name}.log`,
-      '2023-10-24 10:30:00,000 [myid:] - INFO  [main:ZooKeeperServer@1] - Reading snapshot /data/version-2/snapshot.1\n',
+      `2023-10-24 10:30:00,00${ms} [myid:] - INFO  [main:ZooKeeperServer@1] - Reading snapshot /data/version-2/snapshot.1\n`,
     );
 }
