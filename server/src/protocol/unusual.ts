@@ -33,6 +33,8 @@ export interface UnusualRow {
   count: number;
   /** One to three. The first is the most specific, and is at `instant`. */
   lines: IncidentLine[];
+  /** In a correlation: its place by weight, from 0. */
+  rank?: number;
 }
 
 /** Returns the label of a row if its line would be misread without it. */
@@ -43,6 +45,8 @@ export const neededLabelOf = ({ label }: UnusualRow): string | undefined =>
 export interface Unusual {
   /** In time order. */
   rows: UnusualRow[];
+  /** In a correlation: the best of the omitted rows, in time order. */
+  folded?: UnusualRow[];
   /** How many rows were left out, because they are more common or further from the trouble. */
   omitted: number;
   /** How many records were compared. */

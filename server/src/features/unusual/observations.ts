@@ -102,6 +102,8 @@ export interface LocatedObservation extends Observation {
   readonly origin: Origin;
   /** Its weight without its nearness to the trouble. */
   readonly ownWeight: number;
+  /** Below 1 if it shares no host, session or znode with the trouble. */
+  readonly relatedness: number;
   /** Equal for the same observation in other logs. */
   readonly key: string;
   /** False if it is too common to be listed, unless it is unusual in another log. */
@@ -129,10 +131,11 @@ export function observe(message: LoggedMessage, surroundings: Surroundings): Loc
     const isExpected = focus.isDuringTrouble(at) || !(found.kind === 'rate' || reportsTrouble(message));
     const weight =
       found.weight * (isExpected && isFromClientLibrary(message.template.text) ? FACTORS.clientLibrary : 1);
-    const ownWeight = weight * relatednessOf(message, origin);
+    const relatedness = relatednessOf(message, origin);
+    const ownWeight = weight * relatedness;
     const key = keyAcrossLogs(found, surroundings);
     const standsAlone = weight >= MIN_WEIGHT;
-    return { ...found, log, origin, key, standsAlone, ownWeight, weight: ownWeight * nearness };
+    return { ...found, log, origin, key, standsAlone, relatedness, ownWeight, weight: ownWeight * nearness };
   });
 }
 

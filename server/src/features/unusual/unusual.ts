@@ -13,7 +13,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unusualInExcerpts } from '../incidents/unusualInExcerpts.ts';
 import { isHarmlessWork } from '../findings/harm.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
-import { findEvents } from './events.ts';
+import { findEvents, type UnusualEvent } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
 import { belongsToOtherFinding } from './otherFindings.ts';
@@ -37,6 +37,8 @@ export interface UnusualQuestion extends Partial<Span> {
   readonly except?: readonly LineLocation[];
   /** Above {@link MAX_ROWS}, rows far from the trouble are listed too. */
   readonly maxRows?: number;
+  /** Chooses the rows itself, best first. Each row then has its `rank`. */
+  readonly choose?: (bestFirst: readonly UnusualEvent[], focus: Focus) => UnusualEvent[];
   /** `near` reads large logs only just before `at`. */
   readonly scope?: Scope | 'near';
 }
@@ -67,6 +69,7 @@ export async function findUnusual(
     at,
     storyOf,
     except = [],
+    choose,
     scope = 'all',
     maxRows = MAX_ROWS,
     ...span
@@ -100,10 +103,10 @@ export async function findUnusual(
   const listsAll = maxRows > MAX_ROWS || (!at && (!hasFault || span.from !== undefined));
   const isOfOther = storyOf && (await belongsToOtherFinding(storyOf, outages, snapshot, control));
   const own = isOfOther ? events.filter((event) => fitsStory(event, focus) && !isOfOther(event)) : events;
-  const listed = listsAll ? own : at ? nearMoment(own, focus) : nearTrouble(own, focus);
-  const rows = await mapConcurrently(listed.slice(0, maxRows), 1, (event) => {
+  const listed = listsAll ? own : (choose ?? (at ? nearMoment : nearTrouble))(own, focus);
+  const rows = await mapConcurrently(listed.slice(0, maxRows), 1, async (event) => {
     control.signal?.throwIfAborted();
-    return rowOf(event, snapshot);
+    return { ...(await rowOf(event, snapshot)), ...(choose && { rank: listed.indexOf(event) }) };
   });
   const cited = [...except, ...rows.flatMap(({ lines }) => lines)];
   const quoted = (isChosen || at ? [] : await quotedRows(snapshot, question, control)).filter(
