@@ -3,8 +3,10 @@ import type { ServerPause } from '../facts/cluster.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Finding } from './rule.ts';
 
+type Paused = Pick<Finding, 'pause' | 'longerPause'>;
+
 /** Formats the length of the longest pause or freeze among some findings; empty if there was none. */
-export function longestPause(findings: readonly Pick<Finding, 'pause'>[], isCompact = false): string {
+export function longestPause(findings: readonly Paused[], isCompact = false): string {
   const longest = longestOf(findings);
   if (!longest) return '';
   const duration = formatDuration(longest.to - longest.from);
@@ -20,7 +22,7 @@ export const pauseName = ({ title }: ServerPause): string =>
  * Formats the longest pause of several servers, to follow "up to". A pause that was inferred, not logged,
  * gets "about" or "or more".
  */
-export function upperBoundOfPauses(findings: readonly Pick<Finding, 'pause'>[]): string {
+export function upperBoundOfPauses(findings: readonly Paused[]): string {
   const longest = longestOf(findings);
   if (!longest) return '';
   const duration = formatDuration(longest.to - longest.from);
@@ -28,5 +30,7 @@ export function upperBoundOfPauses(findings: readonly Pick<Finding, 'pause'>[]):
   return longest.location ? duration : t('about {0}', duration);
 }
 
-const longestOf = (findings: readonly Pick<Finding, 'pause'>[]): Finding['pause'] =>
-  findings.flatMap(({ pause }) => pause ?? []).sort((a, b) => b.to - b.from - (a.to - a.from))[0];
+const longestOf = (findings: readonly Paused[]): Finding['pause'] =>
+  findings
+    .flatMap(({ pause, longerPause }) => longerPause ?? pause ?? [])
+    .sort((a, b) => b.to - b.from - (a.to - a.from))[0];

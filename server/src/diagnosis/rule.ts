@@ -133,6 +133,8 @@ export interface Finding extends BaseFinding {
   readonly isRemark?: true;
   /** The pause or freeze that is the cause. */
   readonly pause?: ServerPause;
+  /** A longer pause that followed it in the same outage. */
+  readonly longerPause?: ServerPause;
   /**
    * Set if the process ended. Whether it was stopped on purpose, as in a rolling restart: `yes` for an orderly
    * stop, `maybe` if the logs do not show how it ended, and `no` for a failure.
@@ -165,6 +167,8 @@ export interface ProblemFinding extends BaseFinding, Interval {
   readonly count: number;
   /** True if only a part of large logs was counted. */
   readonly atLeast?: true;
+  /** If it counts the stalls of a server: the longest, in ms. */
+  readonly longestStallMs?: number;
   /** Who is affected, if not one of `servers`: for example, the address of a client. */
   readonly subject?: string;
   /** The lines that `count` counts, in time order. Correlate shows those around its own line. */

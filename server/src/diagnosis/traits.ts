@@ -3,9 +3,14 @@
 import { categoryOf, isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause } from '../protocol/incidents.ts';
 import type { RuleTraits } from './rule.ts';
+import { slowFsync } from './rules/disk/slowFsync.ts';
 import { startFailed } from './rules/ended/startFailed.ts';
 import { stopped } from './rules/ended/stopped.ts';
 import { rules } from './rules/index.ts';
+import { followingError } from './rules/internal/following.ts';
+import { idleElectionLink } from './rules/network/idleElectionLink.ts';
+import { proxy } from './rules/network/proxy.ts';
+import { connectionReset } from './rules/network/reset.ts';
 import { applicationPause } from './rules/pauses/applicationPause.ts';
 import { frozen } from './rules/pauses/frozen.ts';
 import { closedCleanly } from './rules/sessions/closedCleanly.ts';
@@ -54,7 +59,13 @@ const LOGGED_FAULTS: ReadonlySet<CauseCategory> = new Set([
 export const isFaultLogged = (cause: Cause): boolean => LOGGED_FAULTS.has(categoryOf(cause));
 
 /** Whether the process ended, by a crash or otherwise. */
-export const endsProcess = ({ kind }: Cause): boolean => kind === 'ended' || kind === 'crashed';
+export const endsProcess = (cause: Cause): boolean =>
+  cause.kind === 'ended' || (cause.kind === 'crashed' && !isRetried(cause));
+
+/** Whether an error ends only one attempt to follow the leader. */
+export const isRetried = ({ id }: Cause): boolean => id === followingError.id;
+
+export const isSlowFsync = ({ id }: Cause): boolean => id === slowFsync.id;
 
 export const isOnlyProcessEnd = (cause: Cause): boolean => traitsOf(cause).isOnlyProcessEnd === true;
 
@@ -91,6 +102,15 @@ export const isOrderlyClose = ({ id }: Cause): boolean => id === closedCleanly.i
 
 /** Whether a network fault is the cause, or the cause is unknown. */
 export const mayBeNetworkFault = ({ kind }: Cause): boolean => kind === 'network' || kind === 'unknown';
+
+/** Whether a link that loses packets at random can leave the lines of this cause. */
+export const mayBePacketLoss = (cause: Cause): boolean =>
+  categoryOf(cause) === 'network'
+    ? ![idleElectionLink, proxy, connectionReset].some(({ id }) => id === cause.id)
+    : hasNoCause(cause);
+
+/** Whether the fault itself is unknown. A short timeout only turns it into an outage. */
+export const hasNoCause = (cause: Cause): boolean => isUnknownCause(cause) || isAggravating(cause);
 
 /** Whether all that the logs show is that the server and its peers lost contact. */
 export const isLossOfContact = (cause: Cause): boolean =>

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { diagnoseExpiries } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
 import type { Cluster } from '../facts/cluster.ts';
+import { historyOf } from '../facts/history/history.ts';
 import { keepNewest } from '../facts/omissions.ts';
 import { type ExpiryBurst, expiryBursts } from '../facts/sessions/expiries.ts';
 import type { Interval } from '../log/instant.ts';
@@ -9,6 +10,8 @@ import type { Interval } from '../log/instant.ts';
 /** Many sessions that expired at once although no server dropped out. */
 export interface ExpiredSessions extends ExpiryBurst {
   readonly cause: Diagnosed<Finding>;
+  /** Whether the logs show every server as available at that time. */
+  readonly wereAllServing: boolean;
 }
 
 /** Only this many of the latest bursts are analysed. */
@@ -32,6 +35,13 @@ export async function findExpiredSessions(
   const newest = keepNewest(unexplained, MAX_BURSTS, cluster, () =>
     t('Only the last {0} bursts of expired sessions are listed.', MAX_BURSTS),
   );
-  for (const burst of newest) diagnosed.push({ ...burst, cause: await diagnoseExpiries(burst, cluster) });
+  for (const burst of newest)
+    diagnosed.push({
+      ...burst,
+      cause: await diagnoseExpiries(burst, cluster),
+      wereAllServing: historyOf(cluster)
+        .at(burst.from)
+        .states.every(({ serving }) => serving === 'yes'),
+    });
   return diagnosed;
 }

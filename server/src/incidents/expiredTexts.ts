@@ -10,8 +10,15 @@ const texts = (...brief: string[]): Pick<IncidentTexts, 'words' | 'brief'> => ({
   brief,
 });
 
-/** The texts for many sessions that expired while every server was available. */
-export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions): IncidentTexts {
+/** The texts for many sessions that expired outside any known outage. */
+export function expiredTexts({
+  count,
+  from,
+  to,
+  server,
+  cause,
+  wereAllServing,
+}: ExpiredSessions): IncidentTexts {
   if (cause.pause)
     return {
       ...texts(
@@ -26,15 +33,19 @@ export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions
       title: labelWithServers(withAmount(cause.label, formatDuration(cause.pause.to - cause.pause.from)), [
         server,
       ]),
+      label: cause.label,
       effect: t('{0} sessions expired · no server dropped out', count),
     };
   const span = to - from < 1_000 ? t('within a second') : t('within {0}', formatDuration(to - from));
   return {
     ...texts(
-      t('{0} sessions expired {1} while all servers were available.', count, span),
+      wereAllServing
+        ? t('{0} sessions expired {1} while all servers were available.', count, span)
+        : t('{0} sessions expired {1}.', count, span),
       t('Their clients {0}.', cause.verbPhrase),
     ),
     title: t('{0} sessions expired', count),
-    effect: t('{0} · all servers available', span),
+    label: t('Expired sessions'),
+    effect: wereAllServing ? t('{0} · all servers available', span) : span,
   };
 }

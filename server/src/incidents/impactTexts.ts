@@ -17,6 +17,9 @@ export interface Impact {
   readonly sentence: string;
   /** True if it says only that the logs do not show this. */
   readonly isUnknown?: true;
+  /** The length of the incident, if the sentence states it. */
+  readonly duration?: string;
+  readonly isQuorumKept?: true;
 }
 
 /**
@@ -78,7 +81,7 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
   if (voters <= 1) return undefined;
   return incident.isQuorumLostLater
     ? { short: t('quorum kept at first'), sentence: t('The quorum was kept at first.') }
-    : { short: t('quorum kept'), sentence: t('The quorum was kept.') };
+    : { short: t('quorum kept'), sentence: t('The quorum was kept.'), isQuorumKept: true };
 }
 
 /** Leaves out the sentence about the quorum where it adds nothing. */
@@ -144,6 +147,7 @@ export function recoveryImpact(
     return bounds.atLeastMs < (primary.stated ? MIN_NOTICEABLE_MS : 1_000)
       ? { short: t('duration unknown'), sentence: t('The duration is unknown.') }
       : {
+          duration,
           short: t('lasted {0}', duration),
           sentence:
             subject === undefined
@@ -152,11 +156,13 @@ export function recoveryImpact(
         };
   if (outages.some((outage) => endsWithRemoval(outage) && outage.to === to))
     return {
+      duration,
       short: t('removed after {0}', duration),
       sentence: t('The incident ended after {0}, when a reconfiguration removed the server.', duration),
     };
   if (kind === 'not-joined')
     return {
+      duration,
       short: t('joined after {0}', duration),
       sentence: t('{0} joined after {1}.', subject ?? t('All'), duration),
     };
@@ -167,6 +173,7 @@ export function recoveryImpact(
     primary.lostRole.role === 'standalone'
   )
     return {
+      duration,
       short: t('over after {0}', duration),
       sentence: t('The incident was over after {0}.', duration),
     };
@@ -176,6 +183,7 @@ export function recoveryImpact(
       : { short: t('rejoined immediately'), sentence: t('{0} rejoined immediately.', subject) };
   return subject === undefined
     ? {
+        duration,
         short: t('all rejoined after {0}', duration),
         sentence:
           bounds.start === 'assumed'
@@ -188,6 +196,7 @@ export function recoveryImpact(
               ),
       }
     : {
+        duration,
         short: t('rejoined after {0}', duration),
         sentence:
           subject === t('It')

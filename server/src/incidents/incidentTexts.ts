@@ -22,7 +22,7 @@ import { labelWithServers, titleOf } from './titles.ts';
 /** The texts of an incident: its description, and its label and effect for a row of a list. */
 export type IncidentTexts = Pick<
   Incident,
-  'firstWasLeader' | 'words' | 'brief' | 'impact' | 'title' | 'effect'
+  'firstWasLeader' | 'words' | 'brief' | 'impact' | 'title' | 'effect' | 'label' | 'duration' | 'quorumKept'
 >;
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
@@ -79,6 +79,9 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     ]),
     impact: [...effects, ...impact],
     title: titleOf(incident, similar),
+    label: cause.label,
+    ...(recovery.duration && { duration: recovery.duration }),
+    ...(parts.some(({ isQuorumKept }) => isQuorumKept) && { quorumKept: true }),
     effect: joinParts([
       quorum?.short,
       recovery.short,
@@ -222,7 +225,7 @@ export function failedElection({
   isQuorumUnknown,
 }: DiagnosedIncident): Interval | undefined {
   if (mayBeNetworkFault(primary.cause) || isQuorumUnknown || kind === 'not-joined') return undefined;
-  const election = longestElection(primary);
+  const election = primary.cause.longerPause ? undefined : longestElection(primary);
   return election && election.to - election.from >= noWritesMs + 2 * primary.server.timeoutMs
     ? election
     : undefined;
@@ -255,6 +258,9 @@ function restartSeriesTexts(
   const recovery = isOpen ? recoveryImpact(incident, undefined, cluster) : undefined;
   const impact = [stillOutText(incident) ?? [], recovery?.sentence ?? [], quorum?.sentence ?? []].flat();
   const [fault] = incident.faults ?? [];
+  const label =
+    fault?.label ??
+    (incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)'));
   const brief = [...(incident.work ?? []), ...impact];
   return {
     brief,
@@ -263,11 +269,8 @@ function restartSeriesTexts(
       ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step }))),
     ]),
     impact,
-    title: labelWithServers(
-      fault?.label ??
-        (incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)')),
-      fault?.servers ?? servers,
-    ),
+    title: labelWithServers(label, fault?.servers ?? servers),
+    label,
     effect: joinParts([quorum?.short, recovery?.short ?? t('took {0}', duration)]),
   };
 }

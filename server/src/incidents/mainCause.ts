@@ -1,5 +1,5 @@
 import type { Diagnosed, DiagnosedOutage, Finding, Repair } from '../diagnosis/rule.ts';
-import { mayDamageData } from '../diagnosis/traits.ts';
+import { isNetworkFault, isRetried, isSlowFsync, mayDamageData } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
 import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
@@ -38,7 +38,7 @@ export function mainCauseOf({
   const isStillBlocking = outage?.isOpen && joinFailure?.certainty === 'proven' && !mayBeDamageFromFirstCause;
   const prefersJoinFailure = isOnlyTrigger || primary.cause.certainty !== 'proven' || isStillBlocking;
   const main =
-    outage && joinFailure && prefersJoinFailure
+    outage && joinFailure && prefersJoinFailure && !isBriefRetry(joinFailure, outage, primary.cause)
       ? { cause: joinFailure, outage }
       : { cause: primary.cause, outage: primary };
   const otherFaults = [...new Set(withJoinCause)].filter(
@@ -66,6 +66,20 @@ export function mainCauseOf({
   return { ...main, alsoSeen: [...others, ...otherStalls], otherFaults };
 }
 
+/** A server that is back within this time needed no repair, in ms. */
+const MAX_RETRY_MS = 30_000;
+
+/** Whether failed attempts to rejoin soon healed by themselves, and so say less than the cause of the dropout. */
+const isBriefRetry = (
+  failure: Diagnosed<Finding>,
+  { from, to, isOpen }: DiagnosedOutage,
+  { plannedRestart, isSymptom, pause }: Finding,
+): boolean =>
+  !isOpen &&
+  plannedRestart === undefined &&
+  to - (pause?.to ?? from) <= MAX_RETRY_MS &&
+  (isRetried(failure) || (!isSymptom && failure.certainty !== 'proven' && !isNetworkFault(failure)));
+
 /**
  * Whether a server is proven to be unavailable for a separate fault. A fault between two servers does not
  * count, although each logs it differently.
@@ -87,10 +101,11 @@ const withSameCause = (finding: Diagnosed<Finding>, { outages }: GroupedIncident
 /**
  * Returns the servers that advice for a cause should name: all in the incident that still have that cause.
  */
-export function serversWithCause(finding: Diagnosed<Finding>, incident: GroupedIncident): Server[] {
+export function serversWithCause(finding: Diagnosed<Finding>, incident: DiagnosedIncident): Server[] {
   const findings = withSameCause(finding, incident);
   const remaining = findings.filter(({ repair }) => !repair);
   const all = (remaining.length > 0 ? remaining : findings).flatMap(({ servers }) => servers);
+  if (isSlowFsync(finding)) all.push(...(incident.stalledServers ?? []));
   return [...new Map(all.map((server) => [server.node, server])).values()];
 }
 

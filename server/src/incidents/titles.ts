@@ -25,9 +25,12 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
       other.server !== primary.server &&
       faultKey(other.cause) === faultKey(cause),
   );
+  const withOtherCause = incident.outages.filter(
+    (other) => other.server === primary.server && other.cause.label !== cause.label,
+  );
   const amount =
     kind === 'flapping'
-      ? `${dropoutCount + alsoFlapping.length}×`
+      ? `${dropoutCount - withOtherCause.length + alsoFlapping.length}×`
       : longestPause(
           outages.map((other) => other.cause),
           true,

@@ -76,6 +76,8 @@ export interface SummaryEntry {
   words: string;
   /** The parts of `words`. The first is the headline. */
   sentences?: string[];
+  /** For dropouts with several causes: `Dropped out · server 6 · 5×`. */
+  title?: string;
   cause: IncidentCause;
   harm: Harm;
   /** Indexes into the answer's `incidents`. Empty for a problem. */
@@ -88,6 +90,10 @@ export interface SummaryEntry {
 
 /** Three or more incidents with the same cause and server. The cause may be unknown. */
 export interface Recurrence {
+  /** The first part of `title`. */
+  label?: string;
+  /** The only server that all failed links share, if different servers dropped out. */
+  host?: ServerName;
   cause: IncidentCause;
   /** Indexes into the answer's `incidents`, which lists every one. */
   incidents: number[];
@@ -186,6 +192,11 @@ export interface Incident {
   planned?: LineLocation;
   /** A short label, cause first: `Full GC 15.7 s · server 4`. */
   title: string;
+  /** The cause in `title`, without a length or count. */
+  label?: string;
+  /** How long it lasted, if that is known: `about 8 s`. */
+  duration?: string;
+  quorumKept?: true;
   /** The impact, for the same row: `quorum kept · rejoined after 15.8 s`. */
   effect: string;
   /** A few lines that prove it, in time order. */
@@ -217,6 +228,10 @@ export interface Problem {
   cause: IncidentCause;
   /** What is wrong, in a sentence or two. */
   words: string;
+  /** The sentences for a summary, if they are not the first two of `words`. */
+  brief?: string[];
+  /** Present if a server stalled often, and for long enough to explain timeouts. */
+  chronic?: true;
   /** The sentences of `words` that state the harm to clients, beyond a lost session. */
   clientImpact?: string[];
   /** Set for a client's failures, whose harm does not follow from their cause. */
@@ -361,6 +376,10 @@ export interface Outage extends ServerName {
   endUnknown?: true;
   /** A verb phrase that follows the server's name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;
+  /** Its own cause. Absent if it is only an effect of another outage. */
+  fault?: Pick<IncidentCause, 'id' | 'kind' | 'certainty'> & { label: string };
+  /** Its leader, if the link between them failed. */
+  leader?: ServerName;
   at?: LineLocation;
 }
 

@@ -103,15 +103,16 @@ function toPeriod({ state, pieces }: PieceGroup): ClusterPeriod {
 
 /** Servers without any log do not count as serving, but one whose log begins later or ends earlier does. */
 function servedIn(pieces: readonly Piece[]): NonNullable<ClusterPeriod['served']> {
-  let [fewest, most, untold] = [Infinity, 0, Infinity];
+  let [fewest, most, untold, mostPossible] = [Infinity, 0, Infinity, 0];
   // How many voters were or may have been serving, and how long that count has lasted.
   let possible = { count: 0, ms: 0 };
   for (const { servingCount = 0, unknownCount = 0, from, to } of pieces) {
     const count = servingCount + unknownCount;
     possible = { count, ms: to - from + (count === possible.count ? possible.ms : 0) };
-    if (possible.ms >= MIN_PIECE_MS) fewest = Math.min(fewest, count);
+    if (possible.ms >= MIN_PIECE_MS)
+      [fewest, mostPossible] = [Math.min(fewest, count), Math.max(mostPossible, count)];
     most = Math.max(most, servingCount);
     untold = Math.min(untold, unknownCount);
   }
-  return { fewest: Math.min(fewest - untold, most), most, untold };
+  return { fewest: Math.min(fewest - untold, most), most, untold: Math.max(untold, mostPossible - most) };
 }

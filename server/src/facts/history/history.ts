@@ -4,7 +4,7 @@ import { type Span, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
-import { type Cluster, type Server, isServing } from '../cluster.ts';
+import { type Cluster, type Server, isServing, MAX_UNLOGGED_MS } from '../cluster.ts';
 import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
 import { isQuorum, isQuorumWithout, quorumsOf } from '../quorum.ts';
 import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
@@ -66,7 +66,10 @@ export class History {
 
   /** Combines the states of all servers by ZooKeeper's laws. */
   at(at: number): Moment {
-    const own = this.#servers.map((history) => history.stateAt(at));
+    const own = withoutUnwatchedAbsence(
+      this.#servers.map((history) => history.stateAt(at)),
+      at,
+    );
     // Of two servers that believe to lead, the one that was elected later does.
     const [leader] = own
       .filter(({ server }) => !isStray(server, this.cluster))
@@ -212,6 +215,16 @@ export class History {
       .map((phase) => ({ ...phase, from: Math.max(from, phase.from), to: Math.min(to, phase.to) }));
   }
 }
+
+/** A log that begins with a start says nothing about the time long before, unless a running server missed it. */
+const withoutUnwatchedAbsence = (states: State[], at: number): State[] =>
+  states.some(({ process }) => process === 'running')
+    ? states
+    : states.map((state) =>
+        state.isPresumedOut && !state.absence && (state.server.periods[0]?.from ?? at) - at > MAX_UNLOGGED_MS
+          ? { ...state, isPresumedOut: false, process: 'unknown' }
+          : state,
+      );
 
 /** Whether a server's log has ended. One that lacks the loss of its role may have been cut at any time before. */
 const isPastItsLog = ({ server, nextAbsence }: State, at: number): boolean =>

@@ -1,4 +1,5 @@
-import { type Instant, shift } from '../../log/instant.ts';
+import { type Instant, type Interval, shift } from '../../log/instant.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server, ServerPause } from '../cluster.ts';
 import { messagesOf } from '../messages/messages.ts';
 
@@ -13,15 +14,35 @@ export async function withMonitorCause(pause: ServerPause): Promise<ServerPause>
 /** Whether a server has a GC log that would show a pause at `at`. A restart often overwrites the GC log. */
 export async function hasGcLogAt(at: Instant, { gcLogs, periods }: Server): Promise<boolean> {
   const started = periods.findLast(({ role, from }) => role === 'starting' && from <= at)?.from ?? -Infinity;
+  return (await gcLogSpans(gcLogs)).some((span) => wouldShowGcAt(at, span) && span.to >= started - BOOT_MS);
+}
+
+/** A GC log with the times of its first and last line. */
+type GcLogSpan = Interval & Pick<DatedLog, 'log'>;
+
+export async function gcLogSpans(gcLogs: readonly DatedLog[]): Promise<GcLogSpan[]> {
+  const spans: GcLogSpan[] = [];
   for (const { log, clock } of gcLogs) {
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
     // An unreadable log is reported elsewhere.
     const range = (await log.timeIndex().catch(() => undefined))?.range;
-    if (range && clock.toInstant(range.min) <= at && clock.toInstant(range.max) >= started - BOOT_MS)
-      return true;
+    if (range) spans.push({ log, from: clock.toInstant(range.min), to: clock.toInstant(range.max) });
   }
-  return false;
+  return spans;
 }
+
+/** The approximate size of a GC log's header, and of the lines for a few GCs. */
+const HEADER_BYTES = 4 << 10;
+const FEW_GCS_BYTES = 8 << 10;
+/** Even a JVM that was busy may run no GC for this long, in ms. */
+const IDLE_MS = 600_000;
+
+/** Whether at most a few GCs were due between the end of a GC log and a moment, at its average rate of growth. */
+export const mayBeIdleUntil = (at: number, { log, from, to }: GcLogSpan): boolean =>
+  at <= to || (log.size - HEADER_BYTES) * (at - to) <= FEW_GCS_BYTES * (to - from);
+
+export const wouldShowGcAt = (at: Instant, span: GcLogSpan): boolean =>
+  span.from <= at && mayBeIdleUntil(at - IDLE_MS, span);
 
 /** A JVM logs its first lines up to this long before ZooKeeper does, in ms. */
 const BOOT_MS = 10_000;

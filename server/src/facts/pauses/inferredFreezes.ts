@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { PAUSE_TOLERANCE_MS, RESUME_MS } from '../../log/tolerances.ts';
 import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
-import { bisect } from '../../log/bisect.ts';
+import { bisect, countBelow } from '../../log/bisect.ts';
+import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import {
@@ -101,6 +102,7 @@ function inferFromTimeout(server: Server, silence: LogSilence, cluster: Cluster)
     loggedWhileAwaited(silence, witness) ||
     timedOutToo(server, silence, witness) ||
     noticedTimeout(server, trouble) ||
+    mayBeRetransmission(silence, trouble, trouble.category === 'leader-silence' ? server : peer, cluster) ||
     wasSyncing(server, silence, trouble) ||
     keptOtherLearners(server, silence, trouble, cluster)
   )
@@ -129,6 +131,41 @@ function timedOutToo(server: Server, { to }: LogSilence, { peer, trouble }: Witn
   const maxLaterMs = trouble.category === 'learner-silence' ? 2 * server.timeoutMs : 2 * peer.pingMs;
   return to - trouble.at <= maxLaterMs && timedOutAt(server, to);
 }
+
+/** Three retransmissions delay a packet by up to this long, in ms. */
+const RETRANSMISSIONS_MS = 1_500;
+/** Other failures within this time show that a link loses packets, in ms. */
+const LOSSY_MS = 120_000;
+
+/** Whether a lost packet explains why a server noticed a timeout late, because its leader's links keep failing. */
+function mayBeRetransmission(
+  { to }: LogSilence,
+  { at }: TroubleMessage,
+  leader: Server,
+  cluster: Cluster,
+): boolean {
+  if (to - at > RETRANSMISSIONS_MS) return false;
+  const times = linkFailuresOf(leader, cluster);
+  return countBelow(times, at + LOSSY_MS) - countBelow(times, at - LOSSY_MS) >= 2;
+}
+
+/** Returns when a leader's links timed out although both ends were running. */
+const linkFailuresOf = cached((leader: Server, { servers }: Cluster): Float64Array => {
+  const failures = servers.flatMap((learner) => [
+    ...learner.troubles.filter(({ category, at }) => {
+      const term =
+        category === 'leader-silence' ? periodAt(leader, shift(at, -learner.timeoutMs)) : undefined;
+      return term?.role === 'leading' && term.to > at + leader.timeoutMs + RETRANSMISSIONS_MS;
+    }),
+    ...leader.troubles.filter(
+      (loss) =>
+        loss.category === 'learner-silence' &&
+        loss.learnerId === learner.myid &&
+        noticedTimeout(learner, loss),
+    ),
+  ]);
+  return Float64Array.from(failures, ({ at }) => at).sort();
+});
 
 /**
  * Whether a learner was syncing. It logs nothing while it receives a snapshot, and the leader gives up after

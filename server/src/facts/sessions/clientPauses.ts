@@ -7,6 +7,7 @@ import type { Cluster } from '../cluster.ts';
 import type { ClientLog } from './clientLogs.ts';
 import { type Disruption, expiryOf } from './disruption.ts';
 import { eventsBetween } from './eventsBetween.ts';
+import { gcLogSpans, wouldShowGcAt } from '../pauses/gcEvidence.ts';
 
 /** A GC pause of a client. */
 export interface ClientPause extends Interval, LineLocation {
@@ -138,9 +139,5 @@ const isDated = ({ log }: ClientLog['gcLogs'][number]): boolean =>
  * logs nothing.
  */
 export async function hasClientGcLogAt(at: Instant, { gcLogs }: ClientLog): Promise<boolean> {
-  for (const { log, clock } of gcLogs.filter(isDated)) {
-    const { range } = (await log.timeIndex().catch(() => undefined)) ?? {};
-    if (range && clock.toInstant(range.min) <= at) return true;
-  }
-  return false;
+  return (await gcLogSpans(gcLogs)).some((span) => wouldShowGcAt(at, span));
 }

@@ -1,72 +1,48 @@
 import { t } from '@vscode/l10n';
-import { endsProcess, isAggravating } from '../../diagnosis/traits.ts';
-import { capitalised, formatServerList } from '../../facts/names.ts';
+import { capitalised } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
-import type { Incident, ServerName } from '../../protocol/incidents.ts';
-import { onlyWitnessOf, repeatKey } from './harm.ts';
+import type { Incident } from '../../protocol/incidents.ts';
+import { causeSentences } from './causeTexts.ts';
+import { countDropouts, isDropout } from './harm.ts';
+import { aggravationOf, aggravationText } from './recurrenceTexts.ts';
 import {
-  aggravationOf,
-  aggravationText,
-  impactSentences,
-  longestOutageText,
-  withoutAmount,
-} from './recurrenceTexts.ts';
-
-const MIN_DROPOUTS = 3;
-
-/** Whether a server left the quorum while its process kept running. */
-const isDropout = (incident: Incident): boolean =>
-  incident.outages.length > 0 &&
-  incident.kind !== 'not-joined' &&
-  !isPlannedWork(incident) &&
-  ![incident.cause, ...incident.alsoSeen].some(endsProcess);
-
-const serverOf = (incident: Incident): ServerName => onlyWitnessOf(incident) ?? incident.first;
-
-export const droppedServersOf = (incidents: readonly Incident[]): ServerName[] => [
-  ...new Map(incidents.map(serverOf).map((server) => [server.node, server])).values(),
-];
-
-const countDropouts = (incidents: readonly Incident[]): number =>
-  incidents.reduce((sum, { dropouts = 1 }) => sum + dropouts, 0);
+  commonServersOf,
+  failedServersOf,
+  formatServers,
+  groupByServer,
+  MIN_OCCURRENCES,
+} from './repeats.ts';
 
 /**
- * Finds the repeated dropouts that belong together despite different causes, as indexes. They are those of one
+ * Finds the repeated dropouts that belong together whatever their causes. They are those of one
  * server, or of all that a short timeout hit in turn.
  */
-export function findDropoutSeries(all: readonly Incident[]): number[][] {
-  const indexes = new Map(all.map((incident, index) => [incident, index]));
+export function findDropoutSeries(all: readonly Incident[]): Incident[][] {
   return [...listsBy(all.filter(isDropout), ({ ensemble }) => ensemble).values()]
     .flatMap((dropouts) => {
-      const byServer = [...listsBy(dropouts, (incident) => serverOf(incident).node).values()];
+      const byServer = groupByServer(dropouts);
       const aggravated = dropouts.filter((incident) => aggravationOf([incident]));
       const isMost = (some: readonly Incident[]): boolean =>
         countDropouts(some) > countDropouts(dropouts) / 2;
       return isMost(aggravated) && !byServer.some(isMost) ? [dropouts] : byServer;
     })
-    .filter((series) => countDropouts(series) >= MIN_DROPOUTS && new Set(series.map(repeatKey)).size > 1)
-    .map((series) => series.map((incident) => indexes.get(incident) ?? -1));
+    .filter((series) => countDropouts(series) >= MIN_OCCURRENCES);
 }
 
-const causeLabel = ({ cause, title }: Incident): string =>
-  isUnknownCause(cause) || isAggravating(cause)
-    ? t('unknown')
-    : withoutAmount(title.split(' · ', 1)[0] ?? '');
-
-/** Describes a series: its total, its causes with the most frequent first, and its impact. */
-export function seriesSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
-  const servers = formatServerList(droppedServersOf(incidents).map(({ node, myid }) => ({ node, myid })));
-  const causes = [...listsBy(incidents, causeLabel)]
-    .map(([label, same]) => ({ label, count: countDropouts(same) }))
-    .sort((a, b) => b.count - a.count);
-  return [
-    t('{0}.', t('{0} dropped out {1} times', capitalised(servers), countDropouts(incidents))),
-    causes.every(({ label }) => label === t('unknown'))
-      ? t('Cause unknown.')
-      : t('Causes: {0}.', causes.map(({ label, count }) => `${count}× ${label}`).join(t(', '))),
-    aggravationText(incidents),
-    longestOutageText(incidents),
-    ...impactSentences(incidents),
-  ];
+/** Describes a series: its total and its causes. */
+export function seriesTexts(incidents: readonly Incident[]): {
+  title: string;
+  sentences: (string | false | undefined)[];
+} {
+  const [common, count] = [commonServersOf(incidents), countDropouts(incidents)];
+  const servers = formatServers(common.length > 0 ? common : incidents.flatMap(failedServersOf));
+  const total = t('{0} dropped out {1} times', capitalised(servers), count);
+  return {
+    title: [t('Dropped out'), servers, `${count}×`].join(' · '),
+    sentences: [
+      t('{0}.', common.length > 0 ? total : t('{0} in total', total)),
+      ...causeSentences(incidents),
+      aggravationText(incidents),
+    ],
+  };
 }

@@ -1,4 +1,5 @@
 import {
+  endsProcess,
   explainsErrors,
   harmsClients,
   isOrderlyStop,
@@ -31,7 +32,7 @@ const QUIET_HOUR_MS = 3_600_000;
 const MAX_STAGGERED_START_MS = 60_000;
 
 /** Whether all servers ended at some time in quiet hours, and no log shows that anybody missed them. */
-const isUnnoticedStop = (incident: Incident): boolean =>
+export const isUnnoticedStop = (incident: Incident): boolean =>
   mayBePlanned(incident.cause) &&
   incident.outages.length > 1 &&
   incident.sessionsExpired === 0 &&
@@ -109,40 +110,16 @@ export const mostHarmful = <Item extends Incident>(incidents: readonly Item[]): 
       : worst,
   );
 
-/**
- * Returns a key that is equal for incidents with the same ensemble, cause and server. All unknown causes
- * count as one, and so does all planned work.
- */
-export function repeatKey(incident: Incident): string {
-  const { ensemble, cause } = incident;
-  if (isPlannedWork(incident) && !incident.open) return `${ensemble}\nplanned`;
-  const id = isUnknownCause(cause) ? 'unknown' : cause.id;
-  // Whichever server leads expires the sessions, so a new leader does not make it another fault.
-  const blamesNoServer = incident.kind === 'sessions-expired' && cause.servers.length === 0;
-  const servers = blamesNoServer ? [] : recurringServersOf(incident);
-  return [
-    ensemble,
-    id,
-    isUnnoticedStop(incident),
-    onlyWitnessOf(incident) !== undefined,
-    ...servers.map(({ node }) => node).sort(),
-  ].join('\n');
-}
+/** Counts the dropouts in some incidents. One of flapping has several. */
+export const countDropouts = (incidents: readonly Incident[]): number =>
+  incidents.reduce((sum, { dropouts = 1 }) => sum + dropouts, 0);
 
-/**
- * Returns the servers on which the cause of an incident recurs. A wrong setting of the whole ensemble affects
- * each of them in turn.
- */
-export function recurringServersOf(incident: Incident): readonly ServerName[] {
-  const witness = onlyWitnessOf(incident);
-  if (witness) return [witness];
-  const { cause, first } = incident;
-  const { servers } = cause;
-  // A link fault names the servers at both ends, but the leader at the other end may change between
-  // occurrences.
-  const blamesFirstServer = servers.length <= 2 && servers.some(({ node }) => node === first.node);
-  return blamesFirstServer || servers.length === 0 || isUnknownCause(cause) ? [first] : servers;
-}
+/** Whether a server left the quorum while its process kept running. */
+export const isDropout = (incident: Incident): boolean =>
+  incident.outages.length > 0 &&
+  incident.kind !== 'not-joined' &&
+  !isPlannedWork(incident) &&
+  ![incident.cause, ...incident.alsoSeen].some(endsProcess);
 
 /** Returns the follower whose log alone shows an unexplained loss of the leader. The fault may be its own. */
 export function onlyWitnessOf({

@@ -67,12 +67,17 @@ function asPlanned(incident: Incident, note: DatedChange): Incident {
   const [guess = '', fact] = isEpisode
     ? [t('This looks planned.'), t('The notes record it as planned.')]
     : [brief[0], t('{0} was restarted as planned.', server)];
-  const label = incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Restart');
+  const label = t(
+    '{0} ({1})',
+    incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Restart'),
+    t('planned'),
+  );
   return {
     ...incident,
     planned,
     cause: withoutAdvice,
-    title: [t('{0} ({1})', label, t('planned')), ...title.split(' · ').slice(1)].join(' · '),
+    label,
+    title: label + title.slice(incident.label?.length),
     words: words.replace(guess, () => fact),
     brief: brief.map((sentence) => (sentence === guess ? fact : sentence)),
   };

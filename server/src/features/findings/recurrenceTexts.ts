@@ -1,16 +1,17 @@
 import { t } from '@vscode/l10n';
 import { endsProcess, isAggravating, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
 import type { Server } from '../../facts/cluster.ts';
-import { STATE_TOLERANCE_MS } from '../../facts/history/coverage.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
-import { formatBounds, MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
+import { MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, Recurrence, ServerName } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { affectedClientsTexts } from './affectedClients.ts';
+import { causeSentences, faultsOf } from './causeTexts.ts';
 import { expiredSessionsText } from './clientImpact.ts';
-import { longestOutageMs, onlyWitnessOf, recurringServersOf, writeStopMs } from './harm.ts';
+import { countDropouts, longestOutageMs, onlyWitnessOf, writeStopMs } from './harm.ts';
+import { commonServersOf, distinctServers, failedServersOf, formatServers, hasServer } from './repeats.ts';
 import { formatRoughly, sentenceFields } from './sentences.ts';
 
 /** Matches the duration or count in a label: ` 7 s` in `Freeze 7 s (probably)`. */
@@ -24,8 +25,12 @@ export interface RepeatedIncidents {
   readonly incidents: readonly Incident[];
   /** The one whose cause and evidence are shown. */
   readonly example: Incident;
-  /** How often the server was out. An incident of flapping has several outages. */
-  readonly count?: number;
+  /** The server that all failed links share, if different servers dropped out. */
+  readonly host?: ServerName | undefined;
+  /** The label of a cause that was judged from all incidents together. */
+  readonly verdict?: string | undefined;
+  /** True if the server may have had this fault more often. */
+  readonly mayBeMore?: boolean;
   /** All servers that had this fault in these incidents. */
   readonly servers?: readonly Server[];
   /** The servers whose fsyncs held up writes in these incidents. */
@@ -40,34 +45,47 @@ export interface RepeatedIncidents {
 
 export function recurrenceTexts(
   repeats: RepeatedIncidents,
-): Pick<Recurrence, 'title' | 'words' | 'sentences'> {
+): Pick<Recurrence, 'label' | 'title' | 'words' | 'sentences'> {
   const {
     incidents,
     example,
     pausesMs,
     totalOutages,
-    count: listed = incidents.length,
+    host,
+    verdict,
     servers = [],
     stalledServers = [],
     droppedOthers = 0,
   } = repeats;
   const { cause, kind } = example;
-  const [ownLabel = ''] = example.title.split(' · ');
-  // A title such as "13 sessions expired" names the effect, not the cause.
-  const isCount = /^\d/.test(ownLabel);
-  const label = isCount ? t('Expired sessions') : withoutAmount(ownLabel);
-  const named = failedServersOf(incidents);
+  const listed = countDropouts(incidents);
+  // The example is the least certain, so its label holds for the more certain ones of its rule.
+  const areAlike = incidents
+    .flatMap(faultsOf)
+    .every(
+      ({ id, label, certainty }) =>
+        id === cause.id && (label === (example.label ?? example.title) || certainty !== cause.certainty),
+    );
+  const label =
+    verdict ?? (areAlike || isUnknownCause(cause) ? (example.label ?? example.title) : generalLabel(cause));
+  const common = host ? [host] : commonServersOf(incidents);
+  const failed = distinctServers(incidents.flatMap(failedServersOf));
+  const named = common.length > 0 ? common : failed;
   const server = formatServerList(
     named.map(({ node, myid }) => servers.find((known) => known.node === node) ?? { node, myid }),
   );
   const areFreezes = isFreeze(cause) && pausesMs !== undefined && totalOutages === undefined;
   const arePauses = isJvmPause(cause) && pausesMs !== undefined && totalOutages === undefined;
-  const [subject, count] = [capitalised(server), totalOutages ?? listed];
-  const isOther = ({ node }: Server): boolean => !named.some((failed) => failed.node === node);
+  const [subject, count] = [
+    capitalised(server),
+    totalOutages ?? (repeats.mayBeMore ? t('at least {0}', listed) : listed),
+  ];
+  const isOther = ({ node }: Server): boolean => !hasServer(named, { node });
   const stalled = stalledServers.filter(isOther);
   const others = servers.filter((other) => isOther(other) && !stalled.includes(other));
-  const opening =
-    kind === 'sessions-expired'
+  const opening = host
+    ? t('{0} lost its connection to other servers {1} times', subject, count)
+    : kind === 'sessions-expired'
       ? t('Many sessions expired at once on {0} occasions', count)
       : areFreezes
         ? frozeText(subject, count, cause)
@@ -75,48 +93,56 @@ export function recurrenceTexts(
           ? t('{0} paused {1} times', subject, count)
           : endsProcess(cause)
             ? t('{0} went down {1} times', subject, count)
-            : onlyWitnessOf(example)
+            : incidents.every(onlyWitnessOf)
               ? t('{0} lost its leader {1} times', subject, count)
               : t('{0} dropped out {1} times', subject, count);
-  const intervalMs = regularIntervalMs(incidents.map(({ from }) => from));
-  const lengths = areFreezes || arePauses ? pausesMs : outageLengths(incidents);
+  const intervalMs =
+    listed === incidents.length ? regularIntervalMs(incidents.map(({ from }) => from)) : undefined;
+  const lengths = areFreezes || arePauses ? pausesMs : host ? undefined : outageLengths(incidents);
   // A server may stay out for much longer than it paused.
   const statedMs = lengths && totalOutages === undefined ? Math.max(...lengths) : 0;
   const longest = longestOutageText(incidents, statedMs);
   const parts = [
-    opening,
+    common.length > 0 || kind === 'sessions-expired' ? opening : t('{0} in total', opening),
     lengths && totalOutages === undefined && t('for {0}', formatDurationRange(lengths)),
     intervalMs !== undefined && t('about every {0}', formatRoughly(intervalMs)),
   ];
   return {
+    label,
     title: [label, kind !== 'sessions-expired' && server, `${listed}×`].filter(Boolean).join(' · '),
     ...sentenceFields([
       t('{0}.', parts.filter(Boolean).join(t(', '))),
       totalOutages !== undefined && t('The last {0} were analysed.', incidents.length),
-      isUnknownCause(cause)
-        ? t('Cause unknown.')
-        : !areFreezes && t('Cause: {0}.', isCount ? cause.words : label),
+      host &&
+        t(
+          'It is the only host that all these links share. As the leader, it lost {0}.',
+          formatServers(failed.filter(({ node }) => node !== host.node)),
+        ),
+      ...(areAlike && !verdict && !isUnknownCause(cause)
+        ? [
+            !areFreezes &&
+              t(
+                'Cause: {0}.',
+                kind === 'sessions-expired' && cause.servers.length === 0 ? cause.words : label,
+              ),
+          ]
+        : causeSentences(incidents)),
       aggravationText(incidents),
-      others.length > 0 && !isUnknownCause(cause) && t('It also happened to {0}.', formatServerList(others)),
+      others.length > 0 &&
+        !host &&
+        !isUnknownCause(cause) &&
+        t('It also happened to {0}.', formatServerList(others)),
       stalled.length > 0 && t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)),
       droppedOthers > 1 &&
         t('{0} was also the leader in {1} unexplained dropouts of other servers.', subject, droppedOthers),
       longest,
-      ...impactSentences(incidents, listed),
+      ...impactSentences(incidents),
     ]),
   };
 }
 
-/** Returns the servers that failed. A cause may name more, such as all whose setting must change. */
-function failedServersOf(incidents: readonly Incident[]): ServerName[] {
-  const failed = incidents.flatMap((incident) => {
-    const out = recurringServersOf(incident).filter(({ node }) =>
-      incident.outages.some((outage) => outage.node === node),
-    );
-    return out.length > 0 && !isAggravating(incident.cause) ? out : incident.first;
-  });
-  return [...new Map(failed.map((server) => [server.node, server])).values()];
-}
+const generalLabel = (cause: IncidentCause): string =>
+  isJvmPause(cause) ? t('JVM pause') : endsProcess(cause) ? t('Went down') : t('Dropped out');
 
 /** Returns the latest finding that turned the faults of some incidents into outages, such as a short timeout. */
 export const aggravationOf = (incidents: readonly Incident[]): IncidentCause | undefined =>
@@ -130,7 +156,11 @@ export const aggravationText = (incidents: readonly Incident[]): string | undefi
 export function longestOutageText(incidents: readonly Incident[], statedMs = 0): string | undefined {
   const longest = incidents.reduce((a, b) => (longestOutageMs(b) > longestOutageMs(a) ? b : a));
   const length = longestOutageMs(longest) > 2 * statedMs ? lengthText(longest) : undefined;
-  if (!length || !onlyWitnessOf(longest)) return length && t('Longest outage: {0}.', length);
+  if (!length) return undefined;
+  if (!onlyWitnessOf(longest))
+    return incidents.some(({ endUnknown }) => endUnknown)
+      ? t('Longest known outage: {0}.', length)
+      : t('Longest outage: {0}.', length);
   // The headline names the witness, but the longest outage may be another server's.
   const servers = longest.outages.flatMap(({ node, myid, from, to }) =>
     to - from === longestOutageMs(longest) ? { node, myid } : [],
@@ -142,9 +172,9 @@ export function longestOutageText(incidents: readonly Incident[], statedMs = 0):
 export const lengthText = (incident: Incident): string | undefined =>
   incident.open
     ? t('up to {0} by the end of the logs', formatDuration(longestOutageMs(incident)))
-    : incident.effect.split(' · ').findLast((part) => /\d (?:s|min|h|d)\b/.test(part));
+    : incident.duration;
 
-const frozeText = (subject: string, count: number, { certainty }: IncidentCause): string =>
+const frozeText = (subject: string, count: number | string, { certainty }: IncidentCause): string =>
   certainty === 'proven'
     ? t('{0} froze {1} times', subject, count)
     : certainty === 'likely'
@@ -181,39 +211,29 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
   );
 }
 
-/** Adds up the time without writes. A sum of wide upper bounds would mean nothing, so it is left out. */
-function noWritesText(incidents: readonly Incident[], mayBeMore: boolean, areJoined: boolean): string {
-  const total = { atLeastMs: 0, atMostMs: 0 };
-  for (const { noWrites, noWritesMs, open, outages } of incidents) {
-    total.atLeastMs += noWrites?.atLeastMs ?? noWritesMs;
-    total.atMostMs +=
-      open || !noWrites || outages.some(({ startUnknown }) => startUnknown) ? Infinity : noWrites.atMostMs;
-  }
-  const count = mayBeMore || areJoined ? t('at least {0}', incidents.length) : incidents.length;
-  if (total.atLeastMs < MIN_NOTICEABLE_MS) return t('Writes may have stopped in {0} of them.', count);
-  if (mayBeMore || total.atMostMs - total.atLeastMs > STATE_TOLERANCE_MS) total.atMostMs = Infinity;
-  return t(
-    'Writes stopped in {0} of them, for {1} in total.',
-    count,
-    formatBounds({ ...total, start: 'estimate' }),
+/** Counts the incidents in which writes certainly stopped, or else those in which they may have. */
+function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): string {
+  const { length } = incidents.filter(
+    ({ noWrites, noWritesMs }) => (noWrites?.atLeastMs ?? noWritesMs) >= MIN_NOTICEABLE_MS,
   );
+  const countText = (count: number): string | number =>
+    mayBeMore || count < countDropouts(incidents) ? t('at least {0}', count) : count;
+  return length > 0
+    ? t('Writes stopped in {0} of them.', countText(length))
+    : t('Writes may have stopped in {0} of them.', countText(incidents.length));
 }
 
-/** Sums up the impact. `statedCount` is what "of them" refers to, which counts each outage of an incident. */
-export function impactSentences(
-  incidents: readonly Incident[],
-  statedCount = incidents.length,
-): (string | false | undefined)[] {
+/** Sums up the impact. */
+export function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const mayBeMore = incidents.some(
     (incident) =>
       (incident.quorumUnknown ?? incident.endUnknown) && writeStopMs(incident) < MIN_NOTICEABLE_MS,
   );
-  const quorumKeptText = t('The quorum was kept.');
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 && noWritesText(blocking, mayBeMore, statedCount > incidents.length),
-    incidents.every(({ impact }) => impact?.includes(quorumKeptText)) && quorumKeptText,
+    blocking.length > 0 && noWritesText(blocking, mayBeMore),
+    incidents.every(({ quorumKept }) => quorumKept) && t('The quorum was kept.'),
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),
     incidents.flatMap((incident) => {

@@ -10,24 +10,36 @@ import { countTables } from '../../facts/routine/tables.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
-import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
+import { only } from '../../log/listsBy.ts';
+import { isNetworkFault, isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
   Incident,
   IncidentCause,
   IncidentsAnswer,
+  Problem,
   Recurrence,
   ServerName,
+  Step,
 } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { faultsOf, networkVerdict } from './causeTexts.ts';
+import { mayExplain } from './chronic.ts';
 import { findCommonTraits } from './commonTraits.ts';
-import { repeatKey, mostHarmful, onlyWitnessOf } from './harm.ts';
-import { recurrenceTexts } from './recurrenceTexts.ts';
-import { findRuledOut } from './ruledOut.ts';
+import { findLinkSeries, type LinkSeries, linkSeriesSteps, pointsToNetwork } from './failedLinks.ts';
+import { countDropouts, mostHarmful, onlyWitnessOf } from './harm.ts';
+import { aggravationOf, recurrenceTexts } from './recurrenceTexts.ts';
+import {
+  causeKey,
+  commonServersOf,
+  failedServersOf,
+  groupRepeats,
+  hasServer,
+  MIN_OCCURRENCES,
+} from './repeats.ts';
+import { gcRuledOutText } from './ruledOut.ts';
 
-const MIN_OCCURRENCES = 3;
 const CERTAINTIES = ['possible', 'likely', 'proven'];
 
 /** Finds the causes that recur on one server among the incidents of an ensemble, the most frequent first. */
@@ -35,55 +47,131 @@ export function findRecurrences(
   all: readonly Incident[],
   { cluster, serverIncidents, totalOutages }: ClusterIncidents,
   requestedSpan: Span,
-): Recurrence[] {
+): Promise<Recurrence[]> {
   const diagnosed = new Map(
     serverIncidents.map((found) => [`${found.from} ${found.primary.server.node}`, found]),
   );
   const requested = serverIncidents.filter(
     ({ from, to }) => from <= requestedSpan.to && to >= requestedSpan.from,
   );
-  return [...listsBy(all.keys(), (index) => repeatKey(all[index] as Incident)).values()]
-    .filter(
-      (indexes) => indexes.length >= MIN_OCCURRENCES && !isPlannedWork(all[indexes[0] ?? 0] as Incident),
-    )
-    .sort((a, b) => b.length - a.length)
-    .map((indexes) => {
-      const incidents = indexes.map((index) => all[index] as Incident);
-      const example = exampleOf(incidents);
-      const found = incidents.flatMap(({ from, first }) => diagnosed.get(`${from} ${first.node}`) ?? []);
-      const faults = found.flatMap(({ primary, outages }) =>
-        [...new Set([primary, ...outages])].filter(
-          (outage) => outage === primary || (outage.isOwnFault && outage.cause.id === primary.cause.id),
-        ),
+  const indexes = new Map(all.map((incident, index) => [incident, index]));
+  const links = findLinkSeries(all);
+  const linked = new Set(links.flatMap(({ incidents }) => incidents));
+  const groups: LinkSeries[] = [
+    ...links,
+    ...groupRepeats(all.filter((incident) => !linked.has(incident))).map((incidents) => ({ incidents })),
+  ]
+    .filter(({ incidents }) => incidents.length >= MIN_OCCURRENCES && !incidents.some(isPlannedWork))
+    .sort((a, b) => b.incidents.length - a.incidents.length);
+  return mapConcurrently(groups, 1, async (group) => {
+    const { incidents, host } = group;
+    const { example, cause, verdict } = links.includes(group)
+      ? await judgeLinks(group, cluster)
+      : judgeByExample(incidents);
+    const named = commonServersOf(incidents);
+    const found = incidents.flatMap(({ from, first }) => diagnosed.get(`${from} ${first.node}`) ?? []);
+    const faults = found.flatMap(({ primary, outages }) =>
+      [...new Set([primary, ...outages])].filter(
+        (outage) => outage === primary || (outage.isOwnFault && outage.cause.id === primary.cause.id),
+      ),
+    );
+    const pausesMs = faults
+      .filter(({ server: { node } }) => hasServer(named, { node }))
+      .flatMap(({ cause: { pause, longerPause: longest = pause } }) =>
+        longest ? longest.to - longest.from : [],
       );
-      const pausesMs = faults
-        .filter(({ server }) => server.node === example.first.node)
-        .flatMap(({ cause: { pause } }) => {
-          return pause ? pause.to - pause.from : [];
-        });
-      const count = found.reduce((sum, { dropoutCount = 1 }) => sum + dropoutCount - 1, incidents.length);
-      return {
-        cause: example.cause,
-        incidents: indexes,
-        example: all.indexOf(example),
-        ...recurrenceTexts({
-          incidents,
-          example,
-          count,
-          servers: [...new Set(faults.map(({ server }) => server))],
-          stalledServers: [...new Set(found.flatMap(({ stalledServers = [] }) => stalledServers))],
-          droppedOthers: isUnknownCause(example.cause)
+    return {
+      cause,
+      ...(host && { host }),
+      incidents: incidents.map((incident) => indexes.get(incident) ?? -1),
+      example: all.indexOf(example),
+      ...recurrenceTexts({
+        incidents,
+        example,
+        host,
+        verdict,
+        mayBeMore: !host && named.some((server) => mayHaveFailedMore(server, incidents, all, cluster)),
+        servers: [...new Set(faults.map(({ server }) => server))],
+        stalledServers: [...new Set(found.flatMap(({ stalledServers = [] }) => stalledServers))],
+        droppedOthers:
+          !host && isUnknownCause(example.cause)
             ? countDroppedBy(onlyWitnessOf(example) ?? example.first, requested)
             : 0,
-          pausesMs: pausesMs.length === count ? pausesMs : undefined,
-          totalOutages:
-            totalOutages === undefined ? undefined : outageCount(incidents, all, cluster, requestedSpan),
-        }),
-        inCommon: [],
-        ruledOut: [],
-      };
-    });
+        pausesMs:
+          named.length > 0 && pausesMs.length === countDropouts(incidents) * named.length
+            ? pausesMs
+            : undefined,
+        totalOutages:
+          totalOutages === undefined || host
+            ? undefined
+            : outageCount(incidents, all, cluster, requestedSpan),
+      }),
+      inCommon: [],
+      ruledOut: [],
+    };
+  });
 }
+
+/** Whether a server's log has a gap between some incidents, or it also had their fault in another server's group. */
+function mayHaveFailedMore(
+  server: ServerName,
+  incidents: readonly Incident[],
+  all: readonly Incident[],
+  { servers }: Cluster,
+): boolean {
+  const [first, last] = [incidents[0], incidents.at(-1)] as [Incident, Incident];
+  const { periods = [], coverage } = servers.find(({ node }) => node === server.node) ?? {};
+  const isShared = (incident: Incident): boolean => {
+    const failed = causeKey(incident.cause) === causeKey(first.cause) ? failedServersOf(incident) : [];
+    return failed.length > 1 && hasServer(failed, server) && !isPlannedWork(incident);
+  };
+  return (
+    (coverage === 'complete' &&
+      periods.some(({ role, from, to }) => role === 'unknown' && from < last.from && to > first.from)) ||
+    all.filter(isShared).length > incidents.filter(isShared).length
+  );
+}
+
+/** The cause of a recurrence. `verdict` is its label, if that is not the example's. */
+interface Judgement {
+  readonly example: Incident;
+  readonly cause: IncidentCause;
+  readonly verdict?: string;
+}
+
+/** Takes the worst of the least certain incidents, so that its description holds for all of them. */
+function judgeByExample(incidents: readonly Incident[]): Judgement {
+  const certainty = CERTAINTIES.find((level) => incidents.some(({ cause }) => cause.certainty === level));
+  const example = mostHarmful(incidents.filter(({ cause }) => cause.certainty === certainty));
+  return { example, cause: example.cause };
+}
+
+/** Gives failed links one cause and one block of advice. */
+async function judgeLinks(series: LinkSeries, cluster: Cluster): Promise<Judgement> {
+  const { incidents, host } = series;
+  const isNetwork = pointsToNetwork(incidents);
+  const typical = incidents.filter(({ cause }) => isNetworkFault(cause) === isNetwork);
+  const strong = typical.filter(({ cause }) => isNetwork && cause.certainty !== 'possible');
+  const { example, cause } = judgeByExample(strong.length > 0 ? strong : typical);
+  const { label, certainty } = isNetwork
+    ? networkVerdict(incidents.flatMap(faultsOf))
+    : { ...cause, label: t('Lost connections') };
+  const { steps = [] } = isNetwork
+    ? (aggravationOf(incidents) ?? incidents.findLast(({ remark }) => remark)?.remark ?? {})
+    : cause;
+  const judged = { ...cause, certainty, words: label, ...(host && { servers: [host] }) };
+  return {
+    example,
+    verdict: label,
+    cause: withSteps(judged, [...(await linkSeriesSteps(series, cluster)), ...steps]),
+  };
+}
+
+const withSteps = (cause: IncidentCause, steps: Step[]): IncidentCause => ({
+  ...cause,
+  steps,
+  fix: sentences(...steps.map(({ words }) => words)),
+});
 
 /** Counts the unexplained dropouts that a server logged as the leader. Either end of the link may be at fault. */
 const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serverIncidents']): number =>
@@ -103,7 +191,7 @@ const MAX_COMPARED = 3;
  */
 export async function withComparisons(
   recurrences: readonly Recurrence[],
-  all: readonly Incident[],
+  { incidents: all, problems }: Pick<IncidentsAnswer, 'incidents' | 'problems'>,
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
   control: TaskControl,
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
@@ -113,16 +201,22 @@ export async function withComparisons(
     const occurrences = recurrence.incidents.map((index) => all[index] as Incident);
     const { omitted, ...findings } = await compareOccurrences(
       occurrences,
+      recurrence.host,
       all,
       { cluster, snapshot },
       control,
     );
     return {
       ...recurrence,
-      cause: await followFindings(recurrence.cause, findings, cluster),
+      cause: await followFindings(
+        recurrence.cause,
+        findings,
+        problems.find((problem) => mayExplain(problem, occurrences)),
+        cluster,
+      ),
       inCommon: findings.inCommon,
       ...(omitted !== undefined && { inCommonNote: omitted }),
-      ruledOut: Object.values(findings.ruledOut).filter((text) => text !== undefined),
+      ruledOut: findings.ruledOut,
     };
   });
   const note = t(
@@ -133,31 +227,30 @@ export async function withComparisons(
 }
 
 /**
- * Fits the advice for an open cause to the comparison. It starts with what came before the occurrences, which
- * replaces the recording, and leaves out what was ruled out.
+ * Fits the advice for an open cause to the comparison. It starts with a chronic `condition`, or else with what came
+ * before the occurrences. It then needs no recording, and leaves out what was ruled out.
  */
 async function followFindings(
   cause: IncidentCause,
   { inCommon, ruledOut }: Omit<ComparisonResult, 'omitted'>,
+  condition: Problem | undefined,
   cluster: Cluster,
 ): Promise<IncidentCause> {
   if (!cause.steps || !lacksRootCause(cause)) return cause;
   const subject = inCommon[0]?.subject;
-  const remaining = cause.steps.filter(({ suspect }) => !suspect || !ruledOut[suspect]);
-  const steps =
-    subject === undefined
-      ? remaining
-      : [
-          {
-            words: t(
-              '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
-              subject,
-            ),
-          },
-          ...remaining.filter(({ forNextTime }) => !forNextTime),
-        ];
-  const fitted = { ...cause, steps, fix: sentences(...steps.map(({ words }) => words)) };
-  return subject === undefined ? withRecordingStep(fitted, cluster) : fitted;
+  const remaining = cause.steps.filter(({ suspect }) => suspect !== 'gc' || ruledOut.length === 0);
+  const [check] = condition?.cause.steps ?? [];
+  const start = check
+    ? { ...check, words: sentences(condition?.words, check.words) }
+    : subject && {
+        words: t(
+          '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
+          subject,
+        ),
+      };
+  return start
+    ? withSteps(cause, [start, ...remaining.filter(({ forNextTime }) => !forNextTime)])
+    : withRecordingStep(withSteps(cause, remaining), cluster);
 }
 
 /**
@@ -167,18 +260,15 @@ async function followFindings(
 async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
   if (!isUnexplainedFreeze(cause)) return cause;
   const all = cluster.members;
-  const { fix, steps = [] } = await advise(
+  const { steps = [] } = await advise(
     (deployment, servers) => !isStandalone(deployment) && recordNextTime(deployment, servers),
     cause.servers.flatMap(({ node }) => all.find((server) => server.node === node) ?? []),
     cluster,
   );
-  return { ...cause, fix: sentences(cause.fix, fix), steps: [...(cause.steps ?? []), ...steps] };
+  return withSteps(cause, [...(cause.steps ?? []), ...steps]);
 }
 
-type ComparisonResult = Pick<Recurrence, 'inCommon'> & {
-  readonly ruledOut: Awaited<ReturnType<typeof findRuledOut>>;
-  readonly omitted: string | undefined;
-};
+type ComparisonResult = Pick<Recurrence, 'inCommon' | 'ruledOut'> & { readonly omitted: string | undefined };
 
 /**
  * Caches the comparisons, because the tree view, the timeline and the report all ask for the same
@@ -190,6 +280,7 @@ const comparisons = cached(
 
 async function compareOccurrences(
   occurrences: readonly Incident[],
+  host: ServerName | undefined,
   all: readonly Incident[],
   { cluster, snapshot }: { readonly cluster: Cluster; readonly snapshot: Snapshot },
   control: TaskControl,
@@ -199,7 +290,8 @@ async function compareOccurrences(
   const tables = countTables([...cluster.logs, ...otherLogs]);
   const known = comparisons(cluster).get(key);
   if (known && (known.result.omitted === undefined || known.tables === tables)) return known.result;
-  const server = cluster.members.find(({ node }) => occurrences.every(({ first }) => first.node === node));
+  const suspect = host ?? only(commonServersOf(occurrences));
+  const server = cluster.members.find(({ node }) => node === suspect?.node);
   const { traits, omitted } = await findCommonTraits(
     occurrences,
     all,
@@ -207,16 +299,15 @@ async function compareOccurrences(
     { cluster, otherLogs },
     control,
   );
-  const ruledOut = server ? await findRuledOut(occurrences, server, cluster, control) : {};
-  const result = { inCommon: traits, ruledOut, omitted };
+  // One server's GC log says nothing about the pauses of another.
+  const notGc =
+    server &&
+    !host &&
+    !occurrences.some(onlyWitnessOf) &&
+    (await gcRuledOutText(occurrences, server, control));
+  const result = { inCommon: traits, ruledOut: notGc ? [notGc] : [], omitted };
   comparisons(cluster).set(key, { result, tables });
   return result;
-}
-
-/** Returns the worst of the least certain incidents, so that its description holds for all of them. */
-function exampleOf(incidents: readonly Incident[]): Incident {
-  const certainty = CERTAINTIES.find((level) => incidents.some(({ cause }) => cause.certainty === level));
-  return mostHarmful(incidents.filter(({ cause }) => cause.certainty === certainty));
 }
 
 /**

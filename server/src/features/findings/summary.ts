@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { categoryOf, explainsErrors, losesData, mayBePlanned } from '../../diagnosis/traits.ts';
-import { capitalised, formatServerList } from '../../facts/names.ts';
+import { capitalised } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isPlannedWork, isStopOrKill, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
@@ -12,7 +12,8 @@ import type {
   Recurrence,
   SummaryEntry,
 } from '../../protocol/incidents.ts';
-import { droppedServersOf, findDropoutSeries, seriesSentences } from './dropoutSeries.ts';
+import { mayExplain } from './chronic.ts';
+import { findDropoutSeries, seriesTexts } from './dropoutSeries.ts';
 import {
   harmOfIncident,
   harmOfProblem,
@@ -20,12 +21,18 @@ import {
   isLeftDown,
   isLongWriteStop,
   longestOutageMs,
-  repeatKey,
   mostHarmful,
   writesAtRiskMs,
   writeStopMs,
 } from './harm.ts';
-import { aggravationOf, aggravationText, lengthText, longestOutageText } from './recurrenceTexts.ts';
+import {
+  aggravationOf,
+  aggravationText,
+  impactSentences,
+  lengthText,
+  longestOutageText,
+} from './recurrenceTexts.ts';
+import { commonServersOf, formatServers, groupRepeats } from './repeats.ts';
 import { firstSentence, paragraph, sentenceFields } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
@@ -47,23 +54,63 @@ export function summarise({
   problems,
   recurrences,
 }: Pick<IncidentsAnswer, 'incidents' | 'problems' | 'recurrences'>): SummaryEntry[] {
-  const byCause = (indexes: readonly number[]): SummaryCandidate[] =>
-    [...listsBy(indexes, (index) => repeatKey(incidents[index] as Incident)).values()].map((same) =>
-      incidentCandidate(same, incidents, recurrences),
-    );
-  const series = findDropoutSeries(incidents);
+  const indexes = new Map(incidents.map((incident, index) => [incident, index]));
+  const indexesOf = (some: readonly Incident[]): number[] =>
+    some.map((incident) => indexes.get(incident) ?? -1);
+  const recurrenceOf = new Map(
+    recurrences.flatMap((recurrence) =>
+      recurrence.incidents.map((index) => [incidents[index], recurrence] as const),
+    ),
+  );
+  const byCause = (some: readonly Incident[]): SummaryCandidate[] =>
+    [...listsBy(some, (incident) => recurrenceOf.get(incident))]
+      .flatMap(([recurrence, same]) => (recurrence ? [same] : groupRepeats(same)))
+      .map((same) => incidentCandidate(indexesOf(same), incidents, recurrences));
+  const series = findDropoutSeries(incidents.filter((incident) => !recurrenceOf.get(incident)?.host));
   const inSeries = new Set(series.flat());
   const candidates = [
-    ...series.map((indexes) => seriesCandidate(indexes, byCause(indexes), incidents)),
-    ...byCause([...incidents.keys()].filter((index) => !inSeries.has(index))),
+    ...series.map((dropouts) => seriesCandidate(indexesOf(dropouts), byCause(dropouts), incidents)),
+    ...byCause(incidents.filter((incident) => !inSeries.has(incident))),
     ...problems.map(problemCandidate),
-  ];
-  return candidates
-    .sort(byHarm)
+  ].sort(byHarm);
+  const findingsOf = ({ entry }: SummaryCandidate): (Incident | Problem)[] =>
+    [
+      problems[entry.problem ?? -1] ?? [],
+      entry.incidents.map((index) => incidents[index] as Incident),
+    ].flat();
+  // A chronic condition comes before what it may explain, and a series before one brief, unexplained election.
+  const precedes = ({ entry }: SummaryCandidate, other: SummaryCandidate): boolean => {
+    const condition = problems[entry.problem ?? -1];
+    return (
+      !isLasting(other.entry) &&
+      (condition ? mayExplain(condition, findingsOf(other)) : isBriefAndUnexplained(findingsOf(other)))
+    );
+  };
+  const leading = candidates.filter(({ entry }) =>
+    entry.problem === undefined
+      ? entry.harm === 'recurring' && !isStopOrKill(entry.cause)
+      : problems[entry.problem]?.chronic,
+  );
+  const ordered = candidates.flatMap((other) => [
+    ...leading.filter((first) => precedes(first, other)),
+    other,
+  ]);
+  return [...new Set(ordered)]
     .filter(isFirstOfItsText())
     .slice(0, MAX_ENTRIES)
     .map(({ entry }) => entry);
 }
+
+const isLasting = ({ harm }: SummaryEntry): boolean => harm === 'data' || harm === 'down';
+
+const isBriefAndUnexplained = ([finding, second]: readonly (Incident | Problem)[]): boolean =>
+  !second &&
+  finding !== undefined &&
+  'kind' in finding &&
+  isUnknownCause(finding.cause) &&
+  finding.sessionsExpired === 0 &&
+  !isLongWriteStop(finding) &&
+  longestOutageMs(finding) <= QUICK_RESTART_MS;
 
 /** Creates a filter that drops repeated entries, as when each of several files reports the same. */
 function isFirstOfItsText(): (candidate: SummaryCandidate) => boolean {
@@ -121,11 +168,7 @@ function incidentCandidate(
   const cause = dataLoss ?? recurrence?.cause ?? worst.cause;
   const texts = sentenceFields([
     dataLoss &&
-      t(
-        '{0}: {1}.',
-        capitalised(formatServerList(dataLoss.servers.map(({ node, myid }) => ({ node, myid })))),
-        dataLoss.words.replace(/\.$/, ''),
-      ),
+      t('{0}: {1}.', capitalised(formatServers(dataLoss.servers)), dataLoss.words.replace(/\.$/, '')),
     ...(recurrence
       ? (recurrence.sentences ?? [recurrence.words])
       : withRepeats([...(worst.brief ?? [worst.words]), ...(worst.clientImpact ?? [])], worst, incidents)),
@@ -161,19 +204,26 @@ function seriesCandidate(
   all: readonly Incident[],
 ): SummaryCandidate {
   const incidents = indexes.map((index) => all[index] as Incident);
-  const { entry, rank } = causes.toSorted(byHarm)[0] as SummaryCandidate;
-  const isLasting = entry.harm === 'data' || entry.harm === 'down';
-  const sharedCause = !isLasting && droppedServersOf(incidents).length > 1 && aggravationOf(incidents);
-  const [total, ...details] = seriesSentences(incidents);
+  const main = causes.toSorted(byHarm)[0] as SummaryCandidate;
+  if (causes.length === 1) return main;
+  const { entry, rank } = main;
+  const known = causes.toSorted(byHarm).find((other) => !isUnknownCause(other.entry.cause));
+  const sharedCause = commonServersOf(incidents).length === 0 && aggravationOf(incidents);
+  const { title, sentences } = seriesTexts(incidents);
+  // One unexplained dropout does not hide the advice for the others.
+  const advised = isLasting(entry) || entry.incidents.length > 1 ? entry : (known?.entry ?? entry);
   // What is not over comes first. A recurrence would begin with a second total.
   const lasting = entry.harm === 'data' ? entry.sentences : mostHarmful(incidents).brief;
   return {
     entry: {
-      ...entry,
+      ...advised,
+      title,
       ...sentenceFields(
-        isLasting ? [...(lasting ?? []), total, ...details.slice(0, 2)] : [total, ...details],
+        isLasting(entry)
+          ? [...(lasting ?? []), ...sentences]
+          : [...sentences, longestOutageText(incidents), ...impactSentences(incidents)],
       ),
-      ...(sharedCause && { cause: sharedCause }),
+      ...(sharedCause && !isLasting(entry) && { cause: sharedCause }),
       harm: entry.harm === 'other' ? 'recurring' : entry.harm,
       incidents: indexes,
     },
@@ -188,11 +238,16 @@ function withRepeats(
   worst: Incident,
   incidents: readonly Incident[],
 ): string[] {
-  const repeats = repeatsText(worst, incidents);
-  const name = capitalised(formatServerList([{ node: worst.first.node, myid: worst.first.myid }]));
-  return repeats === t('This happened twice.') && sentences[0] === t('{0} dropped out.', name)
+  const name = capitalised(formatServers([worst.first]));
+  const isTwice =
+    incidents.length === 2 &&
+    incidents.every(
+      (incident) => incident.brief?.[0] === sentences[0] && lengthText(incident) === lengthText(worst),
+    );
+  if (!isTwice || isPlannedWork(worst)) return [...sentences, repeatsText(worst, incidents) ?? ''];
+  return sentences[0] === t('{0} dropped out.', name)
     ? [t('{0} dropped out twice.', name), ...sentences.slice(1)]
-    : [...sentences, repeats ?? ''];
+    : [...sentences, t('This happened twice.')];
 }
 
 /** Describes the other incidents of a group that is no recurrence. */
@@ -201,25 +256,26 @@ function repeatsText(worst: Incident, incidents: readonly Incident[]): string | 
     return t('The logs show {0} periods of maintenance.', incidents.length);
   if (incidents.length > 2)
     return paragraph([
-      t('This happened {0} times.', incidents.length),
+      t('There were {0} similar incidents.', incidents.length - 1),
       longestOutageText(incidents, longestOutageMs(worst)),
     ]);
   const other = incidents.find((incident) => incident !== worst);
   if (!other) return undefined;
   const extent = other.kind === 'sessions-expired' ? other.title : lengthText(other);
-  return extent === undefined || extent === lengthText(worst)
-    ? t('This happened twice.')
-    : t('It also happened another time ({0}).', extent);
+  return extent === undefined
+    ? t('There was one similar incident.')
+    : t('There was one similar incident ({0}).', extent);
 }
 
 function problemCandidate(problem: Problem, index: number): SummaryCandidate {
-  const { words, cause, clientImpact = [], count } = problem;
+  const { words, brief, cause, clientImpact = [], count } = problem;
   const headline = firstSentence(words);
   const harm = harmOfProblem(problem);
   return {
     entry: {
       ...sentenceFields([
-        ...new Set([headline, firstSentence(words.slice(headline.length).trim()), ...clientImpact]),
+        ...(brief ?? [headline, firstSentence(words.slice(headline.length).trim())]),
+        ...clientImpact,
       ]),
       cause,
       harm,

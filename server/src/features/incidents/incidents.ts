@@ -32,6 +32,7 @@ import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findChanges, withVerdicts } from '../findings/changes.ts';
 import { withClientImpact } from '../findings/clientImpact.ts';
+import { leaderBeyondFailedLink } from '../findings/failedLinks.ts';
 import { withPlannedRestarts } from '../findings/plannedRestarts.ts';
 import { findRecurrences, withComparisons } from '../findings/recurrences.ts';
 import { summarise } from '../findings/summary.ts';
@@ -102,9 +103,15 @@ async function incidentsOfEnsemble(
     clusterIncidents,
     control,
   );
+  const { problems, omissions: problemOmissions } = await findProblems(
+    requested,
+    snapshot,
+    { from, to },
+    control,
+  );
   const recurring = await withComparisons(
-    findRecurrences(described, requested, { from, to }),
-    described,
+    await findRecurrences(described, requested, { from, to }),
+    { incidents: described, problems },
     { cluster, snapshot },
     control,
   );
@@ -114,12 +121,6 @@ async function incidentsOfEnsemble(
     { incidents: described, recurrences, isTruncated: totalOutages !== undefined },
     cluster,
     { from, to },
-  );
-  const { problems, omissions: problemOmissions } = await findProblems(
-    requested,
-    snapshot,
-    { from, to },
-    control,
   );
   const skipsWarnings = isBrief && !areWarningsWorthReading(requested, snapshot);
   const patternResult =
@@ -280,6 +281,8 @@ function countExpiredIn(steps: readonly Interval[], cluster: Cluster): number {
 
 function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
   const { start, end, to } = absenceOf(outage, cluster);
+  const { id, kind, certainty, label } = outage.cause;
+  const leader = leaderBeyondFailedLink(outage, cluster);
   return {
     ...toProtocolName(outage.server),
     from: outage.from,
@@ -287,6 +290,8 @@ function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
     ...((start === 'latest' || start === 'assumed') && { startUnknown: true }),
     ...(end !== 'exact' && to !== Infinity && { endUnknown: true }),
     how: outage.cause.verbPhrase,
+    ...(outage.isOwnFault && { fault: { id, kind, certainty, label } }),
+    ...(leader && { leader: toProtocolName(leader) }),
     ...decidingLine(outage.cause),
   };
 }

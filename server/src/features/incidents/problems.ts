@@ -20,6 +20,7 @@ import { readEvidence } from '../../facts/evidence.ts';
 import { ALL_TIME } from '../../facts/messages/messages.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
+import { evenSample } from '../../facts/recurring/precursors.ts';
 import {
   type ClientLog,
   clientsOf,
@@ -27,7 +28,7 @@ import {
   isUnnamedClient,
 } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { mainCauseOf } from '../../incidents/mainCause.ts';
+import { mainCauseOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { labelWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -77,7 +78,7 @@ export async function findProblems(
     ? (await groupWarnings(cluster.servers, span, control)).groups
     : [];
   const faults = (await diagnoseWarnings(cluster, found.explained, warnings)).filter(
-    (fault) => !found.explained.some((cause) => isSameFault(fault, cause)),
+    (fault) => !isCovered(fault, found.explained),
   );
   const added = await mapConcurrently(faults, 1, (fault) => toProtocolProblem(fault, cluster, control));
   return { ...found, problems: [...found.problems, ...added].sort((a, b) => a.from - b.from) };
@@ -119,6 +120,7 @@ const causesOf = cached(
           to: isOpen ? Infinity : to,
           servers: [
             ...finding.servers,
+            ...serversWithCause(finding, incident),
             ...incident.outages.flatMap(({ server, cause: own, joinFailure }) =>
               [own, joinFailure].some((other) => other && faultKey(other) === faultKey(finding))
                 ? server
@@ -157,6 +159,27 @@ const isSameFault = (problem: Diagnosed<ProblemFinding>, cause: ExplainedSpan): 
     cause.servers.length === 0 ||
     problem.servers.some((server) => cause.servers.includes(server)));
 
+/** A fault is a condition of its own if it shows this often. */
+const MIN_CHRONIC_COUNT = 5;
+/** The lines of an incident's fault may come this long before or after it, in ms. */
+const FAULT_MARGIN_MS = 60_000;
+const MAX_CHECKED_LINES = 100;
+
+/** Whether incidents with the same fault account for most of a problem: its lines if known, or else its time. */
+function isCovered(problem: Diagnosed<ProblemFinding>, causes: readonly ExplainedSpan[]): boolean {
+  const spans = causes
+    .filter((cause) => isSameFault(problem, cause))
+    .map(({ from, to }) => ({ from: from - FAULT_MARGIN_MS, to: to + FAULT_MARGIN_MS }));
+  if (spans.length === 0) return false;
+  if (isUnknownCause(problem) || problem.count < spans.length + MIN_CHRONIC_COUNT) return true;
+  if (problem.longestStallMs !== undefined)
+    return spans.reduce((sum, { from, to }) => sum + to - from, 0) >= (problem.to - problem.from) / 2;
+  const lines = evenSample(problem.occurrences ?? [], MAX_CHECKED_LINES);
+  return (
+    lines.filter(({ at }) => spans.some(({ from, to }) => from <= at && at <= to)).length >= lines.length / 2
+  );
+}
+
 async function readProblems(
   incidents: ClusterIncidents,
   snapshot: Snapshot,
@@ -174,7 +197,7 @@ async function readProblems(
   const isPartOfIncident = (problem: Diagnosed<ProblemFinding>): boolean =>
     clientOf(problem, cluster) && isUnknownCause(problem)
       ? [problem.from, problem.to].every((at) => wereClientsDisturbed(at, incidents))
-      : causes.some((cause) => isSameFault(problem, cause));
+      : isCovered(problem, causes);
   const remaining = [
     ...diagnosed,
     ...(await diagnoseExcerpts(cluster, [...mainCauses, ...explaining])),
@@ -217,7 +240,7 @@ export async function toProtocolProblem(
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Problem> {
-  const { from, to, count, label, subject, servers, evidence } = problem;
+  const { from, to, count, label, subject, servers, evidence, longestStallMs = 0 } = problem;
   const client = clientOf(problem, cluster);
   const words = sentences(problem.text, problem.repair?.text, whichClientText(client, cluster));
   const title =
@@ -233,6 +256,8 @@ export async function toProtocolProblem(
     to,
     count,
     ...(problem.atLeast && { atLeast: true }),
+    ...(count >= MIN_CHRONIC_COUNT &&
+      servers.some(({ timeoutMs }) => longestStallMs >= timeoutMs / 2) && { chronic: true }),
     cause: await toProtocolCause(problem, cluster),
     words: problem.atLeast
       ? t('{0} There may be more, because only a part of the logs was counted.', words)

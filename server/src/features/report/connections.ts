@@ -46,7 +46,7 @@ async function retransmissionsText(
   const [end, peer] = first?.ends.map(parseEndpoint) ?? [];
   if (!first || !end || !peer)
     return t(
-      '{0} lost its leader. The socket statistics show no TCP retransmissions on that connection.',
+      '{0} lost its leader. No TCP retransmissions were found, but the socket statistics may not cover that connection.',
       serverName(server),
     );
   const around = await connectionsAround(

@@ -31,7 +31,14 @@ import {
   isSmallEnoughToAnalyse,
   sessionRecordsOf,
 } from './disruptions.ts';
-import { findOccasions, isShared, type Occasion, withOtherClients } from './sharedLosses.ts';
+import {
+  alikeOccasions,
+  findOccasions,
+  isShared,
+  type Occasion,
+  splitByAddress,
+  withOtherClients,
+} from './sharedLosses.ts';
 
 /** The maximum number of expiries that are diagnosed, over all clients. The latest are kept. */
 const MAX_EXPIRIES = 5_000;
@@ -136,12 +143,16 @@ export async function disruptionProblems(
       const [{ cause, client, outcome }] = occasion;
       return `${cause.id} ${cause.variant} ${isShared(occasion) || client?.log.uri} ${outcome === 'expired'}`;
     }).values(),
-  ];
+  ].flatMap(splitByAddress);
   const problems = await mapConcurrently(groups, 1, async (occasions): Promise<Problem> => {
     const [group, count, occasion] = [occasions.flat(), occasions.length, occasions.at(-1) as Occasion];
     const [last] = occasion;
     const isTruncated = group.some(({ client }) => truncatedClients.has(client));
-    const { title, words, cause, lines, ...span } = await describeLast(occasions, isTruncated, cluster);
+    const { title, words, cause, lines, brief, ...span } = await describeLast(
+      occasions,
+      isTruncated,
+      cluster,
+    );
     const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
     const heldTwice = overlaps.find(Boolean);
     const sentencesOf = (disruptions: readonly Disruption[]): string[] => [
@@ -173,6 +184,7 @@ export async function disruptionProblems(
         !overlaps[0] && heldTwice,
         ...doneEarlier,
       ),
+      ...(brief && { brief }),
       title: last.outcome === 'expired' ? withExpiry(title, last) : title,
       lines,
     };
@@ -203,7 +215,7 @@ async function describeLast(
   occasions: readonly Occasion[],
   isTruncated: boolean,
   cluster: Cluster,
-): Promise<SessionDisruption> {
+): Promise<SessionDisruption & Pick<Problem, 'brief'>> {
   const occasion = occasions.at(-1) as Occasion;
   const [last] = occasion;
   const at = lossOf(last)?.event.at;
@@ -215,7 +227,7 @@ async function describeLast(
     ? witnessSentences(witnesses)
     : [];
   if (!isShared(occasion)) {
-    const extent = countSentence(last, occasions.length, isTruncated, cluster);
+    const extent = countSentence(last, occasions, isTruncated, cluster);
     const own = await toProtocolDisruption(last, cluster, { extent });
     // A pause needs no witness.
     return isClientPause(last.cause) ? own : { ...own, words: sentences(own.words, ...seen) };
@@ -238,7 +250,17 @@ async function describeLast(
       t('Clients lost their connections together {0} times, and this was the last.', occasions.length),
     namesOf(occasions.flat()) !== namesOf(occasion) && t('This concerns {0}.', namesOf(occasions.flat())),
   );
-  return { ...shared, words };
+  const causes = [
+    ...listsBy(
+      occasion.filter(({ cause }) => !cause.isSymptom),
+      ({ cause }) => cause.label,
+    ),
+  ].map(([label, members]) =>
+    namesOf(members) === namesOf(occasion)
+      ? t('Cause: {0}.', label)
+      : t('{0}: {1}.', namesOf(members), label),
+  );
+  return { ...shared, words, ...(causes.length > 0 && seen.length === 0 && { brief: [lost, ...causes] }) };
 }
 
 /** Whether the cause of a disruption is at most a guess, so that a fault of the servers explains it better. */
@@ -281,14 +303,19 @@ const isSamePause = (cause: ExplainedSpan, disruption: DiagnosedDisruption): boo
 /** Says who was affected and how often. */
 function countSentence(
   { client, id, outcome }: Disruption,
-  count: number,
+  occasions: readonly Occasion[],
   isTruncated: boolean,
   cluster: Cluster,
 ): string | undefined {
+  const count = occasions.length;
   const name = client && !isUnnamedClient(client) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired') {
     const which = whichClientText(client, cluster);
     if (count === 1) return which;
+    if (alikeOccasions(occasions).length > 1)
+      return which
+        ? t('This was the last of {1} similar failures of {0}.', name, count)
+        : t('This was the last of {0} similar failures.', count);
     return which ? t('This happened {1} times to {0}.', name, count) : t('This happened {0} times.', count);
   }
   if (count === 1)

@@ -4,6 +4,7 @@ import { categoryOf, isOfClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
 import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.ts';
+import { FAILURES } from '../../facts/sessions/episodes.ts';
 import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions/witnesses.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
@@ -77,6 +78,26 @@ function withRetries(occasions: readonly Occasion[]): Occasion[] {
   });
 }
 
+/** Groups occasions by what their descriptions say, the largest group first. */
+export const alikeOccasions = (occasions: readonly Occasion[]): Occasion[][] =>
+  [...listsBy(occasions, ([{ outcome, cause }]) => `${outcome} ${cause.text}`).values()].sort(
+    (a, b) => b.length - a.length,
+  );
+
+/** Splits off the failures at other addresses, if most failed connections are alike. */
+export function splitByAddress(occasions: Occasion[]): Occasion[][] {
+  const [usual = []] = alikeOccasions(occasions);
+  if (usual.length <= occasions.length / 2 || usual[0]?.[0].outcome === 'expired') return [occasions];
+  const addressesOf = ([{ events }]: Occasion): string[] =>
+    events.flatMap(({ kind, server, wasConnected }) => (FAILURES.has(kind) && !wasConnected && server) || []);
+  const known = new Set(usual.flatMap(addressesOf));
+  return [
+    ...listsBy(occasions, (occasion) =>
+      addressesOf(occasion).every((address) => known.has(address)),
+    ).values(),
+  ];
+}
+
 export const isShared = ([main, ...others]: Occasion): boolean =>
   others.some(({ client }) => client !== main.client);
 
@@ -85,7 +106,7 @@ export async function withOtherClients<
   Described extends Pick<SessionDisruption, 'title' | 'words' | 'lines'>,
 >(
   described: Described,
-  { client, cause, outcome: own }: DiagnosedDisruption,
+  { client, cause }: DiagnosedDisruption,
   occasion: readonly DiagnosedDisruption[],
   cluster: Cluster,
 ): Promise<Described> {
@@ -95,7 +116,7 @@ export async function withOtherClients<
   if (others.length === 0) return described;
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap((member) => member.client ?? []));
-  const isSame = others.every((other) => other.cause.id === cause.id && other.outcome === own);
+  const isSame = !cause.isSymptom && others.every((other) => other.cause.label === cause.label);
   const expired = others.filter(({ outcome }) => outcome === 'expired');
   const disconnected = others.filter(({ outcome }) => outcome !== 'expired');
   const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
@@ -104,12 +125,9 @@ export async function withOtherClients<
     title: t('{0} · {1}', cause.label, namesOf(occasion)),
     words: sentences(
       described.words,
-      ...(isSame
-        ? [t('The same happened to {0}.', namesOf(others))]
-        : [
-            expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
-            disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
-          ]),
+      expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+      disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+      isSame && t('The cause was the same.'),
     ),
     lines: [...described.lines, ...lines],
   };

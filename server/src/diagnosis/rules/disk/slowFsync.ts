@@ -67,6 +67,7 @@ export const slowFsync: ExcerptRule = {
         from: first.at,
         to: last.at,
         count,
+        longestStallMs: ms,
         ...(isSample && { atLeast: true }),
         label: t('Slow fsync'),
         text: isFew

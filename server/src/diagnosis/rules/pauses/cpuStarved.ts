@@ -36,6 +36,7 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
     {
       ...spanOfPauses(pauses),
       count: pauses.length,
+      longestStallMs: longest.to - longest.from,
       certainty: 'likely',
       servers: [server],
       label: t('CPU starvation'),

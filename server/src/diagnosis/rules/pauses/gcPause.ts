@@ -3,12 +3,17 @@ import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
+import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
 import { pauseBeforeBurst } from '../../../facts/sessions/expiries.ts';
+import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { gcFix, stalledThread, cpuStarvationSentence } from './gcFix.ts';
+
+/** For how long after the first pause an outage is searched for a longer one, in ms. */
+const MAX_SEARCH_MS = 60_000;
 
 export const gcPause: Rule = {
   id: 'jvm-pause/gc',
@@ -22,7 +27,23 @@ export const gcPause: Rule = {
   },
   async whyDown(outage, cluster) {
     const pause = await findCausingPause(outage, cluster);
-    return pause?.cause === 'gc' ? describeGcPause(pause, outage.server, cluster) : undefined;
+    if (pause?.cause !== 'gc') return undefined;
+    const first = await describeGcPause(pause, outage.server, cluster);
+    const rest = { from: pause.to, to: instant(Math.min(outage.to, pause.to + MAX_SEARCH_MS)) };
+    if (rest.to - rest.from <= pause.to - pause.from) return first;
+    const longerPause = (await gcPausesOf(outage.server, rest))
+      .filter(({ from }) => rest.from <= from && from < rest.to)
+      .reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a), pause);
+    if (longerPause === pause) return first;
+    const longer = await describeGcPause(longerPause, outage.server, cluster);
+    return {
+      ...longer,
+      verbPhrase: t('{0}, and then {1}', first.verbPhrase, longer.verbPhrase),
+      evidence: [...first.evidence, ...longer.evidence],
+      since: pause.from,
+      pause,
+      longerPause,
+    };
   },
   async whySessionsExpired(burst, cluster) {
     const pause = await pauseBeforeBurst(burst, cluster);

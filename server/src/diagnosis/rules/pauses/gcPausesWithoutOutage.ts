@@ -71,6 +71,7 @@ async function findGcPauses(server: Server, cluster: Cluster): Promise<ProblemFi
     {
       ...spanOfPauses(pauses),
       count: pauses.length,
+      longestStallMs: longest.to - longest.from,
       certainty: 'proven',
       servers: [server],
       label: t('GC pauses'),

@@ -7,6 +7,7 @@ import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { limitAt } from '../../../facts/peers/limits.ts';
+import { cached } from '../../../log/cached.ts';
 import { categoryOf, isUnknownCause } from '../../../protocol/causeTraits.ts';
 import type { CauseCategory } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -43,7 +44,7 @@ export const shortTimeout: Rule = {
     if (!timeout || !limit || limit.ms > ORDINARY_DELAY_MS) return undefined;
     // A limit that just outlasts ordinary delays is no fault. It is worth knowing if it keeps being reached.
     const isRemark = limit.ms === ORDINARY_DELAY_MS;
-    if (isRemark && !isRepeated(timeout, cluster)) return undefined;
+    if (isRemark && !isRepeated(cluster)) return undefined;
     const latest =
       (await limitAt('syncLimit', { ...timeout, at: cluster.span?.to ?? timeout.at }, cluster)) ?? limit;
     // An ordinary delay needs no further explanation. Any other keeps its cause, even an unknown one.
@@ -107,11 +108,18 @@ type ServerTimeout = Pick<TroubleMessage, 'at'> & {
   readonly trouble: TroubleMessage;
 };
 
-const isRepeated = ({ server, trouble }: ServerTimeout, { span }: Cluster): boolean =>
-  span !== undefined &&
-  troublesBetween(server, span).filter(
-    ({ category, learnerId }) => category === trouble.category && learnerId === trouble.learnerId,
-  ).length >= MIN_REPEATS;
+/** Whether servers timed out on several occasions. Both ends of a link may log the same one. */
+const isRepeated = cached(({ servers }: Cluster): boolean => {
+  const times = servers
+    .flatMap(({ troubles }) =>
+      troubles.flatMap(({ category, at }) => (category.endsWith('-silence') ? at : [])),
+    )
+    .sort((a, b) => a - b);
+  return (
+    times.filter((at, index) => at - (times[index - 1] ?? -Infinity) > ORDINARY_DELAY_MS).length >=
+    MIN_REPEATS
+  );
+});
 
 /** The timeout with which an outage began, at either end of the link to the leader. */
 function timeoutOf(outage: DiagnosedOutage, cluster: Cluster): ServerTimeout | undefined {

@@ -1,0 +1,46 @@
+import { t } from '@vscode/l10n';
+import { hasNoCause, isNetworkFault } from '../../diagnosis/traits.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
+import type { Certainty, Incident, Outage } from '../../protocol/incidents.ts';
+import { countDropouts } from './harm.ts';
+
+type Fault = NonNullable<Outage['fault']>;
+
+/** Returns the cause of each dropout in an incident. */
+export const faultsOf = ({ kind, cause, first, outages, title, label = title }: Incident): Fault[] =>
+  kind === 'flapping' && outages[0]?.fault?.id === cause.id
+    ? outages.flatMap(({ node, fault }) => (node === first.node && fault) || [])
+    : [{ id: cause.id, kind: cause.kind, certainty: cause.certainty, label }];
+
+/** Merges the guesses about failed links into one. */
+export function networkVerdict(faults: readonly Fault[]): { certainty: Certainty; label: string } {
+  const label = only([...new Set(faults.map((fault) => fault.label))]);
+  if (label && faults[0]) return { label, certainty: faults[0].certainty };
+  return faults.some((fault) => isNetworkFault(fault) && fault.certainty !== 'possible')
+    ? { certainty: 'likely', label: t('{0} ({1})', t('Network fault'), t('probably')) }
+    : { certainty: 'possible', label: t('{0} ({1})', t('Network fault'), t('possibly')) };
+}
+
+/** States the causes of some incidents. Only proven causes are tallied, because guesses do not add up. */
+export function causeSentences(incidents: readonly Incident[]): (string | false)[] {
+  const total = countDropouts(incidents);
+  const faults = incidents.flatMap(faultsOf).filter((fault) => !hasNoCause(fault));
+  if (faults.length === 0) return [t('Cause unknown.')];
+  const proven = faults.filter(({ certainty }) => certainty === 'proven');
+  const guesses = faults.filter(({ certainty }) => certainty !== 'proven');
+  const network = networkVerdict(guesses.filter(isNetworkFault)).label;
+  const suspected = [...new Set(guesses.map((fault) => (isNetworkFault(fault) ? network : fault.label)))];
+  const tally = [...listsBy(proven, ({ label }) => label)].sort(([, a], [, b]) => b.length - a.length);
+  const single = only([...tally.map(([label]) => label), ...suspected]);
+  if (single)
+    return [
+      faults.length < total
+        ? t('Cause of {0} of them: {1}.', faults.length, single)
+        : t('Cause: {0}.', single),
+    ];
+  return [
+    tally.length > 0 &&
+      t('Proven causes: {0}.', tally.map(([label, { length }]) => `${length}× ${label}`).join(t(', '))),
+    suspected.length > 0 && t('Suspected in some: {0}.', suspected.join(t(', '))),
+  ];
+}
