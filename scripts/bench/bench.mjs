@@ -16,6 +16,7 @@ import { many } from './manyLogs.mjs';
 import { raw } from './rawTcpmon.mjs';
 import { references } from './references.mjs';
 import { requestParts } from './requests.mjs';
+import { bundles } from './supportBundles.mjs';
 import { timeline } from './timeline.mjs';
 import { unusual } from './unusual.mjs';
 import { znodes } from './znodes.mjs';
@@ -25,6 +26,7 @@ import {
   clientFloods,
   copies,
   dropouts,
+  firstAnswer,
   firstIncidents,
   followUp,
   otherPrograms,
@@ -45,6 +47,8 @@ const PARTS = {
   'client-floods': clientFloods,
   copies,
   incidents: firstIncidents,
+  'first-answer': firstAnswer,
+  bundles,
   'follow-up': followUp,
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
@@ -68,11 +72,11 @@ const HELP = `npm run bench [-- OPTIONS]
   --rounds 3        how often each part is measured; medians are printed
   --only NAME,NAME  measure only these parts: ${Object.keys(PARTS).join(', ')}
   --dir FOLDER      where the logs are written, once; default: the temporary folder
-  --folder FOLDER   real logs for "small", "incidents", "follow-up" and "requests-folder"; default: samples/incident
+  --folder FOLDER   real logs for "small", "incidents", "first-answer", "follow-up" and "requests-folder"; default: samples/incident
   --against FOLDER  bundles of another build, to compare the terminal's times with
   --dist FOLDER     bundles to measure; default: build them first
 
-bash is needed, GNU time for the memory, and zstd and tar for the backups.
+bash is needed, GNU time for the memory, and zstd and tar for backups and recordings.
 rg and lnav are used as baselines if they are installed.`;
 
 const root = join(import.meta.dirname, '../..');

@@ -73,6 +73,30 @@ export async function firstIncidents(run) {
   return figures;
 }
 
+/** Extracts the logs of a case, and returns their folder. */
+export function recordedCase(set, name, dir = join(tmpdir(), 'log-lens-bench')) {
+  const archive = join(import.meta.dirname, '../../test/cases', set, 'logs.tar.zst');
+  mkdirSync(join(dir, set), { recursive: true });
+  execFileSync('tar', ['-xf', archive, '-C', join(dir, set)]);
+  return join(dir, set, name);
+}
+
+/** Measures the CPU time of a first `incidents` on recordings with the logs of many programs. */
+export async function firstAnswer(run) {
+  const folders = {
+    'ClickHouse, Patroni and Spark': recordedCase('stack', 'two-down', run.dir),
+    Kafka: recordedCase('sites', 'kafka-3.9-controller-gc', run.dir),
+    [`\`${run.folder}\``]: run.folder,
+  };
+  const figures = [];
+  for (const [name, folder] of Object.entries(folders)) {
+    const [{ cpu, otherCpu, peak }] = await medianRuns(run, [['incidents', folder]]);
+    const note = otherCpu ? `, ${(cpu / otherCpu).toFixed(2)} × the other build` : '';
+    figures.push(runFigure(`${name}: CPU time of the first \`incidents\``, cpu, peak, note));
+  }
+  return figures;
+}
+
 /** Times `incidents` on folders of typical size. */
 export function small(run) {
   const { folder } = weeksFolder({ size: 2.5e6, hours: 1, files: 3, debugServer: 1 }, run.dir);
@@ -220,11 +244,11 @@ function writeDropouts(folder, count, start, end) {
 }
 
 /** Returns the incidents. Throws unless there is one per outage, because a wrong answer is not worth timing. */
-function checkCount({ cli }, folder, outages) {
+export function checkCount({ cli }, folder, outages) {
   const options = { maxBuffer: Infinity, stdio: ['ignore', 'pipe', 'ignore'] };
   const args = [cli, 'incidents', folder, '--json', '--no-cache'];
   const { incidents } = JSON.parse(execFileSync(process.execPath, args, options));
-  if (incidents.length !== outages)
+  if (outages !== undefined && incidents.length !== outages)
     throw new Error(`log-lens found ${incidents.length} incidents in logs with ${outages} outages`);
   return incidents;
 }
@@ -243,7 +267,7 @@ async function timeCommands(run, argsByLabel, program) {
  * Times `log-lens`, or another program, with each list of arguments. Another build takes turns with this one, so
  * that a temporary slowdown of the machine affects both.
  */
-async function medianRuns({ rounds, cli, against }, commands, program) {
+export async function medianRuns({ rounds, cli, against }, commands, program) {
   const [own, other] = [[], []];
   for (let round = 0; round < rounds; round++) {
     own.push(await timeInOrder(program ?? [process.execPath, cli], commands));
@@ -256,6 +280,8 @@ async function medianRuns({ rounds, cli, against }, commands, program) {
     return {
       seconds: medianOf(own, 'wall'),
       peak: medianOf(own, 'peak'),
+      cpu: medianOf(own, 'cpu'),
+      otherCpu: medianOf(other, 'cpu'),
       otherSeconds: medianOf(other, 'wall'),
     };
   });

@@ -70,7 +70,7 @@ describe('files that are not read in full', () => {
   it('All Logs and the incidents name the limit on files first', async () => {
     const { logs, context } = await snapshotOf(new LogFolder(ensemble()));
     const snapshot = new Snapshot({ logs, isCut: true }, context);
-    const note = 'Only the first 10000 files of a folder were read.';
+    const note = 'A folder has too many files. Open its subfolders separately.';
     assert.equal((await allLogs(snapshot, { filter: {} })).notes[0], note);
     assert.equal(textOf(await incidents(snapshot)), note);
   });

@@ -4,6 +4,7 @@ import { findText } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import type { Attachment, RawLine } from './attachment.ts';
+import { anyOf } from './textMatcher.ts';
 
 /** The lines that were read from an attachment. */
 export interface AttachmentLines {
@@ -40,12 +41,15 @@ export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Prom
     if (!('needles' in format))
       return { lines: (await lastLines(source)).map(toRawLine), isTruncated: isLarge };
     const { needles } = format;
+    const mayMatch = anyOf([...needles, '\x1b', '\u00a0', '\u2007', '\u202f']);
     const isWanted = ({ text }: NumberedLine): boolean =>
       needles.some((needle) => text.includes(needle)) && !('noise' in format && format.noise.test(text));
-    // A byte search misses a needle that has a colour code in it, so it is used only for large files.
-    const found = (isLarge ? await lastLinesWith(source, needles, isWanted) : await lastLines(source))
-      .map(toRawLine)
-      .filter(isWanted);
+    // A byte search misses a needle that has a colour code or a special space in it, so it is used only for large files.
+    const candidates = isLarge
+      ? await lastLinesWith(source, needles, isWanted)
+      : (await lastLines(source)).filter(({ text }) => mayMatch.test(text));
+    // A part of a string would keep its whole file in memory.
+    const found = structuredClone(candidates.map(toRawLine).filter(isWanted));
     return { lines: found.slice(-MAX_MATCHES), isTruncated: found.length > MAX_MATCHES };
   });
 }

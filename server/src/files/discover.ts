@@ -2,20 +2,20 @@ import { t } from '@vscode/l10n';
 import { type Dirent, readdirSync, type Stats } from 'node:fs';
 import { readdir, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, sep } from 'node:path';
+import { areSame } from '../log/cached.ts';
 import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
+import { bytesAt, withFile } from '../reading/source/byteSource.ts';
 import { QuickFileCalls, statOf } from '../reading/source/quickFileCalls.ts';
+import { type Choice, chooseFiles, isSystemPath, likeliest, MAX_FILES } from './chooseFiles.ts';
 import { uriOfFile } from './fileUris.ts';
 import { isGeneric } from './genericFolder.ts';
 
-/**
- * The maximum number of files examined in one folder tree. A folder of collected logs usually holds some
- * hundreds.
- */
-export const MAX_FILES = 10_000;
-/** From this many files on, checking each one is too slow for a hover, and analysing them takes seconds. */
-export const MANY_FILES = 1_000;
+export { MANY_FILES, MAX_FILES } from './chooseFiles.ts';
+
+/** How many names are listed in one folder tree. A sosreport has up to 80,000. */
+const MAX_LISTED = 500_000;
 
 const SKIPPED_FOLDERS = new Set(['node_modules', '.git', '.svn', '.hg', '.vscode', '.idea', '__pycache__']);
 
@@ -49,7 +49,7 @@ export const isNote = (name: string): boolean => /\.(?:md|markdown)$/i.test(name
 export interface Discovery {
   /** `file:` URIs of files that may be logs, sorted by path. */
   readonly uris: readonly string[];
-  /** True if the tree holds more than {@link MAX_FILES} files. The rest was skipped. */
+  /** True if files that may be logs were skipped, because there are too many. */
   readonly isTruncated: boolean;
   /** `file:` URIs of the archives in the tree, sorted by path. */
   readonly archives: readonly string[];
@@ -57,7 +57,7 @@ export interface Discovery {
   readonly notes: readonly string[];
   /** `file:` URIs of folders that could not be listed for lack of permission. */
   readonly deniedFolders: readonly string[];
-  /** Links out of the tree, which is untrusted, and folders that failed to list for another reason. */
+  /** Links out of the tree, which is untrusted, and folders that were not read in full for another reason. */
   readonly links: readonly UnreadFile[];
 }
 
@@ -101,6 +101,19 @@ const COARSEST_TICK_MS = 2_500;
  */
 export class Listings {
   readonly #cache = new Map<string, { readonly changedMs: number; readonly listing: FolderListing }>();
+  readonly #choices = new Map<string, { readonly tree: readonly FolderListing[]; readonly choice: Choice }>();
+
+  /** Chooses among the files of a tree, unless all its folders are unchanged. `root` ends in a separator. */
+  async choose(root: string, tree: readonly FolderListing[]): Promise<Choice> {
+    const known = this.#choices.get(root);
+    if (known && areSame(known.tree, tree)) return known.choice;
+    const choice = await chooseFiles(
+      tree.flatMap(({ files }) => files.map((path) => pathFrom(root, path))),
+      (path, bytes) => withFile(root + path, (source) => bytesAt(source, 0, bytes)),
+    );
+    this.#choices.set(root, { tree, choice });
+    return choice;
+  }
 
   /** Returns the current contents of a folder, or an empty listing if it cannot be listed. */
   async get(folder: string): Promise<FolderListing> {
@@ -117,29 +130,49 @@ export class Listings {
 }
 
 /**
- * Finds the files under a folder that may be logs, by name. Their content is checked later. Links are not
- * followed. Rejects with the signal's reason.
+ * Finds the files under a folder that may be logs. Links are not followed. `onListed` gets the number of files
+ * so far. Rejects with its error or the signal's reason.
  */
 export async function discover(
   folder: string,
   signal?: AbortSignal,
   listings = new Listings(),
+  onListed?: (files: number) => void,
 ): Promise<Discovery> {
+  const root = join(folder, sep);
+  const isSystem = (path: string): boolean => isSystemPath(`${pathFrom(root, path)}/`);
   const found: FolderListing[] = [];
   const folders = [folder];
-  for (let files = 0; folders.length > 0 && files <= MAX_FILES;) {
+  const systemFolders: string[] = [];
+  for (let files = 0; folders.length + systemFolders.length > 0 && files <= MAX_LISTED;) {
     signal?.throwIfAborted();
-    const next = folders.splice(-CONCURRENT_FOLDERS);
+    const next = (folders.length > 0 ? folders : systemFolders).splice(-CONCURRENT_FOLDERS);
     for (const listing of await mapConcurrently(next, CONCURRENT_FOLDERS, (path) => listings.get(path))) {
       found.push(listing);
-      for (const inside of listing.folders) folders.push(inside);
+      for (const inside of listing.folders) (isSystem(inside) ? systemFolders : folders).push(inside);
       files += listing.files.length;
     }
+    onListed?.(files);
   }
-  const discovery = mergeListings(found);
-  const links = found.flatMap((listing) => listing.links);
-  return { ...discovery, links: [...discovery.links, ...(await linksOutside(folder, links))] };
+  const { chosen, note } = await listings.choose(root, found);
+  const discovery = mergeListings(
+    found,
+    chosen.map((path) => root + path.replaceAll('/', sep)),
+  );
+  const links = found.flatMap((listing) => listing.links).filter((link) => !isSystem(link));
+  return {
+    ...discovery,
+    isTruncated: folders.length > 0 || note?.incomplete === true,
+    links: [
+      ...discovery.links,
+      ...(await linksOutside(folder, links)),
+      ...(note ? [{ uri: uriOfFile(folder), ...note }] : []),
+    ],
+  };
 }
+
+const pathFrom = ({ length }: string, path: string): string =>
+  sep === '/' ? path.slice(length) : path.slice(length).replaceAll(sep, '/');
 
 const CONCURRENT_FOLDERS = 16;
 
@@ -183,11 +216,13 @@ export async function discoverNearby(
   );
 }
 
-function mergeListings(listings: readonly FolderListing[]): Discovery {
-  const files = listings.flatMap((listing) => listing.files).sort();
+function mergeListings(
+  listings: readonly FolderListing[],
+  files = listings.flatMap((listing) => listing.files),
+): Discovery {
   const archives = listings.flatMap((listing) => listing.archives).sort();
   return {
-    uris: files.slice(0, MAX_FILES).map(uriOfFile),
+    uris: likeliest(files.sort().map(uriOfFile), MAX_FILES),
     isTruncated: files.length > MAX_FILES,
     archives: archives.map(uriOfFile),
     notes: listings
@@ -253,9 +288,10 @@ function classify(folder: string, entries: readonly Dirent[]): FolderListing {
   const notes: string[] = [];
   const folders: string[] = [];
   const links: string[] = [];
+  const prefix = join(folder, sep);
   for (const entry of entries) {
     if (isMacMetadata(entry.name)) continue;
-    const path = join(folder, entry.name);
+    const path = prefix + entry.name;
     if (entry.isDirectory() && !SKIPPED_FOLDERS.has(entry.name)) folders.push(path);
     if (entry.isSymbolicLink() && !SKIPPED_FOLDERS.has(entry.name)) links.push(path);
     if (!entry.isFile()) continue;

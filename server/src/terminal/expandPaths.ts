@@ -67,6 +67,10 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
   ).catch((error: unknown) => {
     throw new UsageError(`${path}: ${readingProblem(error)}`);
   });
+  if (isTruncated) {
+    const reason = links.find(({ partly, incomplete }) => partly && incomplete)?.reason;
+    warnNow(t('{0}: {1}', path, reason ?? t('A folder has too many files. Open its subfolders separately.')));
+  }
   const isNamedArchive = bundlePath !== undefined || (uris[0] === uri && isArchiveName(basename(path)));
   const inArchives = await findLogsInArchives(
     bundles,

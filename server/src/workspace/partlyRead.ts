@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { MAX_FILES } from '../files/discover.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
@@ -16,7 +15,7 @@ export function partlyReadNotes({
   isCut,
   nameOf,
 }: Pick<Snapshot, 'logs' | 'otherLogs' | 'isCut' | 'nameOf'>): string[] {
-  const notes = new Set(isCut ? [t('Only the first {0} files of a folder were read.', MAX_FILES)] : []);
+  const notes = new Set(isCut ? [t('A folder has too many files. Open its subfolders separately.')] : []);
   for (const log of [...logs, ...otherLogs]) {
     const problem = log.compressed?.problem() ?? longRecordProblem(log);
     if (problem !== undefined)

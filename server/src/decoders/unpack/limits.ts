@@ -12,7 +12,7 @@ export interface Limits {
    * preallocated transaction log.
    */
   readonly zeros: number;
-  /** The number of files in one archive, or of frames in one zstd file. */
+  /** The number of files in one archive. Up to that of {@link LIMITS}, also of frames in one zstd file. */
   readonly entries: number;
   /** The maximum zstd window, in bytes. tcpmon needs 8 MiB, and `zstd --long` 128 MiB. */
   readonly window: number;
@@ -33,9 +33,21 @@ export const LIMITS: Limits = {
 
 /**
  * Limits for collected bundles. Logs compress about 10:1 and hardly ever 100:1. Deflate reaches 1032:1 at
- * best.
+ * best. A sosreport has up to 80,000 files.
  */
-export const BUNDLE_LIMITS: Limits = { ...LIMITS, bytes: 4 * 2 ** 30, ratio: 500 };
+export const BUNDLE_LIMITS: Limits = { ...LIMITS, bytes: 4 * 2 ** 30, ratio: 500, entries: 250_000 };
+
+/** Counts the files of an archive, and the size of their names, which stay in memory. */
+export function entryCounter({ entries }: Limits): (nameBytes: number) => void {
+  let [count, bytes] = [0, 0];
+  return (nameBytes) => {
+    if (++count > entries) throw new LimitReached(t('the archive contains more than {0} files', entries));
+    if ((bytes += nameBytes) > MAX_NAME_BYTES)
+      throw new LimitReached(t('the file names in the archive exceed {0}', mebibytes(MAX_NAME_BYTES)));
+  };
+}
+
+const MAX_NAME_BYTES = 32 << 20;
 
 /** The nesting depth to which archives and compressed files are opened, including the outermost. */
 export const MAX_NESTED = 3;

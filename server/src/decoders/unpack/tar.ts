@@ -3,7 +3,7 @@ import { type ByteSource, subSource } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { OnSkipped } from './archiveFormat.ts';
 import { BufferedReader } from './bufferedReader.ts';
-import { Damaged, isZeros, LimitReached, type Limits, LIMITS } from './limits.ts';
+import { Damaged, entryCounter, isZeros, type Limits, LIMITS } from './limits.ts';
 import { hasTarChecksum, TAR_BLOCK } from './tarHeader.ts';
 import { paddedSize, readMember } from './tarMember.ts';
 import { sparseSource, type SparseMap } from './tarSparse.ts';
@@ -31,7 +31,7 @@ const MAX_ATTEMPTS = 50;
  * Lists the files in a tar, including sparse files and the long names of PAX and GNU tar.
  *
  * Folders are skipped, and so are links and devices, with a call of `onSkipped`. After a damaged header it
- * resumes at the next valid one. Throws {@link Damaged} or {@link LimitReached} after the last intact file.
+ * resumes at the next valid one. Throws {@link Damaged} or LimitReached after the last intact file.
  * Rejects with the signal's reason or an I/O error.
  */
 export async function* tarEntries(
@@ -42,7 +42,7 @@ export async function* tarEntries(
 ): AsyncGenerator<TarEntry> {
   const yielder = new Yielder(control);
   const reader = new BufferedReader(source, undefined, CHUNK);
-  let remaining = limits.entries;
+  const count = entryCounter(limits);
   let isIntact = true;
   let end = 0;
   for (let attempts = 1; ;) {
@@ -61,8 +61,7 @@ export async function* tarEntries(
     reader.position = end;
     control.progress?.(Math.min(end, source.size));
     if (kind === 'file') {
-      if (remaining-- === 0)
-        throw new LimitReached(t('the archive contains more than {0} files', limits.entries));
+      count(name.length);
       yield { ...member, source: entrySource(source, member) };
     } else if (kind !== 'folder') onSkipped(kind, name);
     await yielder.yieldIfDue();

@@ -18,10 +18,10 @@ export interface TarHeader {
  */
 export function tarHeaderIn(block: Uint8Array): TarHeader | 'zeros' | undefined {
   if (block.length < TAR_BLOCK) return undefined;
-  if (isZeros(block)) return 'zeros';
+  if (block[0] === 0 && isZeros(block)) return 'zeros';
   if (!hasTarChecksum(block)) return undefined;
-  const isPosix = textOf(block.subarray(257, 263)) === 'ustar';
-  const folder = isPosix ? textOf(block.subarray(345, 500)) : '';
+  const hasFolder = block[345] !== 0 && textOf(block.subarray(257, 263)) === 'ustar';
+  const folder = hasFolder ? textOf(block.subarray(345, 500)) : '';
   const name = textOf(block.subarray(0, 100));
   const type = String.fromCharCode(block[156] || 0x30);
   return {
@@ -47,7 +47,12 @@ export function hasTarChecksum(block: Uint8Array): boolean {
 export function tarNumber(bytes: Uint8Array): number {
   if (((bytes[0] ?? 0) & 0x80) !== 0)
     return bytes.reduce((sum, byte, index) => 256 * sum + (index === 0 ? byte & 0x7f : byte), 0);
-  return parseInt(String.fromCharCode(...bytes), 8) || 0;
+  let value = 0;
+  for (const byte of bytes) {
+    if (byte >= 0x30 && byte <= 0x37) value = 8 * value + byte - 0x30;
+    else if (byte !== 0x20 || value > 0) break;
+  }
+  return value;
 }
 
 /** Decodes a text up to its first NUL. */

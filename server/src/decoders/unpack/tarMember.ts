@@ -38,7 +38,7 @@ export async function readMember(reader: BufferedReader): Promise<TarMember | 'z
   let pax: Readonly<Record<string, string>> = {};
   let longName: string | undefined;
   for (;;) {
-    const block = (await reader.peek(TAR_BLOCK)).slice();
+    const block = await reader.peek(TAR_BLOCK);
     const header = tarHeaderIn(block);
     if (header === undefined || header === 'zeros') return header;
     reader.position += TAR_BLOCK;
@@ -53,7 +53,7 @@ export async function readMember(reader: BufferedReader): Promise<TarMember | 'z
     }
     const start = reader.position;
     const isOld = type === 'S';
-    const sparse = isOld ? await oldSparseMap(block, reader) : await paxSparseMap(pax, reader);
+    const sparse = isOld ? await oldSparseMap(block.slice(), reader) : await paxSparseMap(pax, reader);
     const offset = reader.position;
     const stored = pax.size === undefined ? size : Number(pax.size);
     return {

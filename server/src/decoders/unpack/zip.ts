@@ -4,8 +4,8 @@ import { type Entry as DirectoryEntry, fromRandomAccessReaderPromise, RandomAcce
 import { type ByteSource, subSource } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { OnSkipped, SkipReason } from './archiveFormat.ts';
-import { Damaged, LimitReached, type Limits, LIMITS } from './limits.ts';
-import { isFolder, zipNames } from './zipNames.ts';
+import { Damaged, entryCounter, LimitReached, type Limits, LIMITS } from './limits.ts';
+import { isFolder, type RawName, rawNameOf, zipNames } from './zipNames.ts';
 
 /** One file in a zip. */
 export interface ZipEntry {
@@ -19,6 +19,13 @@ export interface ZipEntry {
   readonly compressedSize: number;
   /** The CRC-32 of the uncompressed bytes. */
   readonly crc: number;
+}
+
+/** What is kept of a directory entry, which itself takes a kilobyte. */
+interface ListedFile extends ZipEntry, RawName {
+  /** Where its bytes end in the archive. */
+  readonly end: number;
+  readonly skipReason: SkipReason | undefined;
 }
 
 /**
@@ -35,7 +42,8 @@ export async function* zipEntries(
   onSkipped: OnSkipped = () => undefined,
 ): AsyncGenerator<ZipEntry> {
   const yielder = new Yielder(control);
-  const files: DirectoryEntry[] = [];
+  const files: ListedFile[] = [];
+  const count = entryCounter(limits);
   let problem: Error | undefined;
   try {
     const options = { lazyEntries: true, decodeStrings: false, validateEntrySizes: false, autoClose: false };
@@ -44,37 +52,39 @@ export async function* zipEntries(
       await yielder.yieldIfDue();
       if (isFolder(entry)) {
         if (zip.entriesRead <= MAX_FOLDERS_PER_FILE * limits.entries) continue;
-        problem = new LimitReached(
+        throw new LimitReached(
           t('the archive contains more than {0} folders', MAX_FOLDERS_PER_FILE * limits.entries),
         );
-        break;
       }
-      if (files.length === limits.entries) {
-        problem = new LimitReached(t('the archive contains more than {0} files', limits.entries));
-        break;
-      }
-      files.push(entry);
+      count(entry.fileNameLength + entry.extraFieldLength);
+      const { relativeOffsetOfLocalHeader: offset, compressedSize } = entry;
+      files.push({
+        size: entry.uncompressedSize,
+        isDeflated: entry.compressionMethod === DEFLATED,
+        offset,
+        compressedSize,
+        crc: entry.crc32,
+        end: offset + HEADER_BYTES + entry.fileNameLength + compressedSize,
+        skipReason: skipReasonOf(entry),
+        ...rawNameOf(entry),
+      });
     }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== undefined) throw error;
     yielder.throwIfAborted();
-    problem = new Damaged(t('the zip directory is corrupt or truncated, so files may be missing'));
+    problem =
+      error instanceof LimitReached
+        ? error
+        : new Damaged(t('the zip directory is corrupt or truncated, so files may be missing'));
   }
   const overlaps = findOverlaps(files);
   const nameOf = zipNames(files);
   for (const entry of files) {
     const name = nameOf(entry);
-    const reason = overlaps.has(entry) ? 'overlap' : skipReasonOf(entry);
+    const reason = overlaps.has(entry) ? 'overlap' : entry.skipReason;
     if (reason) onSkipped(reason, name);
-    else
-      yield {
-        name,
-        size: entry.uncompressedSize,
-        isDeflated: entry.compressionMethod === DEFLATED,
-        offset: entry.relativeOffsetOfLocalHeader,
-        compressedSize: entry.compressedSize,
-        crc: entry.crc32,
-      };
+    else yield name === entry.name ? entry : { ...entry, name };
+    await yielder.yieldIfDue();
   }
   if (problem) throw problem;
 }
@@ -97,15 +107,12 @@ function skipReasonOf(entry: DirectoryEntry): SkipReason | undefined {
 }
 
 /** Finds the files that share bytes with another one, headers included. */
-function findOverlaps(files: readonly DirectoryEntry[]): Set<DirectoryEntry> {
-  const overlaps = new Set<DirectoryEntry>();
-  const sorted = [...files].sort((a, b) => a.relativeOffsetOfLocalHeader - b.relativeOffsetOfLocalHeader);
-  let furthest: { end: number; file: DirectoryEntry } | undefined;
-  for (const file of sorted) {
-    const start = file.relativeOffsetOfLocalHeader;
-    if (furthest && start < furthest.end) overlaps.add(file).add(furthest.file);
-    const end = start + HEADER_BYTES + file.fileNameLength + file.compressedSize;
-    if (!furthest || end > furthest.end) furthest = { end, file };
+function findOverlaps(files: readonly ListedFile[]): Set<ListedFile> {
+  const overlaps = new Set<ListedFile>();
+  let furthest: ListedFile | undefined;
+  for (const file of files.toSorted((a, b) => a.offset - b.offset)) {
+    if (furthest && file.offset < furthest.end) overlaps.add(file).add(furthest);
+    if (!furthest || file.end > furthest.end) furthest = file;
   }
   return overlaps;
 }

@@ -1,5 +1,5 @@
 import { type Entry, getFileNameLowLevel } from 'yauzl';
-import { decodeName } from '../../reading/text/codePage.ts';
+import { nameDecoder } from '../../reading/text/codePage.ts';
 
 /**
  * The flag for a UTF-8 name, and the extra field that repeats a name in UTF-8 (APPNOTE.TXT 6.3.10, 4.4.4 and
@@ -13,14 +13,25 @@ const UTF8_FIELD = 0x7075;
  * unmarked names in the machine's code page, and macOS in UTF-8. The encoding is detected from all unmarked
  * names together.
  */
-export function zipNames(files: readonly Entry[]): (file: Entry) => string {
-  const unmarked = Buffer.concat(
-    files.filter((file) => !isMarked(file)).flatMap(({ fileNameRaw }) => [fileNameRaw, Buffer.from('\n')]),
-  );
-  return (file) => {
-    const name = isMarked(file) ? undefined : decodeName(file.fileNameRaw, unmarked);
-    return name?.replaceAll('\\', '/') ?? markedName(file);
-  };
+export function zipNames(files: readonly RawName[]): (file: RawName) => string {
+  const unmarked = Buffer.from(files.flatMap((file) => file.unmarked ?? []).join('\n'), 'latin1');
+  const decode = nameDecoder(unmarked);
+  return (file) =>
+    (file.unmarked && decode(Buffer.from(file.unmarked, 'latin1'))?.replaceAll('\\', '/')) ?? file.name;
+}
+
+/** A name as the format defines it. If it is neither marked nor ASCII, `unmarked` has its bytes as Latin-1. */
+export interface RawName {
+  readonly name: string;
+  readonly unmarked?: string;
+}
+
+export function rawNameOf(file: Entry): RawName {
+  if (isMarked(file)) return { name: markedName(file) };
+  const unmarked = file.fileNameRaw.toString('latin1');
+  return /^[ -~]*$/.test(unmarked)
+    ? { name: unmarked.replaceAll('\\', '/') }
+    : { name: markedName(file), unmarked };
 }
 
 const isMarked = ({ generalPurposeBitFlag, extraFields }: Entry): boolean =>

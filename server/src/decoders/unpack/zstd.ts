@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
-import { Damaged, LimitReached, type Limits, mebibytes } from './limits.ts';
+import { Damaged, LimitReached, type Limits, LIMITS, mebibytes } from './limits.ts';
 
 const MAGIC = 0xfd2fb528;
 /** The first of the sixteen magic numbers of skippable frames. */
@@ -24,8 +24,8 @@ export async function* unpackZstd(
 ): AsyncGenerator<Uint8Array> {
   const reader = new BufferedReader(source, undefined, READ_BYTES);
   for (let frames = 0; reader.bytesLeft > 0; frames++) {
-    if (frames >= limits.entries)
-      throw new LimitReached(t('the file contains more than {0} zstd frames', limits.entries));
+    if (frames >= Math.min(limits.entries, LIMITS.entries))
+      throw new LimitReached(t('the file contains more than {0} zstd frames', frames));
     const magic = littleEndian(await reader.peek(4));
     if (magic === MAGIC) yield* unpackFrame(reader, frames, limits, control);
     else if (magic !== undefined && (magic & ~15) >>> 0 === SKIPPABLE) await skipFrame(reader);

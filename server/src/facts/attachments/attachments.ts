@@ -34,7 +34,7 @@ export interface AttachedFile {
   readonly modified: Instant;
 }
 
-/** The limit on files read for one kind. */
+/** The limit on files read for one kind. System logs have none, because few of their lines are kept. */
 const MAX_FILES = 100;
 const CONCURRENCY = 4;
 
@@ -44,7 +44,8 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
   const all = [...ensemble.roster.attachments, ...sharedSyslogs(cluster)].filter(
     (file) => file.kind === kind,
   );
-  if (all.length > MAX_FILES)
+  const isLimited = kind !== 'system-log' && all.length > MAX_FILES;
+  if (isLimited)
     omissions.add(
       t(
         'Only the newest {0} of {1} files were read: {2}.',
@@ -53,7 +54,7 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
         ATTACHMENT_FORMATS[kind].title(),
       ),
     );
-  return mapConcurrently(await newestFiles(all), CONCURRENCY, async (file) => {
+  return mapConcurrently(isLimited ? await newestFiles(all) : all, CONCURRENCY, async (file) => {
     const { uri, name, path } = file;
     const folder = path && folderOwnerOf(path);
     const label = folder ? `${folder}/${name}` : name;
@@ -86,7 +87,6 @@ const modifiedOf = cached((file: Attachment) => modifiedAt(file));
 
 /** Keeps the newest {@link MAX_FILES}. Files with the same time, as in an archive, are ordered by name. */
 async function newestFiles(files: readonly Attachment[]): Promise<readonly Attachment[]> {
-  if (files.length <= MAX_FILES) return files;
   const timedFiles = await mapConcurrently(files, CONCURRENCY, async (file) => ({
     file,
     at: await modifiedOf(file),

@@ -73,7 +73,7 @@ export async function listBundle(
     const { files } = await workspace.catalogue.bundles.list(outer, control);
     const prefix = path === '' ? '' : `${path}/`;
     const entries = new Map<string, BundleEntry>();
-    for (const [name, volume] of files) {
+    for (const name of files.keys()) {
       if (!name.startsWith(prefix)) continue;
       const rest = name.slice(prefix.length);
       const slash = rest.indexOf('/');
@@ -81,7 +81,7 @@ export async function listBundle(
       if (slash < 0 && entries.has(child)) continue;
       const kind = slash >= 0 ? 'folder' : BUNDLE_EXTENSION.test(child) ? 'bundle' : 'file';
       const inside = [...outer.inside, `${prefix}${child}`, ...(kind === 'bundle' ? [''] : [])];
-      const bytes = kind === 'file' ? volume.size : 0;
+      const bytes = kind === 'file' ? (files.get(name)?.size ?? 0) : 0;
       entries.set(child, { uri: bundleUri({ file: location.file, inside }), name: child, kind, bytes });
     }
     const rank = ({ kind }: BundleEntry): number => (kind === 'folder' ? 0 : 1);

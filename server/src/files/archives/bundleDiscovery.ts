@@ -1,14 +1,16 @@
 import { t } from '@vscode/l10n';
+import { cached } from '../../log/cached.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename } from 'node:path';
 import { BUNDLE_EXTENSION, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../decoders/unpack/limits.ts';
+import { chooseFiles, likeliest, MAX_FILES } from '../chooseFiles.ts';
 import { isNote, mayBeLog } from '../discover.ts';
 import { readingProblem, type Unusable } from '../logFile.ts';
 import { type Bundles, nestedText } from './bundles.ts';
-import { CannotList } from './listArchive.ts';
+import { type ArchiveListing, CannotList } from './listArchive.ts';
 
 /** The logs found in archives. */
 export interface LogsInArchives {
@@ -31,6 +33,8 @@ export interface LogsInArchives {
 export const MAX_AUTO_BYTES = 256 * 2 ** 20;
 /** The maximum number of archives that are opened without the user naming them. */
 const MAX_AUTO_FILES = 2_000;
+/** Once archives have listed this many files in total, no further one is opened unless the user named it. */
+const MAX_LISTED = 1_000_000;
 const CONCURRENT_LISTINGS = 4;
 const CONCURRENT_ESTIMATES = 16;
 
@@ -45,7 +49,7 @@ export async function findLogsInArchives(
 ): Promise<LogsInArchives> {
   const requested = new Set(named);
   const unrequested = others.filter((uri) => !requested.has(uri));
-  const candidates = unrequested.slice(0, MAX_AUTO_FILES);
+  const candidates = likeliest(unrequested, MAX_AUTO_FILES);
   const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
     BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
   );
@@ -58,8 +62,9 @@ export async function findLogsInArchives(
   });
   const opened = new Set(chosen);
   control.signal?.throwIfAborted();
+  const search: Search = { bundles, control, requested, listed: 0 };
   const parts = await mapConcurrently([...requested, ...chosen], CONCURRENT_LISTINGS, (uri) =>
-    findLogsIn(bundles, { file: uri, inside: [] }, control),
+    findLogsIn({ file: uri, inside: [] }, search),
   );
   control.signal?.throwIfAborted();
   return {
@@ -74,14 +79,16 @@ export async function findLogsInArchives(
 /** Describes each archive that was skipped, in whole or in part. */
 export const skippedArchives = ({ notes, notOpened }: LogsInArchives): UnreadFile[] => [
   ...notes,
-  ...notOpened.map((uri): UnreadFile => ({
-    uri,
-    incomplete: true,
-    reason: t(
-      'the archives are too large or too numerous to open automatically. Open this one as a log bundle',
-    ),
-  })),
+  ...notOpened.map(tooMany),
 ];
+
+const tooMany = (uri: string): UnreadFile => ({
+  uri,
+  incomplete: true,
+  reason: t(
+    'the archives are too large or too numerous to open automatically. Open this one as a log bundle',
+  ),
+});
 
 /** Says how many archives were not opened. '' if all were. */
 export function notOpenedText(count: number): string {
@@ -103,15 +110,34 @@ export function notOpenedText(count: number): string {
 
 type ArchiveDiscovery = Omit<LogsInArchives, 'notOpened'>;
 
-async function findLogsIn(
-  bundles: Bundles,
-  location: BundleLocation,
-  control: TaskControl,
-): Promise<ArchiveDiscovery> {
+/** One search of archives, with the number of files that they have listed so far. */
+interface Search {
+  readonly bundles: Bundles;
+  readonly control: TaskControl;
+  readonly requested: ReadonlySet<string>;
+  listed: number;
+}
+
+const chooseIn = cached(async (files: ArchiveListing['files']) => {
+  const paths = [...files.keys()];
+  const choice = await chooseFiles(
+    paths.filter((path) => mayBeLog(basename(path)) || BUNDLE_EXTENSION.test(path)),
+    async (path, bytes) => (await files.get(path)?.head(bytes)) ?? new Uint8Array(),
+  );
+  return { ...choice, markdown: likeliest(paths.filter(isNote).sort(), MAX_FILES) };
+});
+
+async function findLogsIn(location: BundleLocation, search: Search): Promise<ArchiveDiscovery> {
+  const { bundles, control } = search;
   const uri = location.inside.length === 0 ? location.file : bundleUri(location);
   const none: ArchiveDiscovery = { uris: [], markdown: [], unusable: [], notes: [] };
+  if (location.inside.length >= MAX_NESTED)
+    return { ...none, notes: [{ uri, incomplete: true, reason: nestedText() }] };
+  if (search.listed > MAX_LISTED && !search.requested.has(uri)) return { ...none, notes: [tooMany(uri)] };
   try {
     const { files, notes, problem } = await bundles.list(location, control);
+    search.listed += files.size;
+    const { chosen, markdown, note } = await chooseIn(files);
     const parts: ArchiveDiscovery[] = [
       {
         ...none,
@@ -124,14 +150,20 @@ async function findLogsIn(
       },
     ];
     const uris: string[] = [];
-    const markdown: string[] = [];
-    for (const path of [...files.keys()].sort()) {
-      const inside = { file: location.file, inside: [...location.inside, path] };
-      if (mayBeLog(basename(path))) uris.push(bundleUri(inside));
-      else if (isNote(path)) markdown.push(bundleUri(inside));
-      else if (BUNDLE_EXTENSION.test(path)) parts.push(await logsInNested(bundles, inside, control));
+    const inside = (path: string): BundleLocation => ({
+      file: location.file,
+      inside: [...location.inside, path],
+    });
+    for (const path of chosen) {
+      if (mayBeLog(basename(path))) uris.push(bundleUri(inside(path)));
+      else parts.push(await findLogsIn(inside(path), search));
     }
-    parts.push({ ...none, uris, markdown });
+    parts.push({
+      ...none,
+      uris,
+      markdown: markdown.map((path) => bundleUri(inside(path))),
+      notes: note ? [{ uri, ...note }] : [],
+    });
     return {
       uris: parts.flatMap((part) => part.uris),
       markdown: parts.flatMap((part) => part.markdown),
@@ -147,19 +179,4 @@ async function findLogsIn(
       unusable: [{ uri, problem: 'unreadable', reason: readingProblem(error), fingerprint: '' }],
     };
   }
-}
-
-async function logsInNested(
-  bundles: Bundles,
-  location: BundleLocation,
-  control: TaskControl,
-): Promise<ArchiveDiscovery> {
-  if (location.inside.length < MAX_NESTED) return findLogsIn(bundles, location, control);
-  const reason = nestedText();
-  return {
-    uris: [],
-    markdown: [],
-    unusable: [],
-    notes: [{ uri: bundleUri(location), incomplete: true, reason }],
-  };
 }

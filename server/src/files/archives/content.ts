@@ -51,7 +51,7 @@ export const sourceContent = (key: string, source: ByteSource): Content =>
   plainContent(key, source.size, (use) => use({ source, problem: undefined }));
 
 /** Returns the content of a tar entry. */
-export function tarEntryContent(parent: Content, entry: TarEntry): Content {
+export function tarEntryContent(parent: Content, entry: Omit<TarEntry, 'name' | 'source'>): Content {
   const { offset, size, sparse } = entry;
   return {
     ...plainContent(`${parent.key}\n${offset}+${size}`, sparse?.size ?? size, (use, control) =>

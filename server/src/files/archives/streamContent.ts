@@ -39,7 +39,9 @@ async function onlyEntryOf(
   store: UnpackedStore,
 ): Promise<[string, Content] | undefined> {
   const listing = await listArchive(content, name, store).catch(() => undefined);
-  return listing?.isSingle ? [...listing.files][0] : undefined;
+  const [inner = ''] = listing?.isSingle ? listing.files.keys() : [];
+  const entry = listing?.files.get(inner);
+  return entry && [inner, entry];
 }
 
 /** Decodes a short text. Undefined for large, binary or damaged input. */

@@ -54,9 +54,13 @@ export function decodeLines(text: Uint8Array): string {
  * identifiable code page.
  */
 export function decodeName(bytes: Uint8Array, others: Uint8Array = bytes): string | undefined {
-  if (isUtf8(bytes)) return utf8.decode(bytes);
-  const page = codePageOf(others);
-  return page && decoderOf(page).decode(bytes);
+  return isUtf8(bytes) ? utf8.decode(bytes) : nameDecoder(others)(bytes);
+}
+
+/** Works like {@link decodeName}, and detects the code page once for many names. */
+export function nameDecoder(names: Uint8Array): (bytes: Uint8Array) => string | undefined {
+  const page = codePageOf(names);
+  return (bytes) => (isUtf8(bytes) ? utf8.decode(bytes) : page && decoderOf(page).decode(bytes));
 }
 
 function decoderOf(page: string): Decoder {
