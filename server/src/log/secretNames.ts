@@ -1,3 +1,6 @@
+/** What stands in the place of a secret. */
+export const MASK = '***';
+
 /** A name with one of these anywhere in it holds a secret, unless it ends in a word of {@link DESCRIPTIVE}. */
 const SECRET_WORD = /passw(?:or)?d|passphrase|secret|token(?!iz|is)/i;
 

@@ -1,6 +1,7 @@
-import { isAboutSecret, isClassName, isSecretName } from './secretNames.ts';
+import { hasCommandSecret, maskCommands } from './commandSecrets.ts';
+import { isAboutSecret, isClassName, isSecretName, MASK } from './secretNames.ts';
 
-export const MASK = '***';
+export { MASK };
 
 /** One way in which secrets are written. */
 interface SecretForm {
@@ -290,11 +291,14 @@ function maskAndCount(original: string): { readonly text: string; readonly count
  * Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Most are found by
  * the name before them, such as `password=`, so call it before such names are changed or removed.
  */
-export const maskSecrets = (text: string): string => maskAndCount(text).text;
+export const maskSecrets = (text: string): string => maskCommands(maskNamedSecrets(text));
+
+/** Leaves a command's other arguments as they are. For message templates, which stored filters compare. */
+export const maskNamedSecrets = (text: string): string => maskAndCount(text).text;
 
 /** A secret in a message template, in which `…` has replaced its name. */
 const MASKED_IN_TEMPLATE = /…[=:] ?\*{3}(?!\*)/;
 
 /** Whether a text contains a secret, even one that is already masked. */
 export const hasSecret = (text: string): boolean =>
-  maskAndCount(text).count > 0 || MASKED_IN_TEMPLATE.test(text);
+  maskAndCount(text).count > 0 || MASKED_IN_TEMPLATE.test(text) || hasCommandSecret(text);

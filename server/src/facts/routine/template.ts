@@ -2,7 +2,7 @@
 import { cachedByText } from '../../log/cached.ts';
 import { shortMessage } from './shortMessage.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { maskSecrets } from '../../log/secrets.ts';
+import { maskNamedSecrets } from '../../log/secrets.ts';
 import {
   ANY_WORD,
   findFamilies,
@@ -27,7 +27,7 @@ const VALUES = /(?:(?<![\w…])\/)?…(?:[ ,./:@]{1,2}…)*(?:==?(?!\S))?/g;
 
 const maskedWords = cachedByText((text) => maskedText(text).replace(/^(?:… )+/, ''));
 const maskedParts = cachedByText((text) =>
-  maskSecrets(text)
+  maskNamedSecrets(text)
     .replace(WORD_PART, (part) => (isVariable(part) ? '…' : part))
     .replace(VALUES, '…')
     .replace(/^… /, ''),
@@ -49,7 +49,7 @@ export function messageTemplate(record: Message): string {
   if (record.kind !== undefined) return coarseTemplate(withoutPayloads(line));
   const text = shortMessage(line);
   // The names of transient units have ids.
-  if (!text.startsWith('systemd: ') && isDistinctAction(line)) return maskSecrets(text);
+  if (!text.startsWith('systemd: ') && isDistinctAction(line)) return maskNamedSecrets(text);
   return withoutValues(text);
 }
 
@@ -58,7 +58,7 @@ const withoutValues = (text: string): string =>
 
 /** Stored filters may have a task of Ansible as a plain message, and its line of sudo as a command. */
 const ansibleTemplates = (line: string): string[] =>
-  /ansible-|BECOME-/.test(line) ? [withoutValues(line), maskSecrets(shortMessage(line))] : [];
+  /ansible-|BECOME-/.test(line) ? [withoutValues(line), maskNamedSecrets(shortMessage(line))] : [];
 
 const shape = new Shape();
 const shapeOf = (template: string): Shape =>
