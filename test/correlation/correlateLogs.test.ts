@@ -293,7 +293,7 @@ ${zookeeperLine('10:00:10,000', 'only')}`;
     it(`rejects "${time}" and shows a valid example`, () =>
       assert.rejects(correlateAround(log, { time }), {
         name: 'CannotAnswer',
-        message: `"${time}" is not a valid time. Enter one such as 10:32, 2023-10-24 or 2023-10-24 10:32:31 +08:00.`,
+        message: `"${time}" is not a valid time. Enter a time such as 10:32, 2023-10-24 or 2023-10-24 10:32:31 +08:00.`,
       }));
   }
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { describeLanding } from '../../server/src/correlation/landing.ts';
 import { instant } from '../../server/src/log/instant.ts';
-import { parseIso } from '../../server/src/log/zone.ts';
 import { formatDelta, formatSpan } from '../../server/src/protocol/spans.ts';
 import { checkAround } from '../support/checkAround.ts';
 
@@ -22,7 +21,7 @@ function checkLanding(
   expected: string,
 ): void {
   const surroundings = { before, after, resolution, zone: '+08:00', reach: { before: 5000, after: 5000 } };
-  const { landing, explanation } = describeLanding({ ...surroundings, pivot: instant(parseIso(pivot)!) });
+  const { landing, explanation } = describeLanding({ ...surroundings, pivot: instant(Date.parse(pivot)) });
   assert.equal(`${landing}: ${explanation}`, expected);
 }
 

@@ -39,6 +39,7 @@ it('guesses no day', async () => {
   assert.match(await read('9:40', THREE_DAYS), /dates to "9:40": 2023-10-24, 2023-10-25\.$/);
   assert.match(await read('18:00', ONE_NIGHT), /several days/);
   assert.match(await read('9:00/10:00', THREE_DAYS), /several days/);
-  assert.match(await read('24/10/23 14:17:00', THREE_DAYS), /^No log covers/);
+  assert.match(await read('24/10/22 14:17:00', THREE_DAYS), /^No log covers/);
+  assert.match(await read('24/10/23 14:17:00', THREE_DAYS), /^24T14:17:00/, 'only one order is in the logs');
   assert.match(await read('10:00/9:00', ONE_DAY), /ends before it starts/);
 });

@@ -8,8 +8,6 @@ import {
   formatOffset,
   formatTime,
   offsetMinutes,
-  parseIso,
-  parseLocalIso,
   parseZone,
   systemZone,
   weekday,
@@ -108,47 +106,8 @@ describe('formatted instants', () => {
   });
 });
 
-describe('a time with its UTC offset', () => {
-  const times: Record<string, string> = {
-    '2023-10-24T10:32:31.666+08:00': '2023-10-24T02:32:31.666Z',
-    '2023-10-24 10:32:31,666+0800': '2023-10-24T02:32:31.666Z',
-    '2023-10-24T02:32:31Z': '2023-10-24T02:32:31.000Z',
-    '2023-10-24T02:32:31z': '2023-10-24T02:32:31.000Z',
-    '2023-10-24T10:32+08': '2023-10-24T02:32:00.000Z',
-    ' 2023-10-23T22:02:31.5-04:30 ': '2023-10-24T02:32:31.500Z',
-  };
-  for (const [text, expected] of Object.entries(times)) {
-    it(`${JSON.stringify(text)} is ${expected}`, () =>
-      assert.equal(new Date(parseIso(text) ?? NaN).toISOString(), expected));
-  }
-
-  for (const text of [
-    '2023-10-24T10:32:31.666',
-    '2023-10-24 10:32:31,666',
-    '2023-10-24',
-    '2023-10-24T10:32',
-    '10:32:31+08:00',
-    '2023-13-24T10:32:31Z',
-    '2023-10-24T25:32:31+08:00',
-    '2023-02-30T10:32:31+08:00',
-    'yesterday',
-    '',
-  ]) {
-    it(`is not parsed from ${JSON.stringify(text)}`, () => assert.equal(parseIso(text), undefined));
-  }
-});
-
-describe('a time without a time zone', () => {
-  it('is parsed as if it were UTC', () => {
-    assert.equal(parseLocalIso('2023-10-24 10:32:31,666'), Date.UTC(2023, 9, 24, 10, 32, 31, 666));
-    assert.equal(parseLocalIso('2023-10-24T10:32'), Date.UTC(2023, 9, 24, 10, 32));
-    assert.equal(parseLocalIso('2023-10-24'), Date.UTC(2023, 9, 24));
-  });
-
-  for (const text of ['', 'yesterday', '2023-02-30T00:00:00', '10:32:31', '2023-10-24T10:32:31+08:00']) {
-    it(`is not parsed from ${JSON.stringify(text)}`, () => assert.equal(parseLocalIso(text), undefined));
-  }
-});
+it('a time zone may be set by an abbreviation that logs have', () =>
+  assert.deepEqual(['PDT', 'cest', 'BST'].map(canonicalZone), ['-07:00', '+02:00', '+01:00']));
 
 describe('the time zone of this machine', () => {
   const zones = {

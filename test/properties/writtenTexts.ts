@@ -17,7 +17,8 @@ import { parseZooCfg } from '../../server/src/zookeeper/zooCfg.ts';
 import { layoutsIn } from '../../server/src/formats/layouts/configuration.ts';
 import { endpointsIn, parseEndpoint, formatEndpoint } from '../../server/src/log/endpoint.ts';
 import { type Instant } from '../../server/src/log/instant.ts';
-import { formatIso, parseIso, parseLocalIso } from '../../server/src/log/zone.ts';
+import { formatIso } from '../../server/src/log/zone.ts';
+import { findTimestamp, invalidTimeText, parseEnteredTime } from '../../server/src/protocol/enteredTime.ts';
 import { damagedLines, damagedText } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
 
@@ -143,14 +144,15 @@ export const textParserProperties: readonly Property[] = [
       fc.integer({ min: 0, max: 4_102_444_800_000 }),
       fc.constantFrom('UTC', '+08:00', '-03:30', 'Europe/Berlin', 'America/New_York'),
     ),
-    ([moment, zone]) => assert.equal(parseIso(formatIso(moment as Instant, zone)), moment),
+    ([moment, zone]) => assert.equal(Date.parse(formatIso(moment as Instant, zone)), moment),
   ),
   property(
     'parsing any text as a time, an id or an address never throws',
     fc.string({ maxLength: 60 }),
     (text) => {
-      parseIso(text);
-      parseLocalIso(text);
+      parseEnteredTime(text);
+      invalidTimeText(text);
+      findTimestamp(text);
       parseSessionId(text);
       parseZxid(text, 16);
       parseEndpoint(text);

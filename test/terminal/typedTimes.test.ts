@@ -71,14 +71,22 @@ describe('notes without a line of ZooKeeper', () => {
       '```',
       '> 23/10/25 14:17:47 WARN Job failed',
       '',
-      '> 14:30:00 no date',
+      '> day 298 14:30:00 no known date',
+      '- 14:18 paged',
     ].join('\n'),
   });
   const from = (line: number): Promise<CommandResult> =>
     run('correlate', '--json', '--at', `${notes.path}/notes.md:${line}`);
 
   it('start a correlation from each dated line', async () => {
-    const times = { 1: '14:17', 3: '14:17:45.900', 4: '14:17:45.900', 5: '14:17:46.123', 7: '14:17:47' };
+    const times = {
+      1: '14:17',
+      3: '14:17:45.900',
+      4: '14:17:45.900',
+      5: '14:17:46.123',
+      7: '14:17:47',
+      10: '14:18',
+    };
     for (const [line, time] of Object.entries(times))
       assert.equal((JSON.parse((await from(Number(line))).out) as Correlation).pivot.instant, at(time), line);
     assert.doesNotMatch((await from(3)).err, /notes\.md/);

@@ -3,14 +3,11 @@ import { localClock, type ZoneSource } from '../log/clock.ts';
 import { type Instant, type Interval, shift, type Span, stamp } from '../log/instant.ts';
 import { only } from '../log/listsBy.ts';
 import { offsetMinutes } from '../log/zone.ts';
-import {
-  DAY_MS,
-  type EnteredTime,
-  invalidTimeText,
-  parseEnteredSpan,
-  parseEnteredTime,
-} from '../protocol/enteredTime.ts';
-import { dayText } from '../protocol/zoneTexts.ts';
+import { invalidTimeText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
+import type { WrittenTime } from '../protocol/times/readTime.ts';
+import { DAY_MS } from '../protocol/times/timeParts.ts';
+import { possibleOffsetsOf } from '../protocol/times/zoneNames.ts';
+import { dayText, offsetText } from '../protocol/zoneTexts.ts';
 import { CannotAnswer } from './pivot.ts';
 import type { TimeDefaults } from './timeDefaults.ts';
 
@@ -64,23 +61,46 @@ function onlyReading(text: string, readings: readonly ResolvedTime[]): ResolvedT
   const reading = only(readings);
   if (reading) return reading;
   const days = readings.map(({ zone, from }) => dayIn(zone, from));
+  if (parseEnteredSpan(text)?.some((time) => time && time.dates.length > 1))
+    throw new CannotAnswer(
+      t('The date in "{0}" is ambiguous. Enter one of these: {1}.', text, days.join(t(', '))),
+    );
   const listed = days.length > MAX_LISTED_DAYS ? [days[0], '…', ...days.slice(1 - MAX_LISTED_DAYS)] : days;
   throw new CannotAnswer(
     t('The logs cover several days. Add one of these dates to "{0}": {1}.', text, listed.join(t(', '))),
   );
 }
 
-const hasYear = ({ date }: EnteredTime): boolean => /^\d{4}/.test(date);
+const hasYear = ({ dates: [date = ''] }: WrittenTime): boolean => /^\d{4}/.test(date);
 const isReversed = ({ from, to }: Span): boolean => from > to;
+
+/**
+ * Returns the time zone in which a time is read. The logs decide what an abbreviation such as `CST` means. Rejects
+ * with {@link CannotAnswer} if they do not.
+ */
+export async function zoneOf({ zone }: WrittenTime, defaults: TimeDefaults): Promise<ZoneSource> {
+  if (zone === undefined) return defaults.zone();
+  const entered = (name: string): ZoneSource => ({ name, reason: t('as entered'), assumed: false });
+  const meanings = possibleOffsetsOf(zone).map(offsetText);
+  if (meanings.length < 2) return entered(/^[A-Z]+$/.test(zone) ? (meanings[0] ?? zone) : zone);
+  const { name, assumed } = await defaults.zone();
+  const ofLogs = offsetText(offsetMinutes(name, (await defaults.span())?.to ?? Date.now()));
+  if (!assumed && meanings.includes(ofLogs)) return entered(ofLogs);
+  throw new CannotAnswer(
+    t(
+      'The time zone {0} is ambiguous. Replace it with one of these offsets: {1}.',
+      zone,
+      meanings.join(t(', ')),
+    ),
+  );
+}
 
 /** Bounds the work if a log has a wrong year. The latest days are kept. */
 const MAX_DAYS = 3660;
 
 /** Places a time on its date, or on every day of the logs that fits. Returns at least one reading. */
-async function onEachDay(text: string, time: EnteredTime, defaults: TimeDefaults): Promise<ResolvedTime[]> {
-  const zone = time.zone
-    ? { name: time.zone, reason: t('as entered'), assumed: false }
-    : await defaults.zone();
+async function onEachDay(text: string, time: WrittenTime, defaults: TimeDefaults): Promise<ResolvedTime[]> {
+  const zone = await zoneOf(time, defaults);
   const clock = localClock(zone);
   const on = (day: string): ResolvedTime => {
     const after = (ms: number): Instant => clock.toInstant(stamp(Date.parse(day) + ms));
@@ -89,13 +109,13 @@ async function onEachDay(text: string, time: EnteredTime, defaults: TimeDefaults
     const lengthMs = time.lengthMs === DAY_MS ? after(DAY_MS) - from : time.lengthMs;
     return { text, from, to: shift(from, Math.max(0, lengthMs - 1)), lengthMs, zone };
   };
-  if (hasYear(time)) return [on(time.date)];
+  if (hasYear(time)) return time.dates.toSorted().map(on);
   const span = await defaults.span();
   const [first, last] = span ? [span.from, span.to].map((at) => Date.parse(dayIn(zone, at))) : [];
   const length = first === undefined || last === undefined ? 0 : (last - first) / DAY_MS + 1;
   const days = Array.from({ length: Math.min(length, MAX_DAYS) }, (_, index) =>
     dayText((last ?? 0) - index * DAY_MS, 0),
-  ).filter((day) => day.endsWith(time.date));
+  ).filter((day) => time.dates.length === 0 || time.dates.some((date) => day.endsWith(date)));
   if (days.length === 0)
     throw new CannotAnswer(t('No log covers "{0}". Enter the full date, as in 2023-10-24 10:32.', text));
   return days.reverse().map(on);
@@ -116,8 +136,8 @@ async function preferCovered(readings: ResolvedTime[], defaults: TimeDefaults): 
 /** Pairs the readings of two ends. If the logs do not decide their days, they are less than a day apart. */
 async function intervalsBetween(
   text: string,
-  first: EnteredTime,
-  last: EnteredTime,
+  first: WrittenTime,
+  last: WrittenTime,
   defaults: TimeDefaults,
 ): Promise<ResolvedTime[]> {
   const [starts, ends] = [await onEachDay(text, first, defaults), await onEachDay(text, last, defaults)];

@@ -5,7 +5,6 @@ import { isFromOtherProgram, isLog, type LogFile } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { partAt } from '../files/partAt.ts';
 import type { LogRecord } from '../log/record.ts';
-import { findTimestamp } from '../protocol/enteredTime.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -15,6 +14,7 @@ import { type LineOfLog, resolveExportLine, resolveLine } from '../workspace/res
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { CorrelationStart } from './correlateLogs.ts';
 import { CannotAnswer } from './pivot.ts';
+import { timeInNotes } from './timeInNotes.ts';
 
 /**
  * Finds where a correlation from a 0-based line starts: at its record, or at its timestamp in any other text.
@@ -42,7 +42,8 @@ export async function startAtLine(
   if (record?.line === ownLine) return start;
   const content = log?.notesText ?? text ?? (await readNotes(uri, snapshot.bundles).catch(() => undefined));
   const lines = content?.split(/\r\n|\n|\r/, line + 1) ?? [];
-  const time = line < lines.length ? lastTimestamp(lines.slice(start ? -1 : -MAX_LINES_ABOVE)) : undefined;
+  const time =
+    line < lines.length ? timeInNotes(lines, record ? 'dated' : start ? 'line' : 'above') : undefined;
   if (time === undefined) return start;
   // Notes mix layouts, so a line that begins with a date may have been read as part of the record above.
   return record && (lines[line] ?? '').indexOf(time) > MAX_HEADER_COLUMN ? start : { time };
@@ -77,9 +78,3 @@ async function datedRecordAt(
 }
 
 const MAX_HEADER_COLUMN = 16;
-const MAX_LINES_ABOVE = 200;
-/** A timestamp above a fence, or above a time that was not understood, belongs to another record. */
-const RECORD_BOUNDARY = /\d:\d\d:\d\d|```|~~~/;
-
-const lastTimestamp = (lines: readonly string[]): string | undefined =>
-  findTimestamp(lines.findLast((line) => findTimestamp(line) ?? RECORD_BOUNDARY.test(line)) ?? '');

@@ -1,9 +1,10 @@
 import { DateTime, FixedOffsetZone, IANAZone, type Zone } from 'luxon';
+import { possibleOffsetsOf } from '../protocol/times/zoneNames.ts';
 import { cachedByText } from './cached.ts';
-import { type Instant, instant } from './instant.ts';
+import type { Instant } from './instant.ts';
 
 /**
- * Parses a time zone: an IANA name, `UTC`, `Z`, `+08:00`, `+0800` or `UTC+8`. Undefined for anything else.
+ * Parses a time zone: an IANA name, `UTC`, `Z`, `+08:00`, `+0800`, `UTC+8` or `PDT`. Undefined for anything else.
  */
 export function parseZone(name: string): Zone | undefined {
   const text = name.trim();
@@ -15,7 +16,11 @@ export function parseZone(name: string): Zone | undefined {
     return FixedOffsetZone.instance(fixed[1] === '-' ? -minutes : minutes);
   }
   const zone = IANAZone.create(text);
-  return zone.isValid ? zone : undefined;
+  const [minutes, otherMinutes] = possibleOffsetsOf(text.toUpperCase());
+  if (minutes === undefined || otherMinutes !== undefined) return zone.isValid ? zone : undefined;
+  // Intl knows `CET` with its summer time, but takes `BST` for Bangladesh.
+  const isSame = zone.isValid && Math.abs(zone.offset(Date.now()) - minutes) <= 60;
+  return isSame ? zone : FixedOffsetZone.instance(minutes);
 }
 
 /** Normalises a time zone to `+08:00`, `UTC` or its IANA name. Undefined if `name` is not a time zone. */
@@ -137,41 +142,6 @@ export const weekday = (moment: Instant, zone: string): string => toDateTime(mom
 export function offsetLabel(moment: Instant, zone: string): string {
   const minutes = offsetMinutes(zone, moment);
   return minutes === 0 ? 'UTC' : formatOffset(minutes);
-}
-
-/**
- * Parses ISO 8601 with a UTC offset, such as `2023-10-24T10:32:31.666+08:00`, or the output of
- * {@link formatMoment}. Undefined for anything else.
- */
-export function parseIso(text: string): Instant | undefined {
-  const normalised = text
-    .trim()
-    .replace(' ', 'T')
-    .replace(',', '.')
-    .replace(/ ?utc$/i, 'Z')
-    .replace(/ (?=[z+-])/i, '');
-  if (!/^\d{4}-\d\d-\d\dT.*(?:z|[+-]\d\d(?::?\d\d)?)$/i.test(normalised)) return undefined;
-  if (PLAIN_ISO.test(normalised)) return instant(Date.parse(normalised));
-  const parsed = DateTime.fromISO(normalised, { setZone: true, locale: LOCALE });
-  return parsed.isValid ? instant(parsed.toMillis()) : undefined;
-}
-
-/**
- * The common machine-written form of ISO 8601. `Date.parse` reads it like luxon, but forty times faster. Days
- * after the 28th are left to luxon to validate.
- */
-const PLAIN_ISO =
-  /^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|1\d|2[0-8])T(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{3})?(?:Z|[+-](?:0\d|1[0-4]):[0-5]\d)$/;
-
-/**
- * Parses a local ISO date, with or without a time, as if it were UTC. Undefined for anything else, including
- * a date with an offset or a time alone.
- */
-export function parseLocalIso(text: string): number | undefined {
-  const normalised = text.trim().replace(' ', 'T').replace(',', '.');
-  if (!/^\d{4}-\d\d-\d\d(?:T\d\d(?::\d\d){0,2}(?:\.\d+)?)?$/.test(normalised)) return undefined;
-  const parsed = DateTime.fromISO(normalised, { zone: 'utc', locale: LOCALE });
-  return parsed.isValid ? parsed.toMillis() : undefined;
 }
 
 /**

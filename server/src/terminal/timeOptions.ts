@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
-import { type ResolvedTime, resolveRange, resolveTime } from '../correlation/resolveTime.ts';
+import { type ResolvedTime, resolveRange, resolveTime, zoneOf } from '../correlation/resolveTime.ts';
 import { type TimeDefaults, timeDefaults } from '../correlation/timeDefaults.ts';
 import type { Interval } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
-import { parseEnteredSpan } from '../protocol/enteredTime.ts';
+import { misreadPartText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { warn } from './display.ts';
@@ -19,7 +19,12 @@ function defaultsOf({ settings }: TimeArguments, snapshot: Snapshot): TimeDefaul
 function checkTime(option: string, text: string | undefined, alternative = ''): void {
   if (text !== undefined && !parseEnteredSpan(text))
     throw new UsageError(
-      `${option} ${text}: expected a time such as 10:32, 2023-10-24 or 2023-10-24T10:32:31+08:00${alternative}`,
+      [
+        `${option} ${text}: expected a time such as 10:32, 2023-10-24 or 2023-10-24T10:32:31+08:00${alternative}`,
+        misreadPartText(text),
+      ]
+        .filter(Boolean)
+        .join('. '),
     );
 }
 
@@ -42,7 +47,7 @@ export async function parseTimeRange(args: TimeArguments, snapshot: Snapshot): P
   const readings: string[] = [];
   for (const end of ['from', 'to'] as const) {
     const at = range[end];
-    if (at !== undefined && !generalZone(args.settings) && !parseEnteredSpan(args[end] ?? '')?.[0].zone)
+    if (at !== undefined && !generalZone(args.settings) && !parseEnteredTime(args[end] ?? '')?.zone)
       readings.push(`--${end} ${formatMoment(at, (await defaults.zone()).name).replace('.000', '')}`);
   }
   if (readings.length > 0) warn(t('Using {0}', readings.join(' ')));
@@ -51,8 +56,9 @@ export async function parseTimeRange(args: TimeArguments, snapshot: Snapshot): P
 
 /** Returns the time zone to print records in: that of --zone, an offset in --from or --to, or that of the logs. */
 export async function outputZone(args: TimeArguments, snapshot: Snapshot): Promise<string> {
-  const offset = [args.from, args.to]
-    .map((text = '') => parseEnteredSpan(text)?.[0].zone)
-    .find((zone = 'UTC') => zone !== 'UTC');
-  return generalZone(args.settings) ?? offset ?? (await timeDefaults(snapshot).zone()).name;
+  const defaults = timeDefaults(snapshot);
+  const time = [args.from, args.to]
+    .map((text = '') => parseEnteredTime(text))
+    .find((end) => (end?.zone ?? 'UTC') !== 'UTC');
+  return generalZone(args.settings) ?? (await (time ? zoneOf(time, defaults) : defaults.zone())).name;
 }

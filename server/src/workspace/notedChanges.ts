@@ -9,7 +9,7 @@ import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
 import { type Instant, instant } from '../log/instant.ts';
 import { offsetMinutes } from '../log/zone.ts';
-import { resolveOffsetMinutes } from '../log/zoneAbbreviations.ts';
+import { isKnownZone, resolveOffsetMinutes } from '../protocol/times/zoneNames.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { readText, readTextHead } from '../reading/text/decodeText.ts';
 
@@ -57,7 +57,12 @@ export async function notedChanges(
   const add = (uri: string, noted: readonly NotedChange[]): void => {
     for (const { wall, zone: statedZone, ...change } of noted) {
       const minutes = resolveOffsetMinutes(statedZone, offsetMinutes(zone, wall));
-      changes.push({ ...change, uri, at: instant(wall - minutes * 60_000) });
+      if (statedZone && !isKnownZone(statedZone))
+        onUnreadable(
+          uri,
+          new Error(t('line {0} has the unknown time zone {1}', change.line + 1, statedZone)),
+        );
+      else changes.push({ ...change, uri, at: instant(wall - minutes * 60_000) });
     }
   };
   for (const uri of snapshot.notes) {

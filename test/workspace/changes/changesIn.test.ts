@@ -6,7 +6,7 @@ import {
   isTranscript,
 } from '../../../server/src/workspace/changes/changesIn.ts';
 import { plainText } from '../../../server/src/log/copiedText.ts';
-import { resolveOffsetMinutes } from '../../../server/src/log/zoneAbbreviations.ts';
+import { resolveOffsetMinutes } from '../../../server/src/protocol/times/zoneNames.ts';
 
 /** Formats each change in some notes as its line, wall-clock time, time zone, host and text. */
 const describeChanges = async (text: string): Promise<string[]> =>
@@ -27,7 +27,7 @@ Mon 23 Oct 2023 11:50:00 PM UTC
 \`\`\``;
     assert.deepEqual(await describeChanges(shell), [
       '5 2023-10-23T23:50:00 UTC zk-1 Night',
-      '6 2023-10-23T23:59:10 +0200 zk-1 systemctl restart zookeeper',
+      '6 2023-10-23T23:59:10 +02:00 zk-1 systemctl restart zookeeper',
     ]);
   });
 

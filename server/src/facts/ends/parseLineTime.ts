@@ -1,20 +1,14 @@
 import { type Clock, localClock } from '../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../log/instant.ts';
-import { monthNamed } from '../../log/monthNames.ts';
-import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
+import { findSpan } from '../../protocol/times/readTime.ts';
+import { MINUTE_MS } from '../../protocol/times/timeParts.ts';
+import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import type { AttachedFile, RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 
 const WITH_OFFSET =
   /\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d [+-]\d{4}|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)/;
-/** `2023-11-06 05:17:33 CET;`, as systemd prints it. */
-const NUMERIC =
-  /(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)[ T](?<time>\d\d:\d\d:\d\d)(?: (?<zone>[A-Z]{3,5}|[+-]\d{2,4})(?=;|$))?/;
-/** `Nov  6 05:17:33 2023 CET` in any language. Syslog has no year, and only a crash report has a zone. */
-const WITH_MONTH =
-  /(?<month>\d{1,2}(?=[月월])|\p{L}{3,9})[月월.]? {1,2}(?<day>\d{1,2}) (?<time>\d\d:\d\d:\d\d)(?:\.(?<ms>\d{3}))?(?: (?<year>\d{4})\b(?: (?<zone>[A-Z]{3,5})\b)?)?/u;
 
-const MINUTE_MS = 60_000;
 const HALF_YEAR_MS = 183 * 86_400_000;
 
 /**
@@ -55,18 +49,16 @@ export function parseLineTime(
 
 /** Reads a date and time, in ms as if it were UTC. One without a year is at most half a year after `near`. */
 function wallClockIn(text: string, near: number): { wall: number; zone: string | undefined } | undefined {
-  const [first] = [NUMERIC.exec(text), WITH_MONTH.exec(text)]
-    .filter((match) => match !== null)
-    .sort((a, b) => a.index - b.index);
-  if (!first?.groups) return undefined;
-  const { year, month = '', day, time = '', ms = 0, zone } = first.groups;
-  const [hours, minutes, seconds] = time.split(':').map(Number);
+  const [time] = findSpan(text)?.span ?? [];
+  if (time?.dates.length !== 1 || time.lengthMs > 0) return undefined;
+  const [day, month = NaN, year] = time.dates.join().split('-').reverse().map(Number);
   const inYear = (number: number): number =>
-    Date.UTC(number, (monthNamed(month) ?? NaN) - 1, Number(day), hours, minutes, seconds, Number(ms));
+    Date.UTC(number < 100 ? 2000 + number : number, month - 1, day) + time.msOfDay;
   // A line from January may follow logs that end in December.
   const nearYear = new Date(near + HALF_YEAR_MS / 6).getUTCFullYear();
-  const wall = inYear(Number(year ?? (inYear(nearYear) > near + HALF_YEAR_MS ? nearYear - 1 : nearYear)));
-  return Number.isFinite(wall) ? { wall, zone } : undefined;
+  const wall = inYear(year ?? (inYear(nearYear) > near + HALF_YEAR_MS ? nearYear - 1 : nearYear));
+  // In a syslog, the word after the time is a host.
+  return { wall, zone: year === undefined ? undefined : time.zone };
 }
 
 /** Whether a server was down at a time, or its log ends then, give or take two minutes. */

@@ -3,7 +3,7 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { resolveRange } from '../../correlation/resolveTime.ts';
 import { timeDefaults } from '../../correlation/timeDefaults.ts';
 import type { Instant } from '../../log/instant.ts';
-import { looksLikeTime, parseEnteredSpan } from '../../protocol/enteredTime.ts';
+import { looksLikeTime, misreadPartText, parseEnteredSpan } from '../../protocol/enteredTime.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { findFileByName, type ToolContext } from './toolContext.ts';
 import type { ArgumentSchema, Tool } from './tools.ts';
@@ -80,7 +80,12 @@ export function parseAt(context: ToolContext, at: string): { time: string } | { 
   const [, file, line] = /^(.+):(\d+)$/.exec(at) ?? [];
   if (file === undefined || looksLikeTime(at))
     throw new CannotAnswer(
-      t('"{0}" is neither a line (FILE:LINE) nor a time (such as 2023-10-24T10:32:31.666+08:00).', at),
+      [
+        t('"{0}" is neither a line (FILE:LINE) nor a time (such as 2023-10-24T10:32:31.666+08:00).', at),
+        misreadPartText(at),
+      ]
+        .filter(Boolean)
+        .join(' '),
     );
   return { uri: findFileByName(context, file).uri, line: Math.max(0, Number(line) - 1) };
 }

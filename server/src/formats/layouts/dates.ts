@@ -1,6 +1,6 @@
 import { cachedByText } from '../../log/cached.ts';
 import type { DayOrder } from '../../log/format.ts';
-import { monthNamed } from '../../log/monthNames.ts';
+import { englishMonth, monthNamed } from '../../protocol/times/monthNames.ts';
 
 /** A date format used in logs. */
 export interface DateStyle {
@@ -36,20 +36,10 @@ const TIME_AND_OFFSET = TIME + OFFSET;
 const TIME_FIELDS =
   /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
 
-/**
- * The first three letters of the English month names. Names in other languages match if they start the same.
- */
-const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
-const CHINESE_MONTHS = '一 二 三 四 五 六 七 八 九 十 十一 十二'.split(' ').map((number) => `${number}月`);
-
-/** Returns the number of a month from its name or digits, or 0 if it is unknown. */
-export const monthOf = cachedByText((text): number => {
-  const chinese = CHINESE_MONTHS.indexOf(text);
-  if (chinese >= 0) return chinese + 1;
-  const number = /^(\d{1,2})[月월\ufffd]{0,2}$/.exec(text);
-  if (number) return Number(number[1]);
-  return MONTHS.indexOf(text.slice(0, 3).toLowerCase()) + 1 || (text.length > 2 && monthNamed(text)) || 0;
-});
+/** Returns the number of a month, or 0 if it is unknown. A name in any language may start as the English one. */
+export const monthOf = cachedByText(
+  (text): number => englishMonth(text.slice(0, 3)) ?? monthNamed(text) ?? 0,
+);
 
 /** Creates a style in which the time follows year, month and day, in the order given by `parts`. */
 function style(date: string, parts: DayOrder['name'], separator = '[T ]'): DateStyle {

@@ -1,7 +1,7 @@
 import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
-import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
+import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import {
   type DateStyle,
   fittingOrders,

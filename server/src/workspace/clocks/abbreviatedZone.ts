@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { type Clock, localClock } from '../../log/clock.ts';
 import { formatOffset, offsetMinutes } from '../../log/zone.ts';
-import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
+import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { LogWithClock } from '../rotation/rotationParts.ts';
 

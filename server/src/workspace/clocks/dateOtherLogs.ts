@@ -7,7 +7,7 @@ import { foldsBetween } from '../../log/folds.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
-import { possibleOffsetsOf } from '../../log/zoneAbbreviations.ts';
+import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { LogWithClock } from '../rotation/rotationParts.ts';
