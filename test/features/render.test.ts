@@ -147,14 +147,14 @@ Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.
 
 1. 2024-03-05 02:47:21.000 UTC  Server 1 cannot resolve its peers.
    Impact      It rejoined after 35 s. The quorum was kept.
-   Evidence    seen  02:47:21  zk-1/zookeeper.log:428  16×  no such host
+   Evidence      02:47:21  zk-1/zookeeper.log:428  16×  no such host
    What to do  Check the server.N lines in zoo.cfg, and DNS on that host. In Kubernetes, the headless service needs
                “publishNotReadyAddresses: true”.
 
 Problems
 ! 2024-03-05 02:47:21.000 UTC  Server 1 refused 67 connections.
    Last seen   2024-03-05 02:48:21.000 UTC
-   Evidence    seen  02:47:21  zk-1/zookeeper.log:428  Too many connections
+   Evidence      02:47:21  zk-1/zookeeper.log:428  Too many connections
    What to do  Raise maxClientCnxns.
 `,
     );

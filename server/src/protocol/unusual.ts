@@ -35,6 +35,8 @@ export interface UnusualRow {
   lines: IncidentLine[];
   /** In a correlation: its place by weight, from 0. */
   rank?: number;
+  /** Set if there are findings, and it shares no host, session or znode with them. */
+  elsewhere?: true;
 }
 
 /** Returns the label of a row if its line would be misread without it. */

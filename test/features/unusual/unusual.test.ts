@@ -386,13 +386,29 @@ describe('the report', () => {
     assert.match(report, /records compared · 2026-03-02 · times in UTC · A row is a fact/);
   });
 
-  it('has the rows of large logs only with --all, and says so', async () => {
+  it('has a command as evidence only on a host of the finding, and folds it otherwise', async () => {
+    const command = syslog([
+      [1, 'cron[1]: up'],
+      [2, 'cron[1]: ready'],
+      [345, 'sudo: ops : COMMAND=/usr/sbin/useradd guest'],
+    ]);
+    const reportWith = (host: string): Promise<string> =>
+      reportOn({ ...noisyLogs(), [`${host}/auth.log`]: command.replaceAll('zk-1', host) });
+    assert.match(await reportWith('zk-1'), /^\| before .*useradd/m);
+    const [open = '', folded = ''] = (await reportWith('web-9')).split('Unusual elsewhere');
+    assert.doesNotMatch(open, /useradd/);
+    assert.match(folded, /useradd/);
+  });
+
+  it('has the trigger in large logs, and all rows only with --all', async () => {
     const lines = Array.from(
       { length: 600 },
       (_, second) => [second, `dump[1]: ${'x '.repeat(15_000)}`] as const,
     );
     const files = { ...noisyLogs(), 'zk-1/dump.log': syslog(lines) };
-    assert.match(await reportOn(files), /not compared for what is unusual.*report --all/);
+    const report = await reportOn(files);
+    assert.match(report, /^\| before .*netpolicy/m);
+    assert.match(report, /not compared in full for what is unusual.*report --all/);
     assert.match(await reportOn(files, '--all'), /^\| 10:05:44 .*netpolicy/m);
   });
 

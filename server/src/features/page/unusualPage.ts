@@ -10,13 +10,20 @@ import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
-import type { OutputStyle } from '../render/incidentBlocks.ts';
+import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { mostCommonZone } from '../servers/cluster.ts';
 import { commandLink } from '../text/markdown.ts';
-import { isQuickToFind } from '../unusual/countLogs.ts';
 import { findStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
-import { rowsAndTroubles, unusualScope, unusualTable, unusualTitle } from '../unusual/unusualBlocks.ts';
+import {
+  elsewhereBlocks,
+  relatedRows,
+  rowsAndTroubles,
+  unusualScope,
+  unusualTable,
+  unusualTitle,
+} from '../unusual/unusualBlocks.ts';
 
 /** How many rows the page has that goes further back. */
 const MAX_FURTHER_ROWS = 500;
@@ -93,10 +100,7 @@ export interface UnusualOnPage {
 
 export const NOTHING_UNUSUAL: UnusualOnPage = { unusual: [], more: [], notes: [] };
 
-/**
- * Finds what is unusual for the page of a finding. Logs that take long to compare are left for the user to ask
- * for. Rejects with the signal's reason.
- */
+/** Finds what is unusual for the page of a finding. Rejects with the signal's reason. */
 export async function unusualOnPage(
   finding: Incident | Problem,
   about: FindingTarget,
@@ -104,11 +108,12 @@ export async function unusualOnPage(
   control: TaskControl,
 ): Promise<UnusualOnPage> {
   if ('undated' in finding) return NOTHING_UNUSUAL;
-  const link = (text: string): OutputBlock[] => [linkedText({ text, link: linkToUnusual(about) })];
-  if (!(await isQuickToFind(snapshot)))
-    return { ...NOTHING_UNUSUAL, more: link(t('Compare all logs, and list what was new before this')) };
-  const { rows, hasMore, notes } = await findStoryRows(finding, snapshot, control);
-  return { unusual: rows, more: hasMore ? link(t('Look for more unusual lines')) : [], notes };
+  const { shown, notes } = await findStoryRows(finding, snapshot, control);
+  const style = outputStyleFor(mostCommonZone(await snapshot.ensemble(control.signal)), snapshot.nameOf);
+  const more = shown ? elsewhereBlocks(shown, style, linkToLine) : [];
+  if (!shown || shown.omitted + shown.notes.length > 0)
+    more.push(linkedText({ text: t('Look for more unusual lines'), link: linkToUnusual(about) }));
+  return { unusual: relatedRows(shown), more, notes };
 }
 
 /** Estimates how many lines of a table do not fit on the screen. A long text takes two. */

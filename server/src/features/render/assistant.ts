@@ -101,12 +101,6 @@ const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);
 
 const quoteLine = (quote: Quote): string =>
-  [
-    quote.role,
-    quote.time,
-    quote.note,
-    locationAndCount(quote),
-    quote.location && markedQuoteParts(quote.text),
-  ]
+  [quote.role, quote.time, quote.note, locationAndCount(quote), markedQuoteParts(quote.text)]
     .filter(Boolean)
     .join('  ');

@@ -178,7 +178,7 @@ function renderLocation(quote: Quote, links: Links | undefined): string {
 
 /** Writes each line's time, explanation and location, with the log's own text below. */
 function renderQuotes(quotes: readonly Quote[], links: Links | undefined): string {
-  if (quotes[0]?.role) return renderStory(quotes, links);
+  if (quotes[0]?.role !== undefined) return renderStory(quotes, links);
   const rows = quotes.map(
     (quote) =>
       `<tr>${renderCell({ time: quote.time ?? '' })}<td>${sentence(quote.note ?? '')} ${renderLocation(quote, links)}${splitAtException(quote.text).filter(Boolean).map(code).join(' ')}</td></tr>`,
@@ -189,9 +189,9 @@ function renderQuotes(quotes: readonly Quote[], links: Links | undefined): strin
 /** Writes a row for each event: its role, time, explanation, log text and location. */
 function renderStory(quotes: readonly Quote[], links: Links | undefined): string {
   const rows = quotes.map((quote) => {
-    const { role = '', isCause, isUnusual, time = '', note = '', text, location } = quote;
+    const { role = '', isCause, isUnusual, time = '', note = '', text } = quote;
     const event = [sentence(note), ...splitAtException(text).filter(Boolean).map(code)].join(' ');
-    return `<tr${isCause ? ' class="cause"' : isUnusual ? ' class="unusual"' : ''}><th scope="row">${escapeHtml(role)}</th>${renderCell({ time })}<td><p>${event}</p></td><td>${location && renderLocation(quote, links)}</td></tr>`;
+    return `<tr${isCause ? ' class="cause"' : isUnusual ? ' class="unusual"' : ''}><th scope="row">${escapeHtml(role)}</th>${renderCell({ time })}<td><p>${event}</p></td><td>${renderLocation(quote, links)}</td></tr>`;
   });
   return `<table class="story"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }

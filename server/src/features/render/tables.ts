@@ -6,13 +6,16 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
 }
 
+const hasRoles = (quotes: readonly Quote[]): boolean => quotes.some(({ role }) => role);
+
 /** Lays out log lines as a table, with our explanation next to the log's own text. */
 export const quoteTable = (quotes: readonly Quote[]): Table => ({
-  columns: [...(quotes[0]?.role ? [''] : []), t('Time'), t('Event'), t('Line'), t('Log text')],
+  columns: [...(hasRoles(quotes) ? [''] : []), t('Time'), t('Event'), t('Line'), t('Log text')],
   rows: quotes.map((quote) => [
-    ...(quote.role ? [quote.role] : []),
+    ...(hasRoles(quotes) ? [quote.role ?? ''] : []),
     { time: quote.time ?? '' },
     quote.note ?? '',
-    ...(quote.location ? [{ code: locationAndCount(quote) }, { code: quote.text }] : ['', '']),
+    { code: locationAndCount(quote) },
+    { code: quote.text },
   ]),
 });

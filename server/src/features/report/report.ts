@@ -129,16 +129,12 @@ async function withUnusual(
   snapshot: Snapshot,
   { signal }: TaskControl,
 ): Promise<Report> {
-  if (!(await isQuickToFind(snapshot)))
-    return {
-      ...report,
-      notes: [
-        ...report.notes,
-        t(
-          'These large logs were not compared for what is unusual. To include it, open Unusual first, or run log-lens report --all.',
-        ),
-      ],
-    };
+  if (!(await isQuickToFind(snapshot))) {
+    const note = t(
+      'These large logs were not compared in full for what is unusual. To include it, open Unusual first, or run log-lens report --all.',
+    );
+    return withStoryRows({ ...report, notes: [...report.notes, note] }, snapshot, { signal });
+  }
   const findings = requested ? [requested] : [...report.incidents, ...report.problems];
   const question = {
     findings,

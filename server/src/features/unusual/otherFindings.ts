@@ -13,7 +13,7 @@ const AFTERMATH_MS = 30_000;
 /** A problem or an ongoing incident can last for days, and accounts only for what is new this soon in it. */
 const ONSET_MS = 120_000;
 
-const onsetOf = ({ from, to }: Span): Span => ({ from, to: Math.min(to, from + ONSET_MS) });
+export const onsetOf = ({ from, to }: Span): Span => ({ from, to: Math.min(to, from + ONSET_MS) });
 
 /** Builds the test for events that belong to the story of another finding. Rejects with the signal's reason. */
 export async function belongsToOtherFinding(

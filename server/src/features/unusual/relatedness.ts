@@ -1,10 +1,13 @@
+import { mayBeNetworkFault } from '../../diagnosis/traits.ts';
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { type Origin, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import type { UnusualEvent } from './events.ts';
 import type { Moment } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';
+import type { LocatedObservation } from './observations.ts';
 
 /** How much a line counts if its host had no trouble. */
 const OTHER_HOST_FACTOR = 0.5;
@@ -21,33 +24,75 @@ const SESSION_OR_ZNODE = /\b0x[\da-f]{13,16}\b|(?<![\w/.:])\/[a-z][\w-]*(?:\/[\w
 const parentIfDeep = (name: string): string =>
   name.split('/').length > 3 ? name.slice(0, name.lastIndexOf('/')) : name;
 
+type Findings = readonly (Incident | Problem)[];
+
+const serverHosts = ({ ensembleIfBuilt }: Snapshot): Set<string> =>
+  new Set(ensembleIfBuilt?.members.map(({ node }) => node.name));
+
+/** Returns the hosts that had trouble. A server that only logged a client's trouble had none itself. */
+const hostsOf = (findings: Findings, snapshot: Snapshot): string[] =>
+  findings.flatMap((finding) => [
+    ...[...finding.cause.servers, ...('outages' in finding ? finding.outages : [])].map(({ node }) => node),
+    ...finding.lines
+      .map(({ uri }) => originOf(uri, snapshot))
+      .flatMap(({ host, program }) => (program === 'zookeeper' ? [] : host)),
+  ]);
+
+function subjectsIn(texts: readonly (string | undefined)[]): string[] {
+  const subjects = new Set(texts.join(' ').match(SESSION_OR_ZNODE)?.map(parentIfDeep));
+  return subjects.size <= MAX_SUBJECTS ? [...subjects] : [];
+}
+
+const namesAny = (hosts: ReadonlySet<string>, text: string): boolean =>
+  text.split(/[^\w-]+/).some((word) => word !== '' && hosts.has(word));
+
 /** Builds the factor that prefers the hosts, sessions and znodes of the user's line and of the findings. */
 export function relatednessTo(
-  findings: readonly (Incident | Problem)[],
+  findings: Findings,
   at: Moment | undefined,
   snapshot: Snapshot,
 ): (message: LoggedMessage, origin: Origin) => number {
-  const hostOf = ({ uri = '' }: { uri?: string | undefined }): string => originOf(uri, snapshot).host;
-  const servers = new Set(snapshot.ensembleIfBuilt?.members.map(({ node }) => node.name));
-  // A server that only logged a client's trouble had none itself.
-  const hostsOf = (finding: Incident | Problem): string[] => [
-    ...[...finding.cause.servers, ...('outages' in finding ? finding.outages : [])].map(({ node }) => node),
-    ...finding.lines.map(hostOf).filter((host) => !servers.has(host)),
-  ];
-  const hosts = new Set([hostOf(at ?? {}), ...findings.flatMap(hostsOf)].filter(Boolean));
-  const named = [at?.text, ...findings.map(({ words }) => words)].join(' ').match(SESSION_OR_ZNODE) ?? [];
-  const subjects = [...new Set(named.map(parentIfDeep))];
-  const program =
-    at && (splitSyslogMessage(at.text ?? '').program || originOf(at.uri ?? '', snapshot).program);
+  const servers = serverHosts(snapshot);
+  const asked = originOf(at?.uri ?? '', snapshot);
+  const hosts = new Set([asked.host, ...hostsOf(findings, snapshot)].filter(Boolean));
+  const subjects = subjectsIn([at?.text, ...findings.map(({ words }) => words)]);
+  const program = at && (splitSyslogMessage(at.text ?? '').program || asked.program);
   return (message, { host }) => {
     const { text, activity } = traitsOf(message);
     if (activity && (ZOOKEEPER.test(text) || (program && text.includes(program)))) return SAME_SUBJECT_FACTOR;
-    if (subjects.length <= MAX_SUBJECTS && subjects.some((subject) => text.includes(subject)))
-      return SAME_SUBJECT_FACTOR;
+    if (subjects.some((subject) => text.includes(subject))) return SAME_SUBJECT_FACTOR;
     // Every server has each transaction.
     if (message.template.kind === 'transaction' && hosts.size > 0) return OTHER_SERVER_FACTOR;
-    const isRelated =
-      hosts.size === 0 || host === '' || [host, ...text.split(/[^\w-]+/)].some((word) => hosts.has(word));
+    const isRelated = hosts.size === 0 || host === '' || hosts.has(host) || namesAny(hosts, text);
     return isRelated ? 1 : servers.has(host) ? OTHER_SERVER_FACTOR : OTHER_HOST_FACTOR;
+  };
+}
+
+/** Builds the function that returns the part of an event that shares a host, session or znode with the findings. */
+export function relatedPartFor(
+  findings: Findings,
+  snapshot: Snapshot,
+): (event: UnusualEvent) => UnusualEvent | undefined {
+  const servers = serverHosts(snapshot);
+  // A link between servers can fail at either end.
+  const peers = findings
+    .filter((finding) => 'outages' in finding && mayBeNetworkFault(finding.cause))
+    .flatMap(({ lines }) => lines.flatMap(({ node }) => node ?? []));
+  const hosts = new Set([...hostsOf(findings, snapshot), ...peers]);
+  const subjects = subjectsIn(findings.flatMap(({ words, clientImpact = [] }) => [words, ...clientImpact]));
+  const isRelated = ({ message, origin: { host, isCentral, isOnlyHost } }: LocatedObservation): boolean => {
+    const { text, activity } = traitsOf(message);
+    if (subjects.some((subject) => text.includes(subject))) return true;
+    if (message.template.kind === 'transaction') return false;
+    // In a syslog of several hosts, each message begins with its host.
+    if (isCentral) return namesAny(hosts, message.template.text);
+    if (activity && servers.has(host) && ZOOKEEPER.test(text)) return true;
+    return host === '' || isOnlyHost === true || hosts.has(host) || namesAny(hosts, text);
+  };
+  return (event) => {
+    const [cited] = event.members;
+    if (isRelated(cited)) return event;
+    const all = cited.all.filter(isRelated);
+    return all[0] && { ...event, members: [{ ...all[0], all }] };
   };
 }

@@ -1,40 +1,56 @@
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
-import type { UnusualRow } from '../../protocol/unusual.ts';
+import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { isQuickToFind } from './countLogs.ts';
+import type { UnusualEvent } from './events.ts';
+import type { Focus } from './focus.ts';
+import { traitsOf } from './messageTraits.ts';
+import { relatedPartFor } from './relatedness.ts';
 import { findUnusual } from './unusual.ts';
+import { relatedRows } from './unusualBlocks.ts';
+import { nearTrouble } from './worthListing.ts';
 
 const MAX_STORY_ROWS = 3;
+/** A related row needs this share of the best weight to take the place of one from elsewhere. */
+const MIN_SHARE = 0.6;
+const MAX_LEAD_MS = 180_000;
 
-export interface StoryRows {
-  /** Ready for display. */
-  readonly rows: UnusualRow[];
-  /** Whether Unusual has other rows, or compares logs that these rows do not cover. */
-  readonly hasMore: boolean;
-  readonly notes: readonly string[];
+/** Whether an event is recent, or lasts: an outlying number, or a setting that was changed on a host. */
+function mayStillAct({ members: [{ kind, message, citations }] }: UnusualEvent, { starts }: Focus): boolean {
+  const { reach, activity } = traitsOf(message);
+  const isLasting = kind === 'number' || kind === 'rate' || (reach === 'setting' && activity !== undefined);
+  return isLasting || (starts[0] ?? 0) - citations[0].at <= MAX_LEAD_MS;
 }
 
-/** Finds the few unusual rows for the story of a dated finding. Rejects with the signal's reason. */
+/**
+ * Finds the few unusual rows around a dated finding, ready for display. Those marked `elsewhere` are not for its
+ * story. Large logs are read only near it, and only if other programs' logs may have a trigger. Rejects with the
+ * signal's reason.
+ */
 export async function findStoryRows(
   finding: Incident | Problem,
   snapshot: Snapshot,
   control: TaskControl,
-): Promise<StoryRows> {
-  const found = await findUnusual(
-    snapshot,
-    {
-      findings: [finding],
-      isChosen: true,
-      storyOf: finding,
-      except: finding.lines,
-      scope: 'quick',
-      maxRows: MAX_STORY_ROWS,
-    },
-    control,
-  );
-  const { shown, notes } = await prepareForDisplay(found, snapshot);
-  return { rows: shown.rows, hasMore: shown.omitted + shown.notes.length > 0, notes };
+): Promise<{ shown?: Unusual; notes: string[] }> {
+  const scope = (await isQuickToFind(snapshot)) ? 'quick' : 'near';
+  if (scope === 'near' && snapshot.otherLogs.length === 0) return { notes: [] };
+  const relatedPart = relatedPartFor([finding], snapshot);
+  const choose = (bestFirst: readonly UnusualEvent[], focus: Focus): UnusualEvent[] => {
+    const near = nearTrouble(bestFirst, focus);
+    const minWeight = MIN_SHARE * (near[0]?.weight ?? 0);
+    const related = near
+      .filter(({ weight }, rank) => rank < MAX_STORY_ROWS || weight >= minWeight)
+      .filter((event) => event === near[0] || mayStillAct(event, focus))
+      .flatMap((event) => relatedPart(event) ?? []);
+    return [
+      ...related.slice(0, MAX_STORY_ROWS),
+      ...near.slice(0, MAX_STORY_ROWS).filter((event) => !relatedPart(event)),
+    ];
+  };
+  const question = { findings: [finding], isChosen: true, storyOf: finding, except: finding.lines, choose };
+  return prepareForDisplay(await findUnusual(snapshot, { ...question, scope }, control), snapshot);
 }
 
 type Findings = Pick<IncidentsAnswer, 'incidents' | 'problems' | 'recurrences' | 'summary'>;
@@ -45,7 +61,7 @@ export interface MainStoryRows {
   readonly notes: readonly string[];
 }
 
-/** Finds the rows for each finding of a summary, in one pass over all messages each. Rejects with the signal's reason. */
+/** Finds the rows for each finding of a summary, or in large logs for the first. Rejects with the signal's reason. */
 export async function findMainStoryRows(
   { incidents, problems, recurrences, summary }: Findings,
   snapshot: Snapshot,
@@ -54,12 +70,12 @@ export async function findMainStoryRows(
   const keyOf = ({ ensemble, from, title }: Incident | Problem): string => `${ensemble} ${from} ${title}`;
   const rowsByKey = new Map<string, UnusualRow[]>();
   const notes: string[] = [];
-  for (const entry of summary) {
+  for (const entry of (await isQuickToFind(snapshot)) ? summary : summary.slice(0, 1)) {
     const [first = -1] = (recurrences[entry.recurrence ?? -1] ?? entry).incidents;
     const finding = incidents[first] ?? problems[entry.problem ?? -1];
     if (!finding || 'undated' in finding) continue;
     const found = await findStoryRows(finding, snapshot, control);
-    rowsByKey.set(keyOf(finding), found.rows);
+    rowsByKey.set(keyOf(finding), relatedRows(found.shown));
     notes.push(...found.notes);
   }
   const withRows = <Finding extends Incident | Problem>(finding: Finding): Finding => {

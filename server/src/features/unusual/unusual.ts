@@ -16,8 +16,8 @@ import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents, type UnusualEvent } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
-import { belongsToOtherFinding } from './otherFindings.ts';
-import { relatednessTo } from './relatedness.ts';
+import { belongsToOtherFinding, onsetOf } from './otherFindings.ts';
+import { relatednessTo, relatedPartFor } from './relatedness.ts';
 import { rowOf, rowOfQuote } from './rows.ts';
 import { addsToFindings } from './serverMessages.ts';
 import { fitsStory, isShownBy, nearMoment, nearTrouble } from './worthListing.ts';
@@ -39,7 +39,7 @@ export interface UnusualQuestion extends Partial<Span> {
   readonly maxRows?: number;
   /** Chooses the rows itself, best first. Each row then has its `rank`. */
   readonly choose?: (bestFirst: readonly UnusualEvent[], focus: Focus) => UnusualEvent[];
-  /** `near` reads large logs only just before `at`. */
+  /** `near` reads large logs only just before `at`, or up to the first minutes of `storyOf`. */
   readonly scope?: Scope | 'near';
 }
 
@@ -75,7 +75,11 @@ export async function findUnusual(
     ...span
   } = question;
   const { logs, partial, notes } = await (scope === 'near'
-    ? countLogsBefore(at?.to ?? Infinity, snapshot, control)
+    ? countLogsBefore(
+        storyOf ? onsetOf(storyOf).to + INCIDENT_TOLERANCE_MS : (at?.to ?? Infinity),
+        snapshot,
+        control,
+      )
     : countLogs(snapshot, scope, control));
   const faults = findings.filter((finding) => isChosen || isAskedAbout(finding, at));
   const troubles = troublesOf(faults);
@@ -104,9 +108,14 @@ export async function findUnusual(
   const isOfOther = storyOf && (await belongsToOtherFinding(storyOf, outages, snapshot, control));
   const own = isOfOther ? events.filter((event) => fitsStory(event, focus) && !isOfOther(event)) : events;
   const listed = listsAll ? own : (choose ?? (at ? nearMoment : nearTrouble))(own, focus);
-  const rows = await mapConcurrently(listed.slice(0, maxRows), 1, async (event) => {
+  const relatedPart = relatedPartFor(faults, snapshot);
+  const rows = await mapConcurrently(listed.slice(0, maxRows), 1, async (event): Promise<UnusualRow> => {
     control.signal?.throwIfAborted();
-    return { ...(await rowOf(event, snapshot)), ...(choose && { rank: listed.indexOf(event) }) };
+    return {
+      ...(await rowOf(event, snapshot)),
+      ...(at && choose && { rank: listed.indexOf(event) }),
+      ...(faults.length > 0 && !relatedPart(event) && { elsewhere: true }),
+    };
   });
   const cited = [...except, ...rows.flatMap(({ lines }) => lines)];
   const quoted = (isChosen || at ? [] : await quotedRows(snapshot, question, control)).filter(

@@ -82,6 +82,20 @@ export function unusualTable(
   };
 }
 
+export const relatedRows = (unusual: Unusual | undefined): UnusualRow[] =>
+  unusual?.rows.filter(({ elsewhere }) => !elsewhere) ?? [];
+
+/** Folds the rows that share no host, session or znode with the findings. */
+export function elsewhereBlocks(
+  unusual: Unusual,
+  style: OutputStyle,
+  linkOf?: (line: IncidentLine) => string,
+): OutputBlock[] {
+  const rows = unusual.rows.filter(({ elsewhere }) => elsewhere);
+  const blocks = [unusualTable({ ...unusual, rows }, style, linkOf)];
+  return rows.length === 0 ? [] : [{ appendix: t('Unusual elsewhere ({0})', rows.length), blocks }];
+}
+
 export function shortText({ text, named = text }: IncidentLine, maxLength = MAX_TEXT_LENGTH): string {
   const message = shortMessage(named);
   return message.length > maxLength ? `${message.slice(0, maxLength)}…` : message;
