@@ -80,6 +80,22 @@ describe('the compact view of a line', () => {
       '2024-03-01 10:00:01,250 INFO  [main-SendThread(zk-1:2181)] zookeeper.ClientCnxn: Socket closed',
       '10:00:01,250 INFO  … Socket closed',
     ],
+    'of Spring, whose logger is cut off': [
+      '2024-03-01T10:00:01.250Z  WARN 12 --- [read | shop] .clients.internals.Sender : [Producer clientId=shop] Timed out',
+      '10:00:01.250 …  WARN … [Producer clientId=shop] Timed out',
+    ],
+    'with the thread before the level, and a long context': [
+      '2024-03-01 10:00:01,250 [pool-1] WARN  a.b.Fetcher - [Fetcher replicaId=2, leaderId=1, fetcherId=0] Timed out',
+      '10:00:01,250 … WARN  … [Fetcher … ] Timed out',
+    ],
+    'of the journal in JSON': [
+      '{"__REALTIME_TIMESTAMP":"1709287201250000","_HOSTNAME":"db1","SYSLOG_IDENTIFIER":"sshd","_PID":"4","MESSAGE":"Accepted key"}',
+      '18:00:01  db1 … sshd … Accepted key"}',
+    ],
+    'of ClickHouse': [
+      '2024.03.01 10:00:01.250000 [ 43 ] {} <Error> Table: No node',
+      '10:00:01.250000 … Error Table: No node',
+    ],
     'with a level in its message': [
       '2024-03-01 10:00:01,250 backup finished with status ERROR [disk full on /data] - retrying',
       '10:00:01,250 backup finished with status ERROR [disk full on /data] - retrying',
@@ -139,6 +155,48 @@ describe('the compact view of a server log', () => {
       (id) => `zk-${id}  | ${zookeeperLine('10:00:01,250', `Step ${id}`).trim()}`,
     );
     assert.equal((await drawn(lines))[1], 'zk-2  | … 10:00:01,250 … INFO  … Step 2');
+  });
+});
+
+describe('the compact view of a shared file', () => {
+  const server = `[2024-03-01 10:00:01,250] WARN Got zxid 0x1 (${LEARNER})`;
+  const broker = '[2024-03-01 10:00:01,250] INFO Created log for orders-1 (kafka.log.LogManager)';
+  const inSyslog = (text: string, host = 'mq1'): string => `2024-03-01T10:00:01.251733+00:00 ${host} ${text}`;
+  const drawnOnce = async (...lines: string[]): Promise<string[]> =>
+    (await drawn([lines, lines, lines, lines].flat()))
+      .slice(0, lines.length)
+      .map((line) => line.replace(/ \(.*/, ''));
+
+  it('shortens the lines of a broker too', async () =>
+    assert.deepEqual(await drawnOnce(server, broker), [
+      '10:00:01,250 WARN Got zxid 0x1',
+      '10:00:01,250 INFO Created log for orders-1',
+    ]));
+
+  it('keeps one time and the program in a syslog', async () => {
+    const texts = [
+      `zookeeper-server-start.sh[11]: ${server}`,
+      `kafka-server-start.sh[19]: ${broker}`,
+      'kafka-server-start.sh[19]: java.io.IOException: Broken pipe',
+      'kernel: eth0: link down',
+    ];
+    assert.deepEqual(await drawnOnce(...texts.map((text) => inSyslog(text))), [
+      '10:00:01.251 … zookeeper … WARN Got zxid 0x1',
+      '10:00:01.251 … kafka … INFO Created log for orders-1',
+      '10:00:01.251 … kafka … java.io.IOException: Broken pipe',
+      '10:00:01.251 … kernel: eth0: link down',
+    ]);
+  });
+
+  it('keeps the host or the process id if it tells logs apart', async () => {
+    const [ofHost] = await drawnOnce(
+      ...['mq1', 'mq2'].map((host) => inSyslog('sshd[4]: Accepted key', host)),
+    );
+    assert.equal(ofHost, '10:00:01.251 … mq1 sshd … Accepted key');
+    const [ofProcess] = await drawnOnce(...[7, 8].map((pid) => inSyslog(`java[${pid}]: ${broker}`)));
+    assert.equal(ofProcess, '10:00:01.251 … java 7 … INFO Created log for orders-1');
+    const [ofRestart] = await drawn([7, 7, 7, 8, 8, 8].map((pid) => inSyslog(`java[${pid}]: ${broker}`)));
+    assert.match(ofRestart ?? '', / java … INFO/);
   });
 });
 

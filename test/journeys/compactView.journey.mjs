@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
 import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
 import { event, inIncident } from './incident.mjs';
 
@@ -99,10 +101,26 @@ export default async (open) => {
   await waitUntilReadable(MESSAGE);
   assert.deepEqual(await workbench.notifications(), []);
 
+  await checkOtherPrograms(workbench, waitForLine);
   await checkWordWrap(
     await open({ openFile: inIncident(file), line, settings: { 'editor.wordWrap': 'on' } }),
   );
 };
+
+/** Checks the language, the compact view and the clock of logs that never mention ZooKeeper. */
+async function checkOtherPrograms(workbench, waitForLine) {
+  for (const [file, text, shown] of [
+    ['shop.out', 'WARN 12 --- [main] a.b.Orders : Order failed', /^14:17:41\.250 … WARN … Order failed$/],
+    ['syslog', 'shop-1 agent[7]: state=failed', /^14:17:41\.250 … agent … state=failed$/],
+  ]) {
+    const lines = [1, 2, 3, 4, 5].map((second) => `2023-10-25T14:17:4${second}.250+05:30 ${text}\n`);
+    fs.writeFileSync(path.join(workbench.folder, inIncident(file)), lines.join(''));
+    await workbench.openFile(inIncident(file));
+    await workbench.waitForLanguageMode('Log');
+    await waitForLine(1, shown);
+    await eventually(workbench.statusBarText, (status) => status.includes('+05:30'), 'the clock');
+  }
+}
 
 /** Checks that wrapped lines are shown whole. */
 async function checkWordWrap(workbench) {

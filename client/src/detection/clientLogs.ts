@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { requests } from '#protocol';
+import { type InventoryAnswer, type LogDisplayInfo, requests } from '#protocol';
 import { hasClientLines, hasLogLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
@@ -22,10 +22,27 @@ export const isClientTextForServer = async (
 ): Promise<boolean> =>
   texts.length > 0 && (await server.requestIfRunning<boolean>(requests.clientText, { texts })) === true;
 
+/** Whether a file is the log of a program other than ZooKeeper. Never starts the server. */
+export async function isOtherProgramLog(
+  server: ServerProcess,
+  { uri, isUntitled }: vscode.TextDocument,
+): Promise<boolean> {
+  if (isUntitled) return false;
+  const info = await server.requestIfRunning<LogDisplayInfo>(requests.showing, { uri: uri.toString() });
+  return info?.languageId === 'log';
+}
+
+export const hasZooKeeperLogs = (inventory: InventoryAnswer | undefined): boolean =>
+  inventory?.formats.some(({ id }) => id === 'zookeeper') ?? false;
+
+/** Whether the workspace has a server log. Never starts the server. */
+export const isBesideServerLogs = async (server: ServerProcess): Promise<boolean> =>
+  hasZooKeeperLogs(await server.requestIfRunning<InventoryAnswer>(requests.inventory, {}));
+
 /**
  * Enables hover and references in an application's log or pasted text that has ZooKeeper client lines. It
  * checks the visible lines, and the start and end of the document. Only a few keywords start the server. Once it
- * runs, it is asked, because it knows each program's messages.
+ * runs, it is asked, because it knows each program's messages. Beside server logs, every log is enabled.
  */
 export function watchClientLogs(server: ServerProcess): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
@@ -50,17 +67,24 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
         texts.some(hasClientLines) ||
         hasPastedLines(ends, !document.isUntitled) ||
         (await isClientTextForServer(server, document.isUntitled ? texts : texts.filter(hasLogLines)));
-      if (!isClient || document.isClosed) return;
+      const isEnabled =
+        isClient ||
+        (checkEnds &&
+          document.languageId === 'log' &&
+          (await isOtherProgramLog(server, document)) &&
+          (await isBesideServerLogs(server)));
+      if (!isEnabled || document.isClosed) return;
       await server.enableIn(document);
       await sendOpenTabs(server);
     };
     // A startup error is logged to the output channel.
     enable().catch(() => undefined);
   };
-  const checkIfActive = (document: vscode.TextDocument): void => {
-    const editor = vscode.window.activeTextEditor;
-    if (editor?.document === document) check(editor, true);
-  };
+  const checkIfVisible = (document: vscode.TextDocument): void =>
+    check(
+      vscode.window.visibleTextEditors.find((editor) => editor.document === document),
+      true,
+    );
   check(vscode.window.activeTextEditor, true);
   return vscode.Disposable.from(
     vscode.window.onDidChangeActiveTextEditor((editor) => check(editor, true)),
@@ -72,9 +96,9 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
       vscode.window.visibleTextEditors.forEach((editor) => check(editor, true)),
     ),
     // Changing the language reopens the document.
-    vscode.workspace.onDidOpenTextDocument(checkIfActive),
+    vscode.workspace.onDidOpenTextDocument(checkIfVisible),
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
-      if (contentChanges.some(({ text }) => text.length >= MIN_PASTE_CHARACTERS)) checkIfActive(document);
+      if (contentChanges.some(({ text }) => text.length >= MIN_PASTE_CHARACTERS)) checkIfVisible(document);
     }),
     { dispose: () => clearTimeout(timer) },
   );

@@ -7,13 +7,14 @@ const MAX_EXTENSION_BYTES = 50 * MIB;
 /** Above this size, VS Code asks before it opens a remote file, unless the user set another limit. */
 const REMOTE_CONFIRMATION_BYTES = 10 * MIB;
 
-/**
- * Whether a log of this size opens as a slice, a read-only part of it. That is the case if VS Code would ask
- * before opening the whole file, or hide it from extensions.
- */
+/** Whether VS Code would ask before opening a file of this size, or hide it from extensions. */
+export const isLarge = (uri: vscode.Uri, bytes: number): boolean =>
+  bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
+
+/** Whether a log of this size opens as a slice, a read-only part of it. */
 export function opensAsSlice(uri: vscode.Uri, bytes: number): boolean {
   const mode = vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice');
-  return mode === 'slice' && bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
+  return mode === 'slice' && isLarge(uri, bytes);
 }
 
 /** Whether a tab of this file shows its text, instead of VS Code's confirmation prompt. */

@@ -1,18 +1,25 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import {
-  BUNDLE_SCHEME,
-  type LogDisplayInfo,
-  type RecogniseAnswer,
-  type RecogniseParams,
-  requests,
-} from '#protocol';
+import { BUNDLE_SCHEME, type RecogniseAnswer, type RecogniseParams, requests } from '#protocol';
+import { isOtherProgramLog } from './clientLogs.ts';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
-import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
+import {
+  isOnlyNamedLikeLog,
+  LANGUAGES,
+  type ServerProcess,
+  startAndEndText,
+} from '../connection/languageClient.ts';
 import { watchNotes } from './notes.ts';
 
 /** The languages that VS Code falls back to for an unknown file. */
 const FALLBACK_LANGUAGES = new Set(['plaintext', 'log', 'xml', 'properties', 'ini']);
+
+/** Whether VS Code may have guessed the language, as it does for a file without an extension. */
+const mayBeGuessed = ({ languageId, uri }: vscode.TextDocument): boolean =>
+  uri.scheme === 'file' &&
+  path.posix.extname(uri.path) === '' &&
+  !LANGUAGES.includes(languageId) &&
+  !/log|plaintext|markdown/.test(languageId);
 
 const SAMPLE_LINES = 200;
 const SAMPLE_CHARACTERS = 64 * 1024;
@@ -24,6 +31,7 @@ const SAMPLE_CHARACTERS = 64 * 1024;
 export function recogniseContent(server: ServerProcess): vscode.Disposable {
   const checkedUris = new Set<string>();
   const misnamedUris = new Set<string>();
+  const guessedUris = new Set<string>();
   const check = (document: vscode.TextDocument): void => {
     const uri = document.uri.toString();
     if (!checkedUris.has(uri) && !misnamedUris.has(uri) && isOnlyNamedLikeLog(document)) {
@@ -32,7 +40,10 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
       void vscode.languages.setTextDocumentLanguage(document, isLog ? 'log' : 'plaintext');
       return;
     }
-    if (
+    // A guess may arrive after the language was set. It is corrected once, because it may be the user's choice.
+    const isNewGuess = server.started && mayBeGuessed(document) && !guessedUris.has(uri);
+    if (isNewGuess) guessedUris.add(uri);
+    else if (
       checkedUris.has(uri) ||
       !FALLBACK_LANGUAGES.has(document.languageId) ||
       !['file', 'untitled', BUNDLE_SCHEME].includes(document.uri.scheme)
@@ -50,12 +61,14 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
   };
   const forget = (uri: vscode.Uri): void => {
     if (hasTab(uri)) return;
-    checkedUris.delete(uri.toString());
-    misnamedUris.delete(uri.toString());
+    for (const uris of [checkedUris, misnamedUris, guessedUris]) uris.delete(uri.toString());
   };
   vscode.workspace.textDocuments.forEach(check);
   return vscode.Disposable.from(
     watchNotes(server),
+    server.onDidSyncDocuments(() =>
+      vscode.window.visibleTextEditors.forEach(({ document }) => document.isUntitled || check(document)),
+    ),
     vscode.workspace.onDidOpenTextDocument(check),
     // Only a large insertion, such as a paste into an empty editor, is worth another check.
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
@@ -84,19 +97,21 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
     requests.recognise,
     recogniseParamsOf(document),
   );
-  const languageId = answer?.languageId ?? ((await isUncolouredLog(server, document)) ? 'log' : undefined);
-  if (languageId && !document.isClosed) await vscode.languages.setTextDocumentLanguage(document, languageId);
+  const languageId = answer?.languageId ?? ((await isOtherProgramLog(server, document)) ? 'log' : undefined);
+  if (languageId) await setLogLanguage(document, languageId);
   return languageId !== undefined;
 }
 
-/** Whether a file is another program's log whose name, such as `messages` or `syslog.1`, implies no language. */
-async function isUncolouredLog(
-  server: ServerProcess,
-  { languageId, uri, isUntitled }: vscode.TextDocument,
-): Promise<boolean> {
-  if (languageId !== 'plaintext' || isUntitled || /\.[a-z]+$/i.test(uri.path)) return false;
-  const info = await server.requestIfRunning<LogDisplayInfo>(requests.showing, { uri: uri.toString() });
-  return info !== undefined && info.refusal === undefined;
+/** Gives a recognised log its language, unless its name or the user chose a better one. */
+export async function setLogLanguage(document: vscode.TextDocument, languageId: string): Promise<void> {
+  const { languageId: current, uri, isUntitled, isClosed } = document;
+  // Dated lines alone do not make a log of a text or a table.
+  const isReplaceable =
+    languageId === 'log'
+      ? current === 'plaintext' && !/\.(?:te?xt|[ct]sv)$/i.test(uri.path)
+      : isUntitled || FALLBACK_LANGUAGES.has(current);
+  if (!isClosed && (isReplaceable || mayBeGuessed(document)))
+    await vscode.languages.setTextDocumentLanguage(document, languageId);
 }
 
 /** Whether a text might be a supported log. Does not need the server. */

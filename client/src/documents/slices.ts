@@ -14,7 +14,8 @@ import {
 } from '#protocol';
 import { withProgress } from '../connection/serverRequests.ts';
 import type { ServerProcess } from '../connection/languageClient.ts';
-import { opensAsSlice, tabShowsText } from '../detection/largeFiles.ts';
+import { isLarge, opensAsSlice, tabShowsText } from '../detection/largeFiles.ts';
+import { setLogLanguage } from '../detection/recogniseContent.ts';
 import { openDocument, type OpenOptions } from '../navigation/openDocument.ts';
 
 /** The server's answer for a slice, without its text. */
@@ -109,6 +110,7 @@ export class Slices implements vscode.Disposable {
     if (document.languageId !== languageId) {
       await vscode.languages.setTextDocumentLanguage(document, languageId);
     }
+    await this.#enable(document);
   }
 
   /** Asks the server whether the logs of these slices have changed. */
@@ -151,7 +153,11 @@ export class Slices implements vscode.Disposable {
     if (tab?.slice) return { uri: tab.uri, line: line - tab.slice.fromLine, viewColumn: tab.viewColumn };
     // An unreadable file is left to the editor, which shows its own error.
     if (!logInfo) return lineInLog;
-    if (logInfo.isText && !opensAsSlice(uri, logInfo.bytes)) return lineInLog;
+    if (logInfo.isText && !opensAsSlice(uri, logInfo.bytes)) {
+      // VS Code refuses a file that it takes for binary.
+      await this.#loadWholeLog(uri, logInfo).catch(() => undefined);
+      return lineInLog;
+    }
     const answer = await this.request({ source: uri.toString(), at: { line } });
     if (!answer) throw new vscode.CancellationError();
     const slice = vscode.Uri.parse(answer.uri);
@@ -161,6 +167,19 @@ export class Slices implements vscode.Disposable {
 
   dispose(): void {
     this.#changed.dispose();
+  }
+
+  /** Settles a log's language before it is shown, because that decides where its messages are drawn. */
+  async #loadWholeLog(uri: vscode.Uri, { languageId, bytes }: LogDisplayInfo): Promise<void> {
+    if (languageId === undefined || isLarge(uri, bytes)) return;
+    const document = await vscode.workspace.openTextDocument(uri);
+    await setLogLanguage(document, languageId);
+    await this.#enable(document);
+  }
+
+  /** Gives the log of another program its hovers and the compact view. */
+  async #enable(document: vscode.TextDocument): Promise<void> {
+    if (document.languageId === 'log') await this.#server.enableIn(document);
   }
 
   #remember({ text, ...info }: SliceAnswer, key = vscode.Uri.parse(info.uri).toString()): void {
@@ -203,8 +222,12 @@ export function locationInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri;
 export function firstLineShown(document: vscode.Uri, log: string): number | undefined {
   const slice = parseSliceUri(document.toString());
   const shownLog = slice ? vscode.Uri.parse(slice.source) : document;
-  return shownLog.toString() === vscode.Uri.parse(log).toString() ? (slice?.fromLine ?? 0) : undefined;
+  return isSameFile(shownLog, vscode.Uri.parse(log)) ? (slice?.fromLine ?? 0) : undefined;
 }
+
+/** Whether two logs are in one file. The logs that share a file differ in their fragments. */
+export const isSameFile = (a: vscode.Uri, b: vscode.Uri): boolean =>
+  a.with({ fragment: '' }).toString() === b.with({ fragment: '' }).toString();
 
 export function slicesInTabs(): vscode.Uri[] {
   return textTabs()

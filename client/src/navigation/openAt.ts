@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { messageSpan } from './messageSpan.ts';
 import { openDocument, type OpenOptions } from './openDocument.ts';
-import { locationInLog, type LogLine, type Slices } from '../documents/slices.ts';
+import { isSameFile, locationInLog, type LogLine, type Slices } from '../documents/slices.ts';
 import type { CompactView } from '../views/compact/view.ts';
 import { highlightJumpTarget } from '../views/jumpDecorations.ts';
 import { watchUser } from './watchUser.ts';
@@ -9,8 +9,8 @@ import { watchUser } from './watchUser.ts';
 /** A jump that takes less time than this is still what the user expects. */
 const LATE_MS = 1_000;
 
-/** Counts the jumps that were asked for, and those that were made. */
-const jumps = { requested: 0, made: 0 };
+/** Counts the jumps that were asked for, and those that were made. `latest` is the last request to be opened. */
+const jumps = { requested: 0, made: 0, latest: 0 };
 
 /**
  * Jumps to a line of a log: marks the line and brings its message into view. A log that is too large opens as a slice.
@@ -26,7 +26,8 @@ export async function openAt(
   const { uri, line, viewColumn = options.viewColumn } = await slices.documentFor(location);
   // An earlier jump moves the cursor too.
   const isOvertaken = request !== jumps.requested || (made === jumps.made && hasMoved());
-  if (isOvertaken && Date.now() - start > LATE_MS) return uri;
+  if (request < jumps.latest || (isOvertaken && Date.now() - start > LATE_MS)) return uri;
+  jumps.latest = request;
   const editor = await openDocument(uri, line, { ...options, ...(viewColumn && { viewColumn }) });
   jumps.made++;
   if (editor && line < editor.document.lineCount) {
@@ -58,7 +59,7 @@ export function editorLineOf(
     locationInLog(location.uri, location.line),
   ];
   const line = target.line - firstShown.line;
-  const isSameLog = firstShown.uri.toString() === target.uri.toString();
+  const isSameLog = isSameFile(firstShown.uri, target.uri);
   return isSameLog && line >= 0 && line < editor.document.lineCount ? line : undefined;
 }
 

@@ -3,7 +3,6 @@ import * as vscode from 'vscode';
 import {
   type DetectionAnswer,
   type DetectionParams,
-  type InventoryAnswer,
   type RecogniseAnswer,
   requests,
   visibleText,
@@ -13,7 +12,7 @@ import { SET_CLOCK } from '../commands/ids.ts';
 import { escapeLabel } from './labels.ts';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 import { mayBeSupportedLog, recogniseParamsOf } from '../detection/recogniseContent.ts';
-import { hasZooKeeperLogs } from './inventoryStatus.ts';
+import { isBesideServerLogs } from '../detection/clientLogs.ts';
 
 /** The status item's command. It is not in the command palette. */
 const SHOW_DETECTION = 'logLens.showDetection';
@@ -68,10 +67,7 @@ export function detectionStatus(server: ServerProcess): vscode.Disposable {
  */
 async function isRelevant(server: ServerProcess, document: vscode.TextDocument): Promise<boolean> {
   if (mayBeSupportedLog(document) || (isHandledLog(document) && document.uri.scheme !== 'file')) return true;
-  if (!server.started) return false;
-  const client = await server.client();
-  const answer: InventoryAnswer | null = await client.sendRequest(requests.inventory, {});
-  return answer !== null && hasZooKeeperLogs(answer);
+  return isBesideServerLogs(server);
 }
 
 async function detect(

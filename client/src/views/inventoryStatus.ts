@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { type InventoryAnswer, requests } from '#protocol';
 import { countText } from './labels.ts';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
+import { hasZooKeeperLogs } from '../detection/clientLogs.ts';
 import { statusText } from './incidents/labels.ts';
 import { INCIDENTS_VIEW, type IncidentsView } from './incidents/view.ts';
 
@@ -27,7 +28,7 @@ export function inventoryStatus(
     const { answer } = incidents;
     if (!answer) return;
     item.text = `$(pulse) ${statusText(answer)}`;
-    if (answer.servers + answer.incidents.length > 0) item.show();
+    if (answer.servers + answer.incidents.length + answer.problems.length > 0) item.show();
     else item.hide();
   };
   const refresh = async (): Promise<void> => {
@@ -66,9 +67,6 @@ export function inventoryStatus(
     server.onDidLearnMore(({ members }) => members && isActive && void refresh()),
   );
 }
-
-export const hasZooKeeperLogs = ({ formats }: InventoryAnswer): boolean =>
-  formats.some(({ id }) => id === 'zookeeper');
 
 async function hasFile(patterns: readonly string[]): Promise<boolean> {
   for (const pattern of patterns)

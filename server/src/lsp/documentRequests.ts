@@ -19,7 +19,7 @@ import { allSemanticTokens, semanticTokens } from '../features/document/semantic
 import { troubleLines } from '../features/document/troubleLines.ts';
 import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
-import { isLog } from '../files/logFile.ts';
+import { isLog, orGenericLog } from '../files/logFile.ts';
 import { incidentsIfReady } from '../incidents/incidents.ts';
 import {
   type CompactParams,
@@ -29,6 +29,7 @@ import {
   type DetectionAnswer,
   type DetectionParams,
   parseSliceUri,
+  sourceUriOf,
   type TroubleLines,
 } from '../protocol/index.ts';
 import { clientOfLog } from '../workspace/clients/clientLog.ts';
@@ -101,8 +102,16 @@ export async function compactLines(
   const document =
     (await documentInLog(editor, params.uri)) ?? (await documentInLog(editor, params.uri, params.fromLine));
   if (!document) return null;
+  const file = orGenericLog(await editor.workspace.catalogue.find(sourceUriOf(params.uri)));
+  const parts = (isLog(file) && file.parts) || [];
   const isShared = document.log.recognition.parts?.some(({ isFromOwnServer }) => isFromOwnServer);
-  return compactView(document.source, document.dialect, params, isShared);
+  return compactView(
+    document.source,
+    document.dialect,
+    params,
+    parts.map(({ dialect }) => dialect),
+    isShared,
+  );
 }
 
 /** Returns the lines to mark in the overview ruler. Null if the document is not an open log. */

@@ -4,7 +4,9 @@ const BRACKETS = String.raw`(?:\[.{0,200}?\]|\(.{0,200}?\))`;
 const QUALIFIED = String.raw`(?:[\w$-]{1,60}\.){1,15}`;
 const NOT_EXCEPTION = String.raw`(?<!Exception|Error)`;
 const HEADERS = [
-  // `4711 --- [main] a.b.Class : `, `[main] a.b.Class - `, `(qtp-17) [x:core] a.b.Class ` or `a.b.Class [] - `.
+  // `4711 --- [main] a.b.Class : `. Spring cuts off the start of a long logger.
+  String.raw`\d{1,10} --- (?:${BRACKETS} {1,3}){1,3}\S{1,200} {1,60}: `,
+  // `[main] a.b.Class - `, `(qtp-17) [x:core] a.b.Class ` or `a.b.Class [] - `.
   String.raw`(?:\d{1,10} --- )?(?:${BRACKETS} {1,3}){0,3}${QUALIFIED}[A-Z][\w$]{0,80}${NOT_EXCEPTION}` +
     String.raw`(?:(?: {1,60}\[\])? {1,60}[-:] |: )`,
   String.raw`(?:${BRACKETS} {1,3}){1,3}${QUALIFIED}[A-Z][\w$]{0,80}${NOT_EXCEPTION} `,

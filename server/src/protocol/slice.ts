@@ -66,6 +66,8 @@ export interface LogDisplayInfo {
   bytes: number;
   /** False for a log that is not a text file on disk. It can only be shown as slices. */
   isText: boolean;
+  /** The editor's language for the log. Absent if the file is not a log. */
+  languageId?: string;
   /** The 0-based line at the requested byte. Absent if that is past the end. */
   line?: number;
   /**

@@ -57,6 +57,7 @@ export async function logDisplayInfo(
   const answer: LogDisplayInfo = {
     bytes: log.size,
     isText: log.decoded === undefined,
+    languageId: log.recognition.format.languageId,
     ...(timeBase === 'utc' && writtenOffset !== undefined ? { writtenOffset } : {}),
   };
   if (byte === undefined) return answer;
