@@ -7,6 +7,8 @@ interface Manifest {
   readonly displayName: string;
   readonly contributes: {
     readonly configuration: { readonly title: string };
+    readonly commands: readonly { readonly command: string }[];
+    readonly menus: { readonly commandPalette: readonly { readonly command: string }[] };
     readonly keybindings: readonly {
       readonly command: string;
       readonly key: string;
@@ -26,6 +28,12 @@ describe('the manifest', () => {
     const conditionOf = (wanted: string): string =>
       keys.find(({ key }) => key === wanted)?.when ?? assert.fail(wanted);
     assert.equal(conditionOf('ctrl+cmd+k'), `isMac && (${conditionOf('ctrl+alt+k')})`);
+  });
+
+  it('has at most 14 commands that are always in the palette', () => {
+    const conditional = new Set(contributes.menus.commandPalette.map(({ command }) => command));
+    const always = contributes.commands.map(({ command }) => command).filter((id) => !conditional.has(id));
+    assert.ok(always.length <= 14, always.join());
   });
 
   it('has the name that the settings, the output channel, the outline and assistants show', () => {

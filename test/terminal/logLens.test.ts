@@ -53,9 +53,11 @@ describe('log-lens', { concurrency: 2 }, () => {
   it('--help lists the commands and exit codes', async () => {
     for (const helpArgument of ['--help', '-h', 'help']) {
       const out = outputOfSuccess(await runCli([helpArgument]));
-      for (const command of ['correlate', 'records', 'session', 'detect']) {
-        assert.match(out, new RegExp(`^ {2}${command} `, 'm'));
-      }
+      assert.equal(
+        out.match(/(?<=^ {2})\w+(?= [A-Z]{2})/gm)?.join(' '),
+        'incidents correlate session unusual merge report',
+      );
+      assert.match(out, /^More commands: sessions, nodes, znodes, clocks, records, detect, mcp, lsp$/m);
       assert.match(out, /Exit codes: 0 success, 1 nothing found, 2 usage error/);
     }
   });

@@ -137,11 +137,14 @@ function commandHelp(command: Command, width: number): string {
   );
 }
 
+/** The commands that the overview describes. It only names the others. */
+const MAIN_COMMANDS: readonly Command[] = ['incidents', 'correlate', 'session', 'unusual', 'merge', 'report'];
+
 function overview(width: number): string {
-  const commands = Object.entries(COMMANDS).map(
-    ([command, [usage, description]]) => [`${command} ${usage}`.trimEnd(), description] as const,
-  );
+  const commands = MAIN_COMMANDS.map((name) => [`${name} ${COMMANDS[name][0]}`, COMMANDS[name][1]] as const);
+  const others = (Object.keys(COMMANDS) as Command[]).filter((name) => !MAIN_COMMANDS.includes(name));
   const notes = [
+    t('More commands: {0}', others.join(', ')),
     t('Run log-lens COMMAND --help for the options of a command.'),
     t(
       'PATH and FILE can be a log, a folder or an archive. Use !/ for a file inside an archive: {0}',
