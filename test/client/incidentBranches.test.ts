@@ -93,19 +93,18 @@ function labelOf(row: IncidentBranch): string {
 }
 
 describe('the rows of the Incidents view', () => {
-  it('begin with a single incident, without its evidence, and end with notes and the files', () => {
+  it('begin with a single incident, without its evidence, and end with the tools and the files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
       '#1 Full GC 12.9 s · server 8 | 14:17:38',
+      'reading',
       'allLogs',
       'timeline',
       'unusual',
-      'reading',
-      'note',
       'files',
     ]);
   });
 
-  it('begin with the summary, group recurring incidents, and end with changes and their effects', () => {
+  it('begin with the summary, group recurring incidents, and list changes and their effects', () => {
     const incidents = [0, 1, 2, 3].map((minutes) => ({
       ...pause,
       from: pause.from + minutes * 60_000,
@@ -134,6 +133,22 @@ describe('the rows of the Incidents view', () => {
       { ...change, title: 'Heap doubled', verdict: 'no-effect' },
       { ...change, verdict: 'unknown' },
     ] as const;
+    const series = {
+      words: 'Server 8 dropped out 4 times.',
+      cause: pause.cause,
+      harm: 'recurring' as const,
+      incidents: [0, 1, 2, 3],
+      recurrence: 0,
+    };
+    const groupsOf = (entry: typeof series): string[] =>
+      children(undefined, { ...answer, incidents, recurrences: [recurrence], summary: [entry] })
+        .slice(1, -4)
+        .map(labelOf);
+    assert.deepEqual(groupsOf(series), [series.words]);
+    assert.deepEqual(groupsOf({ ...series, incidents: [0, 2, 3] }), [
+      recurrence.title,
+      '#2 Full GC 12.9 s · server 8 | 14:18:38',
+    ]);
     assert.deepEqual(
       rowsOf({
         ...answer,
@@ -145,9 +160,6 @@ describe('the rows of the Incidents view', () => {
       }),
       [
         'summary',
-        'allLogs',
-        'timeline',
-        'unusual',
         'Full GC · server 8 · 3×',
         '  #1 Full GC 12.9 s · server 8 | 14:17:38',
         '  #3 Full GC 12.9 s · server 8 | 14:19:38',
@@ -155,16 +167,24 @@ describe('the rows of the Incidents view', () => {
         '#2 Full GC 12.9 s · server 8 | 14:18:38',
         'Heap doubled: did not end it',
         'restart',
+        'allLogs',
+        'timeline',
+        'unusual',
         'files',
       ],
     );
   });
 
-  it('have one row for all omissions, and one for all other notes', () => {
+  it('have one row for all omissions, and the other notes with the files', () => {
     const omissions = ['A log was cut.', 'Another was sampled.'];
     const notes = [...omissions, 'A log is missing.', 'Another ends early.'];
     const rows = rowsOf({ ...answer, omissions, notes }).filter((row) => /^(?:omission|note)$/.test(row));
-    assert.deepEqual(rows, ['omission', 'note']);
+    assert.deepEqual(rows, ['omission']);
+    assert.deepEqual(children(undefined, { ...answer, omissions, notes }).at(-1), {
+      kind: 'files',
+      unread: answer.unread,
+      notes: notes.slice(2),
+    });
   });
 
   it('begin with the notes if nothing was found, and fold many changes without a known effect', () => {
@@ -177,14 +197,15 @@ describe('the rows of the Incidents view', () => {
     }));
     assert.deepEqual(rowsOf({ ...answer, incidents: [], changes }), [
       'note',
-      'allLogs',
-      'timeline',
-      'unusual',
       'doubled: probably helped',
       'changes',
       '  added',
       '  promoted',
       '  removed',
+      'allLogs',
+      'timeline',
+      'unusual',
+
       'files',
     ]);
   });
@@ -231,10 +252,11 @@ describe('the heading and status text', () => {
     assert.equal(headingText({ ...withoutIncidents, servers: 0 }), undefined);
   });
 
-  it('do not say "no incidents" without a server log', () => {
+  it('do not say "no incidents" beside a problem', () => {
     const ofClient = { ...answer, incidents: [], problems: [{ from: pause.from } as Problem] };
     assert.equal(headingText({ ...ofClient, servers: 0 }), '1 problem · no server log');
-    assert.match(headingText(ofClient) ?? '', /^No incidents · 1 problem · 5 servers/);
+    assert.match(headingText(ofClient) ?? '', /^1 problem · 5 servers/);
+    assert.equal(statusText(ofClient), '5 servers, 1 problem');
   });
 
   it('are translated to Chinese', async () => {

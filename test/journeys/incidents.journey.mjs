@@ -21,7 +21,8 @@ export default async (open) => {
     (all) => all.filter(({ label }) => label.startsWith('#')).length === 2,
     'both incidents',
   );
-  const [summary, allLogs, timeline, unusual, pause, loss] = rows.filter(({ level }) => level === 1);
+  const [summary, pause, loss, ...others] = rows.filter(({ level }) => level === 1);
+  const [allLogs, timeline, unusual] = others.slice(others.findIndex(({ label }) => label === 'All Logs'));
   assert.deepEqual(
     [summary.label, allLogs.label, timeline.label, unusual.label],
     ['Summary', 'All Logs', 'Timeline', 'Unusual'],

@@ -14,7 +14,7 @@ export function summaryText(model: TimelineModel): string {
   // Without a finding, the notes say how far the all-clear goes.
   if (model.incidents.length + length === 0 && notes.length > 0) return notes.join(' ');
   return [
-    incidentSummary(model),
+    ...(model.incidents.length > 0 || length === 0 ? [incidentSummary(model)] : []),
     ...(length === 0
       ? []
       : [length === 1 ? t('1 problem was found.') : t('{0} problems were found.', length)]),

@@ -40,13 +40,18 @@ export function growHeap(
           heap,
           mb,
         );
+  const isRunning = commonValue(deployment, servers, isUp);
   const raise = [
     filler?.kind !== 'znodes' && lookForLeak(),
-    { text: sentences(raiseText, rolloutNote(deployment, servers)), servers },
+    // Another server holds the same data in a fraction of this heap.
+    !(isRunning && filler?.kind === 'not-znodes') && {
+      text: sentences(raiseText, rolloutNote(deployment, servers)),
+      servers,
+    },
   ];
   const contents = heapContents(deployment, servers, mb, filler);
   const isKnown = filler?.kind === 'znodes' || filler?.kind === 'watches';
-  const steps = commonValue(deployment, servers, isUp)
+  const steps = isRunning
     ? [
         contents,
         raise,

@@ -176,7 +176,8 @@ export async function describeDisruption(
       : [...sentences, ...impact]
     ).filter(isText),
     fix,
-    ephemerals: deleted?.paths ?? [],
+    // The znode that was taken over comes first.
+    ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
     evidence: [
       withRole(isFaultLogged(cause) ? 'cause' : undefined, cause.evidence[0]),
       ...cause.evidence.slice(1),

@@ -64,7 +64,8 @@ export type PageSubject =
   | { problem: Problem }
   | { unusual: UnusualSubject }
   | { znodes: ZnodesTarget }
-  | { files: { rotatedWith?: string } }
+  /** `notes` are the caveats of the incidents, such as a missing log. */
+  | { files: { rotatedWith?: string; notes?: string[] } }
   | { lines: ExplainParams }
   /** `decodeOnly` answers immediately with what the id encodes, for display while the logs are read. */
   | { session: string; decodeOnly?: boolean };

@@ -67,6 +67,8 @@ export interface Report {
   noted?: NotedLine[];
   /** What is unusual before and during the findings. Absent if the logs are too large to compare unasked. */
   unusual?: Unusual;
+  /** When writes were certainly impossible. Of several ensembles, see each of the `sections`. */
+  noWrites?: { from: number; to: number }[];
   servers: ReportedServer[];
   /** The clients whose own logs show a disruption in this period. */
   clients: ClientLane[];

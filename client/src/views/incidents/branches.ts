@@ -6,13 +6,20 @@ import {
   type IncidentsWithUnassigned,
   otherNotes,
   type Problem,
-  type Recurrence,
+  type PageTarget,
 } from '#protocol';
 
 /** How the view formats times: in one time zone, and with the date if the logs span several days. */
 export interface TimeFormat {
   readonly offsetMinutes: number;
   readonly isOneDay: boolean;
+}
+
+/** Incidents that share a row: an entry of the summary, or a recurrence. */
+interface IncidentGroup {
+  readonly title: string;
+  readonly words: string;
+  readonly incidents: readonly number[];
 }
 
 /** A row of the "Incidents" view. */
@@ -37,7 +44,8 @@ export type IncidentBranch =
   | { readonly kind: 'summary' | 'allLogs' | 'timeline' | 'unusual' }
   | {
       readonly kind: 'recurrence';
-      readonly recurrence: Recurrence;
+      readonly recurrence: IncidentGroup;
+      readonly target: PageTarget;
       readonly first: Incident;
       readonly last: Incident;
       readonly timeFormat: TimeFormat;
@@ -46,7 +54,7 @@ export type IncidentBranch =
   /** Changes without a known effect, folded into one row. */
   | { readonly kind: 'changes'; readonly changes: readonly Change[]; readonly timeFormat: TimeFormat }
   | { readonly kind: 'reading' | 'znodes'; readonly count: number }
-  | { readonly kind: 'files'; readonly unread: IncidentsAnswer['unread'] }
+  | { readonly kind: 'files'; readonly unread: IncidentsAnswer['unread']; readonly notes: readonly string[] }
   /** All notes of one kind. */
   | { readonly kind: 'omission' | 'note' | 'timeNote'; readonly texts: readonly string[] }
   /** A log whose server is unknown, and the note that says why. */
@@ -65,7 +73,6 @@ export function children(branch: IncidentBranch | undefined, answer: IncidentsAn
 function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   const {
     incidents,
-    recurrences,
     problems,
     ensembles,
     changes = [],
@@ -79,19 +86,14 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   // An empty view shows its welcome text, which says what to do.
   if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return data;
   const timeFormat = timeFormatOf(answer);
-  const recurringIndexes = new Set(recurrences.flatMap((recurrence) => recurrence.incidents));
+  const groups = groupRows(answer, timeFormat);
+  const recurringIndexes = new Set(groups.flatMap(({ recurrence }) => recurrence.incidents));
   const ensemble = ensembles.length > 1 && ({ showsEnsemble: true } as const);
   const tools = answer.span
     ? ([{ kind: 'allLogs' }, { kind: 'timeline' }, { kind: 'unusual' }] as const)
     : [];
   const findings: IncidentBranch[] = [
-    ...recurrences.flatMap((recurrence): IncidentBranch[] => {
-      const [first, last] = [
-        incidents[recurrence.incidents[0] ?? -1],
-        incidents[recurrence.incidents.at(-1) ?? -1],
-      ];
-      return first && last ? [{ kind: 'recurrence', recurrence, first, last, timeFormat }] : [];
-    }),
+    ...groups,
     ...incidents.flatMap((_, index) =>
       recurringIndexes.has(index) ? [] : incidentRow(index, answer, timeFormat),
     ),
@@ -103,21 +105,55 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
       ...ensemble,
     })),
   ];
-  const notes = noteRows(answer);
-  // Without a finding, the notes say how far the all-clear goes.
-  const leadingNotes = findings.length === 0 ? notes.filter(({ kind }) => kind === 'note') : [];
+  const { unassigned = [], timeNotes = [] } = answer;
+  const notes = otherNotes(answer).filter((text) => !unassigned.some(({ note }) => note === text));
+  const caveats = notes.filter((text) => !timeNotes.includes(text));
+  const hasFindings = findings.length > 0;
   return [
     ...foldedRow('omission', omissions),
-    // The answer comes first: the summary, or the only finding.
-    ...(incidents.length + problems.length > 1
-      ? [{ kind: 'summary' } as const, ...tools, ...findings]
-      : [...findings, ...leadingNotes, ...tools]),
+    ...(incidents.length + problems.length > 1 ? [{ kind: 'summary' } as const] : []),
+    // Without a finding, the notes say how far the all-clear goes.
+    ...(hasFindings ? findings : foldedRow('note', caveats)),
     ...changeRows(changes, timeFormat),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
-    ...notes.filter((note) => !leadingNotes.includes(note)),
+    ...unassigned.map((log): IncidentBranch => ({ kind: 'unassigned', ...log })),
+    ...foldedRow(
+      'timeNote',
+      notes.filter((text) => timeNotes.includes(text)),
+    ),
+    ...tools,
     ...data,
-    { kind: 'files', unread },
+    { kind: 'files', unread, notes: hasFindings ? caveats : [] },
   ];
+}
+
+const MIN_GROUP_SIZE = 3;
+
+/** Groups incidents as the summary does. An entry that joins several causes replaces their recurrences. */
+function groupRows(
+  { summary, recurrences, incidents }: IncidentsAnswer,
+  timeFormat: TimeFormat,
+): Extract<IncidentBranch, { kind: 'recurrence' }>[] {
+  const entries = summary
+    .filter((entry) => entry.incidents.length >= MIN_GROUP_SIZE)
+    .map((entry): IncidentGroup => {
+      const recurrence = recurrences[entry.recurrence ?? -1];
+      const isSame = recurrence?.incidents.length === entry.incidents.length;
+      return isSame ? recurrence : { title: entry.sentences?.[0] ?? entry.words, ...entry };
+    });
+  const covered = new Set(entries.flatMap((entry) => entry.incidents));
+  const others = recurrences.filter(
+    (recurrence) => !recurrence.incidents.some((index) => covered.has(index)),
+  );
+  return [...entries, ...others].flatMap((group) => {
+    const [first, last] = [incidents[group.incidents[0] ?? -1], incidents[group.incidents.at(-1) ?? -1]];
+    if (!first || !last) return [];
+    const target: PageTarget =
+      'example' in group
+        ? { is: 'recurrence', began: first.from, ensemble: first.ensemble }
+        : { is: 'summary' };
+    return { kind: 'recurrence', recurrence: group, target, first, last, timeFormat };
+  });
 }
 
 const changeRow = (change: Change, timeFormat: TimeFormat): IncidentBranch => ({
@@ -171,16 +207,3 @@ export function timeFormatOf({ incidents, problems, zoneOffsetMinutes, span }: I
 
 const foldedRow = (kind: 'omission' | 'note' | 'timeNote', texts: readonly string[]): IncidentBranch[] =>
   texts.length === 0 ? [] : [{ kind, texts }];
-
-/** Returns a row for each log of an unknown server, one for the notes on times, and one for the other notes. */
-function noteRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
-  const { unassigned = [], timeNotes = [] } = answer;
-  const notes = otherNotes(answer).filter((text) => !unassigned.some(({ note }) => note === text));
-  const onTimes = notes.filter((text) => timeNotes.includes(text));
-  const others = notes.filter((text) => !timeNotes.includes(text));
-  return [
-    ...unassigned.map((log): IncidentBranch => ({ kind: 'unassigned', ...log })),
-    ...foldedRow('timeNote', onTimes),
-    ...foldedRow('note', others),
-  ];
-}

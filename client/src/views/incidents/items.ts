@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type LineLocation, type PageTarget, pageTargetOf, visibleText } from '#protocol';
+import { type Incident, type LineLocation, type PageTarget, pageTargetOf, visibleText } from '#protocol';
 import { OPEN_EVIDENCE, SHOW_ALL_LOGS, SHOW_PAGE, SHOW_TIMELINE } from '../../commands/ids.ts';
 import { countText, fileAndLine, unreadText } from '../labels.ts';
 import { WARNING } from '../icons.ts';
@@ -25,14 +25,14 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     case 'timeline':
       return commandRow(t('Timeline'), 'pulse', SHOW_TIMELINE);
     case 'recurrence': {
-      const { recurrence, first, last, timeFormat } = branch;
+      const { recurrence, target, first, last, timeFormat } = branch;
       const item = createRow(recurrence.title, {
-        icon: ICONS['flapping'] ?? WARNING,
+        icon: colouredIcon('arrow-swap', 'list.warningForeground'),
         state: Collapsed,
       });
       item.description = t('{0} to {1}', startText(first.from, timeFormat), startText(last.from, timeFormat));
       item.tooltip = visibleText(recurrence.words);
-      return withPageCommand(item, { is: 'recurrence', began: first.from, ensemble: first.ensemble });
+      return withPageCommand(item, target);
     }
     case 'unusual': {
       const item = createRow(t('Unusual'), { icon: new vscode.ThemeIcon('search-fuzzy') });
@@ -69,8 +69,9 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       });
     case 'files': {
       const hasUnread = branch.unread.length > 0;
-      const item = createRow(t('Files'), { icon: hasUnread ? WARNING : new vscode.ThemeIcon('files') });
-      item.description = hasUnread ? unreadText(branch.unread) : t('servers and time zones');
+      const item = notesRow(t('Files'), branch.notes, hasUnread ? WARNING : new vscode.ThemeIcon('files'));
+      if (hasUnread) item.description = unreadText(branch.unread);
+      else if (branch.notes.length === 0) item.description = t('servers and time zones');
       return withFilesCommand(item);
     }
     case 'omission':
@@ -123,16 +124,22 @@ const colouredIcon = (icon: string, colour: string): vscode.ThemeIcon =>
 const ERROR_ICON = colouredIcon('error', 'list.errorForeground');
 const CHANGE_ICON = colouredIcon('tag', 'charts.green');
 
-const ICONS: Readonly<Record<string, vscode.ThemeIcon>> = {
-  'quorum-lost': ERROR_ICON,
-  'leader-lost': colouredIcon('circle-slash', 'list.errorForeground'),
-  'follower-lost': colouredIcon('circle-slash', 'list.warningForeground'),
-  'not-joined': colouredIcon('circle-slash', 'list.warningForeground'),
-  flapping: colouredIcon('arrow-swap', 'list.warningForeground'),
-  'rolling-restart': colouredIcon('debug-restart', 'charts.blue'),
-  'planned-work': colouredIcon('debug-restart', 'charts.blue'),
-  'sessions-expired': colouredIcon('debug-disconnect', 'list.warningForeground'),
+const ICONS: Readonly<Record<string, string>> = {
+  'quorum-lost': 'error',
+  'leader-lost': 'circle-slash',
+  'follower-lost': 'circle-slash',
+  'not-joined': 'circle-slash',
+  flapping: 'arrow-swap',
+  'sessions-expired': 'debug-disconnect',
 };
+
+/** As in the charts, a fault is red only if it stopped writes. */
+function incidentIcon({ kind, planned, noWritesMs, writesStopped }: Incident): vscode.ThemeIcon {
+  if (planned || kind === 'rolling-restart' || kind === 'planned-work')
+    return colouredIcon('debug-restart', 'charts.blue');
+  const colour = writesStopped || noWritesMs > 0 ? 'list.errorForeground' : 'list.warningForeground';
+  return colouredIcon(ICONS[kind] ?? 'warning', colour);
+}
 
 function incidentItem({
   incident,
@@ -140,10 +147,8 @@ function incidentItem({
   timeFormat,
   showsEnsemble,
 }: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
-  const { from, kind, words, ensemble } = incident;
-  const item = createRow(incidentLabel(incident, number), {
-    icon: ICONS[incident.planned ? 'rolling-restart' : kind] ?? WARNING,
-  });
+  const { from, words, ensemble } = incident;
+  const item = createRow(incidentLabel(incident, number), { icon: incidentIcon(incident) });
   item.description = joinParts(showsEnsemble && ensemble, startText(from, timeFormat));
   item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
   item.contextValue = 'incident';

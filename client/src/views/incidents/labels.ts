@@ -15,27 +15,21 @@ import { type TimeFormat, timeFormatOf } from './branches.ts';
 export function headingText(answer: IncidentsAnswer): string | undefined {
   const { servers } = answer;
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
-  // "No incidents" would be an all-clear for servers that nothing is known about.
-  if (servers + answer.incidents.length + answer.pending.length === 0 && !answer.omissions)
-    return `${problemCountText(answer)} · ${t('no server log')}`;
   return [
-    incidentCountText(answer),
-    problemCountText(answer),
-    countText(servers, 'server'),
-    timeRangeText(answer),
+    findingCountText(answer, ' · '),
+    serverCountText(answer),
+    servers + answer.incidents.length > 0 && timeRangeText(answer),
   ]
-    .filter((part) => part !== undefined)
+    .filter(Boolean)
     .join(' · ');
 }
 
 /** Formats `5 servers, 14 incidents`. */
 export const statusText = (answer: IncidentsAnswer): string =>
-  [countText(answer.servers, 'server'), incidentCountText(answer).toLowerCase(), problemCountText(answer)]
-    .filter((part) => part !== undefined)
-    .reduce((all, part) => t('{0}, {1}', all, part));
+  t('{0}, {1}', serverCountText(answer), findingCountText(answer, t(', ')).toLowerCase());
 
-const problemCountText = ({ problems: { length } }: IncidentsAnswer): string | undefined =>
-  length === 0 ? undefined : t(length === 1 ? '{0} problem' : '{0} problems', length);
+const serverCountText = ({ servers, incidents, pending }: IncidentsAnswer): string =>
+  servers + incidents.length + pending.length === 0 ? t('no server log') : countText(servers, 'server');
 
 /** Formats `67×`, or `≥ 67×` if only a part of the logs was counted. */
 export const occurrencesText = ({
@@ -46,8 +40,16 @@ export const occurrencesText = ({
   readonly atLeast?: true;
 }): string => `${atLeast ? '≥ ' : ''}${count}×`;
 
-function incidentCountText({ incidents, pending, omissions }: IncidentsAnswer): string {
-  const count = incidents.length === 0 ? t('No incidents') : countText(incidents.length, 'incident');
+/** Counts incidents and problems. It says "No incidents" only if there is neither. */
+function findingCountText(
+  { incidents, problems, pending, omissions }: IncidentsAnswer,
+  separator: string,
+): string {
+  const counts = [
+    incidents.length > 0 && countText(incidents.length, 'incident'),
+    problems.length > 0 && t(problems.length === 1 ? '{0} problem' : '{0} problems', problems.length),
+  ];
+  const count = counts.filter(Boolean).join(separator) || t('No incidents');
   if (pending.length > 0) return t('{0} so far', count);
   return omissions ? t('{0} (incomplete)', count) : count;
 }

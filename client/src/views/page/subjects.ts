@@ -1,4 +1,10 @@
-import type { IncidentsAnswer, PageSubject, PageTarget } from '#protocol';
+import {
+  type IncidentsAnswer,
+  type IncidentsWithUnassigned,
+  otherNotes,
+  type PageSubject,
+  type PageTarget,
+} from '#protocol';
 
 export const SUMMARY: PageTarget = { is: 'summary' };
 
@@ -46,10 +52,19 @@ export const leadingFinding = ({
     .find((finding) => finding && !('undated' in finding)) ?? incidents.at(-1);
 
 /** Returns the subject to request a page for, or undefined if the answer no longer contains the target. */
-export function subjectOf(target: PageTarget, answer: IncidentsAnswer | undefined): PageSubject | undefined {
+export function subjectOf(
+  target: PageTarget,
+  answer: IncidentsWithUnassigned | undefined,
+): PageSubject | undefined {
   if (target.is === 'session') return { session: target.id };
   if (target.is === 'lines') return { lines: target.lines };
-  if (target.is === 'files') return { files: target };
+  if (target.is === 'files')
+    return {
+      files: {
+        ...target,
+        notes: answer ? otherNotes(answer).filter((note) => !answer.timeNotes?.includes(note)) : [],
+      },
+    };
   if (target.is === 'znodes') return { znodes: target };
   if (!answer) return undefined;
   if (target.is === 'summary') return { summary: answer };

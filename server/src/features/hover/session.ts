@@ -4,7 +4,7 @@ import type { SessionAnswer } from '../../protocol/session.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
-import { deletedText, endingStepOf, outcomeLine, ownedText } from '../sessions/sessionOutcome.ts';
+import { endingStepOf, outcomeLine, znodeText } from '../sessions/sessionOutcome.ts';
 import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import { shortened } from '../text/shortened.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
@@ -49,7 +49,7 @@ export function explainSession(id: bigint, position: IdPosition, context: Sessio
   const activity = [
     answer.namedBy && t('Logged by {0}', answer.namedBy),
     address && t('Connected from {0}', address),
-    deletedText(answer) ?? ownedText(answer),
+    znodeText(answer),
   ]
     .filter(Boolean)
     .join(' · ');

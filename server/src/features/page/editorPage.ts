@@ -9,6 +9,7 @@ import {
 import { visibleText } from '../../protocol/visibleText.ts';
 import { offsetText } from '../../protocol/zoneTexts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { explain } from '../incidents/explain.ts';
 import type { Page } from '../render/blocks.ts';
@@ -61,8 +62,10 @@ export async function editorPage(
   if ('znodes' in about)
     return renderPage(await znodesPage(about.znodes, await snapshot.complete(), control), new Map());
   const uris = new Map<string, string>();
+  const archive = commonArchive(snapshot);
   const nameOf = (uri: string): string => {
-    const name = snapshot.nameOf(uri);
+    const path = snapshot.nameOf(uri);
+    const name = path.startsWith(archive) ? path.slice(archive.length) : path;
     uris.set(name, uri);
     return name;
   };
@@ -112,6 +115,13 @@ export async function editorPage(
   }
   const footnotes = isDraft ? [] : [...new Set(notes)].map((text) => ({ text }));
   return renderPage({ ...page, blocks: [...page.blocks, ...footnotes] }, uris);
+}
+
+/** Returns `logs.tar!/` if all logs are in that archive, and otherwise ''. */
+function commonArchive({ logs, otherLogs, nameOf }: Snapshot): string {
+  const all = [...logs, ...otherLogs];
+  const archive = /^.*?!\//.exec(nameOf(all[0]?.uri ?? ''))?.[0];
+  return archive && all.every(({ uri }) => nameOf(uri).startsWith(archive)) ? archive : '';
 }
 
 /** Renders a page as HTML. `uris` maps the log names on the page to their uris. */

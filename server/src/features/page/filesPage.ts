@@ -16,6 +16,7 @@ import {
 } from '../logs/fileRows.ts';
 import { listFiles } from '../logs/listFiles.ts';
 import { type Cell, linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { commandLink } from '../text/markdown.ts';
 
@@ -27,7 +28,7 @@ type NameOf = Snapshot['nameOf'];
  */
 export async function filesPage(
   snapshot: Snapshot,
-  { rotatedWith }: { readonly rotatedWith?: string },
+  { rotatedWith, notes = [] }: { readonly rotatedWith?: string; readonly notes?: string[] },
   signal?: AbortSignal,
 ): Promise<Page> {
   const { nameOf, skippedNote } = snapshot;
@@ -50,6 +51,7 @@ export async function filesPage(
   const noLog = t(
     'No supported log was found. Open a log, or the folder that contains the logs of all servers.',
   );
+  const { shown: caveats } = await prepareForDisplay({ list: rotated ? [] : notes }, snapshot);
   return {
     title: t('Files'),
     blocks: [
@@ -57,6 +59,7 @@ export async function filesPage(
         ? [{ text: caption }, ...zoneLines(rotated ?? used, nameOf), table]
         : [{ text: noLog }]),
       ...(skippedNote === '' ? [] : [{ text: t('{0}.', skippedNote) }]),
+      ...(caveats.list.length > 0 ? [{ heading: t('Scope and caveats') }, caveats] : []),
       ...(rotated ? [] : ignoredSection(all, nameOf)),
     ],
   };

@@ -9,7 +9,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
 import type { OutputBlock } from '../render/blocks.ts';
 import { drawPicture } from '../report/picture.ts';
-import { rolesIn } from '../servers/serverRoles.ts';
+import { rolesIn, serversToDraw, writeStops } from '../servers/serverRoles.ts';
 
 /** The margin before and after an incident: a share of its length, with a minimum. */
 const CHART_MARGIN_SHARE = 0.2;
@@ -34,7 +34,7 @@ export async function roleCharts(
     if (incidents.length === 0) continue;
     const span = spanAround(incidents);
     const pauses = single ? await serverPausesIn(cluster, span, control) : [];
-    const servers = cluster.servers.map((server) => ({
+    const servers = serversToDraw(cluster, incidents).map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),
       roles: rolesIn(server, span, history),
@@ -43,7 +43,8 @@ export async function roleCharts(
     }));
     if (!servers.some(({ roles }) => roles.some(({ role }) => role !== 'unknown'))) continue;
     if (incidents.length < all.length) charts.push({ text: t('Ensemble {0}', cluster.ensemble.name) });
-    charts.push({ svg: drawPicture({ ...span, zone, servers, incidents }, 'compact') });
+    const noWrites = writeStops(incidents, history);
+    charts.push({ svg: drawPicture({ ...span, zone, servers, incidents, noWrites }, 'compact') });
   }
   return charts;
 }

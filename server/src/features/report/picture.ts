@@ -18,11 +18,15 @@ const MIN_WIDTH = 2;
 /** The estimated width of one letter, to decide whether a label fits. */
 const LETTER_WIDTH = 7;
 
+/** As in the timeline, an incident is orange, and red only while writes were impossible. */
+const INCIDENT_FILL = 'fill="#d18616"';
+const NO_WRITES_FILL = 'fill="var(--still)"';
+
 type PictureLane = Pick<ReportedServer, 'node' | 'myid' | 'roles' | 'still'> & {
   readonly lines: readonly Pick<ReportedLine, 'instant' | 'title' | 'text'>[];
 };
 
-type Picture = Pick<Report, 'from' | 'to' | 'zone' | 'incidents'> & {
+type Picture = Pick<Report, 'from' | 'to' | 'zone' | 'incidents' | 'noWrites'> & {
   readonly servers: readonly PictureLane[];
 };
 
@@ -35,7 +39,7 @@ type Scale = (at: number) => number;
  */
 export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = 'roomy'): string {
   const laneHeight = LANE_HEIGHTS[size];
-  const { from, to, servers, incidents } = report;
+  const { from, to, servers, incidents, noWrites = [] } = report;
   const scale: Scale = (at) =>
     NAMES_WIDTH +
     ((Math.min(to, Math.max(from, at)) - from) / Math.max(1, to - from)) * (WIDTH - NAMES_WIDTH);
@@ -52,8 +56,13 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
     const number = hasRoomForNumber
       ? `<text x="${left.toFixed(1)}" y="${HEADER_HEIGHT - 16}" font-weight="600">${incident.number}</text>`
       : '';
-    return `<g><title>${escapeHtml(incident.words)}</title>${number}<rect ${frame} y="${HEADER_HEIGHT - 8}" height="${height - HEADER_HEIGHT - 18}" fill="var(--still)" opacity=".09"/><rect ${frame} y="${HEADER_HEIGHT - 12}" height="4" fill="var(--still)"/></g>`;
+    return `<g><title>${escapeHtml(incident.words)}</title>${number}<rect ${frame} y="${HEADER_HEIGHT - 8}" height="${height - HEADER_HEIGHT - 18}" ${INCIDENT_FILL} opacity=".09"/><rect ${frame} y="${HEADER_HEIGHT - 12}" height="4" ${INCIDENT_FILL}/></g>`;
   });
+  for (const stop of noWrites) {
+    const [x, end] = [scale(stop.from), scale(stop.to)];
+    const frame = `x="${x.toFixed(1)}" width="${Math.max(MIN_WIDTH, end - x).toFixed(1)}"`;
+    bands.push(`<rect ${frame} y="${HEADER_HEIGHT - 12}" height="7" ${NO_WRITES_FILL}/>`);
+  }
   const lanes = servers
     .map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact'))
     .join('\n');
@@ -64,7 +73,7 @@ ${bands.join('\n')}
 ${drawAxis(report, scale, height - 22)}
 ${lanes}
 ${legend(
-  lanes,
+  lanes + bands.join(''),
   servers.some(({ roles }) => roles.some(({ role }) => role === 'observing')),
 )}
 </svg>`;
@@ -168,10 +177,11 @@ const LEGEND_ENTRIES = [
   ['not serving', 'fill="url(#away)"'],
   ['down', 'fill="url(#down)"'],
   ['pause or freeze', 'fill="var(--page)" stroke="var(--still)" stroke-width="2"'],
+  ['no writes', NO_WRITES_FILL],
   ['key line', 'fill="var(--mark)"'],
 ] as const;
 
-const LEGEND_ENTRY_WIDTH = 130;
+const LEGEND_ENTRY_WIDTH = 122;
 
 /** Explains the styles that the lanes use. */
 const legend = (lanes: string, hasObserver: boolean): string =>

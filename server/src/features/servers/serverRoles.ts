@@ -1,8 +1,9 @@
 import { knownPeriodOf } from '../../correlation/serverRole.ts';
-import type { Cluster, Server } from '../../facts/cluster.ts';
-import type { History } from '../../facts/history/history.ts';
+import { type Cluster, isAnonymous, type Server } from '../../facts/cluster.ts';
+import { type History, runsWhere } from '../../facts/history/history.ts';
 import { withStalledWrites, type WritePhase } from '../../facts/history/stalledWrites.ts';
-import type { Interval } from '../../log/instant.ts';
+import type { Interval, Span } from '../../log/instant.ts';
+import type { Incident } from '../../protocol/incidents.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';
 
 /** Returns the roles of a server in a span, split where it started and stopped serving clients. */
@@ -23,6 +24,26 @@ export function rolesIn(server: Server, span: Interval, history: History): RoleS
     else spans.push({ role, ...(epoch !== undefined && { epoch }), from, to, serving });
   }
   return spans;
+}
+
+/** Returns the servers that get a lane in a chart, also those that only their peers' logs show. */
+export function serversToDraw(cluster: Cluster, incidents: readonly Incident[]): Server[] {
+  const known = cluster.members.filter(({ periods, logs }) => periods.length + logs.length > 0);
+  // An excerpt without a name may be from any server, so it gets a lane only for an outage of its own.
+  const out = new Set(incidents.flatMap(({ outages }) => outages.map(({ node }) => node)));
+  return known.filter((server) => !isAnonymous(server) || out.has(server.node) || known.every(isAnonymous));
+}
+
+/** Finds when writes were certainly impossible during incidents, which are in time order and may overlap. */
+export function writeStops(incidents: readonly Span[], history: History): Span[] {
+  let end = -Infinity;
+  return incidents.flatMap((incident) => {
+    const rest = { from: Math.max(end, incident.from), to: incident.to };
+    if (rest.from >= rest.to) return [];
+    end = rest.to;
+    const phases = withStalledWrites(history.phasesIn(rest), history.cluster);
+    return runsWhere(phases, ({ writes }) => writes === 'no').map(({ from, to }) => ({ from, to }));
+  });
 }
 
 /** Returns a server's first host name or address, if known. */

@@ -81,13 +81,21 @@ export function deletedText({ deleted }: SessionAnswer): string | undefined {
 }
 
 /** Names a session's ephemeral znodes: `Owned “/a”`. */
-export function ownedText({ owned }: SessionAnswer): string | undefined {
+export function ownedText({ owned, disruptions }: SessionAnswer): string | undefined {
   if (!owned) return undefined;
-  const path = quoteLog(owned.paths[0] ?? '');
+  const path = quoteLog(
+    disruptions?.findLast(({ ephemerals }) => ephemerals?.length)?.ephemerals?.[0] ?? owned.paths[0] ?? '',
+  );
   return owned.count === 1
     ? t('Owned {0}', path)
     : t('Owned {0} and at least {1} more', path, owned.count - 1);
 }
+
+/** Names the znode that matters most. An expiry deletes what the session owned, so that comes before its own work. */
+export const znodeText = (answer: SessionAnswer): string | undefined =>
+  (answer.logs?.life.some(isExpiry) ? ownedText(answer) : undefined) ??
+  deletedText(answer) ??
+  ownedText(answer);
 
 type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'instant' | 'words' | 'kind' | 'times' | 'doubt'>;
 

@@ -1,14 +1,12 @@
 import { t } from '@vscode/l10n';
 import { queryLog } from '../../correlation/queryLog.ts';
-import { type Cluster, isAnonymous, type Server, type ServerPause } from '../../facts/cluster.ts';
-import { runsWhere } from '../../facts/history/history.ts';
-import { withStalledWrites } from '../../facts/history/stalledWrites.ts';
+import { type Cluster, type Server, type ServerPause } from '../../facts/cluster.ts';
 import { Omissions } from '../../facts/omissions.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { readOnce } from '../../files/passResults.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
-import { instant, type Interval, type Span, stamp } from '../../log/instant.ts';
+import { instant, type Interval, stamp } from '../../log/instant.ts';
 import { weightOf, type Level } from '../../log/record.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { Hit } from '../../protocol/correlation.ts';
@@ -27,7 +25,7 @@ import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
 import { withLaterOmissions } from '../incidents/omissions.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { addressOf, rolesIn } from '../servers/serverRoles.ts';
+import { addressOf, rolesIn, serversToDraw, writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
 import { chosenEnsemble } from './chosenEnsemble.ts';
 
@@ -51,13 +49,7 @@ export async function timeline(
   const answer = await incidentsIn(snapshot, {}, control);
   const { incidents, problems, changes = [], pending } = answer;
   const lanes: LaneResult[] = [];
-  const known = cluster.members.filter(({ periods, logs }) => periods.length + logs.length > 0);
-  // An excerpt without a name may be from any server, so it gets a lane only for an outage of its own.
-  const out = new Set(incidents.flatMap(({ outages }) => outages.map(({ node }) => node)));
-  const servers = known.filter(
-    (server) => !isAnonymous(server) || out.has(server.node) || known.every(isAnonymous),
-  );
-  for (const server of servers)
+  for (const server of serversToDraw(cluster, incidents))
     lanes.push(await laneOf(server, clusterIncidents, span, serverPauses, control));
   const omissions = [
     ...(withLaterOmissions(answer, { ...cluster, omissions: unexamined }, span).omissions ?? []),
@@ -71,7 +63,7 @@ export async function timeline(
     to: span.to,
     zone: offsetsInSpan(mostCommonZone(cluster.ensemble), span),
     incidents,
-    noWrites: writeStops(incidents, clusterIncidents),
+    noWrites: writeStops(incidents, clusterIncidents.history),
     problems: problems.filter(({ undated }) => !undated),
     changes: changes.filter(({ instant: at }) => at <= span.to),
     lanes: lanes.map(({ lane }) => lane),
@@ -81,18 +73,6 @@ export async function timeline(
     ...(omissions.length > 0 && { omissions }),
     notes: [...new Set([...omissions, ...answer.notes])],
   };
-}
-
-/** Finds when writes were certainly impossible during incidents, which are in time order and may overlap. */
-function writeStops(incidents: readonly Span[], { cluster, history }: ClusterIncidents): Span[] {
-  let end = -Infinity;
-  return incidents.flatMap((incident) => {
-    const rest = { from: Math.max(end, incident.from), to: incident.to };
-    if (rest.from >= rest.to) return [];
-    end = rest.to;
-    const phases = withStalledWrites(history.phasesIn(rest), cluster);
-    return runsWhere(phases, ({ writes }) => writes === 'no').map(({ from, to }) => ({ from, to }));
-  });
 }
 
 interface LaneResult {
