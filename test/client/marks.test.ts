@@ -56,6 +56,7 @@ it('a mark underlines the level, else a separator, else the first word of the me
     underlineRange({ uri: '', line: 0, level: 'ERROR', text: 'Full GC 7 s' }, '[1.0s] Pause Full'),
     [5, 7],
   );
+  assert.deepEqual(underlineRange({ uri: '', line: 0 }, 'db1 app[1]: WARNING: Dropped'), [12, 19]);
   // The compact view hides the separator before the uptime.
   assert.deepEqual(underlineRange({ uri: '', line: 0 }, '10:00: 1.000: [Full GC'), [12, 15]);
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);
@@ -68,10 +69,10 @@ it('the Incidents view lists problems after the incidents, and leaves their evid
   assert.match(headingText(result) ?? '', /^2 incidents · 1 problem · 3 servers/);
   assert.deepEqual(
     root.map(({ kind }) => kind),
-    ['summary', 'allLogs', 'timeline', 'unusual', 'incident', 'incident', 'problem', 'files'],
+    ['summary', 'incident', 'incident', 'problem', 'allLogs', 'timeline', 'unusual', 'files'],
   );
   assert.deepEqual(
-    children(root[6], result).map(({ kind }) => kind),
+    children(root[3], result).map(({ kind }) => kind),
     [],
   );
 });

@@ -8,7 +8,12 @@ import { editorPage } from '../../server/src/features/page/editorPage.ts';
 import { roleCharts } from '../../server/src/features/page/roleChart.ts';
 import { znodeText } from '../../server/src/features/sessions/sessionOutcome.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
-import type { SessionAnswer } from '../../server/src/protocol/session.ts';
+import {
+  commands,
+  type CursorAnswer,
+  requests,
+  type SessionAnswer,
+} from '../../server/src/protocol/index.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
@@ -17,6 +22,7 @@ import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { visibleLines } from '../support/markdown.ts';
+import { openEditor } from '../support/testEditor.ts';
 
 describe('the chart of the summary', () => {
   for (const [folder, stopsWrites] of [
@@ -65,6 +71,18 @@ describe('a page', () => {
     const about = { files: { notes: ['A log is missing.'] } };
     assert.match((await editorPage({ about }, workspace, new AbortController())).body, /A log is missing/);
   });
+});
+
+it("the status bar has the name and the clock of an application's log", async () => {
+  const text = [1, 2, 3, 4, 5]
+    .map((second) => `2023-10-24T08:02:0${second}.000+05:30 WARN Order failed\n`)
+    .join('');
+  const { client, folder } = await openEditor({ ...incident, 'web1/shop.log': text });
+  await client.execute(commands.incidents, {});
+  const params = { uri: folder.uri('web1/shop.log'), line: 0 };
+  const { origin, zone } = await client.connection.sendRequest<CursorAnswer>(requests.cursor, params);
+  client.dispose();
+  assert.deepEqual([origin, zone?.offset], ['web1 shop', '+05:30']);
 });
 
 describe('a hover', () => {

@@ -149,9 +149,7 @@ async function clearsMarksOfPastedText(workbench) {
   await workbench.tree('Correlated Logs');
   await workbench.runCommand('Revert and Close Editor');
   // The correlation goes with its tab.
-  await workbench.page
-    .locator('.welcome-view-content', { hasText: 'Put the cursor on a log line' })
-    .waitFor();
+  await workbench.page.locator('[role="tree"][aria-label="Correlated Logs"]').waitFor({ state: 'hidden' });
 }
 
 async function explainsPastedTrace(workbench) {

@@ -3,23 +3,9 @@ import * as vscode from 'vscode';
 import { BUNDLE_SCHEME, type RecogniseAnswer, type RecogniseParams, requests } from '#protocol';
 import { isOtherProgramLog } from './clientLogs.ts';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
-import {
-  isOnlyNamedLikeLog,
-  LANGUAGES,
-  type ServerProcess,
-  startAndEndText,
-} from '../connection/languageClient.ts';
+import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
+import { FALLBACK_LANGUAGES, mayBeGuessed, setLogLanguage } from './logLanguage.ts';
 import { watchNotes } from './notes.ts';
-
-/** The languages that VS Code falls back to for an unknown file. */
-const FALLBACK_LANGUAGES = new Set(['plaintext', 'log', 'xml', 'properties', 'ini']);
-
-/** Whether VS Code may have guessed the language, as it does for a file without an extension. */
-const mayBeGuessed = ({ languageId, uri }: vscode.TextDocument): boolean =>
-  uri.scheme === 'file' &&
-  path.posix.extname(uri.path) === '' &&
-  !LANGUAGES.includes(languageId) &&
-  !/log|plaintext|markdown/.test(languageId);
 
 const SAMPLE_LINES = 200;
 const SAMPLE_CHARACTERS = 64 * 1024;
@@ -100,18 +86,6 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
   const languageId = answer?.languageId ?? ((await isOtherProgramLog(server, document)) ? 'log' : undefined);
   if (languageId) await setLogLanguage(document, languageId);
   return languageId !== undefined;
-}
-
-/** Gives a recognised log its language, unless its name or the user chose a better one. */
-export async function setLogLanguage(document: vscode.TextDocument, languageId: string): Promise<void> {
-  const { languageId: current, uri, isUntitled, isClosed } = document;
-  // Dated lines alone do not make a log of a text or a table.
-  const isReplaceable =
-    languageId === 'log'
-      ? current === 'plaintext' && !/\.(?:te?xt|[ct]sv)$/i.test(uri.path)
-      : isUntitled || FALLBACK_LANGUAGES.has(current);
-  if (!isClosed && (isReplaceable || mayBeGuessed(document)))
-    await vscode.languages.setTextDocumentLanguage(document, languageId);
 }
 
 /** Whether a text might be a supported log. Does not need the server. */

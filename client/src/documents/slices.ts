@@ -15,7 +15,7 @@ import {
 import { withProgress } from '../connection/serverRequests.ts';
 import type { ServerProcess } from '../connection/languageClient.ts';
 import { isLarge, opensAsSlice, tabShowsText } from '../detection/largeFiles.ts';
-import { setLogLanguage } from '../detection/recogniseContent.ts';
+import { setLogLanguage } from '../detection/logLanguage.ts';
 import { openDocument, type OpenOptions } from '../navigation/openDocument.ts';
 
 /** The server's answer for a slice, without its text. */

@@ -119,8 +119,8 @@ class CursorStatusItems implements vscode.Disposable {
     };
   }
 
-  #showServer({ member, client, reason, isUnassigned, about = [] }: CursorAnswer): void {
-    const name = member ? serverName(member) : (client ?? (isUnassigned && t('server unknown')));
+  #showServer({ member, client, origin, reason, isUnassigned, about = [] }: CursorAnswer): void {
+    const name = member ? serverName(member) : (client ?? origin ?? (isUnassigned && t('server unknown')));
     const tooltip = [
       member && `${memberText(member)}${addressOwnersText(about)}`,
       reason && (member ? ownerReasonText(reason) : visibleText(reason)),
@@ -128,7 +128,7 @@ class CursorStatusItems implements vscode.Disposable {
     ];
     showOrHide(
       this.#server,
-      name && `$(${member ? 'server' : client ? 'plug' : 'question'}) ${escapeLabel(name)}`,
+      name && `$(${member ? 'server' : client ? 'plug' : origin ? 'vm' : 'question'}) ${escapeLabel(name)}`,
       tooltip.filter(Boolean).join('\n'),
     );
   }

@@ -19,7 +19,7 @@ import { allSemanticTokens, semanticTokens } from '../features/document/semantic
 import { troubleLines } from '../features/document/troubleLines.ts';
 import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
-import { isLog, orGenericLog } from '../files/logFile.ts';
+import { isFromOtherProgram, isLog, orGenericLog } from '../files/logFile.ts';
 import { incidentsIfReady } from '../incidents/incidents.ts';
 import {
   type CompactParams,
@@ -34,6 +34,7 @@ import {
 } from '../protocol/index.ts';
 import { clientOfLog } from '../workspace/clients/clientLog.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
+import { originLabel, originOf } from '../workspace/origin.ts';
 import type { Context } from './context.ts';
 import { documentInLog, notesIn, withClock } from './documents.ts';
 
@@ -174,9 +175,12 @@ export async function cursorAt(
   const client = clientOfLog(uri, servers?.clients)?.name;
   const member = client ? undefined : servers?.memberOf(uri);
   const owner = client ? undefined : servers?.roster.owners.get(uri);
+  const origin =
+    !client && !member && isFromOtherProgram(documentWithClock.log) && originLabel(originOf(uri, snapshot));
   return {
     ...cursor({ ...documentWithClock, member, history, addresses: servers?.addresses }, params),
     ...(client && { client }),
+    ...(origin && { origin }),
     ...(owner && { reason: reasonText(owner.reason, snapshot.nameOf) }),
     // Without any server, a GC log may be that of any Java program.
     ...(servers && owner && !member && servers.members.length > 0 && { isUnassigned: true }),

@@ -16,6 +16,8 @@ export interface CursorAnswer {
   member?: MemberAt;
   /** In place of `member`: the ZooKeeper client whose process wrote the line. */
   client?: string;
+  /** Without either: the host and program of another program's log, such as `app1 checkout`. */
+  origin?: string;
   /** Present if the servers have been identified, and the log belongs to none of them. */
   isUnassigned?: true;
   /** Why the log belongs to that server, or to none. */

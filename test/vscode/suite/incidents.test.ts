@@ -48,7 +48,7 @@ describe('Incidents', function () {
     assert.match(pause?.message ?? '', /^Full GC 12\.9 s · server 8\n1\. .*(?:GC|heap)/);
     assert.ok(
       pause?.relatedInformation?.some(({ message }) =>
-        /^zk-9-node-143 · .*timed out waiting for server 8/.test(message),
+        /^server 9 · .*timed out waiting for server 8/.test(message),
       ),
     );
     const settings = vscode.workspace.getConfiguration('logLens');

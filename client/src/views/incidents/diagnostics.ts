@@ -63,7 +63,11 @@ function diagnosticOf({
       new vscode.DiagnosticRelatedInformation(
         new vscode.Location(fileOf(line.uri), new vscode.Position(line.line, 0)),
         // The panel shows only the name of the file, which is the same on all servers.
-        visibleText([line.node, line.title ?? line.text].filter(Boolean).join(' · ')),
+        visibleText(
+          [line.myid === undefined ? line.node : t('server {0}', line.myid), line.title ?? line.text]
+            .filter(Boolean)
+            .join(' · '),
+        ),
       ),
   );
   return diagnostic;

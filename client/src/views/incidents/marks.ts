@@ -78,7 +78,8 @@ export function underlineRange(
   { level, text = '' }: CauseMark['at'],
   line: string,
 ): readonly [start: number, end: number] {
-  for (const word of [level, /[:\]] (?![\d.,]{1,20}: )\[?/.exec(line)?.[0], text.split(' ', 1)[0]]) {
+  const written = level ?? /\b(?:INFO|WARN(?:ING)?|ERROR|FATAL)\b/.exec(line)?.[0];
+  for (const word of [written, /[:\]] (?![\d.,]{1,20}: )\[?/.exec(line)?.[0], text.split(' ', 1)[0]]) {
     const start = word ? line.indexOf(word) : -1;
     if (word && start >= 0 && line[start + word.length] !== '=') return [start, start + word.length];
   }
