@@ -8,12 +8,14 @@ import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
 import { compare } from './compare.ts';
 import { visitCases } from './product.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
+import { compareReworded } from './reworded.ts';
 import { type FailedCheck, judge } from './truth.ts';
 
 const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
 
 Judges the answers about the cases in test/cases.
   --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
+  --reworded        Show what else changes when every text of ours is replaced by another
   --commit COMMIT   Use COMMIT instead of the working tree
   --extract FOLDER  Only write the logs of the cases into FOLDER`;
 
@@ -45,6 +47,7 @@ async function main(): Promise<void> {
       compare: { type: 'string' },
       commit: { type: 'string' },
       extract: { type: 'string' },
+      reworded: { type: 'boolean' },
       help: { type: 'boolean' },
     },
     allowPositionals: true,
@@ -61,8 +64,8 @@ async function main(): Promise<void> {
     return;
   }
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
-  const count = await (values.compare ? compare(cases, dist, values.compare) : judgeAll(cases, dist));
-  if (values.compare) console.log(`${cases.length - count} same, ${count} changed`);
+  const count = await (values.compare ? compare(cases, dist, values.compare) : (values.reworded ? compareReworded : judgeAll)(cases, dist));
+  if (values.compare ?? values.reworded) console.log(`${cases.length - count} same, ${count} changed`);
   process.exitCode = count > 0 ? 1 : 0;
 }
 
