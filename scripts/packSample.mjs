@@ -6,6 +6,7 @@ import { pack } from 'tar-stream';
 /** The archives that the walkthrough of an installed extension opens, and their source folders. */
 export const packedSamples = {
   'sample-incident.tar.zst': 'samples/recorded/incident',
+  'kafka-incident.tar.zst': 'samples/recorded/kafka',
   'firewall-incident.tar.zst': 'samples/recorded/firewall',
   'tcpmon-incident.tar.zst': 'samples/incident',
 };
