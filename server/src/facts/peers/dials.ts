@@ -1,4 +1,3 @@
-import { GENERAL_FAILURES } from '../../zookeeper/exceptions/generalFailures.ts';
 import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { cached } from '../../log/cached.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
@@ -44,7 +43,7 @@ export function failureOf(message: Message): Dial['failure'] {
   const { unresolved, noRoute, connectTimeout, linkTimeout, refused } = NETWORK_FAILURES;
   if (failure === unresolved) return 'unresolved';
   if (failure === noRoute || failure === connectTimeout || failure === linkTimeout) return 'blocked';
-  return failure === refused || failure === GENERAL_FAILURES.connect ? 'refused' : 'other';
+  return failure === refused ? 'refused' : 'other';
 }
 
 /** How long DNS may stay stale without a fault, in ms. The JVM and Kubernetes each cache for up to 30 s. */

@@ -215,18 +215,21 @@ function classifyConnectionLoss(
   const failure = CONNECT_FAILURES.find(([, pattern]) => pattern.test(english))?.[0];
   if (failure) return { kind: 'connection-refused', failure };
   if (thrown?.failure?.category === 'tls') return { kind: 'connection-closed', failure: 'tls' };
-  if (/error: None|dial tcp|Connect(?:Exception: .{0,30}timed out|Timeout)|connect timed out/.test(text))
+  if (CONNECT_TIMEOUT.test(english))
     return { kind: 'connect-timeout' };
   // The operating system's error text may be in another language.
   if (text.includes('ConnectException')) return { kind: 'connection-refused' };
   if (/i\/o timeout|timed out|Timeout: while|Timeout exceeded while/.test(english))
     return { kind: 'read-timeout' };
-  // The Java client logs `Session 0x…` for any exception, so that text alone does not give the reason.
-  const isUnstated = thrown
-    ? !isClosed(thrown)
-    : text.startsWith('Session 0x') && !/Unable to read additional|Connection reset/.test(text);
-  return { kind: 'connection-closed', ...(isUnstated && { failure: 'unstated' }) };
+  const isStated = thrown ? isClosed(thrown) : CLOSED.test(english);
+  return { kind: 'connection-closed', ...(!isStated && { failure: 'unstated' }) };
 }
+
+const CONNECT_TIMEOUT =
+  /error: None|dial tcp.{0,300}time(?:d )?out|Connect(?:Exception: .{0,30}timed out|Timeout)|connect timed out/;
+/** The C client reports the end of the stream as "Host is down". */
+const CLOSED =
+  /Unable to read additional|Cannot read all data|connection (?:reset|broken)|broken pipe|forcibly closed|\bEOF\b|Host is down.{0,60}while receiving/i;
 
 function isClosed({ failure }: Thrown): boolean {
   const { serverLeft, clientLeft, closed, reset, brokenPipe, closedLocally, otherLanguage } =

@@ -183,7 +183,9 @@ function messageOn(line: string, parsed: ParsedClientLine | undefined): Explaine
     parsed &&
     !(parsed.failure === 'unstated' && parsed.thrown) &&
     (!parsed.isAmbiguous || parsed.kind === 'expired' || CLIENT_WORDS.test(line)) &&
-    meanings()[kindToExplain(parsed)];
+    (parsed.failure === 'unstated'
+      ? ([t('No connection'), t('The connection failed or ended. Only its error can show why.')] as const)
+      : meanings()[kindToExplain(parsed)]);
   const start = parsed ? line.indexOf(parsed.text.slice(0, 10)) : -1;
   const explanation = meaning
     ? toExplanation(meaning)

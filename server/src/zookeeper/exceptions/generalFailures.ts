@@ -6,15 +6,15 @@ export const GENERAL_FAILURES = {
     pattern: /^SSL\w{0,20}Exception/,
     category: 'tls',
     title: 'TLS error',
-    meaning: 'A certificate was rejected, the TLS settings do not match, or only one side uses TLS.',
-    check: 'Compare the certificates, protocols and cipher suites of both ends.',
+    meaning: 'A TLS connection failed. The exception message has the details.',
+    check: 'Check the log of the other end at that time, and compare the TLS settings of both.',
   },
   sasl: {
     pattern: /^(?:Sasl|Login|GSS|Krb)Exception/,
     category: 'auth',
     title: 'SASL authentication failed',
     meaning: 'One side failed to authenticate.',
-    check: 'Check the keytab, the Kerberos ticket or the password.',
+    check: 'Check the log of the other end at that time, and compare the SASL settings of both.',
   },
   invalidPath: {
     pattern: /^IllegalArgumentException: (?:Invalid path string|Path (?:must|cannot|length))/,

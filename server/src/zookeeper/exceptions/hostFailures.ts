@@ -67,6 +67,13 @@ export const HOST_FAILURES = {
     check:
       'Check the free memory of the host or container, and limits such as MaxDirectMemorySize and MaxMetaspaceSize.',
   },
+  otherMemory: {
+    pattern: /^OutOfMemoryError: (?!Java heap|GC overhead)/,
+    category: 'memory',
+    title: 'Out of memory',
+    meaning: 'The JVM ran out of memory, so any part of the process may fail from here on.',
+    check: 'Look up which limit that message names. It may not be the size of the heap.',
+  },
   outOfMemory: {
     pattern: /^OutOfMemoryError/,
     inContext: /OutOfMemoryError/,

@@ -78,7 +78,7 @@ export const SECURITY_FAILURES = {
     check: 'Synchronize the clocks of the clients, the servers and the Kerberos KDC (NTP).',
   },
   unknownService: {
-    pattern: /Server not found in Kerberos database|UNKNOWN_SERVER|LOOKING_UP_SERVER/,
+    pattern: /Server not found in Kerberos database|UNKNOWN_SERVER\b|LOOKING_UP_SERVER/,
     category: 'auth',
     explainsItsCauses: true,
     title: 'Unknown service principal',

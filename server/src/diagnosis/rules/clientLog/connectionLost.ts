@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { checkClientPauses } from '../../../advice/clients.ts';
 import { raiseSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import { sentences } from '../../../advice/step.ts';
-import { exceptionTexts, type Thrown } from '../../../zookeeper/exceptions/readException.ts';
+import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { isStalledTransfer } from '../../../facts/sessions/attempts.ts';
@@ -15,9 +15,10 @@ import {
   READ_TIMEOUT_SHARE,
 } from '../../../facts/sessions/disruption.ts';
 import { isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
+import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
-import { quoteThrown, searchForException } from '../exceptions/texts.ts';
+import { quoteThrown, searchForError, searchForException } from '../exceptions/texts.ts';
 import { serverLogStep } from './serverLogStep.ts';
 
 /**
@@ -60,7 +61,7 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   if (loss.kind === 'read-timeout' || isStalledTransfer(loss))
     return describeTimeout(loss, disruption, cluster);
   if (loss.kind === 'packet-too-large') return describeImplausibleLength(loss);
-  if (loss.failure === 'unstated') return describeException(thrownAt(loss));
+  if (loss.failure === 'unstated') return describeError(loss);
   if (endWhileConnected(disruption))
     return {
       label: t('Session expired'),
@@ -100,7 +101,16 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   };
 }
 
-function describeException(thrown: Thrown | undefined): SessionTexts {
+function describeError(loss: ClientEvent): SessionTexts {
+  const thrown = thrownAt(loss);
+  // Only this message of the Java client has its error on the next line.
+  if (!thrown && !loss.text.startsWith('Session 0x'))
+    return {
+      label: t('No connection'),
+      text: t('it failed with {0}', quoteLog(loss.text)),
+      detail: t('This error is not known.'),
+      fix: searchForError,
+    };
   if (!thrown)
     return {
       label: t('No connection'),

@@ -57,6 +57,8 @@ function fixFor(errorText: string): Steps {
     return t(
       "Check the servers' Kerberos principal and keytab, the client's ticket, and that the clocks differ by less than five minutes.",
     );
+  if (!/DIGEST|password/i.test(errorText))
+    return t("Compare the client's authentication scheme and credentials with what the servers accept.");
   return t(
     "Compare the client's user name and password with the Server section of the JAAS file on the servers.",
   );

@@ -7,6 +7,7 @@ import { type ConsoleOutput, lastOutputOf } from '../../../facts/ends/consoleOut
 import { serverName } from '../../../facts/names.ts';
 import { describeError, type ErrorTexts, consoleProblems } from '../../errorRule.ts';
 import type { Rule } from '../../rule.ts';
+import { searchForError } from '../exceptions/texts.ts';
 
 /** Launch errors, each with its meaning and its fix. The first match wins. */
 const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Advice])[] = [
@@ -81,10 +82,11 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Adv
     () => t('Check the path in ExecStart, that the script is executable, and SELinux.'),
   ],
   [
-    /\bZOOKEEPER_[A-Z_]{1,40} is required|ERROR.{0,20}==> /,
+    /\bZOOKEEPER_[A-Z_]{1,40} is required|ERROR.{0,20}==> .{0,200}\b[A-Z]{3,9}_[A-Z]/,
     () => t('the start script rejected the settings'),
     () => t('Set or correct the environment variable that the error names.'),
   ],
+  [/ERROR.{0,20}==> /, () => t('the start script failed'), searchForError],
   [
     /Error occurred during initialization of VM|Could not create the Java Virtual Machine/,
     () => t('the JVM could not be created'),

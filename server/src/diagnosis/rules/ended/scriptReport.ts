@@ -7,6 +7,7 @@ import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
 import { hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
 import { describeError } from '../../errorRule.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
+import { searchForError } from '../exceptions/texts.ts';
 
 type Report = readonly [pattern: Pick<RegExp, 'test'>, label: string, summary: string, fix: Advice];
 
@@ -85,11 +86,7 @@ function errorAfterBanner(lines: readonly RawLine[]): Report | undefined {
     { test: (other) => other === text },
     t('Start failed'),
     sentences(t('ZooKeeper probably did not start.'), describeError(thrown?.text ?? text), meaning),
-    () =>
-      check ??
-      t(
-        'The error came before the server logged anything. Check the JVM, its options, and the limits of the host or container.',
-      ),
+    () => check ?? searchForError(),
   ];
 }
 

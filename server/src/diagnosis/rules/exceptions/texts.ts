@@ -24,15 +24,17 @@ export const failedPhrase = (exception: ExceptionReading): string =>
     ? t('{0}: {1}', t(exception.operation.verbPhrase), quoteThrown(exception))
     : t('logged {0}', quoteThrown(exception));
 
+/** The only advice for an error that is not known. */
+export const searchForError = (): string =>
+  t('Read the lines before that error, and search for it in the issue tracker of the program that logged it.');
+
 export const searchForException = ({ frame }: Thrown): string =>
   frame
     ? t(
         'It was thrown in {0}. Search the issue tracker of that code for this exception and your version.',
         quoteLog(frame),
       )
-    : t(
-        "Read the lines before that exception, and search ZooKeeper's issue tracker for it and your version.",
-      );
+    : searchForError();
 
 /** Whether an exception says why SASL or Kerberos failed. */
 export const statesAuthReason = (thrown: Thrown | undefined): thrown is Thrown =>

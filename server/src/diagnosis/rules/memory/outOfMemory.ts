@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { growHeap, raiseThreadLimit } from '../../../advice/memory.ts';
-import { restart } from '../../../advice/restart.ts';
+import { restart, restartIfStillOut } from '../../../advice/restart.ts';
 import { sentences } from '../../../advice/step.ts';
 import { type Cluster, periodAt, type Server } from '../../../facts/cluster.ts';
 import type { EndReport } from '../../../facts/ends/endReport.ts';
@@ -18,6 +18,7 @@ import { describeError, serverSentence } from '../../errorRule.ts';
 import { collectMessages, problemFields, messageGroupOf } from '../../repeats.ts';
 import { type EndTexts, fromEndReports } from '../../reportedExits.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { searchForError } from '../exceptions/texts.ts';
 import { explainHeap, type HeapContents } from './heapContents.ts';
 import { heapEvidence } from './heapEvidence.ts';
 import { repairByLargerHeap } from './heapRaised.ts';
@@ -172,6 +173,14 @@ async function describe(
     : error.includes('Metaspace')
       ? '-XX:MaxMetaspaceSize'
       : undefined;
+  // A larger heap does not help against any other limit, such as that of an array's size.
+  if (option === undefined && /^[^:]+: (?!Java heap|GC overhead)/.test(error))
+    return {
+      label: t('Out of memory'),
+      verbPhrase: t('ran out of memory'),
+      detail,
+      fix: (deployment, servers) => [searchForError(), restartIfStillOut(deployment, servers)],
+    };
   const heapMb = server && (await maxHeapMb(server, at));
   const isHeap = option === undefined && server !== undefined && at !== undefined;
   const contents: HeapContents = isHeap

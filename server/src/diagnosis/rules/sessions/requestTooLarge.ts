@@ -43,7 +43,7 @@ export const sessionRequestTooLarge: Rule = {
         ],
       };
     const closes = disruption.events.filter(
-      ({ kind, wasConnected }) => wasConnected && kind === 'connection-closed',
+      ({ kind, wasConnected, failure }) => wasConnected && kind === 'connection-closed' && !failure,
     );
     if (cluster.servers.length > 0 || closes.length < MIN_CLOSED_CONNECTIONS) return undefined;
     return {

@@ -3,7 +3,7 @@ import type { Deployment } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restartIfStillOut, checkServing } from '../../../../advice/restart.ts';
 import { configName } from '../../../../advice/settings.ts';
-import type { Steps } from '../../../../advice/step.ts';
+import { sentences, type Steps } from '../../../../advice/step.ts';
 import type { Server } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { serverName } from '../../../../facts/names.ts';
@@ -12,7 +12,7 @@ import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Rule } from '../../../rule.ts';
 import { errorSentence, failedStartFields } from '../findingParts.ts';
 
-/** Chooses the advice by the error text, which often misleads or says too little. */
+/** Chooses the advice by the error text, which often misleads or says too little. Undefined if it is not known. */
 function fixFor(text: string, deployment: Deployment, servers: readonly Server[]): Steps {
   if (/participants/.test(text))
     return editServerLines(
@@ -38,10 +38,12 @@ function fixFor(text: string, deployment: Deployment, servers: readonly Server[]
         )
       : t('Create that file, or start ZooKeeper with the path of an existing zoo.cfg.');
   if (text.includes('is not set')) return t('Add that setting to {0}.', configName(deployment, servers));
-  return t(
-    'Correct that setting in {0}. A comment must be on a line of its own.',
-    configName(deployment, servers),
-  );
+  return /For input string|NumberFormat/.test(text)
+    ? sentences(
+        t('Correct that setting in {0}.', configName(deployment, servers)),
+        text.includes('#') && t('A comment must be on a line of its own.'),
+      )
+    : undefined;
 }
 
 /**
@@ -71,11 +73,12 @@ export const invalidConfig: Rule = {
     const last = errors.at(-1);
     if (!last) return undefined;
     const text = fullText(last);
-    if (PATH_AS_PORT.test(text))
+    const hasExtra = PATH_AS_PORT.test(text);
+    if (hasExtra || text.includes('Invalid number of arguments'))
       return {
         ...failedStartFields(errors, outage, undefined),
-        label: t('Extra argument'),
-        verbPhrase: t(
+        label: hasExtra ? t('Extra argument') : t('Wrong command line'),
+        verbPhrase: !hasExtra ? t('could not start, because its command line had the wrong number of arguments') : t(
           'could not start, because it was given an extra argument, and read the path of its configuration as a port',
         ),
         detail: errorSentence(last),
@@ -88,6 +91,8 @@ export const invalidConfig: Rule = {
           checkServing(deployment, servers),
         ],
       };
+    // ZooKeeper logs "Invalid arguments" for an IllegalArgumentException from any part of its start.
+    if (!text.startsWith('Invalid config')) return undefined;
     const settings = settingsOf(server, cluster);
     const line =
       settings?.servers.find(({ host, quorumPort }) => text.includes(`${host}:${quorumPort}`)) ??
@@ -105,7 +110,7 @@ export const invalidConfig: Rule = {
       ...(last.exceptions.length > 0 && { detail: errorSentence(last) }),
       fix: (deployment, servers) => [
         last.exceptions.length > 0
-          ? fixFor(text, deployment, servers)
+          ? (fixFor(text, deployment, servers) ?? t('Compare that error with the settings in {0}.', configName(deployment, servers)))
           : t('Read the last "Caused by" of the error with which {0} exits.', serverName(server)),
         restartIfStillOut(deployment, servers),
       ],

@@ -6,6 +6,7 @@ import type { Advice } from '../../../../advice/step.ts';
 import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
 import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disruption.ts';
+import { eventsBetween } from '../../../../facts/sessions/eventsBetween.ts';
 import type { ProblemFinding, Rule } from '../../../rule.ts';
 import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
@@ -81,7 +82,12 @@ export const fipsMode: Rule = {
   },
   problems: ({ ensemble }) =>
     (ensemble.clients ?? []).flatMap((client): ProblemFinding[] => {
-      const refusals = client.notices.filter(({ kind }) => kind === 'password-sasl-refused');
+      const refusals = client.notices.filter(
+        ({ kind, at }) =>
+          kind === 'password-sasl-refused' &&
+          // `whyDisrupted` reports a warning that a failure follows.
+          !eventsBetween(client, at, at + CONNECTING_MS).some((event) => event.kind === 'auth-failed'),
+      );
       const [first, last] = [refusals[0], refusals.at(-1)];
       if (!first || !last) return [];
       return [
@@ -90,7 +96,7 @@ export const fipsMode: Rule = {
           servers: [],
           subject: client.name,
           label: t('FIPS mode forbids DIGEST-MD5'),
-          text: t('The client {0} did not authenticate, because {1}.', client.name, reason()),
+          text: t('The client did not authenticate, because {0}.', reason()),
           fix: clientFix,
           from: first.at,
           to: last.at,

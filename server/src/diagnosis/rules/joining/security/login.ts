@@ -5,7 +5,7 @@ import type { Message } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { statesAuthReason } from '../../exceptions/texts.ts';
+import { searchForError, statesAuthReason } from '../../exceptions/texts.ts';
 import { errorSentence, failedStartFields } from '../findingParts.ts';
 
 function fixFor(error: Message): string | undefined {
@@ -15,6 +15,7 @@ function fixFor(error: Message): string | undefined {
     return t(
       'Check that java.security.auth.login.config names a readable, valid JAAS file with the sections Server, QuorumServer and QuorumLearner as needed.',
     );
+  if (!/Kerberos|Krb|keytab|principal/i.test(fullText(error))) return searchForError();
   return t(
     'Check that the keytab in the JAAS file exists, that the ZooKeeper user can read it, and that it has the principal (klist -kt). Test krb5.conf and the KDC with kinit -kt.',
   );
