@@ -252,7 +252,7 @@ EndOfStreamException: Unable to read additional data from server sessionid ${FIR
       ),
     );
     assert.deepEqual(problems, []);
-    assert.match(notes.join(' '), /harmless unless.*No failed or lost connection/);
+    assert.match(notes.join(' '), /harmless unless.*lines of clients alone/);
   });
 });
 

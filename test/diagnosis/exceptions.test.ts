@@ -302,11 +302,11 @@ describe('an exception under an unknown message', () => {
       assert.doesNotMatch((await answerTo(harmless)).notes.join(' '), /not explained/);
   });
 
-  it('of another library is no cause, but rules out an all-clear', async () => {
+  it('of another library is no cause, but is quoted', async () => {
     const text = `${inApplication(CLIENT, 'Opening socket connection to server zk-1/10.0.0.1:2181.')}${inApplication('com.example.Mail', 'Not sent')}java.net.UnknownHostException: mail\n`;
     const { problems, notes } = await diagnose({ 'paste.log': text });
     assert.deepEqual(problems, []);
-    assert.match(notes.join(' '), /Not sent.*not known.*no all-clear/);
+    assert.match(notes.join(' '), /UnknownHostException: mail.*not known/);
   });
 });
 

@@ -24,7 +24,7 @@ describe('explaining a text', () => {
   it('gives the cause, the evidence with its line number, and the advice', async () =>
     assert.match(
       await explained(REFUSED),
-      /10\.0\.0\.1:2181.* refused the connection[^]*selection:2[^]*What to do/,
+      /10\.0\.0\.1:2181.* refused the connection[^]*What to do[^]*selection:2/,
     ));
 
   it('says that the time zone is assumed, unless the lines have one', async () => {

@@ -76,7 +76,11 @@ export class LogCatalogue {
       const plain = withPlainSpaces(text.text);
       const origin = text.origin ?? (text.isMarkdown ? 'markdown' : 'file');
       const read = await readAsNotes(uri, `text:${text.version}`, plain, origin);
-      return this.#remember(typeof read === 'string' ? await openLogText(uri, text.version, read) : read);
+      return this.#remember(
+        typeof read === 'string'
+          ? { ...(await openLogText(uri, text.version, read)), unsavedText: plain }
+          : read,
+      );
     }
     if (!uri.startsWith('file:')) {
       return {

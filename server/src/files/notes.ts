@@ -52,10 +52,14 @@ async function readNote(uri: string): Promise<Note | 'binary' | undefined> {
 const MAX_MARKDOWN_BYTES = 4 << 20;
 
 /** Reads notes from disk or from an archive. Returns undefined if they are too large. Rejects with an I/O error. */
-export async function readNotes(uri: string, bundles: Bundles): Promise<string | undefined> {
+export async function readNotes(
+  uri: string,
+  bundles: Bundles,
+  maxBytes = MAX_MARKDOWN_BYTES,
+): Promise<string | undefined> {
   const location = parseBundleUri(uri);
-  if (!location) return readText(fileURLToPath(uri), MAX_MARKDOWN_BYTES);
+  if (!location) return readText(fileURLToPath(uri), maxBytes);
   const content = await bundles.contentOf(location);
-  const bytes = await content.head(MAX_MARKDOWN_BYTES + 1);
-  return bytes.length > MAX_MARKDOWN_BYTES ? undefined : decodeText(bytes);
+  const bytes = await content.head(maxBytes + 1);
+  return bytes.length > maxBytes ? undefined : decodeText(bytes);
 }

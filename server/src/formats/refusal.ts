@@ -24,7 +24,7 @@ const SERVER_LINE = /\[myid[:=]\d{0,20}\]|\b(?:zookeeper\.server|o\.a\.z\.s)\.(?
 /** A field of YAML or XML. No logging configuration helps to read those. */
 const FIELD = /^[\s-]{0,40}(?:[a-z_]\w{0,40}: |<\w)/;
 const COMMENT = /^\s{0,40}(?:#|\/\/|<!--)/;
-const CLICKHOUSE_KEEPER =
+export const CLICKHOUSE_KEEPER =
   /> (?:RaftInstance|Keeper(?:Server|StateMachine|Dispatcher|TCPHandler|LogStore|StateManager)): /;
 /** Part of a day in any style, or a Unix time. */
 const ANY_DAY = /\b20\d\d\b|\d\/\d\d\/\d|\b1\d{9}/;

@@ -27,6 +27,8 @@ export interface IncidentsAnswer {
   patterns: Pattern[];
   /** Present if all logs are excerpts: short with gaps, or a few lines of one process about one event. */
   fromExcerpts?: true;
+  /** Present if the only input is notes, a paste or a short file, and has lines about ZooKeeper. */
+  fromShortInput?: true;
   /** The warnings among such lines that belong to no finding, the most notable first. Absent if there are none. */
   otherWarnings?: IncidentLine[];
   /** The ensembles that the logs belong to. */

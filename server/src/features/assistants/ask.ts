@@ -4,7 +4,6 @@ import { hasSecret, maskSecrets } from '../../log/secrets.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import { TooManyFiles } from '../../workspace/workspace.ts';
-import { noKnownLinesText } from '../incidents/explain.ts';
 import { markLogText } from '../render/assistant.ts';
 import { maskedNote } from '../render/secrets.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
@@ -55,12 +54,13 @@ export async function ask(
     if (pastedText !== undefined)
       context = { ...context, snapshot: await snapshotOfText('text', pastedText, context.snapshot.settings) };
     const { snapshot, names } = context;
-    if (snapshot.logs.length + snapshot.otherLogs.length === 0 && tool !== 'session')
+    if (
+      snapshot.logs.length + snapshot.otherLogs.length === 0 &&
+      tool !== 'session' &&
+      pastedText === undefined
+    )
       return {
-        text:
-          pastedText === undefined
-            ? markLogText([t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim())
-            : noKnownLinesText(),
+        text: markLogText([t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim()),
       };
     const text = markLogText(await toolHandlers[tool](context, validatedInput));
     const shouldMask = snapshot.settings.masksSecrets && hasSecret(text);

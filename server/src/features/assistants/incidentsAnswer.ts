@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { hasKnownLines, noKnownLinesText } from '../incidents/explain.ts';
 import { incidents } from '../incidents/incidents.ts';
 import { toAssistantRows } from '../render/assistant.ts';
 import { findingBlocks } from '../render/findingBlocks.ts';
@@ -7,7 +8,7 @@ import { answerHeading, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
-import { type ToolInput, numberArgument, parseTimeRange } from './input.ts';
+import { type ToolInput, numberArgument, parseTimeRange, stringArgument } from './input.ts';
 import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
 
 /** With more incidents than this, evidence is left out. A recurring incident counts once. */
@@ -18,6 +19,8 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   const { snapshot, control } = context;
   await finishReading(context);
   const rawAnswer = await incidents(snapshot, await parseTimeRange(input, snapshot), control);
+  if (stringArgument(input, 'text') !== undefined && !hasKnownLines(rawAnswer, snapshot))
+    return noKnownLinesText();
   const { shown: answer } = await prepareForDisplay(rawAnswer, snapshot, false);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
   const { incidents: all, notes } = answer;

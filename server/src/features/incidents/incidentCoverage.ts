@@ -216,11 +216,7 @@ async function clientNotes(cluster: Cluster, { problems }: AnswerCounts): Promis
       : []),
     cluster.ensemble.members.some(hasServerLog)
       ? noSpanNote(cluster, 0)
-      : problems > 0
-        ? t('No ZooKeeper server log found. This is based on the lines of clients alone.')
-        : t(
-            'No ZooKeeper server log found. No failed or lost connection was recognised in the lines of the clients.',
-          ),
+      : t('No ZooKeeper server log found. This is based on the lines of clients alone.'),
   ];
 }
 

@@ -40,6 +40,7 @@ import { listUnreadFiles } from '../logs/unread.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
+import { withLastPass } from './lastPass.ts';
 import { lineNotes } from './lineNotes.ts';
 import { omissionNotes } from './omissions.ts';
 import { findPatterns, rulesOutAllClear } from './patterns.ts';
@@ -62,16 +63,28 @@ export async function incidents(
   params: IncidentsOptions = {},
   control: TaskControl = {},
 ): Promise<IncidentsAnswer> {
+  const { from = -Infinity, to = Infinity } = params;
+  const answer = await applyRules(snapshot, params, control);
+  const diagnose = (part: Snapshot): Promise<IncidentsAnswer> => applyRules(part, { isBrief: true }, control);
+  const extended = await withLastPass(await withUndated(answer, snapshot, diagnose), {
+    snapshot,
+    span: { from, to },
+    diagnose,
+  });
+  return extended.problems === answer.problems ? extended : { ...extended, summary: summarise(extended) };
+}
+
+async function applyRules(
+  snapshot: Snapshot,
+  params: IncidentsOptions,
+  control: TaskControl,
+): Promise<IncidentsAnswer> {
   await readServerLogs(snapshot);
   const ensembles = await snapshot.ensembles(control.signal);
   const answers = await mapConcurrently(ensembles, 1, (ensembleSnapshot) =>
     incidentsOfEnsemble(ensembleSnapshot, params, control),
   );
-  const answer = only(answers) ?? joinIncidents(answers);
-  const extended = await withUndated(answer, snapshot, (standIn) =>
-    incidents(standIn, { isBrief: true }, control),
-  );
-  return extended === answer ? answer : { ...extended, summary: summarise(extended) };
+  return only(answers) ?? joinIncidents(answers);
 }
 
 async function incidentsOfEnsemble(

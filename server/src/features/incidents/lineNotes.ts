@@ -3,12 +3,7 @@ import { sentences } from '../../advice/step.ts';
 import { exceptionTexts } from '../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { textOfRecord } from '../../facts/evidence.ts';
-import {
-  clientLinesIn,
-  type Excerpt,
-  type ExcerptRecord,
-  excerptsOf,
-} from '../../facts/excerpts/excerptRecords.ts';
+import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { only } from '../../log/listsBy.ts';
@@ -65,22 +60,8 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<strin
 
 const isWarning = ({ level }: LogRecord): boolean => weightOf(level) >= weightOf('WARN');
 
-/** Kafka logs this after a failed SASL configuration, which has its own note. */
-const AUTH_FAILED = /\] Auth failed/;
-
-/** Returns all records of a server, and those warnings of an application that no client rule has read. */
-const recordsToExplain = ({ client, records }: Excerpt): readonly ExcerptRecord[] =>
-  client
-    ? records.filter(
-        (record) =>
-          isWarning(record) &&
-          clientLinesIn(record, client).length === 0 &&
-          !(
-            AUTH_FAILED.test(record.message) &&
-            client.notices.some(({ kind }) => kind === 'sasl-not-configured')
-          ),
-      )
-    : records;
+/** Returns the records of a server. `lastPass.ts` explains those of other programs. */
+const recordsToExplain = ({ server, records }: Excerpt): readonly ExcerptRecord[] => (server ? records : []);
 
 /** Says what a message and its exception mean. */
 function meaningOf(record: ExcerptRecord): string | undefined {

@@ -127,7 +127,7 @@ function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
  * Converts an incident to a problem that states only the cause, because duration and impact would come from
  * made-up times.
  */
-async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Problem> {
+export async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Problem> {
   const { ensemble, from, to, cause, lines } = incident;
   const loss = (await findIncidents(snapshot)).serverIncidents.find(
     (found) => found.from === from && found.to === to,

@@ -215,8 +215,7 @@ function classifyConnectionLoss(
   const failure = CONNECT_FAILURES.find(([, pattern]) => pattern.test(english))?.[0];
   if (failure) return { kind: 'connection-refused', failure };
   if (thrown?.failure?.category === 'tls') return { kind: 'connection-closed', failure: 'tls' };
-  if (CONNECT_TIMEOUT.test(english))
-    return { kind: 'connect-timeout' };
+  if (CONNECT_TIMEOUT.test(english)) return { kind: 'connect-timeout' };
   // The operating system's error text may be in another language.
   if (text.includes('ConnectException')) return { kind: 'connection-refused' };
   if (/i\/o timeout|timed out|Timeout: while|Timeout exceeded while/.test(english))

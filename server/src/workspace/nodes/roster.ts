@@ -141,10 +141,7 @@ export async function rosterOf(
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };
-  const attachments = [
-    ...nonLogFiles.flatMap(({ attachment }) => attachment ?? []),
-    ...new Set([...all, ...otherLogs].flatMap(({ quotedOutputs = [] }) => quotedOutputs)),
-  ];
+  const attachments = nonLogFiles.flatMap(({ attachment }) => attachment ?? []);
   const others = new Map<string, { uri: string; path: string | undefined; facts?: readonly LocatedFact[] }>(
     [...otherLogs, ...attachments, ...files.filter(({ kind }) => kind !== 'list')].map((file) => [
       file.uri,

@@ -78,7 +78,7 @@ export const SECURITY_FAILURES = {
     check: 'Synchronize the clocks of the clients, the servers and the Kerberos KDC (NTP).',
   },
   unknownService: {
-    pattern: /Server not found in Kerberos database|UNKNOWN_SERVER\b|LOOKING_UP_SERVER/,
+    pattern: /Server (?:\S{1,200} )?not found in Kerberos database|UNKNOWN_SERVER\b|LOOKING_UP_SERVER/,
     category: 'auth',
     explainsItsCauses: true,
     title: 'Unknown service principal',
@@ -87,7 +87,8 @@ export const SECURITY_FAILURES = {
       "Connect with the host name that is in the server's principal, and check reverse DNS. The KDC's log shows which principal was asked for.",
   },
   unknownPrincipal: {
-    pattern: /Client not found in Kerberos database|credentials have been revoked|Password has expired/,
+    pattern:
+      /Client (?:\S{1,200} )?not found in Kerberos database|credentials have been revoked|Password has expired/,
     category: 'auth',
     title: 'Principal unknown or locked',
     meaning: 'The principal that logs in does not exist in the KDC, or is locked or expired.',

@@ -26,7 +26,9 @@ export const failedPhrase = (exception: ExceptionReading): string =>
 
 /** The only advice for an error that is not known. */
 export const searchForError = (): string =>
-  t('Read the lines before that error, and search for it in the issue tracker of the program that logged it.');
+  t(
+    'Read the lines before that error, and search for it in the issue tracker of the program that logged it.',
+  );
 
 export const searchForException = ({ frame }: Thrown): string =>
   frame

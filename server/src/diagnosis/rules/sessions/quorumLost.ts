@@ -86,7 +86,8 @@ export const quorumLost: Rule = {
 function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionFinding | undefined {
   const { events } = disruption;
   const failed = events.filter(
-    ({ kind, wasConnected, failure }) => !wasConnected && failure !== 'unstated' && /^connection-(?:refused|closed)$/.test(kind),
+    ({ kind, wasConnected, failure }) =>
+      !wasConnected && failure !== 'unstated' && /^connection-(?:refused|closed)$/.test(kind),
   );
   const refused = failed.find(({ failure }) => failure === 'refused');
   const isAllRefused = failed.every(({ kind }) => kind === 'connection-refused');

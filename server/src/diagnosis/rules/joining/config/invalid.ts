@@ -78,9 +78,11 @@ export const invalidConfig: Rule = {
       return {
         ...failedStartFields(errors, outage, undefined),
         label: hasExtra ? t('Extra argument') : t('Wrong command line'),
-        verbPhrase: !hasExtra ? t('could not start, because its command line had the wrong number of arguments') : t(
-          'could not start, because it was given an extra argument, and read the path of its configuration as a port',
-        ),
+        verbPhrase: !hasExtra
+          ? t('could not start, because its command line had the wrong number of arguments')
+          : t(
+              'could not start, because it was given an extra argument, and read the path of its configuration as a port',
+            ),
         detail: errorSentence(last),
         fix: (deployment, servers) => [
           /zoo\.cfg/.test(text) && text.includes('\\')
@@ -110,7 +112,8 @@ export const invalidConfig: Rule = {
       ...(last.exceptions.length > 0 && { detail: errorSentence(last) }),
       fix: (deployment, servers) => [
         last.exceptions.length > 0
-          ? (fixFor(text, deployment, servers) ?? t('Compare that error with the settings in {0}.', configName(deployment, servers)))
+          ? (fixFor(text, deployment, servers) ??
+            t('Compare that error with the settings in {0}.', configName(deployment, servers)))
           : t('Read the last "Caused by" of the error with which {0} exits.', serverName(server)),
         restartIfStillOut(deployment, servers),
       ],

@@ -22,7 +22,9 @@ function fixFor(errors: readonly Message[]): string | undefined {
       'Set quorum.auth.enableSasl and quorum.auth.learnerRequireSasl to true on all servers before any has quorum.auth.serverRequireSasl=true.',
     );
   if (!reasons.includes('DIGEST'))
-    return t('Look for the reason in the log of the other end. Compare the JAAS files and the quorum.auth settings of both.');
+    return t(
+      'Look for the reason in the log of the other end. Compare the JAAS files and the quorum.auth settings of both.',
+    );
   return t(
     'In the JAAS files, the user and password of each QuorumLearner section must match the QuorumServer sections of all servers. Compare the quorum.auth settings too.',
   );

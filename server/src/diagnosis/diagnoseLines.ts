@@ -1,0 +1,194 @@
+import { t } from '@vscode/l10n';
+import { addServerLogs, sendSrvrFromClient } from '../advice/clients.ts';
+import { sentences } from '../advice/step.ts';
+import { whyHarmless } from '../facts/messages/harmless.ts';
+import type { LooseRecord, TextLine } from '../log/looseRecord.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
+import { type ErrorCode, errorCodeOf } from '../zookeeper/exceptions/errorCodes.ts';
+import {
+  errorNamedIn,
+  mentionsZooKeeper,
+  socketFailureIn,
+  statesMissingZnode,
+} from '../zookeeper/exceptions/namedErrors.ts';
+import {
+  type ExceptionReading,
+  exceptionTexts,
+  readException,
+} from '../zookeeper/exceptions/readException.ts';
+import { programAmong, programsIn, reactionOf } from '../zookeeper/programs/index.ts';
+import { serverSentence } from './errorRule.ts';
+import type { Diagnosed, ProblemFinding } from './rule.ts';
+import { clientNoAuth } from './rules/clientLog/noAuth.ts';
+import { clientNoConnection } from './rules/clientLog/noConnection.ts';
+import { clientRequestFailed } from './rules/clientLog/requestFailed.ts';
+import { EXCEPTION_RULES } from './rules/exceptions/index.ts';
+import { failedPhrase, searchForError, searchForException } from './rules/exceptions/texts.ts';
+import { sessionAuth } from './rules/sessions/auth.ts';
+
+// Reads single records of any program, by the tables of failures, error codes and programs.
+
+/** What one record shows. The lowest `rank` says most. */
+export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 'text' | 'fix'>> {
+  readonly record: LooseRecord;
+  readonly quote: TextLine;
+  readonly rank: number;
+  readonly isExpiry?: boolean;
+}
+
+const STATES = ['AuthFailed', 'SessionExpired', 'ConnectionLoss'];
+const FRAME = /\bat [\w$@/.<>-]{3,300} ?\(|^\s*(?:File "|\d{1,3}[.#] )/;
+const PATH = /(?<=[\s='"([]|:2181)\/[A-Za-z_](?:[\w./:@-]{0,300}\w)?/;
+const MAX_NOTES = 3;
+const MAX_PREAMBLE = 120;
+
+const isWarning = ({ level }: LooseRecord): boolean => level === 'WARN' || level === 'ERROR';
+const isAboutZooKeeper = ({ lines }: LooseRecord): boolean =>
+  lines.some(({ text }) => mentionsZooKeeper(text));
+
+/** Returns the message and the lines below it. */
+const linesOf = ({ line, message, lines }: LooseRecord): TextLine[] => [
+  { line, text: message },
+  ...lines.slice(1),
+];
+const messagesOf = (record: LooseRecord): TextLine[] =>
+  linesOf(record).filter(({ text }, at) => at === 0 || !FRAME.test(text));
+const exceptionOf = (record: LooseRecord): ExceptionReading | undefined =>
+  readException(linesOf(record).map(({ text }) => text));
+
+const harmlessReason = ({ known, message, lines }: LooseRecord): string | undefined =>
+  whyHarmless({ ...(known && { kind: known.kind }), message, fields: { exception: lines[1]?.text ?? '' } });
+
+/** A client without a JAAS section reports AuthFailed, and connects all the same. That has its own note. */
+const withoutHarmlessAuth = (records: readonly LooseRecord[], document: string): readonly LooseRecord[] =>
+  document.includes('without SASL authentication')
+    ? records.filter(({ message }) => errorNamedIn(message)?.name !== 'AuthFailed')
+    : records;
+
+/** Diagnoses each record that names ZooKeeper. The findings that say most come first. */
+export const diagnoseLines = (records: readonly LooseRecord[], document: string): LineFinding[] =>
+  withoutHarmlessAuth(records, document)
+    .filter((record) => isAboutZooKeeper(record) && harmlessReason(record) === undefined)
+    .flatMap((record) => diagnoseRecord(record) ?? [])
+    .sort((a, b) => a.rank - b.rank);
+
+function diagnoseRecord(record: LooseRecord): LineFinding | undefined {
+  const isFailure = isWarning(record);
+  if (!isFailure && record.level !== 'INFO') return undefined;
+  const exception = isFailure ? exceptionOf(record) : undefined;
+  if (exception?.failure?.category) return describeException(exception, record);
+  for (const quote of messagesOf(record).reverse()) {
+    const isMissing = record.level === 'ERROR' && statesMissingZnode(quote.text);
+    const code = errorNamedIn(quote.text) ?? (isMissing ? errorCodeOf('NoNode') : undefined);
+    // Applications expect most error codes, and then log them at INFO.
+    if (code && (isFailure || STATES.includes(code.name)))
+      return { ...describeCode(code, quote.text), record, quote, rank: 2 + STATES.indexOf(code.name) };
+  }
+  const isSymptom = exception?.actor && (!exception.failure?.severity || exception.failure.check);
+  return isSymptom ? describeException(exception, record) : undefined;
+}
+
+function describeException(exception: ExceptionReading, record: LooseRecord): LineFinding {
+  const { actor, failure } = exception;
+  const { title, meaning, check } = exceptionTexts(exception, actor ?? 'client');
+  const { id, kind } = EXCEPTION_RULES[failure?.category ?? 'unknown'];
+  // Without a class, the text is the whole line, and the reason may come late in it.
+  const start = exception.text.search(failure?.pattern ?? /^/);
+  const reason =
+    start > MAX_PREAMBLE ? { ...exception, text: exception.text.slice(start).replace(/\)$/, '') } : exception;
+  const who = !actor ? t('the process') : actor === 'client' ? t('the client') : t('the server');
+  return {
+    id,
+    kind,
+    label: title,
+    text: sentences(serverSentence(who, failedPhrase(reason)), meaning ?? t('This exception is not known.')),
+    fix: () => check ?? searchForException(exception),
+    record,
+    quote: linesOf(record).find(({ text }) => text.includes(exception.text)) ?? {
+      line: record.line,
+      text: record.message,
+    },
+    rank: failure?.category ? 0 : 2 + STATES.length,
+  };
+}
+
+function describeCode(
+  { name, meaning, check }: ErrorCode,
+  line: string,
+): Omit<LineFinding, 'record' | 'quote' | 'rank'> {
+  if (name === 'SessionExpired' || name === 'ConnectionLoss') {
+    const [label, text] =
+      name === 'SessionExpired'
+        ? [t('Session expired'), t('The client reported that its session had expired.')]
+        : [t('No connection'), t('The client reported that it had no connection to ZooKeeper.')];
+    return {
+      id: clientNoConnection.id,
+      kind: clientNoConnection.kind,
+      isExpiry: name === 'SessionExpired',
+      label,
+      text: sentences(text, t('These lines do not show why.')),
+      fix: () => [name === 'SessionExpired' ? t(check) : sendSrvrFromClient(undefined), addServerLogs()],
+    };
+  }
+  const { id, kind } = { AuthFailed: sessionAuth, NoAuth: clientNoAuth }[name] ?? clientRequestFailed;
+  const common = { id, kind, fix: () => t(check) };
+  if (name === 'AuthFailed') return { ...common, label: t('Client authentication failed'), text: t(meaning) };
+  const path = PATH.exec(line)?.[0];
+  return {
+    ...common,
+    label: t('Request failed ({0})', name),
+    text: sentences(
+      name === 'NoNode'
+        ? t('The application reported a missing znode.')
+        : t('A request failed with {0}.', name),
+      path && t('Its error names {0}.', quoteLog(path)),
+      t(meaning),
+    ),
+  };
+}
+
+function meaningOf(record: LooseRecord, error: string): string | undefined {
+  if (record.known) return t(record.known.meaning);
+  const failure = isAboutZooKeeper(record)
+    ? (socketFailureIn(error) ?? exceptionOf(record)?.failure)
+    : undefined;
+  // The class of an exception alone says too little.
+  if (!(failure?.check ?? failure?.severity)) return undefined;
+  const { meaning, check } = exceptionTexts({ text: error, failure }, 'client');
+  return sentences(meaning, check);
+}
+
+/** Explains records that show no finding: what a known program did, and what each error means, if that is known. */
+export function explainLines(records: readonly LooseRecord[], document: string): string[] {
+  const program = programAmong(programsIn(document));
+  const isRelevant = mentionsZooKeeper(document);
+  const notes = new Map<string, string>();
+  let hasUnknown = false;
+  const weightOf = (record: LooseRecord): number =>
+    2 * Number(isAboutZooKeeper(record)) + Number(record.level === 'ERROR');
+  for (const record of withoutHarmlessAuth(records, document).toSorted((a, b) => weightOf(b) - weightOf(a))) {
+    if (notes.size >= MAX_NOTES) break;
+    const reaction = reactionOf(program, record.reaction);
+    const [first, ...causes] = messagesOf(record);
+    const last = (causes.at(-1) ?? first)?.text ?? '';
+    // An exception below a reaction gives its reason.
+    if (program && reaction && !reaction.after && last.includes(record.reaction ?? '')) {
+      const did = reaction.did(program.name);
+      const next = t(
+        'These lines do not show whether it lost its connection to ZooKeeper. Add the earlier lines of its log, from the first error on.',
+      );
+      notes.set(program.name, sentences(did, t('{0}: {1}', t('Without ZooKeeper'), program.onLoss()), next));
+    } else if ((isRelevant || record.writer) && isWarning(record)) {
+      const [meaning, reason] = [meaningOf(record, last), harmlessReason(record)];
+      const quote = quoteLog((reason ?? record.known) ? record.message : last);
+      hasUnknown ||= !reason && !meaning;
+      notes.set(
+        quote.replaceAll(/\d+/g, ''),
+        reason
+          ? t('{0} is harmless. {1}', quote, reason)
+          : t('{0}: {1}', quote, meaning ?? t('This message is not known, so it may or may not matter.')),
+      );
+    }
+  }
+  return [...notes.values(), ...(hasUnknown ? [searchForError()] : [])];
+}
