@@ -90,7 +90,7 @@ Logs cannot show whose data is right, what is on the disk now, or whether a volu
 
 ${numberedSteps(repairData(oneOut, server1), 0, 3)}
 
-The comparison reads the archives as they are, and needs no server. It names a damaged file. Copies of running servers are taken at different moments, so it is normal for one to be behind.
+The copy takes the directories that the last run logged, even if a collected zoo.cfg names others. The comparison reads the archives as they are, and needs no server. It names a damaged file. Copies of running servers are taken at different moments, so it is normal for one to be behind.
 
 One of the repairs below follows. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
 
@@ -103,6 +103,10 @@ The first majority that runs decides which data survives. So while no quorum ser
 - Left the quorum before the others. This alone does not count while the server that served last still runs with its data.
 
 The server with the data to keep starts first, and the others follow one at a time. Advice suggests the last leader, or else the follower that served last, unless its data is damaged or gone.
+
+### Start after a missed restart
+
+If all other servers restarted while one was out, they may have come back from a backup. Joining them would discard the only copy of the later writes. The logs cannot rule that out, so advice that starts this server begins with [the copy and the comparison](#data). It restores the others from this server only if you find that they lost data.
 
 ### Resync
 

@@ -189,6 +189,32 @@ describe('a start without a quorum', () => {
   });
 });
 
+describe('a start after a missed restart', () => {
+  const down = [runs('10:01:00'), failsToLoad('10:01:05', 'No space left on device')];
+  const back = (time: string, myid: number): string[] => [
+    votes(`${time}:00`, myid, '0x100000040'),
+    myid === 3 ? leads(`${time}:02`, 2) : follows(`${time}:02`),
+    runs('10:05:00'),
+  ];
+
+  it('comes after a copy, and after a restore if the others lost data', async () =>
+    assert.match(
+      await adviceFor('disk/full', endingWith(down, back('10:02', 2), back('10:02', 3))),
+      /^Before you stop.*\nCompare .*Server 1 missed a restart.*\n\[outage\] Skip this step and the next, unless .* servers 2 and 3\.[^$\n]*\n\[data\] [^$\n]*\n[^]*Restart server 1\.[^]*same or only behind/,
+    ));
+
+  it('needs no copy if another server ran on, or if it joined after that restart', async () => {
+    for (const files of [
+      endingWith(down, back('10:02', 2), [runs('10:05:00')]),
+      endingWith(
+        [...back('10:02', 1), failsToLoad('10:05:05', 'No space left on device')],
+        ...[2, 3].map((myid) => [...back('10:02', myid), runs('10:07:00')]),
+      ),
+    ])
+      assert.doesNotMatch(await adviceFor('disk/full', files), /Before you stop/);
+  });
+});
+
 describe('the plan for running servers with bad data', () => {
   const ACL = ['10:02:00 ERROR ReferenceCountedACLCache: ERROR: ACL not available for long 7'];
   const MISMATCH = 'WARN RateLogger: Message:Digests are not matching. Value is Zxid. Value:4294967300';
@@ -352,6 +378,48 @@ describe('the plan for lost data', () => {
       /^.*\$ tar .*\/srv\/old\/version-2[^]*Go back to dataLogDir=“\/srv\/old”.* later zxid than snapshot\.0 /,
     );
     await checkNoDiagnosis(LOST, withLeaderAt('0x100000040'));
+  });
+
+  it('copies the directory that the last run logged, whatever zoo.cfg says', async () =>
+    assert.match(
+      await adviceFor(LOST, {
+        ...restarted('/srv/a', '/srv/b', '0'),
+        'zoo.cfg': 'tickTime=2000\nclientPort=2181\ndataDir=/srv/a\n',
+      }),
+      /\$ tar cf - \/srv\/b\/version-2 \/srv\/a\/version-2 \|/,
+    ));
+
+  it('finds a changed dataLogDir from a start that replayed nothing', async () => {
+    const logOf = (myid: number, folder: string, zxid: string, snapshotTime: string): string => {
+      const joins = (time: string, path: string, epoch: number): string[] => [
+        myid === 3 ? leads(time, epoch) : follows(time),
+        directories(`${time}.050`, '/srv/zk').replace('/srv/zk', `${path}${myid}`),
+      ];
+      const lines = [
+        starts('10:00:00'),
+        ...joins('10:00:02', '/srv/old', 2),
+        snapshots(snapshotTime, '100000040'),
+        votes('10:02:00', myid, zxid),
+        '10:02:00.300 INFO FileSnap: Reading snapshot /srv/zk/version-2/snapshot.100000040',
+        ...joins('10:02:02', folder, 3),
+        runs('10:03:00'),
+      ];
+      return serverLog(myid, ...lines.join('\n').split('\n').sort());
+    };
+    const after = (folder: string, zxid: string, snapshotTime = '10:01:00'): Files =>
+      Object.fromEntries(
+        [1, 2, 3].map((myid) => [`zk-${myid}/zookeeper.log`, logOf(myid, folder, zxid, snapshotTime)]),
+      );
+    await checkDiagnosis(LOST, after('/srv/new', '0x100000040'), {
+      certainty: 'likely',
+      words: /^Committed data was probably lost when dataLogDir changed/,
+      evidence: /Reading snapshot/,
+      fix: /each server's former dataLogDir\. .* later zxid than snapshot\.100000040 /,
+    });
+    // The logs were moved too, nothing was changed, or nothing was written after the election.
+    await checkNoDiagnosis(LOST, after('/srv/new', '0x100000055'));
+    await checkNoDiagnosis(LOST, after('/srv/old', '0x100000040'));
+    await checkNoDiagnosis(LOST, after('/srv/new', '0x100000040', '10:00:02.100'));
   });
 
   it('takes the data and its copy out of /tmp', async () =>

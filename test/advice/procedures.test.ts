@@ -24,7 +24,7 @@ Go on only if the other servers have a quorum and all the data to keep. $ printf
 Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in both dataDir and dataLogDir on server 1 aside. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
 Start server 1. It gets the data from the leader.
-Once srvr reports a Mode on all servers, copy the data again. It worked if the new copies have not diverged, and have the znodes that you noted, apart from ephemeral ones. $ log-lens znodes FOLDER_OF_NEW_COPIES`,
+Once srvr reports a Mode on all servers, copy the data again. It worked if the new copies of all these servers are the same or only behind, and have the znodes that you noted, apart from ephemeral ones. If that stays unknown, copy again after a write. $ log-lens znodes FOLDER_OF_NEW_COPIES`,
     ));
 
   it('removes no data if too few other servers are up, and names all failing servers', async () => {

@@ -1,7 +1,7 @@
 // The steps of the procedure for data. `dataPlan.ts` puts them in order.
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
-import { isTemporary } from '../facts/setup/installation.ts';
+import { isTemporary } from '../facts/setup/directories.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import {
   commonValue,
@@ -50,8 +50,11 @@ export const dataFolders = (deployment: Deployment): string =>
     ? 'version-2'
     : t('version-2 in both dataDir and dataLogDir');
 
-/** Copies the data of all servers, and that in their `former` directories, to another machine. */
-export function copyData(deployment: Deployment, former: readonly string[]): AdviceStep {
+/** Copies the data of all servers, and that in former directories, to another machine. */
+export function copyData(deployment: Deployment, changed: readonly string[]): AdviceStep {
+  const former = [
+    ...new Set([...changed, ...deployment.members.flatMap((member) => member.formerDirectories ?? [])]),
+  ];
   const known = withKnownPaths(deployment);
   const { runsIn } = distributionIn(deployment, 'all');
   const foldersOf = (member: DeployedServer): (string | undefined)[] => [
@@ -126,7 +129,7 @@ export const compareAgain = (
     isStandalone(deployment)
       ? t('It worked if the new copy has the znodes that you noted, apart from ephemeral ones.')
       : t(
-          'It worked if the new copies have not diverged, and have the znodes that you noted, apart from ephemeral ones.',
+          'It worked if the new copies of all these servers are the same or only behind, and have the znodes that you noted, apart from ephemeral ones. If that stays unknown, copy again after a write.',
         ),
   ),
   ...readCopies('FOLDER_OF_NEW_COPIES'),

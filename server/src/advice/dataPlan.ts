@@ -231,6 +231,30 @@ export function restore(
   );
 }
 
+/** A short restore, in case the comparison shows that the `running` servers lack data. It offers no command. */
+export const restoreIfLost = (deployment: Deployment, running: readonly Server[]): Steps => [
+  {
+    text: sentences(
+      t(
+        'Skip this step and the next, unless data that you need was lost on {0}.',
+        formatTargets(deployment, running),
+      ),
+      stop(deployment, 'all').text,
+    ),
+    risk: 'outage',
+    servers: serversOf(deployment.members),
+  },
+  {
+    text: sentences(
+      t('Choose the server that still has the lost data.'),
+      t('On every server but the chosen one, move {0} aside.', dataFolders(deployment)),
+      putChosenData(deployment).text,
+      start(deployment, running, restartClients()).text,
+    ),
+    risk: 'data',
+  },
+];
+
 /** For servers whose data differs. Any of them may be the wrong one, also the leader and the majority. */
 export function reconcile(deployment: Deployment, note?: string, check?: FaultCheck): Steps {
   if (isStandalone(deployment))

@@ -1,10 +1,10 @@
 // Keeps the starts in any advice from losing data, so that no rule has to know the state of the other servers.
 import { t } from '@vscode/l10n';
 import { isVoter, type Server } from '../facts/cluster.ts';
-import { formatServerList, serverName } from '../facts/names.ts';
+import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import type { DataState } from '../facts/storage/dataStates.ts';
 import { compareAgain, compareData, copyData, dataFolders } from './data.ts';
-import { referToLostData, survivorsOf } from './dataPlan.ts';
+import { referToLostData, restoreIfLost, survivorsOf } from './dataPlan.ts';
 import {
   type DeployedServer,
   type Deployment,
@@ -20,7 +20,33 @@ import { type AdviceStep, flatSteps, sentences, type Steps } from './step.ts';
 /** Adds what must come before the steps that have `isStart`, or ends the advice before an unsafe one. */
 export function withSafeStarts(steps: readonly AdviceStep[], deployment: Deployment): readonly AdviceStep[] {
   const guard = survivorsOf(deployment).length > 0 ? withoutStartOfSurvivor : withStartOrder;
-  return withVolumeCheck(flatSteps(guard(steps, deployment)), deployment);
+  const guarded = withCopyAfterMissedRestart(flatSteps(guard(steps, deployment)), deployment);
+  return withVolumeCheck(flatSteps(guarded), deployment);
+}
+
+/** The others may have restarted from a backup. Logs cannot tell that from a leader's uncommitted proposals. */
+function withCopyAfterMissedRestart(steps: readonly AdviceStep[], deployment: Deployment): Steps {
+  const absent = deployment.members.filter((member) => member.data?.hasMissedRestart && !isUp(member));
+  const index = steps.findIndex(
+    ({ isStart, servers }) =>
+      isStart && membersIn(deployment, servers ?? 'all').some((member) => absent.includes(member)),
+  );
+  if (index < 0 || steps.some(({ isComparison }) => isComparison)) return steps;
+  const others = serversOf(deployment.members.filter((member) => !absent.includes(member)));
+  const started = membersIn(deployment, steps[index]?.servers ?? 'all');
+  const names = formatServerList(serversOf(absent));
+  const note = sentences(
+    t('{0} missed a restart of the other servers.', capitalised(names)),
+    t('If those came back with older data, joining them discards the only copy of the later writes.'),
+    t('It is normal for {0} to be behind.', names),
+  );
+  return [
+    copyData(deployment, []),
+    compareData(deployment, note),
+    restoreIfLost(deployment, others),
+    steps.filter(({ isServingCheck }, position) => !isServingCheck || position < index),
+    compareAgain(deployment, [...others, ...serversOf(absent.filter((member) => started.includes(member)))]),
+  ];
 }
 
 function withoutStartOfSurvivor(steps: readonly AdviceStep[], deployment: Deployment): Steps {

@@ -39,6 +39,8 @@ export interface ZnodeCopy {
   childCount: number;
   /** Sentences about damaged and missing files. */
   doubts: string[];
+  /** Set if transactions before its last one are missing, or may be. */
+  hasGap?: true;
 }
 
 export type DifferenceKind = 'onlyInA' | 'onlyInB' | 'changed';
@@ -50,6 +52,8 @@ export interface ZnodeComparison extends Record<DifferenceKind, number> {
   verdict: 'same' | 'behind' | 'diverged' | 'unknown';
   /** Set if `a` has diverged only by its last writes, which were probably never committed. */
   uncommitted?: true;
+  /** The differences without those that come from lag. Present if `a` has diverged, and is also older. */
+  unexplained?: Record<DifferenceKind, number>;
   /** A few paths of each kind. Those that later transactions do not explain come first. */
   examples: Record<DifferenceKind, string[]>;
 }

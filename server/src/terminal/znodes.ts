@@ -1,15 +1,21 @@
 import { t } from '@vscode/l10n';
+import { existsSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { OutputBlock } from '../features/render/blocks.ts';
 import { asText } from '../features/render/text.ts';
 import { mostCommonZone } from '../features/servers/cluster.ts';
+import { ARCHIVE_NAME, missingCopyNotes } from '../features/znodes/missingCopies.ts';
 import { detailSections, znodeBlocks } from '../features/znodes/znodeBlocks.ts';
-import { noDataText, parseZnodePath, unreadNotes, znodes as findZnodes } from '../features/znodes/znodes.ts';
+import { noDataText, parseZnodePath, znodes as findZnodes } from '../features/znodes/znodes.ts';
+import { Listings, MAX_FILES } from '../files/discover.ts';
+import { isGeneric } from '../files/genericFolder.ts';
 import { scanCopy, type Znode } from '../files/znodes/scanCopy.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
-import type { Snapshot } from '../workspace/snapshot.ts';
+import { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
+import { uriOfPath } from './expandPaths.ts';
 import { asJson } from './json.ts';
 import { openForDiagnosis } from './openPaths.ts';
 import type { Print } from './outputBuffer.ts';
@@ -18,9 +24,30 @@ import { limitOptimiser } from './v8Flags.ts';
 
 async function openData({ paths, settings }: Arguments): Promise<Snapshot> {
   if (paths.length === 0) throw new UsageError('znodes: specify a folder or an archive with version-2 in it');
-  const { snapshot } = await openForDiagnosis(paths, settings, {});
+  const { snapshot, files, unusable } = await openForDiagnosis(paths, settings, {});
   limitOptimiser(false);
-  return snapshot;
+  const unreadable = unusable.filter(({ problem }) => problem === 'unreadable');
+  if (unreadable.length === 0) return snapshot;
+  const { nonLogFiles, isCut, leftOut, context } = snapshot;
+  return new Snapshot({ logs: files, unusable: [...nonLogFiles, ...unreadable], isCut, leftOut }, context);
+}
+
+/** Lists the folders and archives that should have a copy. An empty one leaves no trace in a snapshot. */
+async function placesUnder(paths: readonly string[]): Promise<string[]> {
+  const queue = paths.filter((path) => existsSync(path) && statSync(path).isDirectory());
+  const places = [...queue, ...paths.filter((path) => ARCHIVE_NAME.test(path))];
+  const [listings, namedCount] = [new Listings(), queue.length];
+  for (const [index, folder] of queue.entries()) {
+    if (index > MAX_FILES) break;
+    const { folders, archives } = await listings.get(folder);
+    const isServerFolder = (path: string): boolean => index < namedCount && !isGeneric(path);
+    for (const path of archives) if (ARCHIVE_NAME.test(path)) places.push(path);
+    for (const path of folders) {
+      queue.push(path);
+      if (basename(path) === 'version-2' || isServerFolder(path)) places.push(path);
+    }
+  }
+  return places.map(uriOfPath);
 }
 
 const exitCodeOf = ({ unreadable }: Snapshot, hasZnodes: boolean): number =>
@@ -33,7 +60,12 @@ const exitCodeOf = ({ unreadable }: Snapshot, hasZnodes: boolean): number =>
 export async function znodes(args: Arguments, print: (text: string) => void): Promise<number> {
   const path = parseZnodePath(args.znode);
   const snapshot = await openData(args);
-  const answer = await findZnodes(snapshot, path, { progress: reportReadProgress });
+  const answer = await findZnodes(
+    snapshot,
+    path,
+    { progress: reportReadProgress },
+    await placesUnder(args.paths),
+  );
   const zone = generalZone(args.settings) ?? mostCommonZone(await snapshot.ensemble());
   const style = { zone, nameOf: displayPath, masksSecrets: args.settings.masksSecrets };
   const details = args.all ? detailSections(answer, style) : [];
@@ -56,10 +88,12 @@ export async function listZnodes(args: Arguments, print: Print): Promise<number>
   const path = parseZnodePath(args.znode);
   const snapshot = await openData(args);
   const [copy, ...others] = dataCopiesOf(snapshot);
-  for (const note of [...unreadNotes(snapshot), ...(copy ? [] : [noDataText()])]) warn(note);
+  for (const note of [...missingCopyNotes(snapshot), ...(copy ? [] : [noDataText()])]) warn(note);
   if (!copy) return exitCodeOf(snapshot, false);
   if (others.length > 0) {
-    const folders = [copy, ...others].map(({ uri }) => displayPath(uri)).join(', ');
+    const folders = [copy, ...others]
+      .map(({ uri, logsUri }) => displayPath(uri) + (logsUri ? ` with ${displayPath(logsUri)}` : ''))
+      .join(', ');
     throw new UsageError(`--list needs one copy, but there are ${others.length + 1}: ${folders}`);
   }
   // A checksum comes last, so the valid snapshot is found before anything is printed.

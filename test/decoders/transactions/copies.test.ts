@@ -255,6 +255,97 @@ describe('comparing copies', () => {
   });
 });
 
+describe('incomplete copies', () => {
+  const tarOf = (server: DataServer): Promise<Uint8Array> => tarball(server.files('version-2'));
+
+  it('are not the same without their transaction logs', async () => {
+    for (const missing of [/log\./, /zk-2.*log\./]) {
+      const files = without(filesOf(started().snapshot(), started().snapshot()), missing);
+      assert.equal(await verdictsIn(files), 'unknown');
+      assert.match((await ask(files)).out, /^It is unknown whether servers 1 and 2 agree/m);
+    }
+  });
+
+  it('are not the same if an archive is cut', async () => {
+    const whole = await tarball({ ...started().files('version-2'), 'z/rest': 'x'.repeat(9_000) });
+    assert.equal(await verdictsIn({ 'a.tar': whole, 'b.tar': whole }), 'same');
+    const cut = whole.subarray(0, Buffer.from(whole).indexOf('xxxx') + 100);
+    assert.equal(await verdictsIn({ 'a.tar': whole, 'b.tar': cut }), 'unknown');
+  });
+
+  it('names each archive and folder that gave no copy, once', async () => {
+    const good = {
+      'a.tar': await tarOf(started()),
+      'b b!/x.tar': await tarOf(started()),
+      'conf/zoo.cfg': 'tickTime=2000\n',
+    };
+    assert.deepEqual((await answerTo(good)).notes, []);
+    const { notes } = await answerTo({
+      ...good,
+      'c.tar': '',
+      'd.tar': await tarball({}),
+      'e.tar': await tarball({ 'version-2/currentEpoch': '1' }),
+      'f/myid': '6\n',
+      'g/version-2/currentEpoch': '1',
+      'h.tgz': gzipSync(good['a.tar']).fill(255, 10),
+    });
+    assert.match(notes.join('\n'), /^h\.tgz: .*\nNot compared, .*: c\.tar, d\.tar, e\.tar, f, g\.$/);
+  });
+
+  it('names them for assistants too', async () =>
+    inFolder(
+      { 'a.tar': await tarOf(started()), 'c.tar': '', 'e.tar': await tarball({ myid: '1' }) },
+      async ({ path }) =>
+        assert.match(
+          (await localAssistant([path]).call('znodes', {})).text,
+          /Not compared, .*: c\.tar, e\.tar\./,
+        ),
+    ));
+
+  it('compares a former dataLogDir with the new one, although a later snapshot hides it', async () => {
+    const former = started().snapshot().run('create /lost');
+    const current = Object.assign(started().snapshot(), { epoch: 2n }).run('create /new').snapshot();
+    const { out } = await ask({
+      'zk1.tar': await tarball({
+        ...current.files('zk/data/version-2', /snapshot/),
+        ...current.files('fast/version-2', /log\.2/),
+        ...former.files('zk/txn/version-2', /log/),
+      }),
+    });
+    assert.match(out, /only on zk\/txn +1 +\/lost\n +only on fast +1 +\/new/);
+  });
+
+  it("lends no snapshot to another server's logs in the same archive", async () => {
+    const files = { ...started().files('north/version-2'), ...started().files('south/version-2', /log.*3/) };
+    assert.match((await ask({ 'all.tar': await tarball(files) })).out, /cannot be counted: south\./);
+  });
+
+  it('does not take a gap for lag at one zxid', async () => {
+    const server = started().snapshot().run('create /b');
+    const { out } = await ask(without(filesOf(server, server), /zk-1.*\.100000003/));
+    assert.match(out, /at the same zxid\. The copy of server 1 lacks transactions/);
+  });
+});
+
+describe('copies of running servers', () => {
+  const later = (count: number): DataServer => started().run(...creates('/n', count));
+
+  it('get one sentence if they are only behind', async () =>
+    assert.match(
+      (await ask(filesOf(later(1), later(3), later(2)))).out,
+      /^Servers 1 and 3 are behind server 2, .*\n\nTotals/,
+    ));
+
+  it('report a diverged server once, apart from its lag', async () => {
+    const faulty = started();
+    faulty.tree.delete('/jobs/a');
+    assert.match(
+      (await ask(filesOf(faulty.snapshot(), later(5), later(7)))).out,
+      /^Server 1 has diverged from servers 2 and 3\.\n.*\n +only on server 2 +1 +\/jobs\/a\n +explained by later writes +5\nServer 2 is behind server 3/,
+    );
+  });
+});
+
 describe('the path of a znode', () => {
   const paths = HOSTILE.map((text) => `/EVIL${text.replaceAll('/', '∕')}`);
   const files = filesOf(started(), started().run(...paths.map((path) => ['create', path])));

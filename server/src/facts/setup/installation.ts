@@ -1,13 +1,13 @@
 import type { Version } from '../../zookeeper/version.ts';
 import { plainText } from '../../log/copiedText.ts';
-import type { Instant } from '../../log/instant.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { notedVersion, versionIn } from '../../workspace/notedChanges.ts';
 import { attachmentsOf } from '../attachments/attachments.ts';
-import { type Cluster, isServing, type Server } from '../cluster.ts';
+import type { Cluster, Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
 import { lastAddressIn, WILDCARD } from '../peers/addresses.ts';
 import { bannerOf, lastFullBanner, propertyIn, runAt } from './banners.ts';
+import { type Directories, lastDirectoriesOf } from './directories.ts';
 import { type ServerConfig, settingsOf } from './settings.ts';
 import { versionOf } from './versions.ts';
 
@@ -18,7 +18,7 @@ export type Launcher =
   | { readonly kind: 'script' };
 
 /** How one server is installed when its logs end. Whatever the files do not show is absent. All texts are untrusted. */
-export interface Installation {
+export interface Installation extends Directories {
   readonly version?: Version | undefined;
   /** The major version of Java: 8, 17. */
   readonly jdk?: number | undefined;
@@ -27,11 +27,6 @@ export interface Installation {
   readonly launcher?: Launcher | undefined;
   readonly settings?: ServerConfig | undefined;
   readonly configPath?: string | undefined;
-  readonly dataDir?: string | undefined;
-  /** Equal to `dataDir` if zoo.cfg does not set it. */
-  readonly dataLogDir?: string | undefined;
-  /** True if the last start failed before it logged the directories, so that they are from an earlier one. */
-  readonly hasEarlierDirectories?: boolean;
   readonly hasAutopurge?: boolean | undefined;
   /**
    * What identifies the distribution: the lines `config=`, `host=`, `dataLogDir=` and `classPath=`, and then
@@ -54,7 +49,7 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
   const scriptOutput = await scriptOutputOf(server, cluster);
   const configPath =
     fieldIn(banner, 'process-started', 'path') ?? /^Using config: (.+)/m.exec(scriptOutput)?.[1];
-  const directories = await withEarlierDirectories(directoriesOf(banner, settings), server);
+  const directories = await lastDirectoriesOf(server, settings);
   const purge = banner.findLast(({ kind }) => kind === 'purge-task');
   const java = /^(?:1\.)?(\d{1,2})/.exec(propertyIn(banner, 'java.version') ?? '')?.[1];
   return {
@@ -107,28 +102,6 @@ async function scriptOutputOf({ logs, node }: Server, cluster: Cluster): Promise
   ].join('\n');
 }
 
-type Directories = Pick<Installation, 'dataDir' | 'dataLogDir' | 'hasEarlierDirectories'>;
-
-/** Whether the system clears a directory, at a reboot or after some days. */
-export const isTemporary = (directory: string | undefined): boolean =>
-  /^(?:\/private)?\/tmp(?:\/|$)/.test(directory ?? '');
-
-/** The directories that the process which ran at an instant logged. */
-export async function directoriesAt(server: Server, at: Instant): Promise<Directories> {
-  const run = runAt(server, at);
-  return directoriesOf(run ? await bannerOf(run, server) : [], undefined);
-}
-
-/** A member logs dataLogDir only when it joins. The earlier one is assumed if dataDir is unchanged. */
-async function withEarlierDirectories(current: Directories, server: Server): Promise<Directories> {
-  const lastServing = server.periods.findLast(isServing);
-  if (current.dataLogDir !== undefined || !lastServing) return current;
-  const earlier = await directoriesAt(server, lastServing.from);
-  return earlier.dataLogDir !== undefined && earlier.dataDir === current.dataDir
-    ? { ...earlier, hasEarlierDirectories: true }
-    : current;
-}
-
 /**
  * Whether a server is standalone. A member of an ensemble that started standalone by mistake does not count.
  */
@@ -151,19 +124,6 @@ function runsAlone({ periods }: Server, banner: readonly Message[]): boolean {
 function fieldIn(banner: readonly Message[], kind: Message['kind'], name: string): string | undefined {
   const value = banner.findLast((line) => line.kind === kind && name in line.fields)?.fields[name];
   return value === undefined ? undefined : String(value).trim();
-}
-
-function directoriesOf(banner: readonly Message[], settings: ServerConfig | undefined): Directories {
-  const loggedDirectory = (kind: Message['kind'], name: string): string | undefined =>
-    /^(.+)[/\\]version-2(?:[/\\]|$)/.exec(fieldIn(banner, kind, name) ?? '')?.[1];
-  const [dataDir, dataLogDir] = ['dataDir', 'dataLogDir'].map((key) => settings?.values.get(key)?.value);
-  if (dataDir !== undefined && settings?.isOwn) return { dataDir, dataLogDir: dataLogDir ?? dataDir };
-  // ZooKeeper logs dataLogDir as "datadir", and dataDir as "snapdir".
-  return {
-    dataDir:
-      loggedDirectory('server-created', 'snapDir') ?? loggedDirectory('snapshot-reading', 'path') ?? dataDir,
-    dataLogDir: loggedDirectory('server-created', 'dataDir') ?? dataLogDir ?? dataDir,
-  };
 }
 
 function clientAddress(

@@ -5,11 +5,11 @@ import { cached } from '../../log/cached.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { readZxid } from '../../zookeeper/ids.ts';
-import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { type Cluster, isServing, isVoter, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { NO_SNAPSHOT, withReason } from '../outages/fatalErrors.ts';
 import { isQuorum } from '../quorum.ts';
-import { nextServing } from '../roles/periods.ts';
+import { nextPeriod, nextServing } from '../roles/periods.ts';
 import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
 
 /** What the logs show about a server's data when they end. */
@@ -22,6 +22,8 @@ export interface DataState {
   readonly loss?: 'empty' | 'older' | 'directory' | undefined;
   /** True if the others went on serving without it. */
   readonly isStale?: boolean;
+  /** True if all servers that served after it had restarted, possibly with older data than its own. */
+  readonly hasMissedRestart?: boolean;
   /** True if it has loaded its data and looks for a leader. */
   readonly isVoting?: boolean;
   readonly lastService?: RolePeriod | undefined;
@@ -48,11 +50,13 @@ export const dataStateOf = cached(async (server: Server, cluster: Cluster): Prom
     );
   const loss = await findLoss(server, cluster);
   const last = server.periods.at(-1);
+  const isEmpty = loss === 'empty' || (servedUntil === undefined && zxid === 0n);
   return {
     isUnusable,
     isSurvivor,
     loss,
     isStale: isStale(server, cluster),
+    hasMissedRestart: !isUnusable && !isEmpty && hasMissedRestart(server, servedUntil, cluster),
     isVoting: last?.role === 'looking',
     lastService: lastServiceOf(server),
   };
@@ -100,6 +104,24 @@ function isStale(server: Server, cluster: Cluster): boolean {
     // A server keeps its role for about one timeout after the quorum is gone.
     servingAfter(server.timeoutMs + CLOCK_TOLERANCE_MS).length > 0 ||
     (cluster.voters > 1 && isQuorum(servingAfter(CLOCK_TOLERANCE_MS), own.to, cluster))
+  );
+}
+
+function hasMissedRestart(server: Server, servedUntil: number | undefined, { servers }: Cluster): boolean {
+  const others = servers.filter(
+    (other) => other.node !== server.node && other.logs.length > 0 && isVoter(other),
+  );
+  const returns = others.map((other) => {
+    const since = servedUntil ?? other.periods.find(isServing)?.from ?? Infinity;
+    const start = nextPeriod(other, 'starting', since);
+    return start && nextServing(other, start.from)?.from;
+  });
+  const resumedAt = Math.min(...returns.map((at) => at ?? Infinity));
+  return (
+    resumedAt < Infinity &&
+    others.every(
+      (other, index) => returns[index] !== undefined || (lastServiceOf(other)?.to ?? 0) <= resumedAt,
+    )
   );
 }
 

@@ -7,7 +7,7 @@ import { reachMsOf } from '../excerpts/shortExcerpts.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
 import { lastPeriod, nextPeriod, nextServing } from '../roles/periods.ts';
-import { directoriesAt } from '../setup/installation.ts';
+import { directoriesAt, directoryChangesOf, snapshotReadAt } from '../setup/directories.ts';
 
 /** A line that shows the latest zxid in its server's data. */
 export interface ZxidPosition {
@@ -21,7 +21,12 @@ export interface Rollback {
   readonly resumed: ZxidPosition;
   /** `own` if it served its own older data, as the leader or standalone. Otherwise it took over the leader's. */
   readonly source: 'own' | 'leader';
+  /** Set if no zxid shows the loss: the service resumed from a bare snapshot, after a change of directory. */
+  readonly isInferred?: boolean;
 }
+
+/** Only the latest changes are examined. A test suite uses a new directory for every run. */
+const MAX_DIRECTORY_CHANGES = 5;
 
 const KINDS = [
   'getting-diff',
@@ -45,12 +50,18 @@ export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> 
   const isOnQuorum = ({ zxid, line }: ZxidPosition): boolean =>
     cluster.voters > 1 && isQuorum([...(serversByZxid.get(zxid) ?? [])], line.at, cluster);
   const rollbacks: Rollback[] = [];
-  for (const group of positions.values()) {
+  for (const [server, group] of positions) {
     const own = rollbacksAmong(group, isOnQuorum).filter(
       ({ committed: { line: before }, resumed: { line: after } }) =>
         before.uri === after.uri || after.at - before.at <= reachMsOf(cluster),
     );
-    rollbacks.push(...(own.length > 0 ? own : await emptyAfterChange(group, positions)));
+    rollbacks.push(...own);
+    const runs = new Set(own.map(({ resumed }) => lastPeriod(server, 'starting', resumed.line.at)));
+    for (const { at } of (await directoryChangesOf(server)).slice(-MAX_DIRECTORY_CHANGES)) {
+      const run = lastPeriod(server, 'starting', at);
+      if (run && !runs.has(run)) rollbacks.push(...(await lossAfterChange(server, run, positions)));
+      runs.add(run);
+    }
   }
   return rollbacks.sort((a, b) => a.resumed.line.at - b.resumed.line.at);
 });
@@ -72,27 +83,70 @@ export async function changedDirectories({ committed, resumed }: Rollback): Prom
 }
 
 /**
- * Finds a server that came back empty from a changed directory, under a leader that was elected empty too. Its own
- * log may show no rollback, because the leader's new epoch is above the old zxid.
+ * Finds a run that replayed nothing from a changed directory, under a leader that replayed nothing either. Its log
+ * may show no rollback, because few zxids are logged, and the leader's new epoch is above them.
  */
-async function emptyAfterChange(
-  own: readonly ZxidPosition[],
-  all: ReadonlyMap<Server, readonly ZxidPosition[]>,
+async function lossAfterChange(
+  server: Server,
+  run: RolePeriod,
+  positions: ReadonlyMap<Server, readonly ZxidPosition[]>,
 ): Promise<Rollback[]> {
-  const [vote] = emptyVotesIn(own);
-  const joined = vote && nextServing(vote.server, vote.at);
-  if (!joined) return [];
-  const committed = own.findLast(({ line, zxid }) => line.at < vote.at && readZxid(zxid).counter > 0);
-  const left = vote.server.periods.findLast((period) => isServing(period) && period.from < vote.at);
-  if (!committed || !left) return [];
-  const winner = [...all.values()]
-    .flat()
-    .find(
-      ({ line, zxid }) => zxid === 0n && line.at > left.to && line.at <= joined.from && isWinningVote(line),
-    );
-  const source = winner?.line.server === vote.server ? 'own' : 'leader';
-  const rollback: Rollback = { committed, resumed: { line: vote, zxid: 0n }, source };
-  return winner && (await changedDirectories(rollback)).length > 0 ? [rollback] : [];
+  const [own, all] = [positions.get(server) ?? [], [...positions.values()].flat()];
+  const committed = own.findLast(({ line, zxid }) => line.at < run.from && readZxid(zxid).counter > 0);
+  const left = server.periods.findLast((period) => isServing(period) && period.from < run.from);
+  const joined = server.periods.find((period) => isServing(period) && period.from >= run.from);
+  const start = own.find(({ line }) => line.at >= run.from);
+  if (!committed || !left || !joined || !start) return [];
+  const alone = standaloneRunOf(start.line) && resumptionAt(start, committed)?.resumed;
+  const votes = all.filter(
+    ({ line }) => line.kind === 'vote-proposed' && line.at > left.to && line.at <= joined.from,
+  );
+  const winner = alone ?? votes.findLast(({ line }) => isWinningVote(line));
+  if (!winner) return [];
+  // A voter that reached the same zxid through its transaction logs shows that they end there.
+  const equals = new Map(
+    votes.filter(({ zxid }) => zxid === winner.zxid).map((vote) => [vote.line.server, vote]),
+  );
+  for (const loaded of [alone ?? start, ...equals.values()]) if (!(await isBareSnapshot(loaded))) return [];
+  const isInferred = winner.zxid > 0n;
+  if (isInferred && !(await leftWritesBehind(winner, votes))) return [];
+  const source = winner.line.server === server ? 'own' : 'leader';
+  const rollback: Rollback = {
+    committed,
+    resumed: { line: start.line, zxid: winner.zxid },
+    source,
+    isInferred,
+  };
+  return (await changedDirectories(rollback)).length > 0 ? [rollback] : [];
+}
+
+/** Whether a process has no transaction beyond the snapshot that it loaded. */
+async function isBareSnapshot({ line, zxid }: ZxidPosition): Promise<boolean> {
+  if (zxid === 0n) return true;
+  const path = String((await snapshotReadAt(line.server, line.at))?.fields['path']);
+  return /snapshot\.([\da-f]+)(?:\.\w+)?\s*$/.exec(path)?.[1] === zxid.toString(16);
+}
+
+/** Whether the winner changed its directory, and writes followed its snapshot. An idle service has nothing to replay. */
+async function leftWritesBehind(winner: ZxidPosition, votes: readonly ZxidPosition[]): Promise<boolean> {
+  const { server, at } = winner.line;
+  const earlier = (await positionsOf(server)).filter(
+    ({ line }) => line.at < (lastPeriod(server, 'starting', at)?.from ?? -Infinity),
+  );
+  const committed = earlier.at(-1);
+  if (!committed || (await changedDirectories({ committed, resumed: winner, source: 'own' })).length === 0)
+    return false;
+  const last = earlier.findLast(({ zxid }) => zxid >= winner.zxid)?.line;
+  // Only writes make a server that already serves take a snapshot.
+  const period = last?.kind === 'snapshot-started' ? periodOf(last) : undefined;
+  const loadingMs = period?.role === 'standalone' ? TAKING_ROLES_MS : 0;
+  if (last && last.at > (period?.servingFrom ?? Infinity) + loadingMs) return true;
+  for (const [voter, vote] of new Map([...votes, winner].map((each) => [each.line.server, each]))) {
+    const hadMore = ({ line, zxid }: ZxidPosition): boolean =>
+      line.at < vote.line.at && zxid > vote.zxid && readZxid(zxid).counter > 0;
+    if ((await positionsOf(voter)).some(hadMore)) return true;
+  }
+  return false;
 }
 
 /**

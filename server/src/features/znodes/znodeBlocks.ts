@@ -61,7 +61,7 @@ export function znodeBlocks(answer: Znodes, style: ZnodeStyle): OutputBlock[] {
     ...(path === '/' || isAbsent ? [] : [{ text: t('Only {0} and its descendants count here.', quoted) }]),
     ...(isAbsent ? [] : verdictsOf(answer)).flatMap((verdict, index) => [
       index === 0 ? { heading: verdict.text } : linkedText({ text: verdict.text }),
-      ...(index < MAX_DETAILED_VERDICTS ? differenceTable(verdict, style) : []),
+      ...(index < MAX_DETAILED_VERDICTS && !verdict.isLag ? differenceTable(verdict, style) : []),
     ]),
     ...(comparisons.some(({ uncommitted }) => uncommitted)
       ? [
@@ -103,10 +103,10 @@ const doubtTexts = (copies: readonly ZnodeCopy[]): string[] =>
   });
 
 function differenceTable({ differences }: Verdict, style: ZnodeStyle): OutputBlock[] {
-  const rows = differences.map(({ label, count, examples: [example = ''] }) => [
+  const rows = differences.map(({ label, count, examples: [example] }) => [
     label,
     numberCell(count),
-    pathCell(example, style),
+    example === undefined ? '' : pathCell(example, style),
   ]);
   return rows.length > 0 ? [{ columns: [t('Difference'), t('Znodes'), t('Example')], rows }] : [];
 }
@@ -128,7 +128,7 @@ function totalsTable(answer: Znodes, { zone }: ZnodeStyle): OutputBlock {
 }
 
 export const subtreeTable = (subtrees: readonly Subtree[], style: ZnodeStyle): OutputBlock => ({
-  columns: [t('Path'), t('Children'), t('Descendants'), t('Data size'), t('Created')],
+  columns: [t('Path'), t('Children'), t('Descendants'), t('Data size'), t('Contents created')],
   rows: subtrees.map((subtree) => [
     pathCell(subtree.path, style),
     numberCell(subtree.children),

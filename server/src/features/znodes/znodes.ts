@@ -9,6 +9,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { dataCopiesOf, serverOfCopy } from '../../workspace/dataCopies.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { isInCutArchive, missingCopyNotes } from './missingCopies.ts';
 
 export const noDataText = (): string =>
   t('No snapshot or transaction log was found. Collect version-2 from dataDir and dataLogDir.');
@@ -22,9 +23,14 @@ export function parseZnodePath(text = '/'): string {
 
 /**
  * Summarises and compares all copies of the data, below a path. `progress` receives a share from 0 to 1. Rejects
- * with the signal's reason.
+ * with the signal's reason. Those of the `places` that have no copy are named.
  */
-export async function znodes(snapshot: Snapshot, path: string, control: TaskControl = {}): Promise<Znodes> {
+export async function znodes(
+  snapshot: Snapshot,
+  path: string,
+  control: TaskControl = {},
+  places: readonly string[] = [],
+): Promise<Znodes> {
   const copies = dataCopiesOf(snapshot);
   const ensemble = await snapshot.ensemble(control.signal);
   const parts = new Map(
@@ -34,6 +40,10 @@ export async function znodes(snapshot: Snapshot, path: string, control: TaskCont
     !parts.get(a) || !parts.get(b) || parts.get(a) === parts.get(b);
   const { summaries, comparisons } = await compareCopies(copies, { ...control, path }, belongTogether);
   const isEveryPair = 2 * comparisons.length === copies.length * (copies.length - 1);
+  const isCut = copies.map((copy) => isInCutArchive(copy, snapshot));
+  const uncounted = summaries.flatMap(({ copy, state }) =>
+    state.hasTotals ? [] : identify(copy, snapshot, ensemble).name,
+  );
   return {
     path,
     copies: summaries.map(
@@ -49,28 +59,20 @@ export async function znodes(snapshot: Snapshot, path: string, control: TaskCont
         children,
         childCount: root?.children ?? 0,
         doubts: [...state.doubts],
+        ...(state.hasGap && { hasGap: true }),
       }),
     ),
-    comparisons,
+    comparisons: comparisons.map((pair) =>
+      pair.verdict === 'same' && (isCut[pair.a] || isCut[pair.b]) ? { ...pair, verdict: 'unknown' } : pair,
+    ),
     notes: [
-      ...unreadNotes(snapshot),
+      ...missingCopyNotes(snapshot, places),
+      ...(uncounted.length > 0 && copies.length > 1
+        ? [t('Not compared, because the znodes cannot be counted: {0}.', uncounted.join(t(', ')))]
+        : []),
       ...(isEveryPair ? [] : [t('Copies of different ensembles were not compared.')]),
     ],
   };
-}
-
-/** Names what was not read, and may hold data. The files of a copy are named in its doubts. */
-export function unreadNotes(snapshot: Snapshot): string[] {
-  const { unreadable, leftOut, isCut, nameOf } = snapshot;
-  const inCopies = new Set(
-    dataCopiesOf(snapshot).flatMap(({ snapshots, logs }) => [...snapshots, ...logs].map(({ uri }) => uri)),
-  );
-  return [
-    ...[...unreadable, ...leftOut]
-      .filter(({ uri }) => !inCopies.has(uri))
-      .map(({ uri, reason }) => t('{0}: {1}.', nameOf(uri), reason)),
-    ...(isCut ? [t('There are too many files to check them all, so data may be missing.')] : []),
-  ];
 }
 
 /** Names a copy after its server if that has no other, and else by the folders that tell it from the rest. */
@@ -79,7 +81,9 @@ function identify(copy: DataCopy, snapshot: Snapshot, ensemble: Ensemble): Pick<
   const myid = serverOfCopy(copy, ensemble)?.myid;
   if (myid !== undefined && others.every((other) => serverOfCopy(other, ensemble)?.myid !== myid))
     return { name: t('server {0}', myid), myid };
-  const foldersOf = ({ uri }: DataCopy): string[] => snapshot.nameOf(uri).split(/!?[/\\]/);
+  const sharesSnapshots = others.some(({ uri }) => uri === copy.uri);
+  const foldersOf = ({ uri, logsUri = uri }: DataCopy): string[] =>
+    snapshot.nameOf(sharesSnapshots ? logsUri : uri).split(/!?[/\\]/);
   const [own, rest] = [foldersOf(copy), others.map(foldersOf)];
   const differs = (at: number): boolean => rest.some((folders) => folders.at(at) !== own.at(at));
   const from = own.findIndex((_, at) => differs(at));

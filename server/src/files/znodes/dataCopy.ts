@@ -83,28 +83,61 @@ const readerOf =
 const MAX_SNAPSHOTS_AFTER_LOG = 2;
 /** Ranks a former dataLogDir below any other that fits. */
 const OUTDATED_FACTOR = 1e-4;
+/** The least similarity of two folders whose names differ only in what they hold. */
+const SAME_NAME_SCORE = 1_000;
+
+const lastEpochOf = ({ logs }: DataCopy): bigint => (logs.at(-1)?.zxid ?? -1n) >> 32n;
 
 /** Whether a folder's transaction logs ended long before another's snapshots did. */
 const isOutdated = ({ logs }: DataCopy, { snapshots }: DataCopy): boolean =>
   snapshots.filter(({ zxid }) => zxid > (logs.at(-1)?.zxid ?? zxid)).length > MAX_SNAPSHOTS_AFTER_LOG;
 
-/** Joins a dataDir and a dataLogDir if each is the other's only best match. */
+/** Gives each dataLogDir the snapshots of its dataDir. A former and a new dataLogDir make two copies. */
 function joinLogFolders(folders: readonly DataCopy[]): DataCopy[] {
   const dataDirs = folders.filter(({ logs }) => logs.length === 0);
   const logDirs = folders.filter(({ snapshots }) => snapshots.length === 0);
-  const bestMatch = (folder: DataCopy, candidates: readonly DataCopy[]): DataCopy | undefined => {
+  const bestMatches = (folder: DataCopy, candidates: readonly DataCopy[]): DataCopy[] => {
     const byScore = listsBy(candidates, (other) => {
       const score = similarity(folder.uri, other.uri);
       return isOutdated(folder, other) || isOutdated(other, folder) ? score * OUTDATED_FACTOR : score;
     });
-    return only(byScore.get(Math.max(0, ...byScore.keys())));
+    return byScore.get(Math.max(0, ...byScore.keys())) ?? [];
   };
-  return folders.flatMap((folder) => {
-    const [own, others] = folder.logs.length === 0 ? [dataDirs, logDirs] : [logDirs, dataDirs];
-    const match = own.includes(folder) ? bestMatch(folder, others) : undefined;
-    if (!match || bestMatch(match, own) !== folder) return folder;
-    return own === dataDirs ? { ...folder, logs: match.logs, logsUri: match.uri } : [];
+  const byArchive = listsBy(folders, ({ uri }) => archiveOf(uri));
+  byArchive.delete('');
+  const byDataDir = listsBy(logDirs, (folder) => {
+    const beside = byArchive.get(archiveOf(folder.uri))?.filter((other) => other !== folder) ?? [];
+    const sole = only(beside.filter(({ snapshots }) => snapshots.length > 0));
+    // Logs of the same epoch may be another server's, unless the names of the folders agree.
+    const minScore = beside.some((other) => lastEpochOf(other) === lastEpochOf(folder)) ? SAME_NAME_SCORE : 0;
+    if (sole && similarity(sole.uri, folder.uri) >= minScore) return sole;
+    const match = only(bestMatches(folder, dataDirs));
+    return match && bestMatches(match, logDirs).includes(folder) ? match : folder;
   });
+  return folders.flatMap((folder) => {
+    const joined = byDataDir.get(folder);
+    if (folder.snapshots.length === 0) return joined ?? [];
+    if (!joined) return folder;
+    const all = folder.logs.length > 0 ? [folder, ...joined] : joined;
+    return all.map(({ uri, logs }) => ({
+      uri: folder.uri,
+      ...(uri !== folder.uri && { logsUri: uri }),
+      snapshots: folder.snapshots.filter(
+        (snapshot) => !all.some((next) => isAfterChange(snapshot, logs, next)),
+      ),
+      logs,
+    }));
+  });
+}
+
+/** The start of a URI up to the innermost archive that holds it, or ''. */
+export const archiveOf = (uri: string): string => uri.slice(0, Math.max(0, `${uri}/`.lastIndexOf('%21/')));
+
+/** Whether a snapshot is from after a change to the `next` dataLogDir, so that it would hide the former logs. */
+function isAfterChange({ zxid }: CopyFile, former: readonly CopyFile[], next: DataCopy): boolean {
+  const start = next.logs[0]?.zxid ?? 0n;
+  const isEpochStart = zxid > 0n && zxid === (start >> 32n) << 32n;
+  return former.every((log) => log.zxid < start && log.zxid < zxid) && (zxid >= start || isEpochStart);
 }
 
 /** Words that say what a folder holds or which disk it is on, but not whose it is. */
@@ -123,7 +156,7 @@ function similarity(first: string, second: string): number {
       .match(/[a-z]+|\d+/g) ?? [];
   const [ofA, ofB] = [wordsOf(a), wordsOf(b)];
   const digitsOf = (names: readonly string[]): string => names.join().replace(/\D/g, '');
-  if (ofA.join() === ofB.join()) return 1_000 + shared + (digitsOf(a) === digitsOf(b) ? 0.5 : 0);
+  if (ofA.join() === ofB.join()) return SAME_NAME_SCORE + shared + (digitsOf(a) === digitsOf(b) ? 0.5 : 0);
   // Two names side by side, with nothing that says "data" or "log", are those of two servers.
   const isPlainName = (name = ''): boolean => !/data|log|txn|snap|wal|disk|ssd|nvme|mnt/.test(name);
   const restOf = (names: readonly string[]): string => names.slice(shared + 1).join();

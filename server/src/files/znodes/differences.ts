@@ -20,6 +20,7 @@ export interface LoadedCopy {
 /** The differences of one kind, with a few paths that later transactions do and do not explain. */
 class Tally {
   count = 0;
+  unexplainedCount = 0;
   readonly explained: string[] = [];
   readonly unexplained: string[] = [];
 
@@ -82,13 +83,24 @@ export class Differences {
 
   finish(): ZnodeComparison {
     const { onlyInA, onlyInB, changed } = this.#tallies;
+    const verdict = this.#verdict();
     return {
       a: this.a.index,
       b: this.b.index,
-      verdict: this.#verdict(),
+      verdict,
       onlyInA: onlyInA.count,
       onlyInB: onlyInB.count,
       changed: changed.count,
+      // After a fork, B's later writes are no lag: choosing A would lose them.
+      ...(verdict === 'diverged' &&
+        this.#later?.first &&
+        this.#history() === 'continued' && {
+          unexplained: {
+            onlyInA: onlyInA.unexplainedCount,
+            onlyInB: onlyInB.unexplainedCount,
+            changed: changed.unexplainedCount,
+          },
+        }),
       examples: { onlyInA: onlyInA.examples, onlyInB: onlyInB.examples, changed: changed.examples },
     };
   }
@@ -106,21 +118,28 @@ export class Differences {
     const tally = this.#tallies[kind];
     const examples = isExplained ? tally.explained : tally.unexplained;
     tally.count++;
+    if (!isExplained) tally.unexplainedCount++;
     if (examples.length < MAX_EXAMPLES) examples.push(path);
+  }
+
+  /** How B's log relates to A's last transaction, if it shows that. */
+  #history(): 'continued' | 'separate' | undefined {
+    const { zxid, last } = this.a.state;
+    const { before, first } = this.#later ?? {};
+    if (before?.zxid !== zxid) return last && first?.zxid === zxid + 1n ? 'continued' : undefined;
+    // If one zxid stands for two transactions, the histories are separate.
+    return last && (before.time !== last.time || before.session !== last.session) ? 'separate' : 'continued';
   }
 
   #verdict(): ZnodeComparison['verdict'] {
     if (this.isUnreliable) return 'unknown';
-    if (!this.needsReading) return 'same';
     const [a, b, later] = [this.a.state, this.b.state, this.#later];
+    if (!this.needsReading) return a.isComplete && b.isComplete ? 'same' : 'unknown';
     if (!later || !a.isExact || !b.isExact) return 'unknown';
-    const twin = later.before?.zxid === a.zxid ? later.before : undefined;
-    // One zxid stands for two transactions, so the histories are separate.
-    if (twin && a.last && (twin.time !== a.last.time || twin.session !== a.last.session)) return 'diverged';
+    if (this.#history() === 'separate') return 'diverged';
     if (later.hasGap || later.zxid !== b.zxid || this.#hasUnloggedWrite) return 'unknown';
-    const continuesA = twin !== undefined || (a.last !== undefined && later.first?.zxid === a.zxid + 1n);
-    if (Object.values(this.#tallies).every(({ unexplained }) => unexplained.length === 0))
-      return continuesA ? 'behind' : 'unknown';
+    if (Object.values(this.#tallies).every(({ unexplainedCount }) => unexplainedCount === 0))
+      return this.#history() === 'continued' ? 'behind' : 'unknown';
     // A snapshot without its transactions may have any part of the changes that came while it was written.
     return a.last && b.last ? 'diverged' : 'unknown';
   }

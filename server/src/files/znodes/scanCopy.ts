@@ -38,6 +38,9 @@ export interface CopyState {
   readonly hasTotals: boolean;
   /** True if the znodes are those that the server had at `zxid`, whatever the doubts. */
   readonly isExact: boolean;
+  /** True if it is exact, and nothing suggests that the server had later transactions. */
+  readonly isComplete: boolean;
+  readonly hasGap: boolean;
 }
 
 /** The first zxid of a standalone server, and that of an ensemble. */
@@ -135,5 +138,16 @@ function stateOf(
   else if (snapshot && !last && zxid > 0n)
     doubts.push(t('The transaction logs do not reach {0}, so later changes may be missing.', snapshot.name));
   const isExact = hasTotals && !replay.hasGap && !ahead;
-  return { snapshot, zxid, last, lastTime: last?.time, doubts, hasTotals, isExact };
+  const isComplete = isExact && last !== undefined && replay.doubts.length === 0;
+  return {
+    snapshot,
+    zxid,
+    last,
+    lastTime: last?.time,
+    doubts,
+    hasTotals,
+    isExact,
+    isComplete,
+    hasGap: replay.hasGap,
+  };
 }

@@ -7,7 +7,12 @@ import { readZxid } from '../../../zookeeper/ids.ts';
 import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
-import { directoriesAt, isTemporary } from '../../../facts/setup/installation.ts';
+import {
+  directoriesAt,
+  directoryChangesOf,
+  isTemporary,
+  snapshotReadAt,
+} from '../../../facts/setup/directories.ts';
 import { findEmptied } from '../../../facts/storage/emptied.ts';
 import {
   type ZxidPosition,
@@ -30,7 +35,7 @@ export const lostWrites: Rule = {
   doc: {
     title: 'Committed writes were lost',
     evidence:
-      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
+      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The loss is probable if the leader started with another `dataLogDir`, and replayed no transaction after its snapshot. Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
     lookalike:
       'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader. A new ensemble at the address of an old one also refuses its clients.',
     fix: 'Restart no client yet. [Restore](#restore) the data from a server that has not joined since, or from a backup. After a change of directory, [repair the files](#repair-the-files): go back to the former one, and set later snapshots aside. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
@@ -40,7 +45,11 @@ export const lostWrites: Rule = {
     const [first, last] = [rollbacks[0], rollbacks.at(-1)];
     if (!first || !last) return (await likelyLoss(cluster)) ?? possibleLoss(cluster);
     const ownRollbacks = rollbacks.filter(({ source }) => source === 'own');
-    const main = ownRollbacks[0] ?? first;
+    const earliest = ownRollbacks[0] ?? first;
+    const main =
+      [earliest, ...rollbacks].find(
+        ({ isInferred, resumed }) => !isInferred && resumed.zxid === earliest.resumed.zxid,
+      ) ?? earliest;
     const truncated = rollbacks.filter(({ resumed }) => resumed.line.kind === 'truncating-log');
     const servers = serversIn(rollbacks);
     const changes = await Promise.all(rollbacks.map(changedDirectories));
@@ -50,7 +59,7 @@ export const lostWrites: Rule = {
     );
     return [
       {
-        certainty: 'proven',
+        certainty: main.isInferred ? 'likely' : 'proven',
         from: first.resumed.line.at,
         to: instant(Math.max(last.resumed.line.at, (await findEmptied(cluster))?.until ?? -Infinity)),
         count: Math.max(1, ownRollbacks.length),
@@ -72,7 +81,7 @@ export const lostWrites: Rule = {
                 'That was while the server ran standalone. It has joined an ensemble since, so leave the data as it is.',
               )
             : recover(deployment, main.resumed.zxid, changes.flat(), rollbacks.length === servers.length),
-        evidence: [...evidenceOf(main), evidenceOf(truncated[0] ?? main)[0]],
+        evidence: [...(await evidenceOf(main)), (await evidenceOf(truncated[0] ?? main))[0]],
       },
     ];
   },
@@ -85,9 +94,14 @@ const serversIn = (rollbacks: readonly Rollback[]): Server[] =>
 
 const zxidOf = ({ zxid }: ZxidPosition): string => readZxid(zxid).zxid;
 
-function rollbackText({ committed, resumed, source }: Rollback): string {
+function rollbackText({ committed, resumed, source, isInferred }: Rollback): string {
   const name = capitalised(serverName(resumed.line.server));
   const [committedZxid, resumedZxid] = [zxidOf(committed), zxidOf(resumed)];
+  if (isInferred)
+    return t(
+      'The service resumed from the snapshot at zxid {0}, and replayed no later transaction.',
+      resumedZxid,
+    );
   if (source === 'leader')
     return t(
       "{0} had reached at least zxid {1}, but took over a leader's data that ends at {2}.",
@@ -119,8 +133,18 @@ function rollbackText({ committed, resumed, source }: Rollback): string {
       );
 }
 
-function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] {
-  const name = serverName(resumed.line.server);
+async function evidenceOf({ committed, resumed, isInferred }: Rollback): Promise<(Evidence | undefined)[]> {
+  const { server, at } = resumed.line;
+  const name = serverName(server);
+  if (isInferred) {
+    const change = (await directoryChangesOf(server)).find((line) => line.at > committed.line.at);
+    const snapshot = await snapshotReadAt(server, at);
+    return [
+      change && asEvidence(change, t('{0} started with another directory', name)),
+      snapshot && asEvidence(snapshot, t('{0} loaded this snapshot', name)),
+      asEvidence(resumed.line, t('{0} had no later transaction', name)),
+    ];
+  }
   return [
     asEvidence(resumed.line, t('{0} went back to zxid {1}', name, zxidOf(resumed))),
     asEvidence(committed.line, t('{0} had reached zxid {1}', name, zxidOf(committed))),
@@ -129,16 +153,15 @@ function evidenceOf({ committed, resumed }: Rollback): (Evidence | undefined)[] 
 
 /** Says why the data was missing, if the directories show that. */
 async function explainLoss(
-  { resumed: { line, zxid } }: Rollback,
+  { resumed: { line, zxid }, isInferred }: Rollback,
   change: DirectoryChange | undefined,
 ): Promise<string> {
-  if (change)
-    return t(
-      'Committed data was lost when {0} changed from {1} to {2}.',
-      change.key,
-      quoteLog(change.from),
-      quoteLog(change.to),
-    );
+  if (change) {
+    const values = [change.key, quoteLog(change.from), quoteLog(change.to)];
+    return isInferred
+      ? t('Committed data was probably lost when {0} changed from {1} to {2}.', ...values)
+      : t('Committed data was lost when {0} changed from {1} to {2}.', ...values);
+  }
   return zxid === 0n && isTemporary((await directoriesAt(line.server, line.at)).dataDir)
     ? t('Committed data was lost, possibly because dataDir is in /tmp, which the system clears.')
     : t('Committed data was lost.');

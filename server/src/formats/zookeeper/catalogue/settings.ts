@@ -36,7 +36,7 @@ export const settings = [
     meaning:
       'Shows the timing settings in effect. This is logged whenever the server takes on a role, not only at startup.',
     distinctive: true,
-    describesServer: true,
+    scan: true,
   },
   {
     id: 'S08',
