@@ -16,6 +16,7 @@ import { DATA, SPARE_DISK } from './server.mjs';
  * @property {Server} [chosen] the server whose data is kept, unless a backup has more
  * @property {string} [backup] the folder of the backup that was compared
  * @property {boolean} [skipsStep] set if the advice says to leave out the rest of a step
+ * @property {boolean} [skipsNext] set if it says to leave out the next step too
  * @property {boolean} [skipsToEnd] set if the advice says to go to its last step
  */
 
@@ -124,7 +125,15 @@ export const dataHandlers = [
     act: (task) => runOnEach(task, task.takeCommand().replace('BACKUP_OF_DATA_DIR', BACKUP)),
   },
   {
-    sentence: /^Choose the server that has the data to keep/,
+    sentence: /^Skip this step and the next, unless data that you need was lost on (.+)\.$/,
+    act(task, names) {
+      const { notes } = task;
+      const hasAll = serversNamed(task, names).every((server) => isComplete(task, notes.znodes.get(server)));
+      notes.skipsStep = notes.skipsNext = hasAll;
+    },
+  },
+  {
+    sentence: /^Choose the server that (?:has the data to keep|still has the lost data)/,
     async act(task) {
       const { ensemble, workload } = task.lab;
       const [best, markers] = bestNoted(task);
@@ -189,19 +198,27 @@ export const dataHandlers = [
       const isWanted = (folder) =>
         !task.words.includes('Leave out the directories') ||
         foldersOf(servers[0], 'dataLogDir').includes(folder);
-      const command = task.notes.copyCommand.replace(/\/\S+version-2/g, (folder) =>
+      task.notes.copyCommand = task.notes.copyCommand.replace(/\/\S+version-2/g, (folder) =>
         isWanted(folder) ? folder : '',
       );
-      task.notes.copies = await takeCopies(task.lab.ensemble, command, servers);
+      task.notes.copies = await takeCopies(task.lab.ensemble, task.notes.copyCommand, servers);
     },
   },
   {
     sentence: /^It worked if the new cop.+ the znodes that you noted/,
     async act(task) {
-      const { folder, archives } = task.notes.copies;
-      if ((await compareCopies(folder, task.takeCommand())).includes('diverged'))
-        throw new Error('The new copies have diverged');
-      for (const [server, archive] of archives)
+      const { lab, notes } = task;
+      const command = task.takeCommand();
+      let verdicts = await compareCopies(notes.copies.folder, command);
+      if (verdicts.includes('unknown') && task.words.includes('copy again after a write')) {
+        const servers = [...notes.copies.archives.keys()];
+        await lab.workload.createMarkers(servers[0], 1);
+        notes.copies = await takeCopies(lab.ensemble, notes.copyCommand, servers);
+        verdicts = await compareCopies(notes.copies.folder, command);
+      }
+      if (verdicts.some((verdict) => verdict !== 'same' && verdict !== 'behind'))
+        throw new Error(`The new copies are ${verdicts.join(', ')}`);
+      for (const [server, archive] of notes.copies.archives)
         if (!isComplete(task, await markersIn(archive)))
           throw new Error(`${server.name} has less data than was noted`);
     },
@@ -231,11 +248,15 @@ export const dataHandlers = [
     sentence: /^The server with the data to keep must run first|^Once the server with that data listens/,
     act: nothingToDo,
   },
+  {
+    sentence: / missed a restart of the other servers\.$|^If those came back with older data, /,
+    act: nothingToDo,
+  },
   { sentence: /^Do not start .+ yet: |^Restart no (?:client|broker) /, act: nothingToDo },
   // An earlier sentence or the command of the same step covers these.
   {
     sentence:
-      /^(?:Include the former|Leave out the directories|For that, stop it,|If version-2 is still there, leave it) /,
+      /^(?:If that stays unknown,|Include the former|Leave out the directories|For that, stop it,|If version-2 is still there, leave it) /,
     act: nothingToDo,
   },
   // The lab knows why data is missing, has a backup, and its clients remember no zxid.

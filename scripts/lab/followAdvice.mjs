@@ -68,6 +68,10 @@ export async function followAdvice(cause, lab, faultHandlers) {
   if (!cause.steps?.length) return { startedSteps, failure: 'The cause has no steps' };
   for (const [index, step] of cause.steps.entries()) {
     if (notes.skipsToEnd && index < cause.steps.length - 1) continue;
+    if (notes.skipsNext) {
+      notes.skipsNext = false;
+      continue;
+    }
     notes.skipsToEnd = false;
     notes.skipsStep = false;
     console.log(`  ${index + 1}. ${step.words}${step.risk ? ` [${step.risk}]` : ''}`);

@@ -105,8 +105,18 @@ const processHandlers = [
   },
   {
     sentence:
-      /^(?:Start|Unless the stop was intended, start) (?:the server|all servers|servers? [\d, and]+|zk\d)\.$/,
-    act: (task) => runOnEach(task, 'zkServer.sh start'),
+      /^(?:Start|Unless the stop was intended, start) (the server|all servers|servers? [\d, and]+|zk\d)\.$/,
+    act: (task, names) =>
+      runOnEach(
+        {
+          ...task,
+          servers:
+            /\d/.test(names) && !task.words.includes(' first in this step')
+              ? serversNamed(task, names)
+              : task.servers,
+        },
+        'zkServer.sh start',
+      ),
   },
   { sentence: /^Restart (?:the server\b|all servers|servers? \d|zk\d)/, act: restart },
   {

@@ -1,4 +1,4 @@
-// Faults for the lab: one follower freezes again and again under a short timeout.
+// Faults for the lab: followers drop out again and again under a short timeout.
 import { DATA } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 
@@ -11,6 +11,17 @@ const countElections = (server) => server.log().split('New election').length;
 /** @param {import('../ensemble.mjs').Ensemble} ensemble */
 const findFollower = async (ensemble) => ensemble.servers[(await ensemble.modes()).indexOf('follower')];
 
+/** @param {import('../ensemble.mjs').Ensemble} ensemble @param {number} limitMs tickTime × syncLimit */
+function setLimit({ servers }, limitMs) {
+  const settings = {
+    tickTime: TICK_MS,
+    syncLimit: limitMs / TICK_MS,
+    initLimit: 100,
+    maxSessionTimeout: 40_000,
+  };
+  for (const server of servers) for (const [key, value] of Object.entries(settings)) server.set(key, value);
+}
+
 /** @param {number} limitMs tickTime × syncLimit @returns {import('./index.mjs').Fault} */
 function dropoutsUnder(limitMs) {
   const freeze = (server) =>
@@ -22,16 +33,7 @@ function dropoutsUnder(limitMs) {
     name: `dropouts-${limitMs}ms`,
     title: `One follower freezes ${DROPOUTS} times, and tickTime × syncLimit is ${limitMs / 1000} s`,
     cause: 'frozen/process',
-    prepare({ ensemble }) {
-      const settings = {
-        tickTime: TICK_MS,
-        syncLimit: limitMs / TICK_MS,
-        initLimit: 100,
-        maxSessionTimeout: 40_000,
-      };
-      for (const server of ensemble.servers)
-        for (const [key, value] of Object.entries(settings)) server.set(key, value);
-    },
+    prepare: ({ ensemble }) => setLimit(ensemble, limitMs),
     async provoke({ ensemble }) {
       follower = await findFollower(ensemble);
       for (let count = 0; count < DROPOUTS; count++) {
@@ -69,4 +71,53 @@ function dropoutsUnder(limitMs) {
   };
 }
 
-export const dropoutFaults = [400, 1000, 2000].map(dropoutsUnder);
+/** @returns {import('./index.mjs').Fault} */
+function lossyLeader() {
+  const limitMs = 3000;
+  let leader;
+  return {
+    name: 'leader-loses-packets',
+    title: "The leader's host loses packets in bursts, so that each of four healthy followers drops out",
+    cause: 'network/timeout',
+    servers: 5,
+    prepare({ ensemble }) {
+      setLimit(ensemble, limitMs);
+      for (const server of ensemble.servers) server.set('admin.enableServer', 'false');
+    },
+    async provoke({ ensemble }) {
+      leader = await ensemble.leader();
+      const followers = ensemble.servers.filter((server) => server !== leader);
+      // No burst hits more than two links, so the leader keeps its quorum.
+      for (const burst of [[0], [2], [1, 3], [2], [3], [0]]) {
+        await sleep(6000 + Math.random() * 6000);
+        const elections = new Map(burst.map((index) => [followers[index], countElections(followers[index])]));
+        await leader.cutLinks([...elections.keys()]);
+        await waitUntil('the links time out', () =>
+          [...elections].every(([server, count]) => countElections(server) > count),
+        );
+        await sleep(Math.random() * 1000);
+        await leader.repairLinks([...elections.keys()]);
+        for (const server of elections.keys()) await waitUntil(`${server.name} rejoins`, () => server.mode());
+      }
+    },
+    checkAnswer({ summary: [{ words }] }) {
+      const lists = words.split('. ')[0].match(/\bservers? \d(?:(?:, | and )\d)*/gi) ?? [];
+      const ids = lists.join().match(/\d/g) ?? [];
+      // A sentence about one follower also mentions the leader, but does not single it out.
+      const isRight = ids[0] === String(leader.id) || new Set(ids).size === 5;
+      return isRight ? undefined : `The first sentence does not point to server ${leader.id}: ${words}`;
+    },
+    handlers: [
+      {
+        sentence: /^Check .*\bnetwork\b/,
+        act({ words }) {
+          if (!words.includes(`server ${leader.id}`)) throw new Error('It checks only healthy hosts');
+        },
+      },
+      // The bursts are over, so there is nothing to capture.
+      { sentence: /^To see packet loss next time, /, act: ({ takeCommand }) => takeCommand() },
+    ],
+  };
+}
+
+export const dropoutFaults = [...[400, 1000, 2000].map(dropoutsUnder), lossyLeader()];

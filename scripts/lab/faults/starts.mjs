@@ -1,10 +1,39 @@
-// Faults for the lab: ensembles without a quorum, in which a careless start loses data.
+// Faults for the lab: ensembles in which a careless start loses data.
 import { nothingToDo, runOnEach } from '../sentenceHandlers.mjs';
 import { DATA, SPARE_DISK } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 
 const LOG_DIR = '/srv/zookeeper/transactions';
 const MOUNT = `mount --bind ${SPARE_DISK} ${LOG_DIR}`;
+
+const SKIP_COLLECTION = {
+  sentence: /^If this was not planned, collect |^They show what ended|^Leave out a server that runs/,
+  act: nothingToDo,
+};
+
+/**
+ * All servers stop, and two come back. Their logs look alike with and without a restore, so one advice must fit both.
+ * @param {string} name @param {string} title @param {boolean} isRestored @returns {import('./index.mjs').Fault}
+ */
+const missedRestart = (name, title, isRestored) => ({
+  name,
+  title,
+  cause: 'ended/unclear',
+  async provoke({ ensemble, workload }) {
+    const leader = await ensemble.leader();
+    const others = ensemble.servers.filter((server) => server !== leader);
+    await sleep(3000);
+    for (const server of others) await server.runOrThrow(`cp -a ${DATA}/version-2 ${SPARE_DISK}`);
+    await workload.createMarkers(leader, 50);
+    await Promise.all(ensemble.servers.map((server) => server.stop()));
+    for (const server of isRestored ? others : [])
+      await server.runOrThrow(`rm -r ${DATA}/version-2 && cp -a ${SPARE_DISK}/version-2 ${DATA}`);
+    await ensemble.start(others);
+    if (!isRestored) await workload.createMarkers(others[0], 50);
+    await sleep(10_000);
+  },
+  handlers: [SKIP_COLLECTION],
+});
 
 /** @type {import('./index.mjs').Fault[]} */
 export const startFaults = [
@@ -53,11 +82,16 @@ export const startFaults = [
     },
     // The first incident is that of the stale server, whose start can lose the later markers.
     chooseCause: ({ incidents }) => incidents[0]?.cause,
-    handlers: [
-      {
-        sentence: /^If this was not planned, collect |^They show what ended|^Leave out a server that runs/,
-        act: nothingToDo,
-      },
-    ],
+    handlers: [SKIP_COLLECTION],
   },
+  missedRestart(
+    'old-backup',
+    'Two servers are restored from an old backup, and the third is down with the later writes',
+    true,
+  ),
+  missedRestart(
+    'missed-restart',
+    'Two servers restart with their data and take new writes, while the third is down',
+    false,
+  ),
 ];
