@@ -347,8 +347,8 @@ describe('the warnings that are already reported as a problem', () => {
     ).out;
   };
 
-  it('are not listed again as repeats', async () => {
-    assert.doesNotMatch(await incidentsOutput('hardCountLimit'), /What repeats/);
-    assert.match(await incidentsOutput('softCountLimit'), /What repeats/);
+  it('are counted like those that are not', async () => {
+    assert.match(await incidentsOutput('hardCountLimit'), /^Quota exceeded +4 /m);
+    assert.match(await incidentsOutput('softCountLimit'), /^Quota exceeded +4 /m);
   });
 });

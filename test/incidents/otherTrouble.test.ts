@@ -79,13 +79,13 @@ describe('an explained incident', () => {
   it('does not hide a later stall or later warnings', async () => {
     const warnings = [1, 2, 3].map((second) => `10:03:0${second} WARN Plugin: Lookup took ${second}0 s`);
     const text = await textOf(besideIncident([...warnings, fsync('10:04:00', 8_000)]), 'incidents');
-    assert.match(text, /An fsync on server 2 took 8 s.*What repeats.*3× Lookup took/);
+    assert.match(text, /An fsync on server 2 took 8 s.*Not explained.*3× Lookup took/);
   });
 
   it('accounts for its own warnings', async () => {
     const warning = '10:02:00.050 WARN QuorumCnxManager: Interrupting SendWorker';
     const files = ensemble({ 1: [starts('10:02:00'), follows('10:02:01')], 2: [warning, warning, warning] });
-    assert.doesNotMatch(await textOf(files, 'incidents'), /What repeats/);
+    assert.doesNotMatch(await textOf(files, 'incidents'), /Not explained/);
   });
 });
 

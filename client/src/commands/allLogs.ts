@@ -18,13 +18,14 @@ export type AllLogsTarget =
   | LineArgument
   | IncidentBranch
   | PageTarget
-  | (Omit<Anchor, 'at'> & { readonly around: number });
+  | (Omit<Anchor, 'at'> & Pick<LogFilter, 'counted'> & { readonly around: number });
 
 const anchorOf = ({ uri, line, instant }: LogLineAnswer): Anchor => ({ uri, line, at: instant });
 
 /**
  * Runs "Show All Logs". It ends a search, which would hide what happened around the target. Without a place, it
- * opens at the most important finding. From a session's page, it searches for that session.
+ * opens at the most important finding. From a session's page, it searches for that session. From a counted
+ * row, it shows those lines.
  */
 export async function showAllLogs(services: Services, target: AllLogsTarget): Promise<void> {
   const { allLogs, incidents } = services;
@@ -33,9 +34,10 @@ export async function showAllLogs(services: Services, target: AllLogsTarget): Pr
   const anchor = await anchorOfTarget(services, target);
   const { filter } = allLogs;
   const grep = target && 'is' in target && target.is === 'session' ? [{ text: target.id }] : [];
+  const counted = target && 'counted' in target ? target.counted : undefined;
   await allLogs.show(
     anchor ?? { at: incidents.answer && leadingFinding(incidents.answer)?.from },
-    isSearch(filter) || grep.length > 0 ? { ...filter, grep, like: [] } : filter,
+    isSearch(filter) || grep.length > 0 || counted ? { ...filter, grep, like: [], counted } : filter,
     hasMoved,
   );
 }

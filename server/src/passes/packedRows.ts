@@ -9,7 +9,7 @@ import type { KindColumn, ScanTable, TableRow } from './scanTable.ts';
 export type PackedTable = ReadonlyMap<string, Omit<KindColumn, 'rows'> & { readonly rows: PackedRows }>;
 
 interface PackedRows {
-  /** For each row: its line, last line, byte offset, timestamp, count, and the index of its content. */
+  /** For each row: its line, last line, byte offset, timestamp, count, the index of its content, and `toLast`. */
   readonly numbers: Float64Array;
   /** The JSON of {@link Contents}, in UTF-8. */
   readonly json: Uint8Array;
@@ -24,7 +24,7 @@ interface Contents {
   readonly contents: number[][];
 }
 
-const NUMBERS_PER_ROW = 6;
+const NUMBERS_PER_ROW = 8;
 
 export const packTable = (table: ScanTable): PackedTable =>
   new Map(
@@ -61,7 +61,7 @@ function packRows(rows: readonly TableRow[]): PackedRows {
   const contents: number[][] = [];
   const numbers = new Float64Array(rows.length * NUMBERS_PER_ROW);
   for (const [at, row] of rows.entries()) {
-    const { level, kind, message, causes, fields } = row;
+    const { level, kind, message, causes, fields, toLast } = row;
     let entry = byFields.get(fields);
     if (entry?.message !== message) {
       const content = [indexOf(level), indexOf(kind), indexOf(message), indexOf(causes?.join('\n'))];
@@ -70,7 +70,16 @@ function packRows(rows: readonly TableRow[]): PackedRows {
       byFields.set(fields, entry);
     }
     numbers.set(
-      [row.line, row.endLine, row.byteOffset, row.stamp, row.count, entry.index],
+      [
+        row.line,
+        row.endLine,
+        row.byteOffset,
+        row.stamp,
+        row.count,
+        entry.index,
+        toLast?.lines ?? 0,
+        toLast?.ms ?? 0,
+      ],
       at * NUMBERS_PER_ROW,
     );
   }
@@ -103,6 +112,7 @@ function unpackRows({ numbers, json }: PackedRows): TableRow[] {
       count: numbers[at + 4] ?? 1,
     };
     const [level, kind, causes] = [textAt(content[0]), textAt(content[1]), textAt(content[3])];
+    if (row.count > 1) row.toLast = { lines: numbers[at + 6] ?? 0, ms: numbers[at + 7] ?? 0 };
     if (level) row.level = level as Level;
     if (kind) row.kind = kind;
     if (causes !== undefined) row.causes = causes.split('\n');

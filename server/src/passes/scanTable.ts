@@ -9,6 +9,8 @@ export interface TableRow extends Pick<
 > {
   /** How many lines it represents. More than 1 only for frequent messages, which are merged per second. */
   readonly count: number;
+  /** If it represents several lines: the distance to the last. */
+  readonly toLast?: { readonly lines: number; readonly ms: number };
 }
 
 /** The position before which the row limit dropped records. After it, none is missing. */

@@ -182,7 +182,7 @@ class TextSearch {
     const stamp = header.stamp();
     if (!Number.isFinite(stamp)) return !Number.isNaN(stamp);
     this.#first ??= stamp;
-    if (mode === 'counted' && table.addToLast(names, stamp)) return false;
+    if (mode === 'counted' && table.addToLast(names, stamp, header.line)) return false;
     if (!this.#detector.isBurst(stamp)) this.outsideBursts++;
     else if (!this.#skipsBursts) this.#inBursts++;
     else {
@@ -236,10 +236,11 @@ class PartTable {
   /**
    * Adds a line to the count of the last row, if that is less than a second older. Returns whether it did.
    */
-  addToLast([name = '']: readonly string[], stamp: Stamp): boolean {
+  addToLast([name = '']: readonly string[], stamp: Stamp, line: number): boolean {
     const last = this.#columns.get(name)?.rows.at(-1);
     if (!last || stamp < last.stamp || stamp - last.stamp >= 1_000) return false;
     last.count++;
+    last.toLast = { lines: line - last.line, ms: stamp - last.stamp };
     return true;
   }
 

@@ -1,10 +1,12 @@
 import type { Change, Verdict } from './changes.ts';
 import type { IncidentLine } from './incidentLine.ts';
+import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
+import type { LogExtent, LogLineCount } from './logLines.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
-export type { Change, IncidentLine, LineLocation, Verdict };
+export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
 /** Asks for the incidents of the cluster, optionally between two instants. */
 export interface IncidentsParams {
@@ -25,6 +27,9 @@ export interface IncidentsAnswer {
   problems: Problem[];
   /** Repeated warnings and errors, most notable first. */
   patterns: Pattern[];
+  /** The counted log lines, the most serious first. */
+  logLines?: LogLineCount[];
+  extents?: LogExtent[];
   /** Present if all logs are excerpts: short with gaps, or a few lines of one process about one event. */
   fromExcerpts?: true;
   /** Present if the only input is notes, a paste or a short file, and has lines about ZooKeeper. */
@@ -167,6 +172,8 @@ export interface Incident {
   remark?: Pick<IncidentCause, 'words' | 'fix' | 'steps'>;
   /** The outage of each affected server: the one at fault first, then the others in time order. */
   outages: Outage[];
+  /** The bounds of the longest outage. `atMostMs` is absent if the logs set no upper one. */
+  longestOutage?: { atLeastMs: number; atMostMs?: number };
   /** How long writes were impossible, in ms. */
   noWritesMs: number;
   /** The bounds of that time between `from` and `to`. Absent if no server was out, or the start or end is unknown. */
@@ -223,6 +230,8 @@ export interface Problem {
   from: number;
   to: number;
   count: number;
+  /** Present if `count` counts log lines. Otherwise it counts how often the fault occurred. */
+  unit?: 'lines';
   /** Present when only a part of large logs was counted. */
   atLeast?: true;
   /** Present if its lines have no time. `from` and `to` are then 0. */
@@ -333,17 +342,6 @@ export interface IncidentCause {
   fixedAt?: number;
   /** A ZooKeeper bug that matches the logs and the version. */
   knownBug?: KnownBug;
-}
-
-export interface KnownBug {
-  /** `ZOOKEEPER-4394`. */
-  id: string;
-  /** The first release with the fix on each branch. Empty if the behaviour is intended, so has no fix. */
-  fixedIn: string[];
-  /** Describes the bug, and how certain the match is. */
-  words: string;
-  /** The log line that identifies the bug. */
-  at: LineLocation;
 }
 
 /** What a step puts at risk: data, availability or security. */

@@ -36,6 +36,8 @@ export interface LogFilter {
   /** Templates of messages: see {@link LogLineAnswer.template}. */
   like?: string[];
   unlike?: string[];
+  /** A row of the counted log lines. */
+  counted?: { id: string; label: string } | undefined;
 }
 
 /** Returns the level that a user named in any case, or undefined if there is none like it. */
@@ -43,7 +45,8 @@ export const parseLevel = (name: string): LogFilter['level'] =>
   FILTER_LEVELS.find((level) => level === name.toUpperCase().replace('WARNING', 'WARN'));
 
 /** Whether a filter asks for particular messages. */
-export const isSearch = ({ grep = [], like = [] }: LogFilter): boolean => grep.length + like.length > 0;
+export const isSearch = ({ grep = [], like = [], counted }: LogFilter): boolean =>
+  grep.length + like.length > 0 || counted !== undefined;
 
 /** Asks for the records of all logs, in order of true time. */
 export interface MergedParams {

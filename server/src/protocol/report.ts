@@ -10,6 +10,7 @@ import type {
   ServerName,
   PauseOrFreeze,
 } from './incidents.ts';
+import type { LogLineCount } from './logLines.ts';
 import type { NotedLine, NotesLead, NotesParams } from './notes.ts';
 import type { ClientLane } from './session.ts';
 import type { RoleSpan } from './timeline.ts';
@@ -59,6 +60,8 @@ export interface Report {
    * these logs, not only this report's.
    */
   patterns: Pattern[];
+  /** The counted log lines of the requested period. */
+  logLines?: LogLineCount[];
   ensembles: EnsembleName[];
   changes: Change[];
   /** How the user's notes begin. Absent from the report on one incident. */

@@ -35,7 +35,7 @@ describe('the table of messages', () => {
     assert.deepEqual(await incidents(snapshot), withoutTables);
   });
 
-  it('gives What repeats the warnings that its search left out', async () => {
+  it('gives the patterns the warnings that its search left out', async () => {
     const [before, after] = await aroundUnusual(new LogFolder(withWarnings(30_000)));
     assert.equal(before.patterns[0]?.atLeast, true);
     assert.deepEqual(

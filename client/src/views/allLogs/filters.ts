@@ -20,7 +20,7 @@ export const withTemplate = (filter: LogFilter, list: 'like' | 'unlike', templat
   const without = (templates: readonly string[] = []): string[] =>
     templates.filter((other) => other !== template);
   return list === 'like'
-    ? { ...filter, like: [template], unlike: without(filter.unlike) }
+    ? { ...filter, like: [template], counted: undefined, unlike: without(filter.unlike) }
     : { ...filter, like: without(filter.like), unlike: [...without(filter.unlike), template] };
 };
 
@@ -70,6 +70,9 @@ function listConditions<Key extends ListKey>(
 
 /** Lists the texts and messages that are searched for, and the texts that are hidden. */
 export const searchConditions = (filter: LogFilter): Condition[] => [
+  ...(filter.counted
+    ? [{ label: filter.counted.label, remove: (other: LogFilter) => ({ ...other, counted: undefined }) }]
+    : []),
   ...listConditions(filter, 'grep', patternText),
   ...listConditions(filter, 'like', templateText),
   ...listConditions(filter, 'hide', (pattern) => t('not {0}', patternText(pattern))),

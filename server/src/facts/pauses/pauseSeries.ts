@@ -9,7 +9,7 @@ import { withMonitorCause } from './gcEvidence.ts';
 import { loggedPausesOf } from './serverPauses.ts';
 
 /** The maximum number of blocks parsed per GC log (2 MiB or more). Only blocks with a long pause count. */
-const MAX_GC_BLOCKS = 64;
+export const MAX_GC_BLOCKS = 64;
 /** How many of the pause monitor's latest reports are examined. */
 const MAX_REPORTS = 500;
 

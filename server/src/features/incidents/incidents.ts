@@ -42,6 +42,7 @@ import { coverageNotes } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { withLastPass } from './lastPass.ts';
 import { lineNotes } from './lineNotes.ts';
+import { countLogLines, findLogExtent } from './logLines.ts';
 import { omissionNotes } from './omissions.ts';
 import { findPatterns, rulesOutAllClear } from './patterns.ts';
 import { areWarningsWorthReading, findProblems } from './problems.ts';
@@ -162,6 +163,8 @@ async function incidentsOfEnsemble(
     ...(totalOutages !== undefined && { totalOutages }),
     problems,
     patterns: patternResult.patterns,
+    logLines: await countLogLines(cluster, { from, to }),
+    extents: await findLogExtent(cluster),
     ...(cluster.coverage.isSparse && { fromExcerpts: true }),
     ...(otherWarnings.length > 0 && { otherWarnings }),
     ensembles: [{ name: cluster.ensemble.name, servers: cluster.members.map(toProtocolName) }],
@@ -268,6 +271,7 @@ async function describeIncident(
     outages: outages
       .toSorted((a, b) => Number(b === primary) - Number(a === primary))
       .map((outage) => toProtocolOutage(outage, cluster)),
+    longestOutage: longestOutageOf(outages, cluster),
     noWritesMs,
     ...(!outages.some(({ isEndUnknown }) => isEndUnknown) &&
       absenceOf(primary, cluster).start !== 'latest' &&
@@ -290,6 +294,20 @@ function countExpiredIn(steps: readonly Interval[], cluster: Cluster): number {
     countedSoFar = soFar;
   }
   return count;
+}
+
+function longestOutageOf(
+  outages: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): NonNullable<Incident['longestOutage']> {
+  let [atLeastMs, atMostMs] = [0, 0];
+  for (const outage of outages) {
+    const { from, to, certain, start, end } = absenceOf(outage, cluster);
+    const mayBeLonger = start === 'latest' || start === 'assumed' || end === 'earliest';
+    atLeastMs = Math.max(atLeastMs, Math.min(certain.to, outage.to) - certain.from);
+    atMostMs = Math.max(atMostMs, mayBeLonger ? Infinity : to - from);
+  }
+  return { atLeastMs, ...(atMostMs < Infinity && { atMostMs }) };
 }
 
 function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {

@@ -34,6 +34,8 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
     }),
     problems,
     patterns: patterns.sort((a, b) => a.rank - b.rank).map(({ pattern }) => pattern),
+    logLines: answers.flatMap(({ logLines = [] }) => logLines),
+    extents: answers.flatMap(({ extents = [] }) => extents),
     ...(answers.every(({ fromExcerpts }) => fromExcerpts) && { fromExcerpts: true }),
     ...(otherWarnings.length > 0 && { otherWarnings }),
     ensembles: answers.flatMap(({ ensembles }) => ensembles),

@@ -1,3 +1,4 @@
+import { isSameLine } from '../../facts/evidence.ts';
 import type { Failure } from '../../zookeeper/exceptions/failure.ts';
 import { GENERAL_FAILURES } from '../../zookeeper/exceptions/generalFailures.ts';
 import { isOwnFault, thrownIn } from '../../zookeeper/exceptions/readException.ts';
@@ -5,7 +6,6 @@ import { explainsErrors } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
-import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, Pattern, Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
@@ -48,48 +48,26 @@ export function isUnexplainedError(pattern: Pattern, { incidents, problems }: In
   return !isCovered(pattern.from) || !isCovered(pattern.to);
 }
 
-/** The warnings that healthy servers log while they start, reconfigure and wait for each other. */
-const STARTUP_WARNING =
-  /^(?:Cannot open channel to .*Connection refused|Unexpected exception, tries=|Got zxid |maxCnxns is not configured|Empty contextPath|Connection broken for id|Interrupt|Send worker leaving|Restarting Leader Election|Clobbering already-set|Either no config or no quorum|skipACL is set)|is relative\. Prepend|ZooKeeperServer not running|contextPath ends with/;
-
-/** The warnings about healthy clients that come and go. */
-const CLIENT_WARNING = /^(?:Unable to read additional data from client|Connection request from old client)/;
-
-const MAX_START_MS = 300_000;
-/** The effects of an outage are logged up to this long before its start, and after its end. */
-const EFFECT_MS = 10_000;
-
-/** Whether a pattern says nothing new, because it belongs to a start or to incidents with a known cause. */
-export function isAccountedFor(pattern: Pattern, findings: IncidentsAndProblems): boolean {
-  const { template, from, to, level } = pattern;
-  const { incidents } = findings;
-  if (incidents.length === 0) return to - from < MAX_START_MS && STARTUP_WARNING.test(template);
-  // Any warning may be the clue to an unknown cause.
-  if (incidents.some(({ cause }) => isUnknownCause(cause)) || isUnexplainedError(pattern, findings))
-    return false;
-  const isRoutine = [STARTUP_WARNING, CLIENT_WARNING, ROUTINE_ERROR].some((known) => known.test(template));
-  if (isRoutine && level === 'WARN') return true;
-  const isEffect = (at: number): boolean =>
-    incidents.some((incident) =>
-      // A server that stays down explains failed connections, but not all else that happens meanwhile.
-      isRoutine || explainsErrors(incident.cause)
-        ? incident.from - EFFECT_MS <= at && (incident.open ?? at <= incident.to + EFFECT_MS)
-        : incident.outages.some((outage) =>
-            [outage.from, outage.to].some((edge) => Math.abs(at - edge) <= EFFECT_MS),
-          ),
-    );
-  // What every start logs also appears at the first one, which is no incident.
-  const perStart = pattern.servers.length + incidents.flatMap(({ outages }) => outages).length;
-  return isEffect(to) && (isEffect(from) || pattern.count <= perStart);
-}
+const isUnknownWarning = ({ unknown, template }: Pattern): boolean =>
+  unknown === true && !ROUTINE_ERROR.test(template) && !thrownIn([template]);
 
 /** Whether a pattern is an unexplained error, or a warning that is not known and comes without an exception. */
 export const rulesOutAllClear = (pattern: Pattern, findings: IncidentsAndProblems): boolean =>
   isUnexplainedError(pattern, findings) ||
-  (pattern.unknown === true &&
-    findings.incidents.length + findings.problems.filter(isOfServers).length === 0 &&
-    !ROUTINE_ERROR.test(pattern.template) &&
-    !thrownIn([pattern.template]));
+  (isUnknownWarning(pattern) &&
+    findings.incidents.length + findings.problems.filter(isOfServers).length === 0);
+
+/** Returns the unexplained errors and the unknown warnings, except those that are quoted as evidence. */
+export function unexplainedPatterns(
+  findings: IncidentsAndProblems & { readonly patterns: readonly Pattern[] },
+): Pattern[] {
+  const quoted = [...findings.incidents, ...findings.problems].flatMap(({ lines }) => lines);
+  return findings.patterns.filter(
+    (pattern) =>
+      (isUnexplainedError(pattern, findings) || isUnknownWarning(pattern)) &&
+      !quoted.some((line) => isSameLine(pattern.at, line)),
+  );
+}
 
 /**
  * Finds the patterns of warnings and errors in a time range. Unexplained errors come first, then messages

@@ -255,6 +255,7 @@ export async function toProtocolProblem(
     from,
     to,
     count,
+    ...((problem.occurrences ?? lines.some((line) => line.count === count)) && { unit: 'lines' }),
     ...(problem.atLeast && { atLeast: true }),
     ...(count >= MIN_CHRONIC_COUNT &&
       servers.some(({ timeoutMs }) => longestStallMs >= timeoutMs / 2) && { chronic: true }),

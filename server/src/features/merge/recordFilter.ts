@@ -15,6 +15,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
+import { countedRecords, type CountedRecords, hasLineIn } from './countedRecords.ts';
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
 import { hasLabelIn, logsOfServer, type MergeSource, withCopies } from './sources.ts';
@@ -35,7 +36,8 @@ export async function withFilter<Result>(
   try {
     const { hidesRoutine, pinned = [] } = options;
     const evidence = hidesRoutine ? await evidenceLines(snapshot) : [];
-    filter = new RecordFilter({ ...options, pinned: [...pinned, ...evidence] }, logs, snapshot);
+    const counted = options.counted && (await countedRecords(options.counted.id, snapshot));
+    filter = new RecordFilter({ ...options, pinned: [...pinned, ...evidence] }, logs, snapshot, counted);
     return await use(filter);
   } catch (error) {
     throw error instanceof PatternError ? new CannotAnswer(error.message) : error;
@@ -66,11 +68,12 @@ export class RecordFilter {
   readonly #isLike: (item: RecordLines) => boolean;
   readonly #isUnlike: (item: RecordLines) => boolean;
   readonly #tracebacksOf = cached(() => new Tracebacks());
+  readonly #counted: CountedRecords | undefined;
   readonly #options: LogFilter;
   readonly #logs: ReadonlySet<DatedLog>;
   readonly #routineTest: (log: DatedLog) => Promise<RecordTest>;
 
-  constructor(options: LogFilter, all: readonly MergeSource[], snapshot: Snapshot) {
+  constructor(options: LogFilter, all: readonly MergeSource[], snapshot: Snapshot, counted?: CountedRecords) {
     const {
       servers = [],
       logs = [],
@@ -85,6 +88,7 @@ export class RecordFilter {
       ofServers.filter(
         (dated) =>
           (logs.length === 0 || withCopies(dated.log, snapshot).some(({ uri }) => mayNameLog(logs, uri))) &&
+          counted?.areIn(dated.log) !== false &&
           !namesLog(notLogs, dated.log.uri) &&
           (notServers.length === 0 || !hasLabelIn(notServers, dated, snapshot)),
       ),
@@ -96,6 +100,7 @@ export class RecordFilter {
       ]),
     );
     this.#options = options;
+    this.#counted = counted;
     this.#isLike = options.like?.length ? storedTemplateTest(options.like) : () => true;
     this.#isUnlike = storedTemplateTest(options.unlike ?? []);
     this.#routineTest = cachedAsync((log: DatedLog) => routineTest(log, () => incidentStarts(snapshot)));
@@ -107,7 +112,11 @@ export class RecordFilter {
   /** Whether a line without a date, a level or a known server may pass. */
   get admitsUndated(): boolean {
     const { servers = [], logs = [], like = [], level } = this.#options;
-    return servers.length + logs.length + like.length === 0 && weightOf(level) <= weightOf('INFO');
+    return (
+      !this.#counted &&
+      servers.length + logs.length + like.length === 0 &&
+      weightOf(level) <= weightOf('INFO')
+    );
   }
 
   /** Whether a search has to parse all of a log, because its bytes may lack the text that is shown. */
@@ -115,10 +124,8 @@ export class RecordFilter {
     return this.#parsedLogs.has(source);
   }
 
-  isPinned({ log }: DatedLog, { line, endLine }: LogRecord): boolean {
-    const lines = this.#pinned.get(log.uri);
-    for (let at = line; lines && at <= endLine; at++) if (lines.has(at)) return true;
-    return false;
+  isPinned({ log }: DatedLog, record: LogRecord): boolean {
+    return hasLineIn(this.#pinned.get(log.uri), record);
   }
 
   includes(log: DatedLog): boolean {
@@ -132,6 +139,9 @@ export class RecordFilter {
     if (this.grep?.mark && !this.parsesWhole(source))
       return isFromOtherProgram(source.log) ? withoutRowPrefix(this.grep.mark) : this.grep.mark;
     if (isDecodedFormat(recognition.format.id) || dialect.isColoured) return undefined;
+    // A mark is matched as Latin-1.
+    const counted = this.#counted?.textsIn(source.log) ?? [];
+    if (counted.length > 0) return anyOf(counted.map((text) => Buffer.from(text).toString('latin1')));
     // Another layout may escape punctuation or spell its levels differently.
     const texts = like.map((template) => longestMatch(template, dialect.headerShape ? WORDS : WORD));
     if (texts.length > 0 && !texts.includes('')) return anyOf(texts);
@@ -151,6 +161,7 @@ export class RecordFilter {
         !namesLog(notLogs, log.log.uri, lines) &&
         weightOf(record.level) >= weightOf(level) &&
         (!isRoutine?.(record) || this.isPinned(log, record)) &&
+        this.#counted?.has(log.log, record) !== false &&
         this.#isLike({ record, lines }) &&
         !this.#isUnlike({ record, lines }),
     );

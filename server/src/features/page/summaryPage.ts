@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { type OutputBlock, type Page } from '../render/blocks.ts';
-import { changeBlocks, patternBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
+import { changeBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
 import {
   answerHeading,
   recordingScriptBlocks,
@@ -28,8 +28,6 @@ export function summaryPage(
       ...omissionBlocks(answer),
       ...overviewBlocks(answer, style, charts),
       ...notes,
-      // Without a finding, these are the warnings that rule out an all-clear.
-      ...(answer.summary.length === 0 ? patternBlocks(answer, withWholeSeconds(style)) : []),
     ],
   };
 }

@@ -68,6 +68,12 @@ function rowsOf(block: OutputBlock): string[][] {
   if ('entry' in block) return [entryLines(block.entry)];
   if ('fields' in block) return [fieldLines(block.fields)];
   if ('rows' in block && block.isDense) return block.rows.map((row) => [`  ${denseLine(row)}`]);
+  if ('footer' in block)
+    return [
+      [...[block.columns, ...block.rows].map((row) => row.map(cellText).join(' | ')), block.footer].filter(
+        Boolean,
+      ),
+    ];
   if ('summary' in block) return [block.summary.flatMap((field) => ('text' in field ? field.text : []))];
   if ('step' in block) return [[`  ${stepLine(block.step)}`]];
   if ('quotes' in block) return block.quotes.map((quote) => [`  ${quoteLine(quote)}`]);
@@ -94,8 +100,10 @@ const fieldLines = (fields: Entry['fields']): string[] =>
 const denseLine = (row: readonly Cell[]): string =>
   [
     ...row.filter((cell) => !isCodeCell(cell)).map(cellText),
-    ...row.filter(isCodeCell).map(({ code }) => markedQuote(code)),
-  ].join('  ');
+    ...row.filter(isCodeCell).map(({ code }) => markedQuoteParts(code)),
+  ]
+    .filter(Boolean)
+    .join('  ');
 
 const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);

@@ -25,8 +25,14 @@ export const linkedText = (...phrases: readonly Phrase[]): LinkedText => ({
 /** Log text in a table. Only HTML shows its tooltip, and only an editor's page has links. */
 export type CodeCell = { readonly code: string } & Pick<Phrase, 'link' | 'tooltip'>;
 
+/** A cell that opens a finding. In an editor it can also run a command. */
+export interface LinkCell {
+  readonly text: string;
+  readonly opens: PageTarget | { readonly command: string };
+}
+
 /** A table cell. `time` stays on one line. */
-export type Cell = string | LinkedText | CodeCell | { readonly time: string };
+export type Cell = string | LinkedText | LinkCell | CodeCell | { readonly time: string };
 
 export const isCodeCell = (cell: Cell): cell is CodeCell => typeof cell !== 'string' && 'code' in cell;
 
@@ -40,7 +46,7 @@ export interface Quote {
   readonly isCause?: boolean;
   /** True if the line is no evidence, so its own text matters more than the note. */
   readonly isUnusual?: boolean;
-  /** For example `zk-1/zookeeper.log:428`. Empty, like `text`, for a row that no quoted line states. */
+  /** For example `zk-1/zookeeper.log:428`. */
   readonly location: string;
   /** The log's own text. */
   readonly text: string;
@@ -130,6 +136,8 @@ export type OutputBlock =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly Cell[])[];
       readonly isDense?: true;
+      /** Set for a table of counts, whose header is its heading: the line about the rows that were left out. */
+      readonly footer?: string;
     }
   | { readonly quotes: readonly Quote[] }
   | { readonly entry: Entry }

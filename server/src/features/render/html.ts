@@ -93,7 +93,7 @@ function renderBlock(block: OutputBlock, links: Links | undefined): string {
   if ('summary' in block) return renderFields(block.summary, 'entry summary', links);
   if ('appendix' in block)
     return `<details><summary>${sentence(block.appendix)}</summary>\n${block.blocks.map((part) => renderBlock(part, links)).join('\n')}</details>`;
-  return 'quotes' in block ? renderQuotes(block.quotes, links) : renderTable(block);
+  return 'quotes' in block ? renderQuotes(block.quotes, links) : renderTable(block, links);
 }
 
 /** A target may contain log text, so an anchor is its hash. */
@@ -196,14 +196,20 @@ function renderStory(quotes: readonly Quote[], links: Links | undefined): string
   return `<table class="story"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
 }
 
-function renderTable({ columns, rows, isDense }: Table & { readonly isDense?: true }): string {
+function renderTable({ columns, rows, isDense, footer }: Extract<OutputBlock, Table>, links?: Links): string {
   const header = columns.map((column) => `<th scope="col">${escapeHtml(column)}</th>`).join('');
-  const body = rows.map((cells) => `<tr>${cells.map(renderCell).join('')}</tr>`);
-  return `<table${isDense ? ' class="dense"' : ''}><thead><tr>${header}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>`;
+  const body = rows.map((cells) => `<tr>${cells.map((cell) => renderCell(cell, links)).join('')}</tr>`);
+  return `<table${isDense ? ' class="dense"' : footer === undefined ? '' : ' class="counts"'}><thead><tr>${header}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>${footer ? `<p>${sentence(footer)}</p>` : ''}`;
 }
 
-function renderCell(cell: Cell): string {
+function renderCell(cell: Cell, links?: Links): string {
   if (typeof cell === 'string') return `<td>${sentence(cell)}</td>`;
+  if ('opens' in cell) {
+    const [{ opens }, text] = [cell, sentence(cell.text)];
+    const link =
+      'command' in opens ? links && opens.command : (links?.toPage(opens) ?? `#${anchorOf(opens)}`);
+    return `<td>${link ? `<a href="${escapeHtml(link)}">${text}</a>` : text}</td>`;
+  }
   if ('text' in cell) return `<td class="phrases">${renderText(cell)}</td>`;
   if ('time' in cell) return `<td class="time">${escapeHtml(cell.time)}</td>`;
   const { link, tooltip } = cell;
@@ -243,6 +249,7 @@ ol { margin: 0; padding-left: 1.3em; } pre { margin: .15rem 0 .3rem; padding: .1
 .story th, .story .time { width: 1%; white-space: nowrap; } .story code { color: var(--soft); } .story p { margin: 0; } .story p > code { margin-left: .4em; }
 .unusual p { color: var(--soft); } .unusual p code { color: var(--text); } .story .place { display: inline-block; width: max-content; max-width: min(15rem, 24vw); }
 .story td:last-child { width: 1%; padding-right: 0; text-align: right; } .story .cause th { color: var(--still); } .cause th, .cause p { font-weight: 600; }
+.counts { margin-top: 1.2rem; } .counts th:first-child { color: var(--text); font-weight: 600; }
 .dense thead { position: absolute; clip-path: inset(50%); } .dense td { padding-block: .1rem; border: 0; }
 .dense td:not(:last-child) { width: 1%; white-space: nowrap; } .dense td:nth-child(-n+2) { color: var(--soft); }
 .dense td:nth-child(2) { max-width: 18em; overflow: hidden; text-overflow: ellipsis; }

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { currentLanguage } from '../../language.ts';
 import { cached } from '../../log/cached.ts';
+import { type Cell, cellText, type OutputBlock } from './blocks.ts';
 import type { Findings } from './findingBlocks.ts';
 import type { OutputStyle } from './incidentBlocks.ts';
 
-// The times and the incident numbers that follow the sentences of an overview.
+// The times and the incident numbers in the rows of an overview.
 
 type Timed = { readonly from: number; readonly undated?: true };
 type WithLines = Findings & { readonly otherWarnings?: readonly { readonly instant: number }[] };
@@ -63,4 +64,42 @@ export function referenceText(numbers: readonly number[]): string {
     range.length > 2 ? `#${range[0]}–${range.at(-1)}` : range.map((number) => `#${number}`),
   );
   return (texts.length > MAX_RANGES ? [...texts.slice(0, MAX_RANGES - 1), '…'] : texts).join(', ');
+}
+
+/** Formats `2023-10-12 09:48`. */
+export function minuteText(at: number, style: OutputStyle): string {
+  const { day, time } = partsOf(at, style);
+  return `${day} ${time.slice(0, 5)}`;
+}
+
+/** Beyond this span, a day without its year is ambiguous. */
+const MAX_SPAN_WITHOUT_YEAR_MS = 300 * 86_400_000;
+
+/** Returns the formatter for the times in an answer's tables: `09:48:39`, `10-12 09:48` or `2023-10-12 09:48`. */
+export function columnTime(findings: Findings, style: OutputStyle): (at: number) => string {
+  const { extents = [], logLines = [] } = findings;
+  const instants = [...spanOf(findings), ...[...extents, ...logLines].flatMap(({ from, to }) => [from, to])];
+  if (new Set(instants.map((at) => partsOf(at, style).day)).size <= 1) return (at) => partsOf(at, style).time;
+  const hasYear = Math.max(...instants) - Math.min(...instants) > MAX_SPAN_WITHOUT_YEAR_MS;
+  return (at) => minuteText(at, style).slice(hasYear ? 0 : 5);
+}
+
+export const withEnsemble = (
+  text: string,
+  { ensemble }: { readonly ensemble: string },
+  { ensembles }: Findings,
+): string => [text, ensembles.length > 1 && ensemble].filter(Boolean).join(' · ');
+
+/** Builds a table without its empty columns. `omitted` names the rows that had no room. */
+export function countTable(
+  columns: readonly string[],
+  rows: readonly Cell[][],
+  omitted: readonly string[],
+): OutputBlock[] {
+  const isUsed = (_: unknown, column: number): boolean =>
+    rows.some((row) => cellText(row[column] ?? '') !== '');
+  const footer = omitted.length > 0 ? t('Also: {0}', omitted.join(' · ')) : '';
+  return rows.length > 0
+    ? [{ columns: columns.filter(isUsed), rows: rows.map((row) => row.filter(isUsed)), footer }]
+    : [];
 }

@@ -15,6 +15,7 @@ import {
   type OverviewRow,
   type Quote,
 } from './blocks.ts';
+import type { Table } from './tables.ts';
 import { notACommand, wrapLogText, wrapText } from './wrap.ts';
 
 const DEFAULT_WIDTH = 120;
@@ -43,6 +44,7 @@ export function asText(blocks: readonly OutputBlock[]): string {
       'summary' in block ||
       'fields' in block ||
       'overview' in block ||
+      'footer' in block ||
       ('entry' in block && block.entry.prefix !== '' && !('heading' in (blocks[index - 1] ?? {})));
     return [...(needsBlankLine && index > 0 ? [''] : []), ...linesOf(block)];
   });
@@ -58,6 +60,7 @@ function linesOf(block: OutputBlock): string[] {
   if ('entry' in block) return entryLines(block.entry);
   if ('fields' in block) return fieldLines(block.fields, '');
   if ('rows' in block && block.isDense) return denseLines(block.rows);
+  if ('footer' in block) return [...countLines(block), ...(block.footer ? wrap('', block.footer, '  ') : [])];
   if ('step' in block) return stepLines([block.step], '  ', '  ');
   if ('text' in block) return [block.text];
   if ('code' in block) return [`  ${block.code}`];
@@ -119,15 +122,16 @@ const stepLines = (steps: readonly Step[], label: string, continuationIndent: st
 
 /** Writes the role and time of each row, and then its note with the log line below, or else only the log line. */
 function storyLines(quotes: readonly Quote[], label: string, indent: string): string[] {
-  const columns = tableLines(quotes.map(({ role = '', time = '' }) => [role, time]));
+  const hasRoles = quotes.some(({ role }) => role);
+  const columns = tableLines(quotes.map(({ role = '', time = '' }) => (hasRoles ? [role, time] : [time])));
   return quotes.flatMap((quote, index) => {
-    const prefix = `${index === 0 ? label : indent}${columns[index]}  `;
-    const { note, location, text } = quote;
+    const prefix = `${index === 0 ? label : indent}${columns[index] && `${columns[index]}  `}`;
+    const { note, text } = quote;
     if (!note) return prefix + briefLine(quote);
     const hasRoom = lineWidth - textWidth(prefix) >= MIN_COLUMN_WIDTH;
     return [
       ...wrap(prefix, note, hasRoom ? ' '.repeat(textWidth(prefix)) : `${indent}  `),
-      ...(location ? [`${indent}  ${locationAndCount(quote)}  ${text}`] : []),
+      `${indent}  ${locationAndCount(quote)}  ${text}`,
     ];
   });
 }
@@ -158,6 +162,22 @@ function denseLines(rows: readonly (readonly Cell[])[]): string[] {
     return terminalWidth - textWidth(prefix) >= MIN_SENTENCE_WIDTH
       ? wrapLogText(prefix, text, ' '.repeat(textWidth(prefix)), terminalWidth)
       : [prefix, ...wrapLogText('    ', text, '    ', terminalWidth).map(notACommand)];
+  });
+}
+
+/** Writes a table with its header. The cells that do not fit a terminal go on a line below their row. */
+function countLines({ columns, rows }: Table): string[] {
+  const header = columns.map((name, at) =>
+    typeof rows[0]?.[at] === 'object' && 'time' in rows[0][at] ? { time: name } : name,
+  );
+  const all = [header, ...rows];
+  const linesWith = (count: number): string[] => tableLines(all.map((row) => row.slice(0, count)));
+  let count = columns.length;
+  while (count > 1 && linesWith(count).some((line) => textWidth(line.trimEnd()) > terminalWidth)) count--;
+  return linesWith(columns.length).flatMap((whole, index) => {
+    if (textWidth(whole.trimEnd()) <= terminalWidth) return whole;
+    const rest = all[index]?.slice(count).map(cellText).filter(Boolean).join(' · ') ?? '';
+    return [linesWith(count)[index] ?? '', ...(rest ? wrap('    ', rest, '    ') : [])];
   });
 }
 

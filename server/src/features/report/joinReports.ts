@@ -22,6 +22,7 @@ export function joinReports(
     ...(totalOutages !== undefined && parts.some((part) => part.totalOutages) && { totalOutages }),
     problems,
     patterns: parts.flatMap(({ patterns }) => patterns),
+    logLines: parts.flatMap(({ logLines = [] }) => logLines),
     ensembles,
     changes: parts.flatMap(({ changes }) => changes),
     servers: parts.flatMap((part) =>

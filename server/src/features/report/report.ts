@@ -27,6 +27,7 @@ import { highlightsIn } from '../correlate/highlights.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { summarise } from '../findings/summary.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
+import { countLogLines } from '../incidents/logLines.ts';
 import { withLaterOmissions } from '../incidents/omissions.ts';
 import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
 import { findNotesLead } from '../notes/notesLead.ts';
@@ -165,6 +166,12 @@ async function withStoryRows(report: Report, snapshot: Snapshot, control: TaskCo
 const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>
   span !== undefined && span.from <= to && span.to >= from;
 
+/** Leaves a span open where it reaches an end of the servers' logs, because the clients' may go on. */
+const openAtEnds = ({ from, to }: Interval, logs: Interval | undefined): Interval => ({
+  from: from === (logs?.from ?? from) ? instant(-Infinity) : from,
+  to: to === (logs?.to ?? to) ? instant(Infinity) : to,
+});
+
 /** Builds the report on one ensemble. */
 async function ensembleReport(
   snapshot: Snapshot,
@@ -204,6 +211,7 @@ async function ensembleReport(
     ...(all.totalOutages !== undefined && numbered.length > 1 && { totalOutages: all.totalOutages }),
     problems,
     patterns: all.patterns.filter(isWithin),
+    logLines: await countLogLines(cluster, openAtEnds(span, cluster.span)),
     ensembles: all.ensembles,
     changes: (inSpan.changes ?? []).filter(({ instant: at }) => at >= span.from),
     servers: cluster.servers.map((server) =>

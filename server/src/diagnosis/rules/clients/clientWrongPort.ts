@@ -30,7 +30,6 @@ export const clientWrongPort: Rule = {
   },
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
-    const commonFields = { certainty: 'proven', label: t('TLS on one side only') } as const;
     const plainOnTlsPort = await collectMessages(
       cluster,
       (server) => messagesWith(server, 'NotSslRecordException'),
@@ -39,7 +38,8 @@ export const clientWrongPort: Rule = {
     if (plainOnTlsPort)
       problems.push({
         ...problemFields(plainOnTlsPort, t('a client used plain text on the TLS port')),
-        ...commonFields,
+        certainty: 'proven',
+        label: t('Plain text on the TLS port'),
         text: t(
           '{0} refused clients that used plain text on the TLS port.',
           capitalised(formatServerList(plainOnTlsPort.servers)),
@@ -63,7 +63,8 @@ export const clientWrongPort: Rule = {
       const { names, ...subject } = describeClients(tlsOnPlainPort.all);
       problems.push({
         ...problemFields(tlsOnPlainPort, t('a client used TLS on the plain text port')),
-        ...commonFields,
+        certainty: 'proven',
+        label: t('TLS on the plain text port'),
         ...subject,
         text: t(
           '{0} refused {1}, which used TLS on the plain text port.',

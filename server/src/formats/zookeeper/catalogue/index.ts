@@ -46,6 +46,7 @@ export const catalogue: readonly CatalogueRow[] = subjects.flatMap(({ rows }: Su
 /** Exception texts that the scan searches for in the whole log. They may appear below any message. */
 export const SCANNED_EXCEPTIONS = [
   'Too many open files',
+  'No space left on device',
   ': Len error',
   'NotSslRecordException',
   'SSLHandshakeException',

@@ -1,0 +1,98 @@
+import { t } from '@vscode/l10n';
+import { START_ATTEMPTS } from '../../facts/messages/countedMessages.ts';
+import { formatServerList } from '../../facts/names.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { LogExtent, LogLineCount } from '../../protocol/logLines.ts';
+import { roleLabel } from '../../protocol/member.ts';
+import { PAGE_COMMANDS } from '../../protocol/page.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+import { unexplainedPatterns } from '../incidents/patterns.ts';
+import { commandLink } from '../text/markdown.ts';
+import type { Cell, LabelledField, OutputBlock } from './blocks.ts';
+import type { Findings } from './findingBlocks.ts';
+import { locationText, type OutputStyle, quoteSection, textField } from './incidentBlocks.ts';
+import { columnTime, countTable, minuteText, withEnsemble } from './overviewColumns.ts';
+
+// What the logs say by themselves, without a diagnosis.
+
+/** Lays out the counted lines. Counts of excerpts mean nothing, and starts alone are no trouble. */
+export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
+  const { logLines = [], fromExcerpts, ensembles } = findings;
+  if (fromExcerpts || logLines.every(({ id }) => id === START_ATTEMPTS)) return [];
+  const time = columnTime(findings, style);
+  const countOf = ({ count, atLeast }: LogLineCount): string => `${atLeast ? '≥ ' : ''}${count}`;
+  const hasWriters =
+    ensembles.flatMap(({ servers }) => servers).length > 1 ||
+    new Set(logLines.map((row) => row.loggedBy)).size > 2;
+  // Every message gets a row before any gets a second.
+  const firsts = [...listsBy(logLines, ({ id }) => id.split('/')[0]).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
+  const shown = new Set([...new Set([...firsts, ...logLines])].slice(0, style.maxRows));
+  const cellsOf = (row: LogLineCount): Cell[] => [
+    {
+      text: row.label,
+      opens: {
+        command: commandLink(PAGE_COMMANDS.allLogs, {
+          ...row.line,
+          around: row.to,
+          counted: { id: row.id, label: row.label },
+        }),
+      },
+    },
+    { time: countOf(row) },
+    { time: time(row.from) },
+    { time: time(row.to) },
+    { time: row.worstMs === undefined ? '' : formatDuration(row.worstMs) },
+    hasWriters ? withEnsemble(row.loggedBy, row, findings) : '',
+    // A compressed log would be named twice.
+    {
+      text: locationText(row.line, style).replace(/(?<!\.tar)(\.gz)!\/[^/]+(?=:)/, '$1'),
+      opens: { command: commandLink(PAGE_COMMANDS.openLine, row.line) },
+    },
+  ];
+  return countTable(
+    [t('Log lines'), t('Count'), t('First'), t('Last'), t('Worst'), t('Logged by'), t('Worst or last line')],
+    logLines.filter((row) => shown.has(row)).map(cellsOf),
+    logLines.filter((row) => !shown.has(row)).map((row) => `${row.label} ${countOf(row)}×`),
+  );
+}
+
+const MAX_UNEXPLAINED = 3;
+
+/** Quotes the first line of each warning or error that nothing else in the answer accounts for. */
+export const unexplainedBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] =>
+  quoteSection(
+    t('Not explained'),
+    unexplainedPatterns(findings)
+      .slice(0, style.isFull ? undefined : MAX_UNEXPLAINED)
+      .map(({ at, count, atLeast, template, from }) => ({
+        location: locationText(at, style),
+        count,
+        atLeast,
+        text: template,
+        time: columnTime(findings, style)(from),
+      })),
+  );
+
+/** Says which time the logs cover, and how each server's log ends. */
+export function extentFields(findings: Findings, style: OutputStyle): LabelledField[] {
+  const time = columnTime(findings, style);
+  const endOf = ({ at, role }: LogExtent['lastLines'][number]): string =>
+    at === undefined ? t('no log') : role ? t('{0} ({1})', time(at), roleLabel(role)) : time(at);
+  return (findings.extents ?? []).flatMap((extent) => {
+    const { from, to, lastLines, refusedLater: later } = extent;
+    const span = t('{0} to {1}', minuteText(from, style), minuteText(to, style));
+    const ends = Array.from(listsBy(lastLines, endOf), ([end, servers]) =>
+      t('{0}: {1}', formatServerList(servers), end),
+    );
+    return [
+      ...textField(t('Logs'), withEnsemble(`${span} · ${formatDuration(to - from)}`, extent, findings)),
+      ...textField(t('Last line'), ends.join(' · ')),
+      ...textField(
+        t('Afterwards'),
+        later && t('Clients logged a refused connection {0}×, last at {1}.', later.count, time(later.to)),
+      ),
+    ];
+  });
+}
