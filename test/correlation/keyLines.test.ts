@@ -5,9 +5,9 @@ import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { correlationTitle } from '../../client/src/views/labels.ts';
 import {
   causeLinesOf,
-  groupOtherLogs,
-  HIDDEN_LOGS,
-  lineLabel,
+  logsToVisit,
+  pickLayout,
+  searchRows,
   shortMessage,
 } from '../../client/src/views/pickLines.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
@@ -15,10 +15,14 @@ import { formatEvidence } from '../../server/src/features/correlate/evidence.ts'
 import { withWhatHappened } from '../../server/src/features/correlate/whatHappened.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
+import { layOutCorrelation } from '../../server/src/protocol/correlationLayout.ts';
+import { rankLogs } from '../../server/src/protocol/rankLogs.ts';
+import type { UnusualRow } from '../../server/src/protocol/unusual.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { lineText, logText } from '../support/pickRows.ts';
 
 const RECORDED = join(import.meta.dirname, '../../samples/recorded/incident');
 
@@ -39,12 +43,8 @@ const correlateFiles = (files: Record<string, string>): Promise<Correlation> =>
   correlateFrom(new LogFolder(files).path, 'zk-1/zookeeper.log', 1);
 
 const nameOf = (uri: string): string => uri.split('/').slice(-2).join('/');
-const keyLabels = (answer: Correlation): string[] =>
-  (answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer));
-const otherLogNames = (answer: Correlation, unfolded: string[] = []): string[] =>
-  groupOtherLogs(answer, new Set(unfolded)).shown.map((log) =>
-    'parts' in log ? log.words : nameOf(log.uri),
-  );
+const keyLabels = (answer: Correlation): string[] => layOutCorrelation(answer).lines.map(lineText);
+const otherLogNames = (answer: Correlation): string[] => rankLogs(answer).map(({ uri }) => nameOf(uri));
 
 /** Returns the GC log line of a pause of `ms` that ends at the time `end`. */
 const pause = (end: string, ms: number): string =>
@@ -72,7 +72,12 @@ describe('the key lines (the most important lines) around a read timeout', () =>
   it('are the same in the terminal and in Copy Evidence', async () => {
     const answer = await request;
     const locations = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
-    assert.deepEqual(formatEvidence(answer, 'text', nameOf).match(/(?<=^ {14})\S+:\d+/gm), locations);
+    assert.deepEqual(
+      formatEvidence(answer, 'text', nameOf)
+        .split('\n\n')[2]
+        ?.match(/\S+:\d+(?=\)$)/gm),
+      locations,
+    );
     const copied = formatEvidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
     assert.deepEqual(
       copied?.filter((location) => locations.includes(location)),
@@ -80,18 +85,65 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     );
   });
 
-  it('are followed by a row per other log, hiding duplicates and logs with no nearby line', async () => {
-    const answer = await request;
-    assert.deepEqual(otherLogNames(answer), [
-      'capture/quorum.pcap',
-      'version-2/log.100000001',
-      'apps/backup-b.log',
-      'apps/backup-a.log',
-    ]);
-    const { silent, copies } = groupOtherLogs(answer, new Set());
-    assert.equal(copies.length, 5);
-    assert.equal(otherLogNames(answer, [HIDDEN_LOGS]).length, 4 + copies.length + silent.length);
+  it('leave room in the pick for every server, and no line is there twice', async () => {
+    const { lines, foldedLines, servers, logs } = pickLayout(await request);
+    assert.equal(lines.length + servers.length + logs.length, 8);
+    assert.ok(lines.map(lineText).includes('−9.2 s  server 4  gc.log:201'));
+    assert.deepEqual(
+      servers.map(({ name, host }) => `${name} ${host}`),
+      [1, 2, 3, 4, 5].map((id) => `server ${id} zk-${id}`),
+    );
+    const all = [
+      ...lines,
+      ...foldedLines,
+      ...servers.flatMap(({ line, status }) => (status ? [] : (line ?? []))),
+    ];
+    assert.deepEqual(all.map(({ line = 0 }) => line + 1).sort(), [201, 216, 281, 284, 845]);
   });
+
+  it('stay where they are when unusual rows arrive late', async () => {
+    const answer = await request;
+    const rows = [1, 0, 2].map((rank, line): UnusualRow => {
+      const [instant, text] = [answer.pivot.instant - 9_000 + line, `job ${rank}`];
+      const lines = [{ uri: 'file:///syslog', line, instant, text }];
+      return { kind: 'new', label: 'new', source: '', words: '', count: 1, instant, text, rank, lines };
+    });
+    const waiting = pickLayout(answer, true);
+    const late = pickLayout(
+      { ...answer, before: { rows, omitted: 0, records: 9, troubles: [], notes: [] } },
+      true,
+    );
+    assert.deepEqual([late.lines, late.servers], [waiting.lines, waiting.servers]);
+    assert.equal(late.lateLine?.text, 'job 0');
+    assert.equal(late.foldedLines.length, waiting.foldedLines.length + 2);
+  });
+
+  it('lead on to every other server before any second log', async () => {
+    const answer = await request;
+    const visited = logsToVisit(answer, answer.incident?.cause.at?.uri).map(({ uri }) => nameOf(uri));
+    assert.deepEqual(
+      visited.slice(0, 4),
+      [1, 2, 3, 4].map((id) => `zk-${id}/zookeeper.log`),
+    );
+    assert.ok(!visited.includes('zk-4/gc.log'));
+  });
+});
+
+it("typing in the pick finds a server's logs first, and no other server", () => {
+  const rows = [
+    { label: '−1.2 s  server 5', description: 'Expiring session 0x2', path: 'e/zookeeper.log' },
+    { label: '−9.0 s  server 2', description: 'Full GC', path: 'b/gc.log' },
+    { label: 'server 21', names: ['server 21'], path: 'u/zookeeper.log' },
+    { label: 'server 2', names: ['server 2', '10.0.0.7'], path: 'b/zookeeper.log' },
+  ];
+  const find = (text: string): number[] => searchRows(rows, text).map((row) => rows.indexOf(row));
+  assert.deepEqual(['Server 2', 'b', '10.0.0.7', 'gc full', 'x('].map(find), [
+    [3, 2, 1],
+    [3, 1],
+    [3],
+    [1],
+    [],
+  ]);
 });
 
 describe('the message in a row of the quick pick', () => {
@@ -136,7 +188,7 @@ describe('the ranking of correlated lines', () => {
     ]);
   });
 
-  it('skips routine lines, unless there is no key line or error', async () => {
+  it('skips routine lines', async () => {
     const probe = (time: string): string =>
       zookeeperLine(time, 'Processing ruok command from /10.0.0.9:4100').replace(
         'QuorumPeer',
@@ -148,18 +200,16 @@ describe('the ranking of correlated lines', () => {
       'zk-3/zookeeper.log': probe('10:00:10,002'),
       'zk-4/zookeeper.log': probe('10:00:10,003') + probe('10:00:11,003'),
     };
-    const rows = (answer: Correlation, unfolded: string[] = []): string[] =>
-      groupOtherLogs(answer, new Set(unfolded)).shown.map((log) =>
-        'parts' in log ? log.words : lineLabel(log.uri, log.nearest, answer),
-      );
     const answer = await correlateFiles({
       ...probed,
       'zk-5/zookeeper.log': zookeeperLine('10:00:13,000', 'an unknown failure', 'ERROR'),
     });
-    const probes = ['+2 ms  zk-3  zookeeper.log:1', '+3 ms  zk-4  zookeeper.log:1'];
-    assert.deepEqual(rows(answer), ['+3.0 s  zk-5  zookeeper.log:1', '+2.0 s  zk-2  zookeeper.log:2']);
-    assert.deepEqual(rows(answer, [HIDDEN_LOGS]).slice(2), probes);
-    assert.deepEqual(rows(await correlateFiles(probed)), ['+1 ms  zk-2  zookeeper.log:1', ...probes]);
+    assert.deepEqual(pickLayout(answer).servers.map(logText).slice(-4), [
+      'zk-2  +2.0 s  zookeeper.log:2',
+      'zk-3  only routine',
+      'zk-4  only routine',
+      'zk-5  +3.0 s  zookeeper.log:1',
+    ]);
   });
 
   it('keeps sub-second pauses out of the key lines, and below other logs', async () => {
@@ -180,9 +230,9 @@ describe('the ranking of correlated lines', () => {
           [`zk-${index + 2}/gc.log`, pause(`10:00:09.00${index}`, 20)],
         ]).flat(),
       );
-    const long = otherLogNames(await correlateFiles({ ...pivot, ...servers(6) }));
-    assert.deepEqual(long.slice(6), ['6 GC logs show no long pause near this time']);
-    assert.equal(otherLogNames(await correlateFiles({ ...pivot, ...servers(2) })).length, 4);
+    const long = pickLayout(await correlateFiles({ ...pivot, ...servers(6) }));
+    assert.deepEqual([long.logs.length, long.foldedLogs.length], [0, 6]);
+    assert.equal(pickLayout(await correlateFiles({ ...pivot, ...servers(2) })).logs.length, 2);
   });
 
   it('takes the longest of many pauses of one server', async () => {
@@ -259,8 +309,18 @@ describe('correlating from a line that reports a duration', () => {
 describe('a key line of zoo.cfg', () => {
   it('has no distance in time', async () => {
     const answer = await correlateFiles({ 'zk-1/zookeeper.log': zookeeperLine('10:00:10,000', 'LOOKING') });
-    const [uri, line] = ['file:///logs/zoo.cfg', { line: 8, deltaMs: -7_200 }];
-    assert.equal(lineLabel(uri, { ...line, undated: true }, answer), 'zoo.cfg:9');
-    assert.equal(lineLabel(uri, line, answer), '−7.2 s  zoo.cfg:9');
+    const line = {
+      uri: 'file:///logs/zoo.cfg',
+      line: 8,
+      instant: 0,
+      deltaMs: -7_200,
+      title: '',
+      text: 'a=1',
+      count: 1,
+    };
+    const textWith = (more: object): string =>
+      formatEvidence({ ...answer, keyLines: [{ ...line, ...more }] }, 'text', nameOf);
+    assert.match(textWith({ undated: true }), /^ +a=1/m);
+    assert.match(textWith({}), /^ +−7\.200 s +a=1/m);
   });
 });

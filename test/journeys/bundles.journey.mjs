@@ -61,12 +61,12 @@ export default async (open) => {
     await eventually(
       workbench.pickItems,
       (rows) =>
-        / 0 ms {2}server 9 \(zk-78\) {2}zookeeper\.log:\d+$/.test(
-          rows.find(({ separator }) => separator === 'other logs')?.label,
+        rows.some(
+          ({ label, description }) => label.endsWith('server 9 (zk-78)') && description.startsWith('0 ms'),
         ),
       'the same line in the other folder',
     );
-    await workbench.press('Enter');
+    await workbench.acceptMatch('zk-78');
     await eventually(
       () => page.locator('.editor-group-container.active .monaco-breadcrumb-item').allInnerTexts(),
       ([first, second]) => first?.trim() === 'zk-78' && second?.trim() === 'zookeeper.log',

@@ -44,13 +44,17 @@ export default async (open) => {
 /** @param {import('./quickInput.mjs').PickItem[]} rows */
 function assertSections(rows) {
   const headings = rows.map(({ separator }) => separator);
-  assert.deepEqual(headings.filter(Boolean), ['cause', 'state', 'key lines', 'other logs']);
-  const keyLines = rows.slice(headings.indexOf('key lines'), headings.indexOf('other logs'));
+  assert.deepEqual(headings.filter(Boolean), ['in time order', 'at this moment']);
+  const keyLines = rows
+    .slice(headings.indexOf('in time order'), headings.indexOf('at this moment'))
+    .filter(({ label }) => !label.includes('more line'));
   assert.ok(keyLines.length <= 5, 'five key lines at most');
   const distances = keyLines.map(({ label, description }) => {
-    const [, sign, amount, unit] =
-      /([−+]?)([\d.]+) (m?s)\s+server \d\s+zookeeper\.log:\d+$/.exec(label) ?? [];
-    assert.ok(unit && description, `distance, server, place and message in "${label}"`);
+    const [, sign, amount, unit] = /([−+]?)([\d.]+) (m?s)\s+server \d$/.exec(label) ?? [];
+    assert.ok(
+      unit && /zookeeper\.log:\d+$/.test(description),
+      `distance, server, place and message in "${label}"`,
+    );
     return Number(amount) * (sign === '−' ? -1 : 1) * (unit === 's' ? 1000 : 1);
   });
   assert.deepEqual(

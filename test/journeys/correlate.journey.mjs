@@ -38,7 +38,7 @@ export default async (open) => {
     (editors) => editors.every(({ name }) => name === 'zookeeper.log'),
     'the preview of the row below',
   );
-  await workbench.press('ArrowUp');
+  await workbench.selectPickItem(/Full GC/);
   await workbench.press('Enter');
   await eventually(workbench.activeTab, (tab) => tab?.name === 'gc.log.0.current', 'the landing');
   await eventually(

@@ -88,11 +88,13 @@ async function checkJumpBelow(open, folder) {
   for (let step = 0; step < 10; step++) await workbench.press('ArrowRight');
   await waitUntilReadable('QuorumPeer[myid=4]');
 
-  const visited = await stepBackToStart(workbench);
+  const visited = await stepToStart(workbench);
   const transactionLogs = visited.filter((tab) => tab.startsWith('log.'));
   assert.equal(transactionLogs.length, 1, visited.join(' | '));
   assert.match(transactionLogs[0], /^log\.100000001 \(server \d, decoded/);
   await assertUnscrolled();
+
+  await checkServers(workbench);
 
   // Packet times are in UTC. The status bar also shows them in the time zone of the logs.
   await workbench.chooseFile(path.join(workbench.folder, 'zk-4/capture/quorum.pcap'));
@@ -103,6 +105,42 @@ async function checkJumpBelow(open, folder) {
     (text) => text.includes('UTC · 17:50:29 +08:00'),
     'the time in the zone of the logs',
   );
+}
+
+/** Checks that every server has a row, that typing finds it, and that Next visits each before any second log. */
+async function checkServers(workbench) {
+  const { page, press } = workbench;
+  const breadcrumbs = page.locator('.editor-group-container.active .monaco-breadcrumb-item');
+  const waitForLogOf = (myid) =>
+    eventually(
+      () => breadcrumbs.allInnerTexts(),
+      ([folder, file]) => folder?.trim() === `zk-${myid}` && file?.trim() === 'zookeeper.log',
+      `the log of server ${myid}`,
+    );
+  for (const [typed, myid, next] of [
+    ['server 2', 2, [3, 4, 1]],
+    ['zk-4', 4, [1]],
+  ]) {
+    await press('Control+Alt+k');
+    await assertEventually(async () => {
+      const labels = (await workbench.pickItems()).slice(0, 12).map(({ label }) => label.trim());
+      assert.deepEqual(
+        labels.filter((label) => label.startsWith('server')),
+        [1, 2, 3, 4, 5].map((id) => `server ${id}  zk-${id}`),
+      );
+    });
+    await page.keyboard.type(typed);
+    await press('Enter');
+    await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
+    await waitForLogOf(myid);
+    await workbench.waitUntilStill();
+    for (const id of next) {
+      await press('Control+Alt+BracketRight');
+      await waitForLogOf(id);
+    }
+    await press('Control+Alt+h');
+    await waitForLogOf(5);
+  }
 }
 
 /** Checks that a log without others shows its cause, and that the preview does not cover a low starting line. */
@@ -121,7 +159,7 @@ async function checkLoneLog(open, recorded, folder) {
   const before = await workbench.editorGroups();
 
   await workbench.press('Control+Alt+k');
-  await eventually(workbench.pickItems, ([first]) => first.separator === 'cause', 'the cause');
+  await eventually(workbench.pickItems, ([first]) => first.label.includes('· server 4'), 'the cause');
   await eventually(workbench.editorGroups, (groups) => groups.length === 2, 'the preview');
   await eventually(() => workbench.isReadable(message, UPPER), Boolean, 'the starting line');
   await workbench.screenshot('landing-lone-log');
@@ -129,16 +167,16 @@ async function checkLoneLog(open, recorded, folder) {
   await assertEventually(async () => assert.deepEqual(await workbench.editorGroups(), before));
 }
 
-/** Presses Previous until the starting editor is active, and returns the names of the tabs on the way. */
-async function stepBackToStart({ page, press, activeTab }) {
+/** Presses Next until the starting editor is active, and returns the names of the tabs on the way. */
+async function stepToStart({ page, press, activeTab }) {
   const activeGroup = page.locator('.editor-group-container.active');
   // Tabs of different servers differ in their badge.
   const describeTab = () => activeGroup.locator('.tab.active .tab-label').getAttribute('aria-label');
   const visited = [];
   for (;;) {
     const previous = await describeTab();
-    await press('Control+Alt+BracketLeft');
-    await eventually(describeTab, (label) => label !== previous, 'the previous log');
+    await press('Control+Alt+BracketRight');
+    await eventually(describeTab, (label) => label !== previous, 'the next log');
     if ((await activeGroup.boundingBox()).y < 100) return visited;
     visited.push((await activeTab()).name);
   }

@@ -86,11 +86,11 @@ async function checkCauses(workbench, files, incidents, prefix) {
     await page.mouse.move(24, 500);
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
-      const labels = (await workbench.pickItems()).map(({ label }) => label.trim());
-      assert.equal(labels[0], cause);
+      const rows = await workbench.pickItems();
+      assert.equal(rows[0].label.trim(), cause);
       assert.ok(
-        labels.some((label) => label.endsWith(keyLine)),
-        labels.join('\n'),
+        rows.some(({ description }) => description.endsWith(keyLine)),
+        JSON.stringify(rows),
       );
     });
     await eventually(workbench.visibleEditors, (editors) => editors.length === 2, 'the preview');

@@ -30,7 +30,9 @@ export default async (open) => {
       await workbench.press('Control+Alt+k');
       await eventually(
         workbench.pickItems,
-        (items) => items[0].separator === 'state' && items[row + 1]?.label.includes(node),
+        (items) =>
+          items[0].label.includes('ZooKeeper') &&
+          items.filter(({ label }) => /zk-[23]/.test(label))[row]?.label.includes(node),
         `both landings, with ${node} in row ${row + 1} below the state`,
       );
       await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'zk-2' }).waitFor();

@@ -27,9 +27,8 @@ export default async (open) => {
     await workbench.screenshot('line-number-menu');
     await chooseFromMenu(workbench, 'Correlate Around This Line');
     await assertEventually(async () => {
-      const other = (await workbench.pickItems()).find(({ separator }) => separator !== 'state');
-      assert.match(other?.label ?? '', /server 1 \(zk-2\) +zookeeper\.log:/);
-      assert.match(other?.label ?? '', /^\s*0 ms/);
+      const other = (await workbench.pickItems()).find(({ label }) => label.endsWith('server 1 (zk-2)'));
+      assert.match(other?.description ?? '', /^0 ms .* zookeeper\.log:/);
     });
     await workbench.press('Enter');
     await eventually(
@@ -67,8 +66,8 @@ export default async (open) => {
     // Correlating from the slice starts at the cursor's line, which has another number in the whole log.
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
-      const landing = (await workbench.pickItems()).find(({ separator }) => separator !== 'state');
-      assert.match(landing?.label ?? '', /server 1 \(zk-2\) +zookeeper\.log:2000/);
+      const landing = (await workbench.pickItems()).find(({ label }) => label.endsWith('server 1 (zk-2)'));
+      assert.match(landing?.description ?? '', /zookeeper\.log:2000/);
     });
     await workbench.press('Enter');
     await workbench.showCorrelatedLogs();

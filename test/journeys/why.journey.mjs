@@ -32,9 +32,12 @@ export default async (open) => {
     assert.match(rows[0].label, /ZooKeeper kept its quorum/);
     assert.match(rows.find(isRoot).label, /−20\.0 s\s+shop-1$/);
     const selected = () => page.locator('.quick-input-list .monaco-list-row.focused').innerText();
-    await eventually(selected, (text) => text.includes('other logs'), 'the selection on the nearest line');
-    await workbench.press('ArrowUp');
-    await eventually(selected, (text) => text.includes(COMMAND), 'the selection on the command');
+    await eventually(
+      selected,
+      (text) => text.includes('at this moment'),
+      'the selection on the first server',
+    );
+    await workbench.selectPickItem(/nft add rule/);
     await workbench.screenshot('why');
     await workbench.press('Enter');
     await eventually(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { foldCopies, foldRotatedFiles } from '../../server/src/protocol/foldLogs.ts';
+import { foldRotatedFiles } from '../../server/src/protocol/foldLogs.ts';
 import { correlateAround } from '../support/checkAround.ts';
 
 /** Generates a rotated log on each of these servers, with one hour per part and the newest last. */
@@ -78,15 +78,4 @@ describe('the parts of a rotated log', () => {
       'node8/zookeeper.log.1',
     ]);
   });
-});
-
-it('logs with the same line at the same instant collapse into one row after the first', async () => {
-  const settings = { zones: [{ pattern: '*', value: 'UTC' }] };
-  const other = rotatedLogs(['node4'], 1).replaceAll('mntr', 'ruok');
-  const text = rotatedLogs(['node1', 'node2', 'node3'], 1) + other;
-  const { answer } = await correlateAround(text, { settings, time: '2023-10-24T10:30:00Z' });
-  assert.deepEqual(
-    foldCopies(answer.logs).map((row) => ('parts' in row ? row.words : row.node)),
-    ['node1', 'same line in 2 more logs', 'node4'],
-  );
 });

@@ -17,7 +17,7 @@ export async function openHit(
 ): Promise<void> {
   const hit = branch?.hit ?? branch?.log.nearest;
   if (!branch || !hit) return;
-  services.correlations.moveTo(branch.log.uri);
+  services.correlations.moveTo(branch.log.uri, locationOfHit(branch.log.uri, hit));
   const column = toSide ? { viewColumn: columnBeside() } : {};
   await openAt(services, locationOfHit(branch.log.uri, hit), { ...column, preview: true });
 }

@@ -50,7 +50,9 @@ export function keepRowsBeforeUpdated(
     const { answer, params } = correlations.current ?? {};
     const question = JSON.stringify([params, answer?.pivot.instant, answer?.incident?.from]);
     if (answer?.still === undefined || question === asked) return;
+    const hasRows = asked === undefined && answer.before !== undefined;
     asked = question;
+    if (hasRows) return;
     running?.cancel();
     const { token } = (running = new vscode.CancellationTokenSource());
     onBusy(true);

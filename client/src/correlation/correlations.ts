@@ -1,15 +1,8 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import {
-  type CorrelateParams,
-  type Correlation,
-  type Hit,
-  type LogHits,
-  nodeLabel,
-  rankLogs,
-} from '#protocol';
-import { findCopies } from './copies.ts';
-import { escapeLabel } from '../views/labels.ts';
+import { type CorrelateParams, type Correlation, type Hit, type ListedLine } from '#protocol';
+import { escapeLabel, fileAndLine } from '../views/labels.ts';
+import { distanceText, logsToVisit } from '../views/pickLines.ts';
 
 /** A range of lines in a file, as an editor shows it. */
 export interface EditorLocation {
@@ -26,6 +19,8 @@ export interface EditorLocation {
 /** A location that "Next Correlated Log" stops at, with the status bar text to show there. */
 export interface JumpStop extends EditorLocation {
   readonly statusText: string;
+  /** Identifies it in a later answer, which may have it at another index. */
+  readonly logUri?: string;
   /** Whether this is the line that the correlation started from. */
   readonly isPivot?: true;
 }
@@ -52,6 +47,8 @@ export class Correlations implements vscode.Disposable {
   readonly onDidChangeMarks = this.#marksChanged.event;
   #current: CurrentCorrelation | undefined;
   #stopIndex = 0;
+  /** The line that the user went to, and its log. */
+  #chosen: { readonly uri: string; readonly location: EditorLocation } | undefined;
   #isMarked = false;
   #origins: Origin[] = [];
   /** The column of the editor that the current correlation was started from. */
@@ -87,6 +84,7 @@ export class Correlations implements vscode.Disposable {
 
   set(current: CurrentCorrelation): void {
     this.#current = current;
+    this.#chosen = undefined;
     this.#isMarked = true;
     // A correlation around a time has no starting line, so the first step must go to index 0.
     this.#stopIndex = current.answer.pivot.uri === undefined ? -1 : 0;
@@ -97,18 +95,16 @@ export class Correlations implements vscode.Disposable {
   /** Replaces the answer with a newer one to the same request. The user stays in the same log. */
   replaceAnswer(answer: Correlation): void {
     if (!this.#current) return;
-    const currentUri = this.stops()[this.#stopIndex]?.uri.toString();
+    const logUri = this.stops()[this.#stopIndex]?.logUri;
     // These rows have a request of their own, and stay until it brings new ones.
     const before = answer.before ?? this.#current.answer.before;
     this.#current = { ...this.#current, answer: { ...answer, ...(before && { before }) } };
-    if (currentUri !== undefined) this.#selectStop(currentUri);
+    const index = this.stops().findIndex((stop) => stop.logUri === logUri);
+    if (logUri !== undefined && index >= 0) this.#stopIndex = index;
     this.#changed.fire();
   }
 
-  /**
-   * Returns the locations to step through: the starting line, then the nearest record of every other log.
-   * Duplicates, such as a replicated transaction, are skipped (see {@link findCopies}).
-   */
+  /** Returns the locations to step through: the starting line, the chosen one, and one in every other log. */
   stops(): JumpStop[] {
     const { answer } = this.#current ?? {};
     if (!answer) return [];
@@ -117,13 +113,16 @@ export class Correlations implements vscode.Disposable {
       pivot.uri === undefined
         ? []
         : [{ ...locationOfHit(pivot.uri, pivot), statusText: t('Starting line'), isPivot: true as const }];
-    const copies = copiesOf(answer);
-    const distinct = logsWithHits(answer).filter(({ uri }) => !copies.has(uri));
-    const others = distinct.map((log) => ({
-      ...locationOfHit(log.uri, log.nearest),
-      statusText: escapeLabel([nodeLabel(log), log.explanation].filter(Boolean).join(': ')),
-    }));
-    return [...pivotStop, ...others];
+    const { uri: chosenUri = '', location } = this.#chosen ?? {};
+    const chosen = location
+      ? [{ ...location, statusText: escapeLabel(fileAndLine(chosenUri, undefined)) }]
+      : [];
+    const others = logsToVisit(answer, chosenUri).flatMap(({ name, uri, line }) => {
+      if (!line) return [];
+      const statusText = escapeLabel([name, distanceText(line.deltaMs)].filter(Boolean).join(' · '));
+      return { ...locationOfHit(uri, line), statusText, logUri: uri };
+    });
+    return [...pivotStop, ...chosen, ...others];
   }
 
   /** Steps to the next or previous location, wrapping around. Returns undefined if there is none. */
@@ -137,17 +136,10 @@ export class Correlations implements vscode.Disposable {
   }
 
   /** Records that the editor now shows this log, so that the next step starts from it. */
-  moveTo(uri: string): void {
+  moveTo(uri: string, location: EditorLocation): void {
     this.mark(true);
-    this.#selectStop(uri);
-  }
-
-  #selectStop(uri: string): void {
-    const original = (this.#current && copiesOf(this.#current.answer).get(uri)) ?? uri;
-    const stopIndex = this.stops().findIndex(
-      (location) => location.uri.toString() === fileOf(original).toString(),
-    );
-    if (stopIndex >= 0) this.#stopIndex = stopIndex;
+    this.#chosen = { uri, location };
+    this.#stopIndex = this.#current?.answer.pivot.uri === undefined ? 0 : 1;
   }
 
   /** Records the line that a correlation was started from. */
@@ -167,20 +159,13 @@ export class Correlations implements vscode.Disposable {
   }
 }
 
-/** Returns the logs that have a record to jump to, in the order of the quick pick. */
-export function logsWithHits(answer: Correlation): (LogHits & { nearest: Hit })[] {
-  return rankLogs(answer).filter((log): log is LogHits & { nearest: Hit } => log.nearest !== undefined);
-}
-
-const copiesOf = (answer: Correlation): Map<string, string> =>
-  findCopies({ pivot: answer.pivot, logs: logsWithHits(answer) });
-
 /** Returns the file of a log. If a file contains several logs, their uris differ in the fragment. */
 export const fileOf = (uri: string): vscode.Uri => vscode.Uri.parse(uri).with({ fragment: '' });
 
 /** Returns where a record of a correlation appears in an editor. */
-export function locationOfHit(uri: string, hit: Hit): EditorLocation {
+export function locationOfHit(uri: string, hit: Hit | ListedLine): EditorLocation {
   const line = hit.line ?? 0;
+  if (!('byteOffset' in hit)) return { uri: fileOf(uri), line, endLine: line, message: hit.text };
   const location = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };
   return hit.line === undefined ? { ...location, byte: hit.byteOffset } : location;
 }

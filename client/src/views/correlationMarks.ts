@@ -111,7 +111,7 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
     lines: [first],
     instant,
     label,
-  } of before?.rows ?? [])
+  } of [...(before?.rows ?? []), ...(before?.folded ?? [])])
     if (first && isThisLog(first.uri))
       add(first.line, first.line, visibleText(`${formatDelta(instant - pivot.instant)} · ${label}`));
   for (const log of logs) {

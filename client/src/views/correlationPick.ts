@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type Correlation, pageTargetOf } from '#protocol';
+import { type Correlation, otherLogsText, pageTargetOf, visibleText } from '#protocol';
 import { OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
 import type { EditorLocation } from '../correlation/correlations.ts';
 import { keepRowsBeforeUpdated } from '../correlation/correlationUpdates.ts';
@@ -10,15 +10,18 @@ import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
 import { groupForOtherLogs, holdSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
-import { CORRECT_CLOCK, type PickRow, rowsOf, WORKSPACE_ROW } from './pickRows.ts';
+import { searchRows } from './pickLines.ts';
+import {
+  CORRECT_CLOCK,
+  FOLDS,
+  isSelectable,
+  type PickRow,
+  rowsOf,
+  uncomparedRows,
+  UNFOLD_SERVER,
+  WORKSPACE_ROW,
+} from './pickRows.ts';
 import { settingRows } from './settingRows.ts';
-
-const OPEN_SLICE: vscode.QuickInputButton = {
-  iconPath: new vscode.ThemeIcon('go-to-search'),
-  get tooltip() {
-    return t('Open Around This Time');
-  },
-};
 
 const SHOW_INCIDENT: vscode.QuickInputButton = {
   iconPath: new vscode.ThemeIcon('book'),
@@ -35,7 +38,10 @@ const ALL_LOGS: vscode.QuickInputButton = {
 };
 
 const buttonsOf = ({ incident }: Correlation): vscode.QuickInputButton[] =>
-  incident ? [ALL_LOGS, SHOW_INCIDENT] : [ALL_LOGS];
+  // The expiry of one session has no page, unless the list has it.
+  incident && (incident.kind !== 'session-disrupted' || 'listedAs' in incident || incident.first.node)
+    ? [ALL_LOGS, SHOW_INCIDENT]
+    : [ALL_LOGS];
 
 /** The delay before a row is previewed, so that holding an arrow key does not open every log. */
 const PREVIEW_DELAY_MS = 80;
@@ -45,7 +51,7 @@ const PREVIEW_DELAY_MS = 80;
  * column that the starting editor is in now.
  */
 export type Choice =
-  | { readonly uri: string; readonly originColumn?: vscode.ViewColumn }
+  | { readonly uri: string; readonly location: EditorLocation; readonly originColumn?: vscode.ViewColumn }
   | 'workspace'
   | undefined;
 
@@ -82,45 +88,58 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   };
   const column = (): Promise<vscode.ViewColumn> => (group ??= makeRoom());
   const pick = vscode.window.createQuickPick<PickRow>();
-  pick.title = correlationTitle(answer);
+  pick.title = titleOf(answer);
   pick.placeholder = placeholder(answer);
   pick.matchOnDescription = true;
-  pick.matchOnDetail = true;
   pick.keepScrollPosition = true;
   pick.buttons = buttonsOf(answer);
   keepOrder(pick);
-  const expandedKeys = new Set<string>();
-  const rows = (shown: Correlation): PickRow[] => [
-    ...rowsOf(shown, expandedKeys, [OPEN_SLICE]),
-    ...settingRows(shown, services.incidents.answer),
-  ];
+  const unfolded = new Set<string>();
+  let isLate = false;
+  const isSearching = (): boolean => pick.value.trim() !== '';
+  const rows = (shown: Correlation): PickRow[] => {
+    isLate ||= shown.still !== undefined && !shown.before;
+    const all = [
+      ...rowsOf(shown, isSearching() ? new Set(Object.values(FOLDS)) : unfolded, isLate),
+      ...settingRows(shown, services.incidents.answer),
+      ...uncomparedRows(shown),
+    ];
+    const found = isSearching()
+      ? [...searchRows(all.filter(isSelectable), pick.value), ...all.filter((row) => row === WORKSPACE_ROW)]
+      : all;
+    return [...new Set(found)].map((row) => ({ ...row, alwaysShow: true }));
+  };
   pick.items = rows(answer);
   const initial = initialRow(pick.items, answer);
   if (initial) pick.activeItems = [initial];
   const preview = createPreviewer(services, column);
   let current = initial ?? pick.items.find(isSelectable);
   let initialKey = current?.key;
-  const matchingRow = (): PickRow | undefined =>
-    [current, ...pick.items].find((row) => row && isSelectable(row) && hasText(row, pick.value));
   // VS Code fires no event for the active row while the rows are replaced, or when one becomes active again.
   const updateRows = (key = current?.key): void => {
     const latest = correlations.current?.answer ?? answer;
-    pick.title = correlationTitle(latest);
+    pick.title = titleOf(latest);
     pick.buttons = buttonsOf(latest);
     const items = rows(latest);
     // Replacing the rows could undo a key press that has not been reported yet.
     if (key === current?.key && JSON.stringify(items) === JSON.stringify(pick.items)) return;
     pick.items = items;
-    pick.activeItems = pick.items.filter((row) => row.key === key).slice(0, 1);
-    current = pick.activeItems[0] ?? pick.items.find(isSelectable);
+    current = items.find((row) => row.key === key) ?? items[0];
+    pick.activeItems = current ? [current] : [];
     preview.show(current?.location);
+  };
+  /** Opens a fold in place, and selects the first of its rows. */
+  const unfold = ({ key }: PickRow): void => {
+    const shown = new Set(pick.items.map((row) => row.key));
+    unfolded.add(key);
+    updateRows(rows(correlations.current?.answer ?? answer).find((row) => !shown.has(row.key))?.key);
   };
   // The correlation may be updated while the list is open. Select its cause, unless the user has already
   // selected another row.
   const changeListener = correlations.onDidChange(() => {
     const latest = correlations.current?.answer ?? answer;
-    const first = initialRow(rowsOf(latest, expandedKeys, []), latest);
-    const hasMoved = current?.key !== initialKey;
+    const first = initialRow(rows(latest), latest);
+    const hasMoved = isSearching() || current?.key !== initialKey;
     if (!hasMoved && first) initialKey = first.key;
     updateRows(hasMoved ? undefined : initialKey);
   });
@@ -132,30 +151,25 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
     let accepted: PickRow | undefined;
     let sliceRow: PickRow | undefined;
+    pick.onDidChangeValue(() => updateRows(isSearching() ? '' : initialKey));
     pick.onDidChangeActive(([active]) => {
-      // Rows that arrive during typing can select one that the filter hides, which leaves none selected.
-      const row = active ?? (pick.value === '' ? undefined : matchingRow());
-      if (!row) return;
-      if (!active) pick.activeItems = [row];
-      current = row;
-      preview.show(row.location);
+      if (!active) return;
+      current = active;
+      preview.show(active.location);
     });
     pick.onDidAccept(() => {
-      accepted = pick.activeItems[0] ?? matchingRow();
-      if (accepted?.folded !== undefined) {
-        const index = pick.items.indexOf(accepted);
-        expandedKeys.add(accepted.folded);
-        updateRows(accepted.folded);
-        // Select the first of the rows that were folded.
-        pick.activeItems = pick.items.slice(index).filter(isSelectable).slice(0, 1);
+      accepted = current;
+      if (accepted?.isFold) {
+        unfold(accepted);
         accepted = undefined;
       } else if (accepted?.command) {
         commandRow = accepted;
         pick.hide();
-      } else if (accepted?.location || accepted === WORKSPACE_ROW) pick.hide();
-      else if (accepted) pick.placeholder = t('No line to open: {0}', accepted.description ?? '');
+      } else if (accepted?.location || accepted?.key === WORKSPACE_ROW.key) pick.hide();
+      else if (accepted?.description) pick.placeholder = t('No line to open: {0}', accepted.description);
     });
     pick.onDidTriggerItemButton(({ item, button }) => {
+      if (button === UNFOLD_SERVER) return unfold(item);
       if (button === CORRECT_CLOCK) commandRow = { ...item, command: SET_CLOCK };
       else sliceRow = item;
       pick.hide();
@@ -193,18 +207,24 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   }
   if (rowToSlice?.location) {
     await vscode.commands.executeCommand(OPEN_AROUND, { ...rowToSlice.location, uri: rowToSlice.uri });
-    return { uri: rowToSlice.uri };
+    return { uri: rowToSlice.uri, location: rowToSlice.location };
   }
-  if (!chosen?.location) return chosen === WORKSPACE_ROW ? 'workspace' : undefined;
+  if (!chosen?.location) return chosen?.key === WORKSPACE_ROW.key ? 'workspace' : undefined;
   const shown = await openAt(services, chosen.location, { viewColumn: await column(), preview: true });
   await closeOpenedSince(layout, await column(), shown);
-  return { uri: chosen.uri, originColumn };
+  return { uri: chosen.uri, location: chosen.location, originColumn };
 }
 
-const isSelectable = ({ kind }: PickRow): boolean => kind !== vscode.QuickPickItemKind.Separator;
+/** A longer title would take a second line. */
+const MAX_TITLE_LENGTH = 76;
 
-const hasText = ({ label, description = '' }: PickRow, text: string): boolean =>
-  [label, description].some((part) => part.toLowerCase().includes(text.toLowerCase()));
+/** Adds the start of the user's message to the title. */
+function titleOf(answer: Correlation): string {
+  const [title, { brief }] = [correlationTitle(answer), answer.pivot];
+  const whole = brief ? t('{0}: {1}', title, visibleText(brief)) : title;
+  const length = Math.max(title.length, MAX_TITLE_LENGTH);
+  return whole.length > length ? `${whole.slice(0, length)}…` : whole;
+}
 
 /**
  * Returns the row to select first: the cause or first key line, but never the starting line.
@@ -216,14 +236,15 @@ function initialRow(
   rows: readonly PickRow[],
   { pivot, logs, scope, highlights }: Correlation,
 ): PickRow | undefined {
-  if (highlights === undefined) return rows.find(({ remark }) => remark !== undefined);
   const otherUris = new Set(logs.map(({ uri }) => uri));
-  return rows.find(
+  const targets = rows.filter(
     ({ location, uri, isContext }) =>
       location &&
       !isContext &&
       (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
   );
+  const remarked = highlights ? undefined : targets.find(({ remark }) => remark !== undefined);
+  return remarked ?? targets.find(({ isQuiet }) => !isQuiet) ?? targets[0];
 }
 
 export const noOtherLogText = (): string => t('No other log found. Open the folder with all logs.');
@@ -232,7 +253,7 @@ export const noOtherLogText = (): string => t('No other log found. Open the fold
 function placeholder({ scope, logs }: Correlation): string {
   if (logs.length === 0) return noOtherLogText();
   const keys = t('↑↓ previews, Enter opens, Escape cancels.');
-  const count = t(logs.length === 1 ? '{0} other log' : '{0} other logs', logs.length);
+  const count = otherLogsText(logs.length);
   return `${keys} ${t('{0}: {1}', count, scope.reason)}`;
 }
 

@@ -38,7 +38,3 @@ export function gcTextFor({ uri }: LogHits, gc: readonly GcVerdict[]): string | 
   const uriWithVerdict = verdict && (longestPause(verdict.pauses)?.uri ?? verdict.logs[0]);
   return uriWithVerdict === uri ? verdict?.words : undefined;
 }
-
-/** Returns the servers without any GC log. */
-export const serversWithoutGcLog = (gc: readonly GcVerdict[]): string[] =>
-  gc.flatMap(({ logs, node }) => (logs.length === 0 && node !== undefined ? [node] : []));

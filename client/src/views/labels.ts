@@ -13,6 +13,7 @@ import {
   formatSpan,
   isAboutPeriod,
   withPrecisionOf,
+  writerNames,
 } from '#protocol';
 
 /** Formats a time with its offset: `10:32:31.666 +08:00`. */
@@ -33,11 +34,12 @@ export function commonStartDay(
 }
 
 /** Formats `Around 10:32:31.666 +08:00 · server 9 (leader)`. */
-export function correlationTitle({ pivot }: Correlation): string {
+export function correlationTitle(answer: Correlation): string {
+  const { pivot } = answer;
   const time = withPrecisionOf(pivot, timeWithOffsetText(pivot.instant, pivot.zoneOffsetMinutes));
-  const { myid, name = pivot.client ?? pivot.node, state, role = state } = pivot.member ?? {};
-  const server = myid === undefined ? name : t('server {0}', myid);
-  const label = server !== undefined && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
+  const { state, role = state } = pivot.member ?? {};
+  const server = writerNames({ ...answer, logs: [] })(pivot);
+  const label = server !== '' && role !== undefined ? t('{0} ({1})', server, roleLabel(role)) : server;
   return visibleText(
     [t('Around {0}', time), isAboutPeriod(pivot) && formatSpan(pivot.resolutionMs ?? 0), label]
       .filter(Boolean)

@@ -1,110 +1,67 @@
 import { t } from '@vscode/l10n';
 import {
   type Correlation,
-  foldCopies,
-  type FoldedLogs,
-  foldRotatedFiles,
-  formatSpan,
-  type Hit,
-  hasNothingToShow,
-  isError,
-  type KeyLine,
-  type LogHits,
-  rankLogs,
+  type CorrelationLayout,
   displayText,
+  formatSpan,
+  type KeyLine,
+  layOutCorrelation,
+  type LogRow,
+  writerNames,
 } from '#protocol';
-import { fileAndLine } from './labels.ts';
+import { findCopies } from '../correlation/copies.ts';
 
-/** The key of the quick pick row that represents all logs without a row of their own. */
-export const HIDDEN_LOGS = 'hidden logs';
+/** Twelve rows fit in a small window. The state and the two folds take three. */
+const ROOM = 9;
 
-/** The logs of the quick pick's section "other logs", below the key lines. */
-export interface OtherLogs {
-  readonly shown: readonly (LogHits | FoldedLogs)[];
-  /** Logs with nothing near the correlated time, or only routine. */
-  readonly silent: readonly LogHits[];
-  /** Logs whose nearest line is the same as that of a log that is shown. */
-  readonly copies: readonly LogHits[];
+/** Lays out a correlation so that it fits the quick pick. */
+export const pickLayout = (answer: Correlation, isLate = false): CorrelationLayout =>
+  layOutCorrelation(answer, {
+    room: ROOM - causeLinesOf(answer).length - Number(!answer.incident && !!answer.nearestFinding),
+    isLate,
+  });
+
+/**
+ * Lists the logs in the order of "Next Correlated Log": every other server, from the one after that of `chosenUri`,
+ * and then the remaining logs. Duplicates are skipped (see {@link findCopies}).
+ */
+export function logsToVisit(answer: Correlation, chosenUri?: string): LogRow[] {
+  const { servers, logs, foldedLogs } = pickLayout(answer);
+  const next =
+    servers.findIndex((server) => !server.isOwn && server.logs.some(({ uri }) => uri === chosenUri)) + 1;
+  const inTurn = [...servers.slice(next), ...servers.slice(0, next)];
+  const rows = [...inTurn.sort((a, b) => Number(a.isOwn) - Number(b.isOwn)), ...logs, ...foldedLogs];
+  const copies = findCopies({ pivot: answer.pivot, logs: rows.flatMap(({ log }) => log ?? []) });
+  return rows.filter(({ uri, log, line }) => log && line && uri !== chosenUri && !copies.has(uri));
+}
+
+/** What typing searches in a row of the quick pick. */
+export interface SearchedRow {
+  readonly label: string;
+  readonly description?: string;
+  /** For a log: its server, host and address. */
+  readonly names?: readonly string[];
+  /** The path of its log in the workspace. */
+  readonly path?: string;
 }
 
 /**
- * Splits the logs into those that get a row and those that are hidden. A log whose nearest line is a key line
- * is in neither group, because it already has a row.
+ * Finds the rows that have a text, or else all of its words. The logs that it names come first. VS Code's own
+ * filter would take `server 2` for any server with a 2 in its row.
  */
-export function groupOtherLogs(answer: Correlation, expandedKeys: ReadonlySet<string>): OtherLogs {
-  const { keyLines } = answer;
-  // The lines next to a pause in a GC log add nothing to it.
-  const isKeyLine = ({ uri, format, nearest, clockNote }: LogHits): boolean =>
-    clockNote === undefined &&
-    (keyLines ?? []).some((key) => key.uri === uri && (format === 'gc' || key.line === nearest?.line));
-  // Without key lines or errors, the routine rows are what the user came for.
-  const hasBetterRows =
-    Boolean(keyLines?.length) || answer.logs.some(({ nearest }) => isError(nearest?.level));
-  const skipsRoutine = ({ uri, routine, remark, clockNote }: LogHits): boolean =>
-    routine !== undefined && hasBetterRows && uri !== answer.pivot.uri && !(remark ?? clockNote);
-  const logs = rankLogs(answer)
-    .map((log) =>
-      log.routine?.nearestOther && skipsRoutine(log) ? { ...log, nearest: log.routine.nearestOther } : log,
-    )
-    .filter((log) => !isKeyLine(log));
-  const isSilent = (log: LogHits): boolean =>
-    hasNothingToShow(log) || (skipsRoutine(log) && !log.routine?.nearestOther);
-  // Until the key lines are known, every log is listed.
-  const silentLogs = keyLines ? logs.filter(isSilent) : [];
-  // If there is nothing else to jump to, the nearest silent log keeps its row.
-  const silent =
-    silentLogs.length === logs.length && keyLines?.length === 0 ? silentLogs.slice(1) : silentLogs;
-  const hidden = new Set(silent.length > 1 ? silent : []);
-  const rows = foldRotatedFiles(logs.filter((log) => !hidden.has(log)));
-  const listed = new Set(foldCopies(rows));
-  const shown = foldRoutineGc(
-    rows.filter((row) => listed.has(row)),
-    answer,
-  );
-  const copies = rows.filter((row): row is LogHits => !listed.has(row) && !('parts' in row));
-  if (!expandedKeys.has(HIDDEN_LOGS)) return { shown, silent: [...hidden], copies };
-  return { shown: [...shown, ...copies, ...foldRotatedFiles([...hidden])], silent: [], copies: [] };
-}
-
-/** How many rows fit above the previewed log, not counting the cause row and the final row. */
-const MAX_ROWS = 10;
-
-/**
- * Shortens a long list: GC logs without a notable pause are folded into one row, where the first of them was.
- */
-function foldRoutineGc(rows: (LogHits | FoldedLogs)[], answer: Correlation): (LogHits | FoldedLogs)[] {
-  if (rows.length + (answer.keyLines?.length ?? 0) <= MAX_ROWS) return rows;
-  const { gc = [], overlappingPauses = [] } = answer;
-  const longGcPauses = gc.flatMap(({ pauses }) => pauses).filter(({ from, to }) => to - from >= 1_000);
-  const notableUris = new Set([...longGcPauses, ...overlappingPauses].map(({ uri }) => uri));
-  const gcLogUris = new Set(gc.flatMap(({ logs }) => logs));
-  const isRoutine = ({ uri, hits, remark }: LogHits): boolean =>
-    gcLogUris.has(uri) && hits.length > 0 && remark === undefined && !notableUris.has(uri);
-  const parts = rows.filter(
-    (row): row is LogHits => !('parts' in row) && isRoutine(row) && !(row.clockNote ?? row.provisional),
-  );
-  if (parts.length < 2) return rows;
-  const folded = {
-    parts,
-    key: 'routine GC',
-    words: t('{0} GC logs show no long pause near this time', parts.length),
+export function searchRows<Row extends SearchedRow>(rows: readonly Row[], typed: string): Row[] {
+  const words = typed.toLowerCase().trim().split(/\s+/);
+  const phrase = words.join(' ');
+  const rankOf = ({ label, description = '', names, path = '' }: Row): number => {
+    const own = names ? [...names, ...path.split(/[\\/]/)].map((name) => name.toLowerCase()) : [];
+    const text = [label.replace(/^\$\(\S+/, ''), description, path, ...own].join('\n').toLowerCase();
+    if (own.includes(phrase)) return 0;
+    if (names?.some((name) => name.toLowerCase().includes(phrase))) return 1;
+    return text.includes(phrase) ? 2 : words.every((word) => text.includes(word)) ? 3 : 4;
   };
-  const routine = new Set<LogHits | FoldedLogs>(parts);
-  return rows.flatMap((row) => (row === parts[0] ? [folded] : routine.has(row) ? [] : [row]));
-}
-
-/** Names the client or server of a log: `server 4`, with its folder if another folder has the same myid. */
-export function serverNameOf(uri: string, { pivot, logs }: Correlation): string | undefined {
-  const all = [pivot, ...logs];
-  const { member, client, node } = all.find((log) => log.uri === uri) ?? {};
-  const excerptLine = /#L(\d+)(?:\.\d+)?$/.exec(uri)?.[1];
-  // The row already shows the Markdown line at which the excerpt starts.
-  if (member?.myid === undefined && excerptLine && node === t('excerpt at line {0}', excerptLine))
-    return undefined;
-  if (member?.myid === undefined) return member?.name ?? client ?? node;
-  const server = t('server {0}', member.myid);
-  const isShared = all.some((log) => log.member?.myid === member.myid && log.member?.name !== member.name);
-  return isShared && member.name !== `myid-${member.myid}` ? t('{0} ({1})', server, member.name) : server;
+  const ranked = rows.map((row) => ({ row, rank: rankOf(row) })).sort((a, b) => a.rank - b.rank);
+  const worst = ranked[0]?.rank === 3 ? 3 : 2;
+  return ranked.flatMap(({ row, rank }) => (rank <= worst ? [row] : []));
 }
 
 /** Formats the distance from the correlated time, short enough for a row: `−9.2 s`, `+3 ms`. */
@@ -115,32 +72,6 @@ export function distanceText(ms: number): string {
   if (absoluteMs < 999.5) return `${sign}${Math.round(absoluteMs)} ms`;
   return `${sign}${absoluteMs < 59_950 ? `${(absoluteMs / 1000).toFixed(1)} s` : formatSpan(absoluteMs)}`;
 }
-
-/** Adds the program to the name of a log's server or host, unless the file's name has it. */
-function sourceNameOf(uri: string, answer: Correlation): string {
-  const { client, program = '' } = answer.logs.find((log) => log.uri === uri) ?? {};
-  const name = serverNameOf(uri, answer) ?? '';
-  return client !== undefined || `${name} ${fileAndLine(uri, undefined)}`.includes(program)
-    ? name
-    : `${name} ${program}`.trim();
-}
-
-/** A file's name that would leave no room for the message, and the two ends to keep of it. */
-const LONG_NAME = /^(.{10}).{12,}(.{22})$/u;
-
-/** Formats `−9.2 s  server 4  gc.log:201`. */
-export const lineLabel = (
-  uri: string,
-  hit: (Pick<Hit, 'line' | 'deltaMs'> & Pick<KeyLine, 'undated'>) | undefined,
-  answer: Correlation,
-): string =>
-  [
-    hit && !hit.undated && distanceText(hit.deltaMs),
-    sourceNameOf(uri, answer),
-    fileAndLine(uri, hit).replace(LONG_NAME, '$1…$2'),
-  ]
-    .filter(Boolean)
-    .join('  ');
 
 const EXCEPTION_PACKAGE = /(?<![\w.])(?:[a-z]\w{0,30}\.){2,8}(?=[A-Z][\w$]{0,80}(?:Exception|Error)\b)/g;
 
@@ -169,7 +100,7 @@ export function shortMessage({ brief, ...line }: Pick<KeyLine, 'text' | 'named' 
   return brief === undefined ? message : `${brief.charAt(0).toUpperCase()}${brief.slice(1)} · ${message}`;
 }
 
-/** A row of the section "cause". */
+/** A row that names the cause. */
 export interface CauseLine {
   readonly key: string;
   readonly title: string;
@@ -190,7 +121,7 @@ export function causeLinesOf(answer: Correlation): CauseLine[] {
     .filter((pause) => pause.isCause && !isCauseLine(pause))
     .map((pause) => ({
       key: 'pause',
-      title: [t('JVM pause {0}', formatSpan(pause.to - pause.from)), serverNameOf(pause.uri, answer)]
+      title: [t('JVM pause {0}', formatSpan(pause.to - pause.from)), writerNames(answer)(answer.pivot)]
         .filter(Boolean)
         .join(' · '),
       effect: `${pause.words} · ${pause.text}`,

@@ -2,51 +2,51 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type Correlation,
-  type FoldedLogs,
   isAboutPeriod,
   isDebug,
   isError,
-  type KeyLine,
-  type Landing,
   type LineLocation,
-  type LogHits,
-  neededLabelOf,
+  type ListedLine,
+  type LogRow,
+  moreLinesText,
+  otherLogsText,
+  type ServerRow,
 } from '#protocol';
 import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
 import { SHOW_FILES, SHOW_PAGE } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
-import { gcTextFor, serversWithoutGcLog } from './gcItem.ts';
+import { gcTextFor } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
 import { loggedLevel } from './loggedLevel.ts';
 import {
   type CauseLine,
   causeLinesOf,
   distanceText,
-  groupOtherLogs,
-  HIDDEN_LOGS,
-  lineLabel,
-  type OtherLogs,
-  serverNameOf,
+  pickLayout,
+  type SearchedRow,
   shortMessage,
 } from './pickLines.ts';
 
 /** A row of the quick pick of "Correlate Around This Line". */
-export type PickRow = vscode.QuickPickItem & {
-  /** Identifies the same row in a later answer. */
-  readonly key: string;
-  readonly location: EditorLocation | undefined;
-  readonly uri: string;
-  /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
-  readonly remark?: string | undefined;
-  /** On a row that represents folded rows: the key to add to `expandedKeys` when Enter expands it. */
-  readonly folded?: string;
-  /** The command that Enter runs on the row's log, instead of opening it. */
-  readonly command?: string;
-  /** Replaces the log as the command's argument. */
-  readonly argument?: object;
-  /** Such a row is selected only by the user, so its arrival moves no selection. */
-  readonly isContext?: true;
-};
+export type PickRow = vscode.QuickPickItem &
+  SearchedRow & {
+    /** Identifies the same row in a later answer. */
+    readonly key: string;
+    readonly location: EditorLocation | undefined;
+    readonly uri: string;
+    /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
+    readonly remark?: string | undefined;
+    /** Whether Enter shows the rows that it stands for. */
+    readonly isFold?: true;
+    /** The command that Enter runs on the row's log, instead of opening it. */
+    readonly command?: string;
+    /** Replaces the log as the command's argument. */
+    readonly argument?: object;
+    /** Such a row is selected only by the user, so its arrival moves no selection. */
+    readonly isContext?: true;
+    /** Whether its log has no line to show. */
+    readonly isQuiet?: true;
+  };
 
 export const WORKSPACE_ROW: PickRow = {
   key: 'workspace',
@@ -56,7 +56,6 @@ export const WORKSPACE_ROW: PickRow = {
   get description() {
     return t('including those that are not open');
   },
-  alwaysShow: true,
   location: undefined,
   uri: '',
 };
@@ -69,64 +68,88 @@ export const CORRECT_CLOCK: vscode.QuickInputButton = {
   },
 };
 
-/**
- * The values of `landing` for a log with a record near the correlated time. Its row shows that record. Other
- * rows show how far away the nearest one is.
- */
-const NEAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['exact', 'before', 'after']);
+const OPEN_SLICE: vscode.QuickInputButton = {
+  iconPath: new vscode.ThemeIcon('go-to-search'),
+  get tooltip() {
+    return t('Open Around This Time');
+  },
+};
+
+export const UNFOLD_SERVER: vscode.QuickInputButton = {
+  iconPath: new vscode.ThemeIcon('unfold'),
+  get tooltip() {
+    return t('Show the other logs of this server');
+  },
+};
+
+export const FOLDS = { lines: 'more lines', logs: 'other logs' };
 
 /**
- * Builds the rows of a correlation in sections: cause, ZooKeeper's state, what came before, key lines and other
- * logs. Folded rows whose keys are in `expandedKeys` are expanded.
+ * Builds the rows of a correlation: the finding, ZooKeeper's state, one list of lines, and the servers. `unfolded`
+ * has the keys of the open folds and servers. With `isLate`, one row is kept free for what was unusual.
  */
-export function rowsOf(
-  answer: Correlation,
-  expandedKeys: ReadonlySet<string>,
-  buttons: readonly vscode.QuickInputButton[],
-): PickRow[] {
-  const { scope, gc = [], keyLines = [] } = answer;
-  const others = groupOtherLogs(answer, expandedKeys);
-  return [
-    ...section(t('cause'), causeLinesOf(answer).map(causeRow)),
-    ...section(t('state'), stateRows(answer)),
-    ...section(
-      answer.pivot.uri === undefined ? t('up to this time') : t('before this line'),
-      beforeRows(answer),
-    ),
-    ...section(
-      t('key lines'),
-      keyLines.map((line) => keyLineRow(line, answer, buttons)),
-    ),
-    ...section(t('other logs'), [
-      ...others.shown.flatMap((entry) =>
-        'parts' in entry
-          ? expandedKeys.has(entry.key)
-            ? entry.parts.map((part) => logRow(part, answer, buttons))
-            : [foldedRow(entry, answer)]
-          : [logRow(entry, answer, buttons)],
-      ),
-      ...hiddenLogsRow(others),
-      ...missingGcLogsRow(serversWithoutGcLog(gc)),
+export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, isLate: boolean): PickRow[] {
+  const { lines, foldedLines, lateLine, servers, logs, foldedLogs } = pickLayout(answer, isLate);
+  const { before, scope } = answer;
+  const toRow = (line: ListedLine): PickRow => lineRow(line, answer);
+  const waitingRow = plainRow(
+    'waiting',
+    before
+      ? `$(history)  ${t('No unusual line stands out')}`
+      : `$(loading~spin)  ${t('Looking for unusual lines…')}`,
+  );
+  const listed = unfolded.has(FOLDS.lines)
+    ? [...lines, ...foldedLines, ...(lateLine ? [lateLine] : [])]
+        .sort((a, b) => a.instant - b.instant)
+        .map(toRow)
+    : [
+        ...(isLate ? [lateLine ? toRow(lateLine) : waitingRow] : []),
+        ...lines.map(toRow),
+        ...(isLate || foldedLines.length > 0
+          ? [foldRow(FOLDS.lines, moreLinesText(foldedLines.length))]
+          : []),
+      ];
+  const rest = new Map(foldedLogs.map((row) => [row.uri, row]));
+  const serverRows = servers.flatMap((server) => {
+    const row = logRow(server, answer);
+    const others = server.logs.flatMap(({ uri }) => rest.get(uri) ?? []);
+    if (others.length === 0) return row;
+    if (!unfolded.has(row.key)) return { ...row, buttons: [UNFOLD_SERVER, ...(row.buttons ?? [])] };
+    for (const { uri } of others) rest.delete(uri);
+    return [row, ...others.map((log) => logRow(log, answer))];
+  });
+  const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
+  const rows = [
+    ...causeLinesOf(answer).map(causeRow),
+    ...stateRows(answer),
+    ...section(t('in time order'), listed),
+    ...section(t('at this moment'), [
+      ...serverRows,
+      ...[...logs, ...(isOpen ? rest.values() : [])].map((log) => logRow(log, answer)),
+      ...(isOpen ? [] : [foldRow(FOLDS.logs, otherLogsText(rest.size))]),
       ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
       ...unreadRow(answer),
     ]),
   ];
+  return rows.slice(rows.findIndex(isSelectable));
 }
+
+/** Builds the row that says what was not compared. It may arrive late, and so belongs at the end. */
+export const uncomparedRows = ({ before }: Correlation): PickRow[] =>
+  before?.notes.length ? [pageRow(t('Unusual'), before.notes.join(' '), { is: 'unusual' })] : [];
+
+export const isSelectable = ({ kind }: PickRow): boolean => kind !== vscode.QuickPickItemKind.Separator;
+
+const plainRow = (key: string, label: string): PickRow => ({ key, label, location: undefined, uri: '' });
+
+const foldRow = (key: string, text: string): PickRow => ({
+  ...plainRow(key, `$(ellipsis)  ${text}`),
+  isFold: true,
+});
 
 /** Puts a separator above rows, if there are any. */
 const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
-  rows.length === 0
-    ? []
-    : [
-        {
-          key: `section ${label}`,
-          kind: vscode.QuickPickItemKind.Separator,
-          label,
-          location: undefined,
-          uri: '',
-        },
-        ...rows,
-      ];
+  rows.length === 0 ? [] : [{ ...plainRow(label, label), kind: vscode.QuickPickItemKind.Separator }, ...rows];
 
 const causeRow = ({ key, title, effect, at }: CauseLine): PickRow => ({
   key,
@@ -144,7 +167,7 @@ function stateRows({ state, incident, nearestFinding, pivot }: Correlation): Pic
   if (!state) return [];
   const row: PickRow = {
     key: 'state',
-    label: `$(${STATE_ICONS[state.writes]})  ${escapeLabel(state.title)}`,
+    label: `$(${state.resumed ? 'info' : STATE_ICONS[state.writes]})  ${escapeLabel(state.title)}`,
     description: escapeLabel(state.details),
     location: state.at && locationOfLine(state.at),
     uri: state.at?.uri ?? '',
@@ -165,29 +188,6 @@ const pageRow = (label: string, description: string, argument: object): PickRow 
   argument,
 });
 
-/** Builds the rows of what was unusual before the line. They leave the width to the message. */
-function beforeRows({ before, pivot }: Correlation): PickRow[] {
-  const { rows = [], notes = [] } = before ?? {};
-  const timeOf = (at: number): string =>
-    isAboutPeriod(pivot) && at >= pivot.instant
-      ? timeText(at, pivot.zoneOffsetMinutes).slice(0, 'hh:mm:ss'.length)
-      : distanceText(at - pivot.instant);
-  return [
-    ...rows.flatMap((row) =>
-      row.lines.slice(0, 1).map((line): PickRow => ({
-        key: `before ${line.uri} ${line.line} ${row.kind}`,
-        label: `$(history)  ${escapeLabel(`${timeOf(row.instant)}  ${row.source}`)}`,
-        description: escapeLabel([neededLabelOf(row), shortMessage(row)].filter(Boolean).join(' · ')),
-        // The editor scrolls to the command or the message, and not to the program before it.
-        location: locationOfLine({ ...line, text: row.text.replace(/^(?:sudo )?\S+: /, '') }),
-        uri: line.uri,
-        isContext: true,
-      })),
-    ),
-    ...(notes.length > 0 ? [pageRow(t('Unusual'), notes.join(' '), { is: 'unusual' })] : []),
-  ];
-}
-
 /**
  * Returns a line's icon: that of its level if the log gives it a notable one, or else that of the log's
  * format.
@@ -199,78 +199,65 @@ function iconOf(format: string, line: { readonly level?: string } = {}): string 
   return isDebug(level) ? 'debug' : formatIcon(format);
 }
 
-function keyLineRow(
-  keyLine: KeyLine,
-  answer: Correlation,
-  buttons: readonly vscode.QuickInputButton[],
-): PickRow {
-  const { uri, line } = keyLine;
-  const format = answer.logs.find((log) => log.uri === uri)?.format ?? 'zookeeper';
+const joined = (separator: string, ...parts: readonly (string | false | undefined)[]): string =>
+  escapeLabel(parts.filter(Boolean).join(separator));
+
+const pathOf = (uri: string): string => vscode.workspace.asRelativePath(fileOf(uri));
+
+/** Builds a row of the list. It leaves the width to the message. */
+function lineRow(listed: ListedLine, { pivot, logs }: Correlation): PickRow {
+  const { uri, line, instant, deltaMs, source, text, undated, isUnusual } = listed;
+  const format = logs.find((log) => log.uri === uri)?.format ?? 'zookeeper';
+  const time =
+    isAboutPeriod(pivot) && deltaMs >= 0
+      ? timeText(instant, pivot.zoneOffsetMinutes).slice(0, 'hh:mm:ss'.length)
+      : distanceText(deltaMs);
   return {
     key: `${uri} ${line}`,
-    label: `$(${iconOf(format, keyLine)})  ${escapeLabel(lineLabel(uri, keyLine, answer))}`,
-    description: escapeLabel(shortMessage(keyLine)),
-    location: locationOfLine(keyLine),
+    label: `$(${isUnusual ? 'history' : iconOf(format, listed)})  ${joined('  ', !undated && time, source)}`,
+    description: joined(' · ', shortMessage(listed), fileAndLine(uri, listed)),
+    // The editor scrolls to the command or the message, and not to the program before it.
+    location: locationOfLine({ uri, line, text: isUnusual ? text.replace(/^(?:sudo )?\S+: /, '') : text }),
     uri,
-    buttons,
+    path: pathOf(uri),
+    buttons: [OPEN_SLICE],
+    ...(isUnusual && { isContext: true }),
   };
 }
 
-function logRow(log: LogHits, answer: Correlation, buttons: readonly vscode.QuickInputButton[]): PickRow {
-  const { uri, nearest, clockNote, remark } = log;
-  const nearHit = nearest && NEAR_LANDINGS.has(log.landing) ? nearest : undefined;
-  const zone = log.zone.assumed ? t('time zone {0} assumed', log.zone.name) : undefined;
-  const progressNote = log.provisional && t('still being read');
+/** A file's name that would leave no room for the message, and the two ends to keep of it. */
+const LONG_NAME = /^(.{10}).{12,}(.{22})$/u;
+
+/** Builds the row of a server, or of another log. */
+function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
+  const { name, host, uri, log, line, status } = row;
+  const { clockNote, remark, zone, provisional, format = '', member = row.member } = log ?? {};
+  const isServer = 'logs' in row && name !== '';
+  const file = fileAndLine(uri, status && isServer ? undefined : line).replace(LONG_NAME, '$1…$2');
   // A wrong clock comes first, because it makes the distance wrong.
-  const parts = nearHit
-    ? [clockNote, shortMessage(nearHit), remark]
-    : [gcTextFor(log, answer.gc ?? []), log.explanation];
+  const parts =
+    line && !status
+      ? [clockNote, `${distanceText(line.deltaMs)}  ${shortMessage(line)}`, remark]
+      : [log && gcTextFor(log, gc), log?.hits.length !== 0 && clockNote, status];
+  const icon = isServer ? 'server' : iconOf(format, status ? undefined : line);
   return {
     key: uri,
-    label: `$(${iconOf(log.format, nearHit)})  ${escapeLabel(lineLabel(uri, nearest, answer))}`,
-    description: escapeLabel([...parts, zone, progressNote].filter(Boolean).join(' · ')),
-    location: nearest && locationOfHit(uri, nearest),
+    label: `$(${icon})  ${joined('  ', name, isServer ? host : file)}`,
+    description: joined(
+      ' · ',
+      ...parts,
+      isServer && file,
+      zone?.assumed && t('time zone {0} assumed', zone.name),
+      provisional && t('still being read'),
+    ),
+    location: line && locationOfHit(uri, line),
     uri,
+    names: [name, member?.name ?? '', member?.address ?? ''],
+    path: pathOf(uri),
     remark,
-    buttons: [...(nearest ? buttons : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
+    buttons: [...(line ? [OPEN_SLICE] : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
+    ...(status && { isQuiet: true }),
   };
-}
-
-function foldedRow({ parts, words, key }: FoldedLogs, answer: Correlation): PickRow {
-  const [first] = parts;
-  const isSingleServer = first && parts.every(({ node }) => node === first.node);
-  const label = [isSingleServer && serverNameOf(first.uri, answer), words].filter(Boolean).join('  ');
-  return {
-    key,
-    label: `$(files)  ${escapeLabel(label)}`,
-    description: listHint(parts),
-    location: undefined,
-    uri: key,
-    folded: key,
-  };
-}
-
-/** Builds one row for the logs with nothing near the correlated time, and those that repeat a line above. */
-function hiddenLogsRow({ silent, copies }: OtherLogs): PickRow[] {
-  const counts = [
-    silent.length > 0 &&
-      (silent.some(({ routine }) => routine)
-        ? t('{0} logs have nothing notable near this time', silent.length)
-        : t('{0} logs have nothing near this time', silent.length)),
-    copies.length === 1 && t('1 log repeats a line above'),
-    copies.length > 1 && t('{0} logs repeat a line above', copies.length),
-  ].filter(Boolean);
-  if (counts.length === 0) return [];
-  return [
-    {
-      key: HIDDEN_LOGS,
-      label: `$(ellipsis)  ${counts.join(' · ')}`,
-      description: listHint([...copies, ...silent]),
-      location: undefined,
-      uri: HIDDEN_LOGS,
-      folded: HIDDEN_LOGS,
-    },
-  ];
 }
 
 const locationOfLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): EditorLocation => ({
@@ -279,12 +266,6 @@ const locationOfLine = ({ uri, line, text }: LineLocation & { readonly text?: st
   endLine: line,
   ...(text === undefined ? {} : { message: text }),
 });
-
-/** Builds the description of a folded row. It names the logs, so that the quick pick's filter finds them. */
-const listHint = (logs: readonly LogHits[]): string =>
-  escapeLabel(
-    t('Enter to list {0}', [...new Set(logs.map(({ uri }) => fileAndLine(uri, undefined)))].join(', ')),
-  );
 
 /** Builds the row that counts the files that look like logs but were not read. */
 function unreadRow(answer: Correlation): PickRow[] {
@@ -302,16 +283,3 @@ function unreadRow(answer: Correlation): PickRow[] {
     },
   ];
 }
-
-/** Builds a row that lists the servers without a GC log, which have no row of their own. */
-const missingGcLogsRow = (nodes: readonly string[]): PickRow[] =>
-  nodes.length === 0
-    ? []
-    : [
-        {
-          key: 'nodes without a GC log',
-          label: `$(${formatIcon('gc')})  ${escapeLabel(t('No GC log for {0}', nodes.join(t(', '))))}`,
-          location: undefined,
-          uri: 'nodes without a GC log',
-        },
-      ];

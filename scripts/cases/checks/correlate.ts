@@ -3,14 +3,18 @@ import type { Product } from '../product.ts';
 import { type Failures, incomplete, matchesAny, matchPatterns, type Patterns, unwrapped } from './failure.ts';
 import { DISTANT_ZONE } from './reading.ts';
 
-const SCREEN_LINES = 40;
-const MAX_ROWS_BEFORE = 8;
+/** The answer must be in a small screen. A false or unrelated line counts in a large one too. */
+const SCREEN_LINES = { small: 24, large: 40 };
+const MAX_ROWS_BEFORE = 4;
+const MAX_DECOYS = 1;
 
 export interface ComplaintCheck extends Patterns {
-  /** `FILE:LINE`, where the user starts. */
+  /** Where the user starts: `FILE:LINE`, or the minute of a ticket. */
   readonly at: string;
   /** Patterns for the lines that show the root cause. One must be on the screen. */
   readonly deciding: readonly string[];
+  /** Patterns for lines that have nothing to do with it. */
+  readonly decoys?: readonly string[];
 }
 
 export const complaintCommand = ({ at }: ComplaintCheck): string[] => ['correlate', '.', '--at', at];
@@ -19,8 +23,15 @@ export const complaintCommand = ({ at }: ComplaintCheck): string[] => ['correlat
 export async function* checkComplaint(check: ComplaintCheck, product: Product): Failures {
   const lines = (await product.run(complaintCommand(check))).stdout.split('\n');
   // The first paragraph repeats the question.
-  const screen = unwrapped(lines.slice(lines.indexOf(''), SCREEN_LINES).join(' '));
-  yield* matchPatterns(screen, check, '');
+  const upTo = (end: number): string[] => lines.slice(lines.indexOf(''), end);
+  const [screen, large] = [unwrapped(upTo(SCREEN_LINES.small).join(' ')), upTo(SCREEN_LINES.large)];
+  const { mustSay = [], mustNotSay = [], decoys = [] } = check;
+  yield* matchPatterns(screen, { mustSay }, '');
+  yield* matchPatterns(unwrapped(large.join(' ')), { mustNotSay }, '');
+  const unrelated = large
+    .map(unwrapped)
+    .filter((line) => matchesAny(decoys, line) && !matchesAny(check.deciding, line));
+  if (unrelated.length > MAX_DECOYS) yield incomplete(`shows ${unrelated.length} unrelated rows`);
   if (check.deciding.length > 0 && !matchesAny(check.deciding, screen))
     yield incomplete('shows no deciding line');
   const rows = (await product.json<Correlation>(complaintCommand(check))).before?.rows.length ?? 0;

@@ -38,7 +38,7 @@ export interface CorrelateOptions {
   /** Whether to fill in {@link Hit.kind}, which takes longer than everything else. */
   kinds?: boolean;
   /** Whether to wait for {@link Correlation.before}. By default, only with `provisional: false`. */
-  before?: boolean;
+  before?: boolean | 'ifQuick';
   /** Which logs to query: those open in the editor, or all in the workspace. Defaults to the setting. */
   scope?: 'open' | 'workspace';
 }
@@ -71,7 +71,7 @@ export interface Correlation {
   nearestFinding?: NearestFinding;
   /** Whether ZooKeeper was serving. That does not show whether a client reached it. */
   state?: EnsembleState;
-  /** Up to eight unusual events before the pivot, or within a typed minute. They are facts, not causes. */
+  /** Up to four unusual events before the pivot, or within a typed minute. They are facts, not causes. */
   before?: Unusual;
   /**
    * Sentences about data that was not analysed, because of a limit or a damaged file. `window.notes` repeats
@@ -115,6 +115,8 @@ export interface EnsembleState {
   writes: 'yes' | 'no' | 'unknown';
   /** One sentence: `ZooKeeper kept its quorum.` */
   title: string;
+  /** Present if writes were possible again at the pivot. */
+  resumed?: true;
   /** Sentences with the evidence. May be empty. */
   details: string;
   /** A line that shows it. */
@@ -277,6 +279,8 @@ export interface PivotHit extends Hit, LogWriter {
   resolutionMs?: number;
   /** The UTC offset of that time zone at the pivot, in minutes. */
   zoneOffsetMinutes: number;
+  /** Its message without host, thread and logger. Set together with the key lines. */
+  brief?: string;
   /** Why this record was used. Present if it is not the one on the requested line. */
   reason?: string;
 }
@@ -344,7 +348,7 @@ export interface LogHits extends LogWriter {
   set?: RotationPosition;
   nearest?: Hit;
   /**
-   * Present if {@link nearest} is a routine message of a server, such as a probe. `nearestOther` is the
+   * Present if {@link nearest} is a routine message, such as a probe. `nearestOther` is the
    * nearest of the {@link hits} that is not. Set together with the key lines.
    */
   routine?: { nearestOther?: Hit };

@@ -40,58 +40,6 @@ export function foldRotatedFiles(logs: readonly LogHits[]): (LogHits | FoldedLog
   });
 }
 
-/** Whether a log has nothing near the pivot, and nothing else to report. */
-export const hasNothingToShow = ({
-  hits,
-  landing,
-  provisional,
-  remark,
-  clockNote,
-  zone,
-  nearest,
-}: LogHits): boolean =>
-  hits.length === 0 &&
-  (landing === 'silent' || landing === 'ends-before' || landing === 'starts-after') &&
-  !(provisional ?? remark ?? clockNote) &&
-  (!zone.assumed || Math.abs(nearest?.deltaMs ?? 0) > MAX_ZONE_ERROR_MS);
-
-/** A wrong time zone cannot shift a log by more than this. */
-const MAX_ZONE_ERROR_MS = 24 * 3_600_000;
-
-const SAME_PACKET_MS = 100;
-
-/**
- * Collapses logs whose nearest record equals that of a log listed above, to the millisecond. This is common,
- * because every server stores the same transactions.
- */
-export function foldCopies(rows: readonly (LogHits | FoldedLogs)[]): (LogHits | FoldedLogs)[] {
-  const groupsByRecord = new Map<string, LogHits[]>();
-  const groups = rows.flatMap((row): (LogHits[] | FoldedLogs)[] => {
-    if ('parts' in row) return [row];
-    const { format, nearest, remark, clockNote, zone, provisional } = row;
-    if (!nearest || remark || clockNote || zone.assumed || provisional) return [[row]];
-    // Both ends of a connection capture the same packet, a moment apart.
-    const key = `${format === 'capture' ? Math.round(nearest.deltaMs / SAME_PACKET_MS) : nearest.instant} ${nearest.text}`;
-    const group = groupsByRecord.get(key) ?? [];
-    groupsByRecord.set(key, group);
-    return group.push(row) === 1 ? [group] : [];
-  });
-  return groups.flatMap((group): (LogHits | FoldedLogs)[] => {
-    if ('parts' in group) return [group];
-    const [first, ...parts] = group;
-    if (!first || parts.length < (first.format === 'capture' ? 1 : 2)) return group;
-    return [
-      first,
-      {
-        parts,
-        key: `as ${first.uri}`,
-        words:
-          parts.length === 1 ? t('same line in 1 more log') : t('same line in {0} more logs', parts.length),
-      },
-    ];
-  });
-}
-
 /** Groups the files of each rotated log, keeping their order: the nearest to the pivot first. */
 function groupByRotatedLog(logs: readonly LogHits[]): Map<string, LogHits[]> {
   const partsByLog = new Map<string, LogHits[]>();

@@ -32,7 +32,9 @@ export type * from './unassignedLogs.ts';
 export type * from './unread.ts';
 export { asciiPunctuation } from './asciiPunctuation.ts';
 export { awaitedUris, isAboutPeriod, LOGS_PER_PARTIAL_RESULT, withPrecisionOf } from './correlation.ts';
-export { neededLabelOf, type Unusual, type UnusualRow } from './unusual.ts';
+export type { Unusual, UnusualRow } from './unusual.ts';
+export * from './correlationLayout.ts';
+export { writerNames } from './serverLogs.ts';
 export { bundleRequests } from './bundle.ts';
 export {
   BUNDLE_EXTENSION,
@@ -46,7 +48,7 @@ export {
 export { commands, requests, notifications } from './methods.ts';
 export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
 export { findTimestamp, invalidTimeText, parseEnteredSpan } from './enteredTime.ts';
-export { foldCopies, type FoldedLogs, foldRotatedFiles, hasNothingToShow } from './foldLogs.ts';
+export { type FoldedLogs, foldRotatedFiles } from './foldLogs.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayText, offsetText, zoneLabel } from './zoneTexts.ts';
 export { formatDelta, formatSpan, formatDuration } from './spans.ts';

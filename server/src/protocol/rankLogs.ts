@@ -12,7 +12,7 @@ export const LONG_PAUSE_MS = 1_000;
 
 /**
  * Orders the logs of a correlation for display: pauses that cover the pivot, errors, other lines, routine
- * GCs, debug lines, and logs with nothing in the window. Each group keeps the order of the answer, which is
+ * GCs, routine or debug lines, and logs with nothing in the window. Each group keeps the order of the answer, which is
  * nearest first.
  */
 export function rankLogs({ pivot, logs, gc = [], overlappingPauses = [] }: Correlation): LogHits[] {
@@ -22,12 +22,13 @@ export function rankLogs({ pivot, logs, gc = [], overlappingPauses = [] }: Corre
       pauses.filter(({ from, to }) => to - from >= LONG_PAUSE_MS).map(({ uri }) => uri),
     ),
   );
-  const rankOf = ({ uri, format, nearest, hits, remark }: LogHits): number => {
+  const rankOf = ({ uri, format, nearest, hits, remark, routine }: LogHits): number => {
     // The pivot is a line quoted in notes, and this is the log that it came from.
     if (uri === pivot.uri) return -1;
     if (overlappingUris.has(uri) || (remark !== undefined && longPauseUris.has(uri))) return 0;
     if (hits.length === 0) return 5;
     if (format === 'gc') return longPauseUris.has(uri) || remark !== undefined ? 2 : 3;
+    if (routine && !routine.nearestOther) return 4;
     if (isError(nearest?.level)) return 1;
     return isDebug(nearest?.level) ? 4 : 2;
   };

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { INCIDENT_EFFECTS_MS } from '../features/correlate/findingAt.ts';
-import { incidents } from '../features/incidents/incidents.ts';
+import { nearestFinding } from '../features/correlate/nearestFinding.ts';
 import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
@@ -24,11 +24,8 @@ export async function aroundTexts(
   const span = widenToFindings(at);
   const scope = t('This covers only {0} to {1}.', moment(span.from), moment(span.to));
   if (answer.incidents.length + answer.problems.length > 0) return [scope];
-  const all = await incidents(snapshot, { isBrief: true });
-  const distance = ({ from, to }: Span): number => Math.max(from - at.to, at.from - to);
-  const [nearest] = [...all.incidents, ...all.problems]
-    .filter((finding) => !('undated' in finding))
-    .sort((a, b) => distance(a) - distance(b));
+  const pivot = { instant: (at.from + at.to) / 2 };
+  const nearest = await nearestFinding(pivot, await snapshot.ensembles(), {});
   if (!nearest) return [scope];
   const { shown } = await prepareForDisplay(nearest, snapshot);
   return [scope, t('Nearest finding: {0}, from {1}.', shown.title, moment(nearest.from))];

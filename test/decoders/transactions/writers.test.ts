@@ -67,7 +67,7 @@ describe('a burst of writes', () => {
   it('is reported by a correlation at that time, with its client and its paths', async () => {
     assert.match(
       await run('correlate', '--at', '2023-10-24T10:32:30.500Z', '--window', '500ms'),
-      /session 0x2001776d0d90000 \(10\.9\.0\.7\) wrote 150 of 170 transactions \(6 KB\): \/app\n.*log\.100000001:41/,
+      /session 0x2001776d0d90000 \(10\.9\.0\.7\) wrote 150 of 170 transactions \(6 KB\): \/app · .*log\.100000001:41/,
     );
   });
 

@@ -191,7 +191,7 @@ describe('a correlation', () => {
 
   it('has a rare message before the trouble, and no usual one', async () => {
     const { out } = await cli(files, 'correlate', '--at', at);
-    assert.match(out, /Before this line\n.*fwreload.*\n\nKey lines/);
+    assert.match(out, /In time order\n.*fwreload.*\n.*rejoined.*\n\nAt this moment\n {2}server 1 /);
   });
 
   it('finds it among many other logs', async () => {
@@ -202,7 +202,7 @@ describe('a correlation', () => {
       ]),
     );
     const { out } = await cli({ ...files, ...others }, 'correlate', '--at', at);
-    assert.match(out, /Before this line\n.*fwreload.*\n\nKey lines/);
+    assert.match(out, /In time order\n.*fwreload.*\n.*rejoined.*\n\nAt this moment\n {2}server 1 /);
   });
 
   it('ignores what a server logs as it starts again', async () => {
@@ -211,13 +211,13 @@ describe('a correlation', () => {
     const line = lineWith(logs['zk-1/zookeeper.log'], 'Warming up') + 2;
     const { out } = await cli(logs, 'correlate', '--at', `zk-1/zookeeper.log:${line}`);
     assert.match(out, /restarted/);
-    assert.doesNotMatch(out, /Before this line/);
+    assert.doesNotMatch(out, /Warming up|more line/);
   });
 
   it('has a change from a minute before the trouble, but nothing after the line', async () => {
     const messages = syslog([...every(10, 'sshd: login'), [60, 'yum: update'], [143, 'monit: alert']]);
     const { out } = await cli({ ...files, 'zk-1/messages': messages }, 'correlate', '--at', at);
-    assert.match(out, /Before this line\n.*yum: update.*\n\nKey lines/);
+    assert.match(out, /In time order\n.*yum: update.*\n.*rejoined.*\n\nAt this moment\n {2}server 1 /);
   });
 });
 

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
-import { groupOtherLogs, HIDDEN_LOGS, lineLabel } from '../../../client/src/views/pickLines.ts';
+import { pickLayout } from '../../../client/src/views/pickLines.ts';
 import type { Correlation } from '../../../server/src/protocol/correlation.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { connectClient } from '../../support/lspClient.ts';
+import { lineText, logText } from '../../support/pickRows.ts';
 import { GOODBYE, LOST_LEADER, positionOf } from './notes.ts';
 
 const FENCE = '```';
@@ -30,35 +31,23 @@ async function correlateIn(context: TestContext, excerpts: readonly string[]): P
   return (await client.execute('logLens.correlate', { uri, line, provisional: false })) as Correlation;
 }
 
-/** The labels of the Quick Pick rows that lead to a line. */
-const rowsOf = (answer: Correlation, unfolded: readonly string[] = []): string[] => [
-  ...(answer.keyLines ?? []).map((line) => lineLabel(line.uri, line, answer)),
-  ...groupOtherLogs(answer, new Set(unfolded)).shown.flatMap((row) =>
-    ('parts' in row ? row.parts : [row]).map(({ uri, nearest }) => lineLabel(uri, nearest, answer)),
-  ),
-];
-
 describe('the Quick Pick rows of a correlation in Markdown notes', () => {
   it('list the excerpts that are close in time, with their line in the notes', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
-    assert.deepEqual(rowsOf(answer), ['+268 ms  server 2  notes.md:8']);
-    assert.equal(groupOtherLogs(answer, new Set()).silent.length, OTHER_DAYS.length);
+    assert.deepEqual(pickLayout(answer).lines.map(lineText), ['+268 ms  server 2  notes.md:8']);
   });
 
-  it('include the excerpts of other days once the hidden logs are expanded', async (context) => {
+  it('include the excerpts of other days as the rows of their servers', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
     assert.deepEqual(
-      rowsOf(answer, [HIDDEN_LOGS])
-        .map((label) => /notes\.md:\d+$/.exec(label)?.[0] ?? label)
-        .sort(),
-      ['notes.md:13', 'notes.md:18', 'notes.md:23', 'notes.md:8'],
+      pickLayout(answer).servers.flatMap(({ log, line }) => (log ? line?.line : [])),
+      [7, 12, 17, 22],
     );
   });
 
   it('include an excerpt hours away if an assumed time zone could explain the gap', async (context) => {
     const shifted = excerpt('zk-b', LOST_LEADER.replace('T09', 'T17'));
-    const rows = rowsOf(await correlateIn(context, [shifted, ...OTHER_DAYS]));
-    assert.equal(rows.length, 1);
-    assert.match(rows[0] ?? '', /^\+8 h.* {2}server 2 {2}notes\.md:8$/);
+    const { servers } = pickLayout(await correlateIn(context, [shifted, ...OTHER_DAYS]));
+    assert.match(servers.map(logText).join('\n'), /^server 2 .*8 h/m);
   });
 });

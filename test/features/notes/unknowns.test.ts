@@ -63,7 +63,10 @@ describe('excerpts that identify no server', () => {
     ));
 
   it('are named by their line in the notes', async () =>
-    assert.match(await correlate(notes), /^server at line 7 · notes\.md:7 .*the last quoted entry$/m));
+    assert.match(
+      await correlate(notes, '--all'),
+      /^server at line 7 · notes\.md:7 .*the last quoted entry$/m,
+    ));
 });
 
 it('the report on a pasted dropout has no end or duration, and claims nothing about the quorum', async () => {

@@ -27,16 +27,16 @@ const textAt = async (files: AnyFiles, at: string, ...options: string[]): Promis
     })
   ).out;
 
-const answerAt = async (files: AnyFiles, at: string): Promise<Correlation> =>
-  JSON.parse(await textAt(files, at, '--json')) as Correlation;
+const answerAt = async (files: AnyFiles, at: string, ...options: string[]): Promise<Correlation> =>
+  JSON.parse(await textAt(files, at, '--json', ...options)) as Correlation;
 
 const every = (seconds: number, text: (at: number) => string): TimedText[] =>
   Array.from({ length: 3_600 / seconds }, (_, index) => [index * seconds, text(index * seconds)]);
 
 /** Returns the rows before a second of an hour's syslog. */
-async function rowsAt(second: number, events: readonly TimedText[]): Promise<string[]> {
+async function rowsAt(second: number, events: readonly TimedText[], ...options: string[]): Promise<string[]> {
   const messages = syslog([...every(10, () => 'probe[3]: all is well'), ...events]);
-  const { before } = await answerAt({ ...ensemble(), 'zk-1/messages': messages }, timeAt(second));
+  const { before } = await answerAt({ ...ensemble(), 'zk-1/messages': messages }, timeAt(second), ...options);
   return before?.rows.map(({ text }) => text) ?? [];
 }
 
@@ -47,7 +47,7 @@ describe("Correlate from an application's line", () => {
       .map((text) => text.replaceAll(/ +\(\S+\)$/gm, ''));
     assert.deepEqual(sections.slice(1, 3), [
       'What happened\n  ZooKeeper kept its quorum. 3 servers were available. The leader was server 3.',
-      `Before this line\n  −50.0 s  mail-1  sudo ops: postfix reload\n  −20.0 s  shop-1  sudo ops: ${COMMAND}`,
+      `In time order\n  −20.0 s  shop-1  sudo ops: ${COMMAND}\n  … 1 more line (--all lists them)`,
     ]);
   });
 
@@ -67,7 +67,7 @@ describe("Correlate from an application's line", () => {
 
   it('covers all of a typed minute', async () => {
     assert.match(
-      await textAt(LOGS, '10:05'),
+      await textAt(LOGS, '10:05', '--all'),
       /^Around 2026-03-02 10:05 UTC.*10:05:00 .*nft add.*10:05:20 .*Giving up/s,
     );
   });
@@ -84,6 +84,7 @@ describe("Correlate from an application's line", () => {
       });
     const { before } = await correlate({ provisional: false });
     assert.equal(before?.rows.at(-1)?.text, `sudo ops: ${COMMAND}`);
+    assert.deepEqual((await correlate({ before: 'ifQuick' })).before, before);
     const quick = await correlate({});
     assert.equal(quick.before, undefined);
     assert.deepEqual(await connection.sendRequest<Unusual>(requests.before, quick), before);
@@ -91,10 +92,7 @@ describe("Correlate from an application's line", () => {
       tool: 'correlate',
       input: { at: AT },
     });
-    assert.match(
-      text,
-      /kept its quorum.*\nBefore this line\n.*\n.*shop-1\/syslog:\d+\) {2}│ sudo ops: nft add/,
-    );
+    assert.match(text, /kept its quorum.*\nIn time order\n.*shop-1\/syslog:\d+\) {2}│ sudo ops: nft add/);
   });
 
   it('masks secrets in the rows themselves, and in their labels', async () => {
@@ -114,6 +112,7 @@ describe("Correlate from an application's line", () => {
     const text = await textAt(
       { ...LOGS, 'mail-1/syslog': LOGS['mail-1/syslog']?.replace('reload', 'password=hunter22') ?? '' },
       AT,
+      '--all',
     );
     assert.match(text, /postfix password=\*\*\*/);
   });
@@ -174,7 +173,7 @@ describe('the rows before a time', () => {
       [2_991, 'ledger[40]: shutting down'],
       [2_991, 'kernel: eth1 has no carrier'],
     ];
-    assert.deepEqual(await rowsAt(3_000, events), [
+    assert.deepEqual(await rowsAt(3_000, events, '--all'), [
       'sudo ops: service ledger stop',
       'kernel: eth1 has no carrier',
     ]);
@@ -206,7 +205,7 @@ describe('the rows before a time', () => {
     assert.deepEqual(await withField('lastOffset'), []);
   });
 
-  it('are at most eight, the nearest', async () => {
+  it('are at most four, the nearest', async () => {
     const random = randomFrom(3);
     const events = Array.from({ length: 20 }, (_, index): TimedText => [
       2_940 + 3 * index,
@@ -214,8 +213,28 @@ describe('the rows before a time', () => {
     ]);
     assert.deepEqual(
       await rowsAt(3_000, events),
-      events.slice(-8).map(([, text]) => text.replace('[1]', '')),
+      events.slice(-4).map(([, text]) => text.replace('[1]', '')),
     );
+  });
+
+  it('fold what came minutes before, and INFO lines, which --all adds', async () => {
+    const messages = syslog([
+      ...every(10, () => 'probe[3]: all is well'),
+      ...loginThatRuns(2_790, 'service ledger stop'),
+      [2_990, 'kernel: eth1 has no carrier'],
+      [2_995, 'shop[7]: INFO the shelf was counted'],
+    ]);
+    const textsWith = async (...options: string[]): Promise<unknown> => {
+      const json = await textAt(
+        { ...ensemble(), 'zk-1/messages': messages },
+        timeAt(3_000),
+        '--json',
+        ...options,
+      );
+      return (JSON.parse(json) as Correlation).before?.rows.map(({ text }) => text.split(':', 1).join());
+    };
+    assert.deepEqual(await textsWith(), ['kernel']);
+    assert.deepEqual(await textsWith('--all'), ['sudo ops', 'kernel', 'shop']);
   });
 
   it('come from a part of a large log, which is said, and then nothing is called new', async () => {

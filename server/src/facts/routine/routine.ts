@@ -75,7 +75,7 @@ export const reportsTrouble = ({ template }: LoggedMessage): boolean =>
     : isWarning(template);
 
 /** Whether a message has its level only from the journal, which gives "info" to all console output. */
-const hasDefaultPriority = ({ level, text }: LoggedMessage['template']): boolean =>
+export const hasDefaultPriority = ({ level, text }: LoggedMessage['template']): boolean =>
   level === 'INFO' && hostPrefix(text) !== '' && !/\b(?:info?|notice|log)\b/i.test(text);
 
 const WORK_KINDS = new Set([

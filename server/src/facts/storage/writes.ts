@@ -13,7 +13,7 @@ import { appliedOperations } from '../znodes/appliedOperations.ts';
 const MAX_WRITERS = 5;
 const MAX_PATHS = 3;
 /** The maximum number of transactions that are counted for one answer. */
-export const MAX_TRANSACTIONS = 100_000;
+const MAX_TRANSACTIONS = 100_000;
 /** A lower rate of transactions is normal load. */
 const MIN_PER_SECOND = 100;
 

@@ -94,7 +94,7 @@ function chooseScope(
     }
   }
   const allLogs = snapshot.isCut
-    ? t('all logs in the workspace (limited to the first {0} files)', MAX_FILES)
+    ? t('all logs in the workspace (limited to {0} files)', MAX_FILES)
     : t('all logs in the workspace');
   const scopeText = name === 'open' ? t('{0}, because no other log is open', allLogs) : allLogs;
   const reason = [scopeText, snapshot.skippedNote].filter(Boolean).join(t('; '));

@@ -4,7 +4,6 @@ import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
-import { MAX_TRANSACTIONS } from '../../facts/storage/writes.ts';
 import { witnessSentences } from '../../incidents/witnessTexts.ts';
 import type { Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
@@ -29,7 +28,12 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
     phases,
     (phase) => phase.writes === 'no' || (phase.isPresumedStopped && !mayBeOnlyQuiet(phase)),
   ).sort((a, b) => distanceOf(a) - distanceOf(b));
-  if (stop) return stoppedState(stop, moment);
+  if (stop) {
+    const stopped = stoppedState(stop, moment);
+    if (stop.to > moment.from || !isServingThroughout(atMoment, moment)) return stopped;
+    const { title, details } = servingState(atMoment, false, answer, history);
+    return { ...stopped, resumed: true, title, details: sentences(details, stopped.title, stopped.details) };
+  }
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
   if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
   const witnesses = await witnessesAt(moment, history.cluster);
@@ -117,14 +121,14 @@ function servingState(
   { cluster }: History,
 ): EnsembleState {
   const { witness, states, from } = phases.at(-1) as Phase;
-  const [written, at] = [transactionsText(answer), answer.writers?.[0]?.first ?? witness?.period?.location];
+  const at = answer.writers?.[0]?.first ?? witness?.period?.location;
   if (witness?.period?.role === 'standalone')
     return stateOf(
       'yes',
       isKept
         ? t('The standalone ZooKeeper server was running.')
         : t('The standalone ZooKeeper server was running at this time.'),
-      [written],
+      [],
       at,
     );
   const voters = votersAt(from, cluster);
@@ -147,21 +151,14 @@ function servingState(
       isComplete && t('{0} servers were available.', servings.length),
       out.length > 0 && t('Out around this time: {0}.', formatServerList(out)),
       unknown.length > 0 && t('State unknown: {0}.', formatServerList(unknown)),
-      written,
       leader && t('The leader was {0}.', serverName(leader.server)),
     ],
     at,
   );
 }
 
-/** A quorum alone does not show that writes went on. A transaction log does. */
-const transactionsText = ({ writers: [writer] = [], window }: Correlation): string | undefined =>
-  writer &&
-  t(
-    'Transactions: {0} in {1}.',
-    `${writer.ofAll >= MAX_TRANSACTIONS ? '≥ ' : ''}${writer.ofAll.toLocaleString('en')}`,
-    formatDuration(window.to - window.from),
-  );
+const transactionsText = ({ writers }: Correlation): string | undefined =>
+  writers && t('Transactions were logged around this time.');
 
 function whyUnknown({ from, to }: Span, { cluster: { span } }: History): string {
   if (!span) return t('No server log covers this time.');

@@ -6,27 +6,21 @@ import {
   type LogHits,
   withPrecisionOf,
 } from '../../protocol/correlation.ts';
-import { hasNothingToShow } from '../../protocol/foldLogs.ts';
 import { type LogWriter, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { type OutputBlock, listSection, type Page } from '../render/blocks.ts';
+import type { OutputBlock, Page } from '../render/blocks.ts';
 import { isDecodedFormat, levelOrDecoded } from '../render/decodedFormats.ts';
 import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { asMarkdown } from '../render/markdown.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { asText } from '../render/text.ts';
 import { escapeMarkdown } from '../text/markdown.ts';
-import { type EvidenceFormat, otherLogRows, summaryBlocks, describeZone } from './summary.ts';
+import { type EvidenceFormat, summaryBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
 
-/** With more matching lines or logs than this, only the summary is shown, if there is one. */
-const MAX_LINES = 10;
-/** The maximum number of listed logs that have nothing near the pivot. The others are only counted. */
-const MAX_SILENT = 5;
-const MAX_NEAREST = 5;
 /** The level of the title in Markdown, which is pasted into notes. */
 const TITLE_LEVEL = 3;
 
@@ -50,8 +44,7 @@ export async function evidenceToShare(
  * Formats a correlation as terminal text or as Markdown for notes.
  *
  * Times are in the pivot's time zone, and each log states its own zone and the source of it. `nameOf` gives
- * the display name of a uri. If there is a summary, it comes first, and long lists of lines appear only with
- * `all`.
+ * the display name of a uri. The lines of each log appear only with `all`.
  */
 export function formatEvidence(
   answer: Correlation,
@@ -76,23 +69,15 @@ function correlationPage(
   const title = correlationTitle(answer, style);
   const { pivot, window, gc = [] } = answer;
   const notes = [describeZone(pivot), pivot.reason ?? [], window.notes ?? []].flat();
-  const summary = summaryBlocks(answer, format, style);
+  // Until the incidents are known, the logs are the whole answer.
+  const listsLogs = all || !answer.state;
+  const summary = summaryBlocks(answer, format, style, listsLogs);
   const headerBlocks = [
     { list: notes },
     ...(isAboutPeriod(pivot) ? [] : [{ code: lineText(format, pivot) }]),
     ...summary,
   ];
-  const lines = answer.logs.reduce((sum, { hits, more }) => sum + hits.length + more, 0);
-  if (summary.length > 0 && !all && Math.max(lines, answer.logs.length) > MAX_LINES)
-    return {
-      title,
-      blocks: [
-        ...headerBlocks,
-        ...listSection(t('Other logs'), [...nearestLogRows(answer, style), ...otherLogRows(answer, format)]),
-      ],
-    };
-  const silent = all || answer.highlights === undefined ? [] : answer.logs.filter(hasNothingToShow);
-  const folded = new Set(silent.length > MAX_SILENT ? silent : []);
+  if (!listsLogs) return { title, blocks: headerBlocks };
   const shownServers = new Set<string>();
   const pauses = gc.map(({ node, logs, words }) => [node ?? style.nameOf(logs[0] ?? ''), words]);
   const blocks = [
@@ -100,36 +85,13 @@ function correlationPage(
     ...(pauses.length === 0
       ? []
       : [{ heading: t('GC pauses by server') }, { columns: [t('Server'), 'GC'], rows: pauses }]),
-    ...rankLogs(answer)
-      .filter((log) => !folded.has(log))
-      .flatMap((log) => [
-        { heading: logHeading(log, style) },
-        { list: [clockNote(log, pivot.zone.name), ...roleChangesNote(log, shownServers)] },
-        ...hitBlocks(log, format, style),
-      ]),
-    ...silentSection([...folded], format, style),
+    ...rankLogs(answer).flatMap((log) => [
+      { heading: logHeading(log, style) },
+      { list: [clockNote(log, pivot.zone.name), ...roleChangesNote(log, shownServers)] },
+      ...hitBlocks(log, format, style),
+    ]),
   ];
   return { title, blocks };
-}
-
-/** Names the nearest lines and the role changes, if the summary has no line to go on from. */
-function nearestLogRows(answer: Correlation, style: OutputStyle): string[] {
-  const { incident, keyLines = [], before } = answer;
-  if (incident || keyLines.length > 0 || before?.rows.length) return [];
-  const shownServers = new Set<string>();
-  return rankLogs(answer)
-    .filter(({ hits }) => hits.length > 0)
-    .slice(0, MAX_NEAREST)
-    .flatMap((log) => [logHeading(log, style), ...roleChangesNote(log, shownServers)]);
-}
-
-function silentSection(logs: readonly LogHits[], format: EvidenceFormat, style: OutputStyle): OutputBlock[] {
-  if (logs.length === 0) return [];
-  const more = logs.length - MAX_SILENT;
-  return listSection(t('{0} logs have nothing near this time', logs.length), [
-    ...logs.slice(0, MAX_SILENT).map((log) => logHeading(log, style)),
-    format === 'text' ? t('and {0} more (--all lists them)', more) : t('and {0} more', more),
-  ]);
 }
 
 /** Formats a log's heading: `8 · 10.255.0.141 · leader · node8/zookeeper.log:12  0.6 s after`. */

@@ -3,6 +3,7 @@ import { categoryOf, isOfClients, isOrdinaryForClients } from '../../diagnosis/t
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
+import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
@@ -27,6 +28,7 @@ import {
   isLogOf,
 } from '../sessions/lineDisruption.ts';
 import { withOtherClients } from '../sessions/sharedLosses.ts';
+import { disruptionOfNamedSession } from './namedSession.ts';
 
 /** The effects of an incident are still logged for this long after it. */
 export const INCIDENT_EFFECTS_MS = 10_000;
@@ -45,7 +47,7 @@ type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
 
 /**
  * Finds the occurrence of an incident or problem that a pivot belongs to: the one that cites its line, that of
- * its client or host, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
+ * its client, host or session, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
  * the signal's reason.
  */
 export async function findingAt(
@@ -86,10 +88,11 @@ export async function findingAt(
   const listed = await problemsAround(window, all, snapshot, control);
   const occurrences = await occurrencesAt(pivot, listed, cluster, control);
   const clients = clientsOfPivot(pivot, cluster, snapshot);
-  const disruption = await diagnoseEpisodes(episodesOfPivot(pivot, clients), at, all, snapshot);
+  const ofClient = await diagnoseEpisodes(episodesOfPivot(pivot, clients), at, all, snapshot);
+  const disruption = ofClient ?? (await disruptionOfNamedSession(pivot, all, snapshot, control));
   const occasion = [...listed.disruptions.values()]
     .flat()
-    .find((members) => disruption && members.some(({ events }) => events[0] === disruption.events[0]));
+    .find((members) => disruption && members.some((member) => isSameDisruption(member, disruption)));
   const own = disruption && {
     ...(await withOtherClients(
       await disruptionToIncident(disruption, cluster),
@@ -124,7 +127,15 @@ export async function findingAt(
           ),
         ]
       : [];
+  // An outage or a burst may cite an expiry that it did not cause.
+  const hasOwnReason =
+    disruption &&
+    isPivot(disruption.end, pivot) &&
+    !isInconclusive(disruption) &&
+    findCausingOutages(disruption, cluster).length === 0 &&
+    !citing.some(({ cause }) => categoryOf(cause) === categoryOf(disruption.cause));
   const [best, ...others] = [
+    ...(own && hasOwnReason ? [own] : []),
     ...citing.filter(({ kind, cause }) => kind !== own?.kind && cause.id !== own?.cause.id),
     ...faults,
     ...(own ? [own] : []),
@@ -190,6 +201,9 @@ function isBackground(
   );
 }
 
+const isSameDisruption = (a: Disruption, b: Disruption): boolean =>
+  a.id === b.id && a.events[0] === b.events[0];
+
 /** Finds the row of the list that has a disruption, or else the outage that caused it. */
 function rowOf(
   disruption: DiagnosedDisruption,
@@ -197,13 +211,13 @@ function rowOf(
   incidents: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): Pick<Incident, 'listedAs'> {
-  const { events, cause, from, to } = disruption;
+  const { cause, from, to } = disruption;
   const problem = problems.find(
     (row) =>
       disruptions
         .get(row)
         ?.flat()
-        .some((member) => member.events[0] === events[0]) ??
+        .some((member) => isSameDisruption(member, disruption)) ??
       (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from),
   );
   if (problem) return listedAs(problem);

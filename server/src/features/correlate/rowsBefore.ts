@@ -1,11 +1,27 @@
+import { hasDefaultPriority } from '../../facts/routine/routine.ts';
+import { findIncidents } from '../../incidents/incidents.ts';
 import type { BeforeParams } from '../../protocol/correlation.ts';
+import { isDebug } from '../../protocol/rankLogs.ts';
 import type { Unusual } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { countLogsBefore } from '../unusual/countLogs.ts';
+import type { UnusualEvent } from '../unusual/events.ts';
+import type { Focus } from '../unusual/focus.ts';
+import { traitsOf } from '../unusual/messageTraits.ts';
 import { findUnusual } from '../unusual/unusual.ts';
+import { nearMoment } from '../unusual/worthListing.ts';
+import { hasOrdinarySize } from './folderSize.ts';
 
-const MAX_ROWS = 8;
+const MAX_ROWS = 16;
+const MAX_OPEN_ROWS = 4;
+/** An open row has at least this weight, and this share of the best one's. */
+const MIN_WEIGHT = 0.3;
+const MIN_SHARE = 0.4;
+/** Of what came longer before the trouble, only one changed setting is open. */
+const MAX_LEAD_MS = 180_000;
+const CHANGED = /\b(?:set|changed?)\b/i;
 
 /** Lists what was unusual before a pivot and before its finding began, with secrets masked. Rejects with the signal's reason. */
 export async function rowsBefore(
@@ -14,6 +30,7 @@ export async function rowsBefore(
   control?: TaskControl,
 ): Promise<Unusual> {
   const { uri, line, instant, resolutionMs = 1, text } = pivot;
+  let open: UnusualEvent[] = [];
   const question = {
     at: { from: instant, to: instant + resolutionMs - 1, uri, line, text },
     findings: incident ? [incident] : [],
@@ -21,6 +38,46 @@ export async function rowsBefore(
     except: keyLines,
     scope: 'near' as const,
     maxRows: MAX_ROWS,
+    choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
+      open = chooseOpen(events, focus.starts[0] ?? instant, incident !== undefined);
+      return [...new Set([...open, ...nearMoment(events)])];
+    },
   };
-  return (await prepareForDisplay(await findUnusual(snapshot, question, control), snapshot)).shown;
+  const { shown } = await prepareForDisplay(await findUnusual(snapshot, question, control), snapshot);
+  const folded = shown.rows.filter(({ rank = 0 }) => rank >= open.length);
+  const rows = shown.rows.filter((row) => !folded.includes(row));
+  return { ...shown, rows, folded, omitted: shown.omitted + folded.length };
+}
+
+/** Chooses the events that are not folded, best first. */
+function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, hasFinding: boolean): UnusualEvent[] {
+  const isRelated = ({ members: [{ all }] }: UnusualEvent): boolean =>
+    all.some(({ relatedness }) => relatedness >= 1);
+  const candidates = bestFirst.filter((event) => {
+    const [{ kind, message }] = event.members;
+    const [{ template }, { activity, reach }] = [message, traitsOf(message)];
+    if (event.weight < MIN_WEIGHT || kind === 'stopped') return false;
+    if (template.kind === 'transaction') return true;
+    const isInfo = isDebug(template.level) || (template.level === 'INFO' && !hasDefaultPriority(template));
+    if (isInfo && !activity) return false;
+    return !hasFinding || (!activity && reach === 'event') || isRelated(event);
+  });
+  const isRecent = ({ members: [{ citations }] }: UnusualEvent): boolean =>
+    start - citations[0].at <= MAX_LEAD_MS;
+  const olderSetting = candidates.find((event) => {
+    const { reach, isRun, text } = traitsOf(event.members[0].message);
+    return reach === 'setting' && (isRun || CHANGED.test(text)) && !isRecent(event) && isRelated(event);
+  });
+  return candidates
+    .filter(isRecent)
+    .filter(({ weight }, _, [best]) => weight >= MIN_SHARE * (best?.weight ?? 0))
+    .concat(olderSetting ?? [])
+    .slice(0, MAX_OPEN_ROWS);
+}
+
+/** Analyses and counts the logs of a folder of ordinary size, so that a correlation has all its rows at once. */
+export async function prepareCorrelation(snapshot: Snapshot): Promise<void> {
+  if (!(await hasOrdinarySize(snapshot))) return;
+  for (const ensemble of await snapshot.ensembles()) await findIncidents(ensemble);
+  await countLogsBefore(0, snapshot, {});
 }

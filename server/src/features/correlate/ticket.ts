@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { isSameLine } from '../../facts/evidence.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
+import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import type { Page } from '../render/blocks.ts';
 import {
@@ -9,7 +10,8 @@ import {
   recordingScriptBlocks,
   type OutputStyle,
 } from '../render/incidentBlocks.ts';
-import { beforeBlocks, clockRows, stateRows, unusableLogRows, describeZone } from './summary.ts';
+import { lineBlocks, unusableLogRows } from './rowBlocks.ts';
+import { clockRows, stateRows, describeZone } from './summary.ts';
 
 /**
  * Lays out a correlation for a ticket: the incident, the evidence from all servers in time order, and notes
@@ -19,6 +21,9 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
   const { incident, keyLines = [], pivot, logs, unread = [] } = answer;
   if (!incident && keyLines.length === 0) return undefined;
   const lines = evidenceOf(answer);
+  const unusual = layOutCorrelation(answer).lines.filter(
+    (line) => line.isUnusual && !lines.some((other) => isSameLine(line, other)),
+  );
   const logsNeedingZoneNote = logs.filter(
     ({ uri, zone, offsetMs, clockAheadMs }) =>
       lines.some((line) => line.uri === uri) &&
@@ -30,7 +35,10 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
     ...logsNeedingZoneNote.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
     ...(answer.window.notes ?? []),
     ...clockRows(answer, 'markdown'),
-    ...unusableLogRows(logs.filter(({ uri }) => !unread.some((file) => file.uri === uri))),
+    ...unusableLogRows(
+      logs.filter(({ uri }) => !unread.some((file) => file.uri === uri)),
+      style,
+    ),
     ...unread.map(({ uri, reason }) => t('{0}: {1}', style.nameOf(uri), reason)),
   ];
   return {
@@ -42,7 +50,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
         ? { entry: incidentEntry({ ...incident, lines }, style) }
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
-      ...beforeBlocks(answer, style),
+      ...lineBlocks({ lines: unusual, foldedLines: [] }, answer, style, '', t('Unusual')),
       ...recordingScriptBlocks(incident ? [incident] : []),
     ],
   };

@@ -1,9 +1,11 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
 import { withRolesFrom } from '../../correlation/members.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { withClientAddresses, writersIn } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -17,6 +19,7 @@ import { ensembleStateAt } from './ensembleState.ts';
 import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
+import { unsearchedSessionNote } from './namedSession.ts';
 import { nearestFinding } from './nearestFinding.ts';
 import { withRoutineMarked } from './routineHits.ts';
 
@@ -66,14 +69,16 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
+  if (pivot.uri !== undefined) extended.pivot = { ...extended.pivot, brief: shortMessage(pivot.text) };
   const state = await ensembleStateAt(extended, nearbyIncidents.history);
-  const nearest = incident ? undefined : await nearestFinding(pivot, incidents, snapshot, control);
+  if (!incident) state.details = sentences(state.details, await unsearchedSessionNote(pivot, snapshot));
+  const nearest = incident ? undefined : await nearestFinding(pivot, [snapshot], control);
   const lines = await chooseKeyLines(
     extended,
     { cluster, at, window: windowSpan, span, pauses: loggedPauses },
     control,
   );
-  const marked = await withRoutineMarked(extended.logs, cluster.logs);
+  const marked = await withRoutineMarked(extended.logs, incidents, snapshot);
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
   return withOmissions(

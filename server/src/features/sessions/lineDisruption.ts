@@ -14,8 +14,8 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant } from '../../log/instant.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import type { Incident, LineLocation } from '../../protocol/incidents.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { SessionOutcome } from '../../protocol/session.ts';
-import { formatDuration } from '../../protocol/spans.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import {
   toProtocolDisruption,
@@ -175,7 +175,7 @@ export async function disruptionToIncident(
 ): Promise<Incident> {
   const {
     outcome,
-    ephemerals: _,
+    ephemerals: [znode] = [],
     ...disruption
   } = await toProtocolDisruption(diagnosed, cluster, { isBrief: true });
   return {
@@ -187,16 +187,14 @@ export async function disruptionToIncident(
     outages: [],
     noWritesMs: 0,
     sessionsExpired: outcome === 'expired' ? 1 : 0,
-    effect: effectOf(outcome, diagnosed.to - (diagnosed.end?.at ?? diagnosed.to)),
+    effect: effectOf(outcome, znode),
   };
 }
 
-function effectOf(outcome: SessionOutcome, unnoticedMs: number): string {
+function effectOf(outcome: SessionOutcome, znode: string | undefined): string {
   if (outcome === 'survived') return t('session survived');
   if (outcome !== 'expired') return t('not reconnected');
-  return unnoticedMs < 1_000
-    ? t('session expired')
-    : t('session expired {0} before the client noticed', formatDuration(unnoticedMs));
+  return znode === undefined ? t('session expired') : t('session expired, lost {0}', quoteLog(znode));
 }
 
 /**

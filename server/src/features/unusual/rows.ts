@@ -109,8 +109,7 @@ function labelOf({ kind, number }: SharedObservation, text: string, masksSecrets
     return [name, formatNumber(number.usual), '→', formatNumber(number.extreme)].filter(Boolean).join(' ');
   }
   if (kind === 'rate') return t('more often');
-  if (kind === 'writer') return t('other session');
-  if (kind === 'stopped') return t('last time');
+  if (kind === 'stopped') return t('not logged again');
   return kind === 'new' ? t('new') : t('rare');
 }
 

@@ -12,8 +12,6 @@ const MIN_SHARE = 0.5;
 /** Before one moment, a row needs this weight, and twice as much if enough others have that. */
 const MIN_WEIGHT = 0.25;
 const ENOUGH_ROWS = 3;
-/** How many of those rows may be from longer before, transactions, or possible effects of the trouble. */
-const QUOTAS = { earlier: 3, transaction: 2, effect: 2, other: Infinity };
 
 /** Whether the first line of an event is shown already or, unless it is an action, one that was written with it. */
 export function isShownBy(lines: readonly LineLocation[], { members }: UnusualEvent): boolean {
@@ -26,19 +24,9 @@ export function isShownBy(lines: readonly LineLocation[], { members }: UnusualEv
 }
 
 /** Chooses the events that lead up to the user's line or time. */
-export function nearMoment(bestFirst: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
+export function nearMoment(bestFirst: readonly UnusualEvent[]): UnusualEvent[] {
   const minWeight = (bestFirst[ENOUGH_ROWS - 1]?.weight ?? 0) >= 2 * MIN_WEIGHT ? 2 * MIN_WEIGHT : MIN_WEIGHT;
-  const left = { ...QUOTAS };
-  return bestFirst.filter((event) => event.weight >= minWeight && left[quotaOf(event, focus)]-- > 0);
-}
-
-function quotaOf({ members: [{ message, citations }] }: UnusualEvent, focus: Focus): keyof typeof QUOTAS {
-  const [{ at }] = citations;
-  if (message.template.kind === 'transaction') return 'transaction';
-  if (!focus.isRecent(at)) return 'earlier';
-  return traitsOf(message).reach === 'event' && at >= (focus.starts[0] ?? at) && focus.isDuringTrouble(at)
-    ? 'effect'
-    : 'other';
+  return bestFirst.filter(({ weight }) => weight >= minWeight);
 }
 
 /** In a story, an ordinary line from minutes before would pass for a trigger. */

@@ -1,0 +1,111 @@
+import { t } from '@vscode/l10n';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { type Correlation, isAboutPeriod, type LogHits } from '../../protocol/correlation.ts';
+import {
+  type CorrelationLayout,
+  type ListedLine,
+  moreLinesText,
+  otherLogsText,
+} from '../../protocol/correlationLayout.ts';
+import { displayText, type MemberAt, roleLabel } from '../../protocol/member.ts';
+import { formatDelta } from '../../protocol/spans.ts';
+import { markedReason } from '../render/assistant.ts';
+import { type Cell, cellText, isCodeCell, type OutputBlock } from '../render/blocks.ts';
+import { isDecodedFormat } from '../render/decodedFormats.ts';
+import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
+
+const MAX_TEXT_LENGTH = 180;
+
+function textCell(text: string): Cell {
+  const short = text.replaceAll(/\s+/g, ' ').trim();
+  return { code: short.length > MAX_TEXT_LENGTH ? `${short.slice(0, MAX_TEXT_LENGTH)}…` : short };
+}
+
+const notesCell = (...notes: readonly (string | false | undefined)[]): string =>
+  `(${notes.filter(Boolean).join(' · ')})`;
+
+const foldText = (count: string, hint: string): string => ['…', count, hint && `(${hint})`].join(' ').trim();
+
+function section(heading: string, columns: string[], rows: Cell[][], notes: string[]): OutputBlock[] {
+  if (rows.length + notes.length === 0) return [];
+  const hasLogText = rows.some((row) => row.some(isCodeCell));
+  const list = [
+    ...(hasLogText ? [] : rows.map((row) => row.map(cellText).filter(Boolean).join('  '))),
+    ...notes,
+  ];
+  return [
+    { heading },
+    ...(hasLogText ? [{ columns: [...columns, t('Log text'), ''], rows, isDense: true as const }] : []),
+    ...(list.length > 0 ? [{ list }] : []),
+  ];
+}
+
+/** Lays out the one list. Lines of a period have their time, and others their distance. `hint` says how to unfold. */
+export function lineBlocks(
+  { lines, foldedLines }: Pick<CorrelationLayout, 'lines' | 'foldedLines'>,
+  { pivot, before }: Correlation,
+  style: OutputStyle,
+  hint: string,
+  heading = t('In time order'),
+): OutputBlock[] {
+  const dayOf = (at: number): string => style.dateTime(at).slice(0, 10);
+  const timeOf = ({ instant, deltaMs }: ListedLine): string =>
+    isAboutPeriod(pivot) && dayOf(instant) === dayOf(pivot.instant)
+      ? style.time(instant).slice(0, 8)
+      : formatDelta(deltaMs);
+  const rows = lines.map((line) => [
+    { time: line.undated ? '' : timeOf(line) },
+    line.source,
+    textCell(line.isUnusual ? line.text : shortMessage(displayText(line))),
+    notesCell(line.brief ?? line.title, 'decoded' in line && t('decoded'), locationText(line, style)),
+  ]);
+  return section(heading, [t('Time'), t('Where')], rows, [
+    ...(foldedLines.length > 0 ? [foldText(moreLinesText(foldedLines.length), hint)] : []),
+    ...(before?.notes ?? []),
+  ]);
+}
+
+/** Lays out one row for each server and open log, and names the folded logs that could not be searched. */
+export function serverBlocks(
+  { servers, logs, foldedLogs }: CorrelationLayout,
+  style: OutputStyle,
+  hint: string,
+): OutputBlock[] {
+  const rows = [...servers, ...logs].map(({ name, host, member, uri, log, line, status }) => {
+    return [
+      name || (log?.format === 'zookeeper' ? t('server unknown') : ''),
+      host,
+      { time: line && !status ? formatDelta(line.deltaMs) : '' },
+      line && !status ? textCell(shortMessage(displayText(line))) : markedReason(status ?? ''),
+      notesCell(
+        member && rolesText(member),
+        log?.remark,
+        !status && log?.clockNote,
+        log?.zone.assumed && line && t('time zone {0} assumed', log.zone.name),
+        !status && isDecodedFormat(log?.format ?? '') && t('decoded'),
+        line?.line === undefined ? style.nameOf(uri) : locationText({ uri, line: line.line }, style),
+      ),
+    ];
+  });
+  return section(t('At this moment'), [t('Where'), '', t('Time')], rows, [
+    ...(foldedLogs.length > 0 ? [foldText(otherLogsText(foldedLogs.length), hint)] : []),
+    ...unusableLogRows(
+      foldedLogs.flatMap(({ log }) => log ?? []),
+      style,
+    ),
+  ]);
+}
+
+/** Formats a role and its next changes: `follower, then looking +0.021 s`. */
+function rolesText({ state, role = state, unsynced, turns = [] }: MemberAt): string {
+  const next = turns
+    .filter(({ deltaMs }) => deltaMs > 0)
+    .map((turn) => `${roleLabel(turn.role)} ${formatDelta(turn.deltaMs)}`)
+    .join(t(', '));
+  return [role && roleLabel(role, unsynced), next && t('then {0}', next)].filter(Boolean).join(t(', '));
+}
+
+export const unusableLogRows = (logs: readonly LogHits[], { nameOf }: OutputStyle): string[] =>
+  logs
+    .filter(({ landing }) => landing === 'unreadable' || landing === 'no-time')
+    .map(({ uri, explanation }) => t('{0}: {1}', nameOf(uri), markedReason(explanation)));

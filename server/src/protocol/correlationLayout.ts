@@ -1,0 +1,229 @@
+// The rows of a correlation, which the pick, the terminal and assistants share.
+import { t } from '@vscode/l10n';
+import type { Correlation, Hit, KeyLine, LogHits } from './correlation.ts';
+import type { LineLocation } from './incidents.ts';
+import type { LogWriter } from './member.ts';
+import { isError, rankLogs } from './rankLogs.ts';
+import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
+import { neededLabelOf, type UnusualRow } from './unusual.ts';
+
+/** A key line or an unusual row. */
+export interface ListedLine extends Omit<KeyLine, 'count'> {
+  /** `server 2`, `db1 patroni`. Empty if unknown. */
+  readonly source: string;
+  readonly isUnusual?: true;
+}
+
+/** One log at the pivot. */
+export interface LogRow extends Pick<ServerLogs, 'name' | 'host'>, Partial<Pick<ServerLogs, 'member'>> {
+  /** Absent if the row stands for the pivot's own log. */
+  readonly log: LogHits | undefined;
+  readonly uri: string;
+  /** Where the row leads. */
+  readonly line: Hit | ListedLine | undefined;
+  /** Shown in place of that line: `only routine`. */
+  readonly status?: string;
+}
+
+export type ServerRow = ServerLogs & LogRow;
+
+export interface CorrelationLayout {
+  /** The open lines, and the folded ones. Both are in time order. */
+  readonly lines: ListedLine[];
+  readonly foldedLines: ListedLine[];
+  /** With `isLate`: the best unusual row, which is in neither list. */
+  readonly lateLine: ListedLine | undefined;
+  readonly servers: ServerRow[];
+  /** The logs that have no server's row, the most notable first. */
+  readonly logs: LogRow[];
+  readonly foldedLogs: LogRow[];
+}
+
+export interface LayoutOptions {
+  /** How many rows the lines and the servers share. Without it, all key lines and open unusual rows are open. */
+  readonly room?: number;
+  /** Whether the rows were shown before the unusual ones were known. These then change no other row. */
+  readonly isLate?: boolean;
+}
+
+const OPEN_LINES = { min: 3, max: 6 };
+/** The logs of any further servers are folded. */
+const MAX_SERVERS = 15;
+/** This many other logs are open if there are no more, or no other server to go to. */
+const MAX_OPEN_LOGS = 3;
+
+/** Identifies a line by its number, or all that have one text. */
+const lineKey = (uri: string, line: number | string | undefined): string => `${uri} ${line}`;
+
+/** Lays out a correlation as one list of lines, and one row for each server. No line is in both. */
+export function layOutCorrelation(
+  answer: Correlation,
+  { room, isLate = false }: LayoutOptions = {},
+): CorrelationLayout {
+  const { pivot, incident, before } = answer;
+  const nameOf = writerNames(answer);
+  const ranked = rankLogs({ ...answer, logs: answer.logs.map(withoutRoutine) });
+  const groups = groupByServer(answer, ranked, nameOf)
+    .slice(0, MAX_SERVERS)
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const known = new Set<string>();
+  const isNew = ({ uri, line }: LineLocation): boolean =>
+    !(uri === pivot.uri && (pivot.line ?? NaN) <= line && line <= (pivot.endLine ?? pivot.line ?? NaN)) &&
+    known.size < known.add(lineKey(uri, line)).size;
+  const keyLines = rankKeyLines(answer, nameOf).filter(isNew);
+  const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
+    rows
+      .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+      .flatMap((row) => lineOfRow(row, pivot.instant))
+      .filter(isNew);
+  const [unusual, minor] = [unusualLines(before?.rows), unusualLines(before?.folded)];
+  // The finding already sums up the key lines, so most of them give way to what was unusual.
+  const [early, firstKeyLines] = [isLate ? [] : unusual, incident ? 2 : 1];
+  const wanted = [
+    ...keyLines.slice(0, 1),
+    ...early.slice(0, 1),
+    ...keyLines.slice(1, firstKeyLines),
+    ...early.slice(1),
+    ...keyLines.slice(firstKeyLines),
+  ];
+  const count =
+    room === undefined ? Infinity : Math.min(OPEN_LINES.max, Math.max(OPEN_LINES.min, room - groups.length));
+  const lines = wanted.slice(0, count - Number(isLate));
+  const shown = new Set(lines.flatMap(({ uri, line, text }) => [lineKey(uri, line), lineKey(uri, text)]));
+  const isLeft = ({ uri, line }: LineLocation): boolean => !shown.has(lineKey(uri, line));
+  const servers = groups.map((group) => serverRow(group, answer, keyLines.filter(isLeft), shown));
+  const ofServers = new Set(servers.map(({ log }) => log));
+  const others = ranked.filter((log) => !ofServers.has(log));
+  const needsFold = others.length > MAX_OPEN_LOGS && servers.some(({ log }) => log);
+  const logs = needsFold
+    ? []
+    : others.filter(({ uri, nearest }) => !shown.has(lineKey(uri, nearest?.line))).slice(0, MAX_OPEN_LOGS);
+  const logRows = logs.map((log) => ({
+    ...logRow(log, nameOf(log), shown),
+    ...(isOnlyRoutine(log) && !log.remark && { status: routineText(log) }),
+  }));
+  for (const { uri, line, status } of [...servers, ...logRows])
+    if (!status) shown.add(lineKey(uri, line?.line));
+  const lateLine = isLate ? unusual.find(isLeft) : undefined;
+  return {
+    lines: lines.sort(byTime),
+    foldedLines: [...keyLines, ...unusual, ...minor]
+      .filter((line) => isLeft(line) && line !== lateLine)
+      .sort(byTime),
+    lateLine,
+    servers,
+    logs: logRows,
+    foldedLogs: others.filter((log) => !logs.includes(log)).map((log) => logRow(log, nameOf(log), known)),
+  };
+}
+
+const byTime = (a: ListedLine, b: ListedLine): number => a.instant - b.instant;
+
+const withoutRoutine = (log: LogHits): LogHits =>
+  log.routine?.nearestOther && !log.remark ? { ...log, nearest: log.routine.nearestOther } : log;
+
+/** Lists the key lines, the most important first: the cause's, and then those of other logs. */
+function rankKeyLines(
+  { pivot, incident, keyLines = [], highlights = [], logs, scope }: Correlation,
+  nameOf: (writer: LogWriter) => string,
+): ListedLine[] {
+  const cause = incident?.cause.at;
+  const isAt = (a: LineLocation, b: LineLocation | undefined): boolean =>
+    a.uri === b?.uri && a.line === b.line;
+  const causeLines = (incident?.lines ?? [])
+    .filter((line) => isAt(line, cause) && scope.name !== 'open')
+    .map((line) => ({ ...line, title: line.title ?? '', deltaMs: line.instant - pivot.instant }));
+  const rankOf = (line: LineLocation): number =>
+    isAt(line, cause)
+      ? -Infinity
+      : highlights.findIndex((other) => isAt(line, other)) +
+        (line.uri === cause?.uri ? highlights.length : 0);
+  return [...keyLines, ...causeLines]
+    .sort((a, b) => rankOf(a) - rankOf(b) || 0)
+    .map((line) => {
+      const log = logs.find(({ uri }) => uri === line.uri);
+      const writer = line.uri === pivot.uri ? pivot : (log ?? line);
+      // Every server has each transaction.
+      return { ...line, source: log?.format === 'transaction-log' ? t('transaction') : nameOf(writer) };
+    });
+}
+
+const lineOfRow = (row: UnusualRow, at: number): ListedLine[] =>
+  row.lines.slice(0, 1).map(({ named: _, ...line }) => {
+    const { source, text, instant } = row;
+    const brief = neededLabelOf(row);
+    return {
+      ...line,
+      source,
+      text,
+      title: '',
+      ...(brief && { brief }),
+      deltaMs: instant - at,
+      isUnusual: true,
+    };
+  });
+
+const severityOf = ({ level }: Hit): number => (isError(level) ? 2 : Number(level === 'WARN'));
+
+/** Whether all the hits of a log are routine. */
+const isOnlyRoutine = ({ routine }: LogHits): boolean => routine !== undefined && !routine.nearestOther;
+
+const routineText = ({ more }: LogHits): string =>
+  more === 0 ? t('only routine') : t('the nearest lines are routine');
+
+function logRow(log: LogHits, name: string, listed: ReadonlySet<string>): LogRow {
+  const { uri, nearest: line, hits, explanation, client, program = '' } = log;
+  const status = hits.length === 0 ? explanation : listed.has(lineKey(uri, line?.line)) && t('listed above');
+  const isNamed = client !== undefined || `${name} ${uri.slice(uri.lastIndexOf('/'))}`.includes(program);
+  return {
+    name: isNamed ? name : `${name} ${program}`.trim(),
+    host: '',
+    log,
+    uri,
+    line,
+    ...(status && { status }),
+  };
+}
+
+/** Chooses a server's most notable line that is not `shown`. Its own log comes before those of its host. */
+function serverRow(
+  server: ServerLogs,
+  { pivot, keyLines }: Correlation,
+  foldedKeyLines: readonly ListedLine[],
+  shown: ReadonlySet<string>,
+): ServerRow {
+  const { main, logs } = server;
+  const uri = main?.uri ?? pivot.uri ?? '';
+  const rowOf = (log: LogHits, line: Hit | undefined): ServerRow[] =>
+    line && ![line.line, line.text].some((part) => shown.has(lineKey(log.uri, part)))
+      ? [{ ...server, log, uri: log.uri, line }]
+      : [];
+  const row = { ...server, log: main, uri, line: main ? main.nearest : pivot };
+  const isNotable = (log: LogHits): boolean => log.hits.length > 0 && !isOnlyRoutine(log);
+  // A line that notes quote leads to its original.
+  const warnings = (main?.uri === pivot.uri ? [] : (main?.hits ?? []))
+    .filter(severityOf)
+    .sort((a, b) => severityOf(b) - severityOf(a) || Math.abs(a.deltaMs) - Math.abs(b.deltaMs));
+  const [best] = [
+    // Until the key lines are known, nothing else shows a pause.
+    ...logs.flatMap((log) => (log.remark && !keyLines ? rowOf(log, log.nearest) : [])),
+    ...foldedKeyLines.flatMap((line) =>
+      line.uri === uri && main?.uri !== pivot.uri ? { ...row, line } : [],
+    ),
+    ...(main && isNotable(main) ? [...warnings, main.nearest].flatMap((hit) => rowOf(main, hit)) : []),
+    ...logs.flatMap((log) =>
+      isNotable(log) && isError(log.nearest?.level) && !log.remark ? rowOf(log, log.nearest) : [],
+    ),
+  ];
+  if (best) return best;
+  if (!main) return { ...row, status: t('the starting line') };
+  if (main.hits.length === 0) return { ...row, status: main.explanation };
+  if (isNotable(main)) return { ...row, status: t('listed above') };
+  return { ...row, status: routineText(main) };
+}
+
+export const moreLinesText = (count: number): string =>
+  count === 1 ? t('1 more line') : t('{0} more lines', count);
+
+export const otherLogsText = (count: number): string =>
+  t(count === 1 ? '{0} other log' : '{0} other logs', count);

@@ -1,0 +1,69 @@
+import { t } from '@vscode/l10n';
+import type { Correlation, LogHits } from './correlation.ts';
+import type { LogWriter, MemberAt } from './member.ts';
+
+/** The logs of one server in a correlation. */
+export interface ServerLogs {
+  /** `server 2`. */
+  readonly name: string;
+  /** Its folder or host. Empty if `name` says that. */
+  readonly host: string;
+  readonly member: MemberAt | undefined;
+  /** Whether it wrote the pivot. */
+  readonly isOwn: boolean;
+  /** Its ZooKeeper log, or else its first. Absent if that is the pivot's. */
+  readonly main: LogHits | undefined;
+  readonly logs: readonly LogHits[];
+}
+
+/** Names the writers of logs: `server 4`, with its folder if another folder has the same myid. '' if unknown. */
+export function writerNames({ pivot, logs }: Correlation): (writer: LogWriter) => string {
+  const folders = new Map<number | undefined, Set<string>>();
+  for (const { member } of [pivot, ...logs])
+    if (member) folders.set(member.myid, (folders.get(member.myid) ?? new Set<string>()).add(member.name));
+  return ({ member, client, node }) => {
+    // A standalone server logs the id 0.
+    if (member?.myid === undefined || (member.myid === 0 && member.role === 'standalone'))
+      return unlessPlaceholder(member?.name ?? client ?? node ?? '');
+    const server = t('server {0}', member.myid);
+    const isShared = (folders.get(member.myid)?.size ?? 0) > 1;
+    return isShared && hostOf(member) ? t('{0} ({1})', server, member.name) : server;
+  };
+}
+
+const hostOf = ({ name, myid }: MemberAt): string =>
+  [`myid-${myid}`, t('server {0}', myid ?? '')].includes(name) ? '' : unlessPlaceholder(name);
+
+/** A row has its line in the notes, so a name that only repeats it adds nothing. */
+function unlessPlaceholder(name: string): string {
+  const line = /\d+/.exec(name)?.[0] ?? '';
+  return [t('server at line {0}', line), t('excerpt at line {0}', line)].includes(name) ? '' : name;
+}
+
+const isServerLog = ({ format, client }: LogHits): boolean => format === 'zookeeper' && client === undefined;
+
+/** Groups logs by their server, in their order. Until the servers are identified, their folders stand for them. */
+export function groupByServer(
+  { pivot, incident }: Correlation,
+  ranked: readonly LogHits[],
+  nameOf: (writer: LogWriter) => string,
+): ServerLogs[] {
+  const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
+  for (const log of ranked) {
+    if (log.client !== undefined) continue;
+    const key = nameOf(log) || (log.set?.newest ?? log.uri);
+    if (!byName.get(key)?.push(log)) byName.set(key, [log]);
+  }
+  return [...byName].flatMap(([key, logs]) => {
+    const writer = logs[0] ?? pivot;
+    const [{ member }, name, isOwn] = [writer, nameOf(writer), key === nameOf(pivot)];
+    const wasOut = incident?.outages.some(({ node }) => node === writer.node);
+    if (!member && !wasOut && !logs.some(isServerLog)) return [];
+    const covering = logs.find(
+      (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),
+    );
+    const main = covering ?? (isOwn ? undefined : (logs.find(isServerLog) ?? logs[0]));
+    const host = member && !name.includes(member.name) ? hostOf(member) : '';
+    return { name, host, member, isOwn, main, logs };
+  });
+}
