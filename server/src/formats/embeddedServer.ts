@@ -38,7 +38,8 @@ export const hasKafkaLayout = ({ lines }: FileHead): boolean => KAFKA_HEADER.tes
 
 /** Splits another program's log that also has a server's lines into two logs. Undefined for any other file. */
 export function splitOffServer(head: FileHead): Recognised | undefined {
-  if (!head.lines.some((line) => SERVER_MARKS.some((mark) => line.includes(mark)))) return undefined;
+  const text = head.lines.join('\n');
+  if (!SERVER_MARKS.some((mark) => text.includes(mark))) return undefined;
   const program = genericLog.recognise(head);
   if (!isRecognised(program)) return undefined;
   const isKafka = head.lines.some((line) => KAFKA_HEADER.test(line) && SERVER_LOGGER.test(line));

@@ -18,7 +18,7 @@ export function isoDateAt(bytes: Uint8Array, at: number, end: number): number {
   const hour = twoDigits(bytes, at + 11);
   const minute = twoDigits(bytes, at + 14);
   const second = twoDigits(bytes, at + 17);
-  if (!(month >= 1 && month <= 12 && day >= 1 && day <= daysIn(year, month))) return NaN;
+  if (!(month >= 1 && month <= 12 && day >= 1 && (day <= 28 || day <= daysIn(year, month)))) return NaN;
   if (!(minute <= 59 && second <= 60)) return NaN;
   // `24:00:00` is valid as the end of a day, but no later time is.
   if (!(hour <= 23 || (hour === 24 && minute === 0 && second === 0))) return NaN;
@@ -37,7 +37,9 @@ export function threeDigits(bytes: Uint8Array, at: number): number {
 
 /** Two digits at `at` as a number, or NaN. */
 export function twoDigits(bytes: Uint8Array, at: number): number {
-  return digit(bytes, at) * 10 + digit(bytes, at + 1);
+  const tens = (bytes[at] ?? 0) - 0x30;
+  const ones = (bytes[at + 1] ?? 0) - 0x30;
+  return tens >= 0 && tens <= 9 && ones >= 0 && ones <= 9 ? tens * 10 + ones : NaN;
 }
 
 function digit(bytes: Uint8Array, at: number): number {

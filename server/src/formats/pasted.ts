@@ -14,13 +14,11 @@ const MAX_COMPARED_LINES = 200;
 export function recognisePasted(format: LogFormat, head: FileHead): Recognition {
   const recognition = format.recognise(head);
   const { dialect } = recognition;
-  const altered = possiblyAlteredLines(head.lines).filter((line) => {
-    const { text } = restoreLine(line);
-    // Trailing spaces may be part of the original line.
-    return text !== line && !(dialect && text === line.trimEnd());
-  });
+  const { changes, lines } = restoredLines(head.lines);
+  // Trailing spaces may be part of the original line.
+  const altered = changes.flatMap(([line, text]) => (dialect && text === line.trimEnd() ? [] : line));
   if (altered.length === 0) return recognition;
-  const restored = format.recognise({ ...head, lines: head.lines.map((line) => restoreLine(line).text) });
+  const restored = format.recognise({ ...head, lines });
   const restoredDialect = restored.dialect;
   if (!restoredDialect) return recognition;
   const sample = altered.slice(0, MAX_COMPARED_LINES);
@@ -34,10 +32,14 @@ export function recognisePasted(format: LogFormat, head: FileHead): Recognition 
   return sample.some(parsesDifferently) ? withRestoredLines(restored) : recognition;
 }
 
-/** Returns the lines that may have been altered. Cached, because every format examines the same lines. */
-const possiblyAlteredLines = cached((lines: readonly string[]): readonly string[] =>
-  lines.filter(mayBeAltered),
-);
+/** Restores the lines, if any was altered. Cached, because every format examines the same lines. */
+const restoredLines = cached((lines: readonly string[]) => {
+  const changes = lines
+    .filter(mayBeAltered)
+    .map((line) => [line, restoreLine(line).text] as const)
+    .filter(([line, text]) => text !== line);
+  return { changes, lines: changes.length > 0 ? lines.map((line) => restoreLine(line).text) : lines };
+});
 
 /** Parses a single line as a record. */
 const parseRecord = (dialect: Dialect, line: string): LogRecord | undefined =>

@@ -53,10 +53,15 @@ const UNIFIED: readonly RegExp[] = [
   ),
 ];
 
+/** Each line that the patterns above match has one of these texts. */
+const GC_WORD =
+  /GC|gc|afepoint|[BKMG]->|\[(?:Pause|Concurrent|Times|CMS)|pplication t|- age|VM \(|-XX:|K, used|Using /;
+
 /** Returns the format that a line proves by itself, or `none` if the line could appear in any file. */
 export function syntaxOf(fullLine: string): LineSyntax {
   const line = limitLine(fullLine);
   if (FOREIGN_LINE.test(line)) return 'foreign';
+  if (!GC_WORD.test(line)) return 'none';
   if (line.charCodeAt(0) === 0x5b && UNIFIED.some((pattern) => pattern.test(line))) return 'unified';
   if (LEGACY.some((pattern) => pattern.test(line))) return 'legacy';
   return UNIFIED.some((pattern) => pattern.test(line)) ? 'unified' : 'none';

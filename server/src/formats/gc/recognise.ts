@@ -74,7 +74,6 @@ function countLines(lines: readonly string[]): LineCounts {
   let syntax: LineSyntax = 'none';
   let finder = new LegacyHeaderFinder(NO_CLOCK);
   let linesSinceProof = 0;
-  const encoder = new TextEncoder();
   for (const line of lines) {
     if (line.trim() === '') continue;
     counts.total++;
@@ -82,7 +81,7 @@ function countLines(lines: readonly string[]): LineCounts {
     linesSinceProof = evidence === 'none' ? linesSinceProof + 1 : 0;
     const isInBracket = finder.depth > 0 && linesSinceProof <= MAX_EVENT_LINES;
     if (evidence === 'legacy' || isInBracket) {
-      const bytes = encoder.encode(line);
+      const bytes = Buffer.from(line);
       finder.startsRecord(bytes, 0, bytes.length);
     }
     if (evidence !== 'none') {
@@ -112,7 +111,6 @@ const MAC_BANNER = / for bsd-\w+ JRE \(1\.[678]\./;
 function legacyDialectFor(lines: readonly string[]): Dialect {
   const ignoresOffset = lines.slice(0, 3).some((line) => MAC_BANNER.test(line));
   const reader = new StampReader();
-  const encoder = new TextEncoder();
   let dateCount = 0;
   let uptimeCount = 0;
   let offset = NaN;
@@ -120,7 +118,7 @@ function legacyDialectFor(lines: readonly string[]): Dialect {
   let uptime = -Infinity;
   let restarted = false;
   for (const line of lines) {
-    const bytes = encoder.encode(line);
+    const bytes = Buffer.from(line);
     if (!reader.readPrefix(bytes, 0, bytes.length)) continue;
     if (!Number.isNaN(reader.date)) {
       dateCount++;

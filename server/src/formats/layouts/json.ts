@@ -24,6 +24,11 @@ const FIELD_NAMES = {
 /** Whether a field with this name usually holds the log message. */
 export const isMessageName = (name: string): boolean => FIELD_NAMES.message.test(name);
 
+const MESSAGE_KEY = new RegExp(`(?:^|[". ])${FIELD_NAMES.message.source.slice(1, -1)}["=]`, 'i');
+
+/** Whether a line may have such a field. This is much quicker than parsing it. */
+export const hasMessageName = (line: string): boolean => MESSAGE_KEY.test(line);
+
 /** The syslog levels by number, as used by GELF. */
 const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
 

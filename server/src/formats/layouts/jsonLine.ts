@@ -54,8 +54,8 @@ function parseValues(line: string): JsonValue[] | undefined {
     } else if (punctuation === undefined) {
       lastScalar = quoted ?? bare;
       const isName = quoted !== undefined && /^\s*:/.test(line.slice(end, end + 4));
-      const path = [...names, name].filter(Boolean).join('.');
       if (isName) continue;
+      const path = [...names, name].filter(Boolean).join('.');
       values.push(
         quoted === undefined ? plainValue(path, bare ?? '', end) : unescapedValue(path, quoted, end - 1),
       );

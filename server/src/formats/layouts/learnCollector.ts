@@ -2,7 +2,7 @@ import { countBelow } from '../../log/bisect.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
-import { learnJsonCollector } from './json.ts';
+import { hasMessageName, learnJsonCollector } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
@@ -28,6 +28,8 @@ export function learnCollector(
     const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);
     const isJson =
       headers.length > 0 && headers.filter((line) => jsonValuesIn(line)).length * 2 > headers.length;
+    // Records without a message are data, and wrap no log.
+    if (isJson && !texts.some(hasMessageName)) break;
     const prefix = isJson
       ? undefined
       : (syslogPrefix(headers, startOf) ?? learnPrefix(headers, startOf, texts));

@@ -15,6 +15,7 @@ const UPPER_T = 0x54;
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
 const LEVELS = ['TRC', 'DBG', 'INF', 'WRN', 'ERR', 'FTL', 'PNC', '???'].map(ascii);
+const MAY_HAVE_LEVEL = /^\{"level"|(?:TRC|DBG|INF|WRN|ERR|FTL|PNC|\?{3})(?![A-Z])/;
 const JSON_START = ascii('{"level":"');
 /** Inside a string value the quotes would be escaped, so this matches only the record's own field. */
 const JSON_TIME = ascii(',"time":"');
@@ -123,6 +124,7 @@ function matchesAt(bytes: Uint8Array, at: number, end: number, wanted: Uint8Arra
 
 /** Returns the timestamp of a header line given as text. NaN for other lines. */
 export function stampOf(line: string): Stamp {
+  if (!MAY_HAVE_LEVEL.test(line)) return NO_STAMP;
   const bytes = Buffer.from(line);
   return headerFinder.stampAt(bytes, 0, bytes.length);
 }

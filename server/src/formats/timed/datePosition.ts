@@ -194,6 +194,7 @@ const offsetNear = (zone: string | undefined, near: number): number | undefined 
 
 /** Returns the UTC offset of the first date, if every date has one that is certain. */
 function firstOffset(group: readonly DateMatch[], style: DateStyle): number | undefined {
+  if (group[0] && (style.read(group[0].text).offset ?? zoneOf(group[0])) === undefined) return undefined;
   const offsetsNear = (near: number): (number | undefined)[] =>
     group.map((date) => style.read(date.text).offset ?? offsetNear(zoneOf(date), near));
   const certain = offsetsNear(NaN);

@@ -23,8 +23,9 @@ const POSITIONS = (
  * has none.
  */
 export function learnEpochPosition(lines: readonly string[]): DatePosition | undefined {
+  const withNumber = lines.filter((line) => /1\d{9}/.test(line));
   for (const { pattern, share } of POSITIONS) {
-    const numbers = lines.flatMap((line) => pattern.exec(line)?.[1] ?? []);
+    const numbers = withNumber.flatMap((line) => pattern.exec(line)?.[1] ?? []);
     if (numbers.length < Math.max(2, share * lines.length)) continue;
     return {
       example: numbers[0] ?? '',

@@ -82,8 +82,10 @@ export const withoutLeadingColours = (line: string): string =>
 /** Finds the first date on a line, in any style. */
 export function findDate(wholeLine: string): DateMatch | undefined {
   const line = withoutLeadingColours(wholeLine).slice(0, MAX_DATE_COLUMN + MAX_DATE_LENGTH);
-  const common = FIRST_DATE.exec(line);
-  const host = common?.index === 0 ? null : HOST_DATE.exec(line);
+  // A syslog's date begins its line, so the rest need not be searched.
+  const early = /^[A-Z]/.test(line) ? HOST_DATE.exec(line) : undefined;
+  const common = FIRST_DATE.exec(early?.index === 0 ? line.slice(0, MAX_DATE_LENGTH) : line);
+  const host = common?.index === 0 ? null : early === undefined ? HOST_DATE.exec(line) : early;
   const match = host && host.index < (common?.index ?? Infinity) ? host : common;
   if (!match || match.index > MAX_DATE_COLUMN) return undefined;
   const { 0: text, index: start } = match;

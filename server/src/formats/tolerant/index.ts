@@ -15,6 +15,7 @@ import { partsIn } from '../partsIn.ts';
 import type { Recognised } from '../recognised.ts';
 import { genericLog } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
+import { hasServerSign } from '../zookeeper/serverSigns.ts';
 import { type Paste, readPaste } from './paste.ts';
 import { readLine } from './readLine.ts';
 import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
@@ -56,8 +57,10 @@ const SERVER_WORD = /zookeeper\.server|\.z\.s\.|myid|Quorum|Learner|ServerCnxn|Z
  * A folder may have hundreds of such files, and searching each line for a server's message is slow.
  */
 export const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
+  if (lines.some((line) => SERVER_WORD.test(line))) return false;
   const timed = lines.filter((line) => line.length <= MAX_LINE_LENGTH && /\d:\d\d:\d\d/.test(line));
-  if (timed.length < MIN_SAMPLED_LINES || lines.some((line) => SERVER_WORD.test(line))) return false;
+  if (timed.length < MIN_SAMPLED_LINES) return false;
+  if (!hasServerSign(lines)) return true;
   return Array.from(
     { length: SAMPLES },
     (_, at) => timed[Math.floor((at * (timed.length - 1)) / (SAMPLES - 1))],

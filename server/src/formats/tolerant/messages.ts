@@ -12,11 +12,24 @@ export interface KnownMessage {
 
 const WORD_START = /(?<=^|[\s|\]]|\d:)[A-Za-z*]/g;
 
+/** Matches the first word of any template. Built on first use. */
+let firstWords: RegExp | undefined;
+
+function mayBeginMessage(text: string): boolean {
+  if (!firstWords) {
+    const words = catalogue.flatMap(({ templates }) =>
+      templates.flatMap((source) => /^\w{1,8}/.exec(source) ?? []),
+    );
+    firstWords = new RegExp(`^(?:\\*|${[...new Set(words)].join('|')})`);
+  }
+  return firstWords.test(text);
+}
+
 /** Finds a known message that runs to the end of `text`, after any prefix. `suffix` may name its class. */
 export function knownMessageIn(text: string, suffix: string): KnownMessage | undefined {
   for (const { index: start } of text.slice(0, MAX_PREFIX_LENGTH).matchAll(WORD_START)) {
     const [prefix, message] = [text.slice(0, start), text.slice(start)];
-    if (!isPrefix(prefix)) continue;
+    if (!mayBeginMessage(message) || !isPrefix(prefix)) continue;
     const className = classIn(prefix + suffix) ?? NO_CLASS;
     const classified = classify(className, message, levelIn(prefix)?.level);
     // A template that begins with a placeholder would also match the rest of the prefix.
@@ -56,13 +69,14 @@ let beginnings: (readonly [text: string, className: string | undefined])[] | und
 
 /** Finds the class that logs a message with this start, for a message whose end is truncated or altered. */
 export function classByBeginning(text: string): string | undefined {
+  if (/^[A-Za-z]/.test(text) && !mayBeginMessage(text)) return undefined;
   beginnings ??= catalogue
     .filter((row: CatalogueRow) => row.distinctive)
     .flatMap(({ templates, classes }: CatalogueRow) =>
       templates.map((template) => [template.split(/[{…]/, 1)[0] ?? '', classes[0]] as const),
     )
     .filter(([fixed]) => fixed.length >= MIN_FRAGMENT_LENGTH);
-  return beginnings.find(([fixed]) => text.startsWith(fixed))?.[1];
+  return beginnings.find((entry) => text.startsWith(entry[0]))?.[1];
 }
 
 /**

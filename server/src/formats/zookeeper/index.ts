@@ -17,6 +17,7 @@ import { readRecords } from './records.ts';
 import { searchTexts } from './searchTexts.ts';
 import { messageReader } from './serverMessages/index.ts';
 import { serverReader } from './servers.ts';
+import { hasServerSign } from './serverSigns.ts';
 import { sessionReader } from './sessions.ts';
 import { sharedEventReader } from './sharedEvents.ts';
 import { stepAt } from './startupSteps.ts';
@@ -67,9 +68,13 @@ export const zookeeper: LogFormat = {
 const SERVER_LOG_HINT =
   /FATAL|ERROR|SEVERE|WARN|INFO|DEBUG|TRACE|LOOKING|LEADING|FOLLOWING|myid|Zoo[Kk]eeper|zookeeper\.server|o\.a\.z|Cnxn|Txn|zxid|[Qq]uorum|[Ss]ession|[Ll]eader|[Ll]earner|[Ff]ollower|[Ss]napshot|[Cc]onnection|"(?:level|severity)"|level=/;
 
+/** Learning a layout is slow. In a longer text, it is tried only if some line may be a server's. */
+const MAX_FEW_LINES = 30;
+
 /** Recognises a log with a custom layout or a collector's prefix. Each source is recognised separately. */
 function recogniseOtherLayout(head: FileHead): Recognition | undefined {
   if (!head.lines.some((line) => SERVER_LOG_HINT.test(line))) return undefined;
+  if (head.lines.length > MAX_FEW_LINES && !hasServerSign(head.lines)) return undefined;
   for (const { sources, sourceOf } of interpretationsOf(head, usualLevel)) {
     const logs = sources.flatMap(({ name, normaliser, texts, isOwn }): SourceLog[] => {
       const recognition = recogniseNormalised(texts, normaliser);
@@ -89,6 +94,8 @@ const usualLevel: UsualLevel = (className, message) =>
  * unread.
  */
 function unknownLayout({ lines }: FileHead): Recognition | undefined {
+  const text = lines.join('\n');
+  if (!MARKS.some((mark) => text.includes(mark))) return undefined;
   const candidates = withoutLoadedClasses(lines).filter(
     (line) => /\d/.test(line) && !/\sat [\w.$/]+\(/.test(line),
   );

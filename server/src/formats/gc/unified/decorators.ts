@@ -54,7 +54,10 @@ const FORMS: readonly (readonly [DecoratorKind, RegExp])[] = [
   ['tags', /^(?:gc|safepoint)(?:,[a-z0-9_]+)* *$/],
 ];
 
-const kindOf = (text: string): DecoratorKind => FORMS.find(([, form]) => form.test(text))?.[0] ?? 'word';
+const ANY_FORM = new RegExp(FORMS.map(([, { source }]) => `(${source})`).join('|'));
+
+const kindOf = (text: string): DecoratorKind =>
+  FORMS[(ANY_FORM.exec(text)?.indexOf(text, 1) ?? 0) - 1]?.[0] ?? 'word';
 
 /** The decorators whose value is a time, the most useful first. */
 const TIME_DECORATORS = ['date', 'epochMillis', 'uptime', 'uptimeMillis', 'nanos'] as const;

@@ -66,11 +66,11 @@ interface SectionLine {
 const ENTERING = 'Entering safepoint region: ';
 
 /**
- * Matches every line of a pause, safepoint, stall or heap change. Nine of ten lines of `-Xlog:gc*` are
+ * Matches every line of a pause, safepoint, stall or heap change, CPU times and a JVM's first line. Nine of ten lines of `-Xlog:gc*` are
  * details.
  */
 const EVENT_LINE =
-  /Pause |Safepoint "|Total time|Entering safepoint| Stall \(|(?:Concurrent|Collection|Generation) .{0,200}->/;
+  /Pause |User=|Using [A-Z]|Safepoint "|Total time|Entering safepoint| Stall \(|(?:Concurrent|Collection|Generation) .{0,200}->/;
 
 function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose | undefined): LogRecord[] {
   const lines = linesIn(section, layout, purpose === 'collections');
@@ -97,11 +97,10 @@ function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose
 
 function linesIn(section: Section, layout: DecoratorLayout, skipsDetails: boolean): SectionLine[] {
   const finder = new UnifiedHeaderFinder(layout);
-  const encoder = new TextEncoder();
   const lines: SectionLine[] = [];
   section.lines.forEach((fullLine, index) => {
     if (skipsDetails && !EVENT_LINE.test(fullLine)) return;
-    const bytes = encoder.encode(fullLine);
+    const bytes = Buffer.from(fullLine);
     const stamp = finder.stampAt(bytes, 0, bytes.length);
     if (Number.isNaN(stamp)) {
       const latest = lines.at(-1);
