@@ -48,12 +48,12 @@ const writeCommonJs = {
 };
 
 /**
- * Replaces the getters of exported functions with plain values, which speeds up calls between files. Other
- * exports keep their getters, because some are assigned later.
+ * Replaces the getters of exports with plain values, which speeds up their use in other files. An export
+ * without a value keeps its getter, because it is assigned later.
  */
 const plainExportsFooter = `module.exports = Object.defineProperties({}, Object.fromEntries(
   Object.entries(Object.getOwnPropertyDescriptors(module.exports)).map(([name, own]) =>
-    [name, typeof own.get?.() === 'function' ? { value: own.get(), enumerable: true } : own])));`;
+    [name, own.get?.() !== undefined ? { value: own.get(), enumerable: true } : own])));`;
 
 const moduleUrlBanner = `'use strict'; const __moduleUrl = require('node:url').pathToFileURL(__filename).href;`;
 

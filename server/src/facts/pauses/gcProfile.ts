@@ -49,7 +49,7 @@ export async function gcProfileOf(
     for (const index of blocksWhere(timeIndex, (min, max) => min <= span.to && max >= span.from))
       records.push(
         ...(await blockAt(log, index))
-          .records()
+          .gcRecords()
           .filter(({ stamp }) => stamp >= span.from && stamp <= span.to),
       );
   } catch {

@@ -126,11 +126,13 @@ async function timesOf(
   }
   const all = new Float64Array(parts.reduce((sum, { length }) => sum + length, 0));
   let filled = 0;
+  // The times of each block are in order.
+  let isSorted = unread.length === 0;
   for (const part of parts) {
+    isSorted &&= !((part[0] ?? NaN) < (all[filled - 1] ?? NaN));
     all.set(part, filled);
     filled += part.length;
   }
-  const isSorted = all.every((at, index) => index === 0 || at >= (all[index - 1] ?? at));
   return {
     sorted: isSorted ? all : all.sort(),
     unread: unread.filter(({ from, to }) => to - from >= MIN_FREEZE_GAP_MS),

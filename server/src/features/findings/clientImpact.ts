@@ -9,6 +9,7 @@ import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isSmallEnoughToAnalyse, sessionRecordsOf } from '../sessions/disruptions.ts';
 import { affectedClientsTexts, withAffectedClients } from './affectedClients.ts';
@@ -38,6 +39,15 @@ export async function withClientImpact(
   const searched = new Set(isSmallEnoughToAnalyse(snapshot) ? candidates.slice(-MAX_INCIDENTS) : []);
   for (const incident of candidates)
     if (!searched.has(incident)) cluster.omissions.add(uncheckedNote(), incident);
+  const expired = new Map(
+    await mapConcurrently(
+      [...searched],
+      1,
+      async (incident) => [incident, await expiredIn(incident, clusterIncidents)] as const,
+    ),
+  );
+  const ids = [...expired.values()].flat();
+  const catalogue = ids.length > 0 ? await snapshot.sessions.about(ids, control) : undefined;
   return mapConcurrently(incidents, 1, async (incident) => {
     const { sessionsExpired, kind } = incident;
     const clientImpact = [
@@ -45,7 +55,7 @@ export async function withClientImpact(
       ...affectedClientsTexts([incident]),
       ...(incident.clientImpact ?? []),
       searched.has(incident)
-        ? await describeDoubleOwnership(incident, snapshot, clusterIncidents, control)
+        ? await describeDoubleOwnership(incident, expired.get(incident) ?? [], catalogue, clusterIncidents)
         : undefined,
     ].filter((sentence) => sentence !== undefined);
     return clientImpact.length > 0 ? { ...incident, clientImpact } : incident;
@@ -55,29 +65,31 @@ export async function withClientImpact(
 const uncheckedNote = (): string =>
   t('Not every expired session was checked for an ephemeral znode that two clients held at once.');
 
-/** Describes the first znode that two clients held because a session expired in an incident. */
-async function describeDoubleOwnership(
-  { from, to, sessionsExpired }: Incident,
-  snapshot: Snapshot,
-  clusterIncidents: ClusterIncidents,
-  control: TaskControl,
-): Promise<string | undefined> {
-  const { cluster } = clusterIncidents;
+/** Lists some sessions that expired in an incident. The table has one line for each second with expiries. */
+async function expiredIn({ from, to }: Incident, { cluster }: ClusterIncidents): Promise<bigint[]> {
   const span = { from: instant(from), to: instant(to + LATE_EXPIRY_MS) };
   const lines = await mapConcurrently(cluster.servers, 1, (server) =>
     messagesOf(server, ['session-expired'], span),
   );
-  const catalogue = await snapshot.sessions.all({ readAll: true, ...control });
-  // The table has one line for each second with expiries.
-  const checked = lines.flat().slice(0, MAX_SESSIONS);
-  for (const { fields } of checked) {
-    const id = parseSessionId(String(fields['sessionId']));
+  return lines
+    .flat()
+    .slice(0, MAX_SESSIONS)
+    .flatMap(({ fields }) => parseSessionId(String(fields['sessionId'])) ?? []);
+}
+
+/** Describes the first znode that two clients held because a session expired in an incident. */
+async function describeDoubleOwnership(
+  { from, to, sessionsExpired }: Incident,
+  checked: readonly bigint[],
+  catalogue: SessionCatalogue | undefined,
+  clusterIncidents: ClusterIncidents,
+): Promise<string | undefined> {
+  const { cluster } = clusterIncidents;
+  for (const id of checked) {
     const [owner] = (cluster.ensemble.clients ?? []).flatMap((client) =>
       client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
     );
-    const disruptions = id
-      ? await disruptionsOf(sessionRecordsOf(id, catalogue, owner), clusterIncidents)
-      : [];
+    const disruptions = await disruptionsOf(sessionRecordsOf(id, catalogue, owner), clusterIncidents);
     const expiry = disruptions.find(({ outcome }) => outcome === 'expired');
     const text = expiry && (await ephemeralOverlapText(expiry, cluster));
     if (text) return text;

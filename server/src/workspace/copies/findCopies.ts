@@ -188,11 +188,14 @@ async function hasAny(
 
 async function spreadProbes(candidate: Candidate): Promise<Probe[]> {
   const block = await linesOf(candidate).block(0);
-  const dated = [...block.lines.keys()].filter((index) => block.keyAt(index));
-  const step = Math.ceil(dated.length / MAX_PROBES);
-  return structuredClone(
-    dated.flatMap((index, at) => (at % step === 0 && probeAt(candidate.log, block, index)) || []),
-  );
+  const step = Math.ceil(block.lines.length / MAX_PROBES);
+  const probes: Probe[] = [];
+  for (let index = 0; index < block.lines.length;) {
+    const probe = probeAt(candidate.log, block, index);
+    if (probe) probes.push(probe);
+    index += probe ? step : 1;
+  }
+  return structuredClone(probes);
 }
 
 const comparisons = cachedByKey<Comparison>();

@@ -63,6 +63,12 @@ function writtenTime([, year, month, day, hour, minute, second]: RegExpExecArray
     : Date.UTC(Number(year), Number(month) - 1, Number(day)) + ms;
 }
 
+/** Returns the end that a line and its key have in common, unless the line is JSON. */
+export const endOf = (text: string): string =>
+  SHARED_END.exec(text.slice(-16).replaceAll('#011', '\t'))?.[0] ?? '';
+
+const SHARED_END = /[^\s:]{0,12}$/;
+
 /** Identifies a line without a date by its last word, which no prefix changes. '' if it has none. */
 export const lastWordOf = (line: string): string =>
   printedText(line)

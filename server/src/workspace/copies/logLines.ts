@@ -1,9 +1,10 @@
 import type { LogFile } from '../../files/logFile.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import type { Span } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
-import { DAY_MS, lastWordOf, type LineKey, lineKeyOf } from './lineKey.ts';
+import { DAY_MS, endOf, lastWordOf, type LineKey, lineKeyOf } from './lineKey.ts';
 
 const LF = 0x0a;
 /** Longer lines are compared by their start. */
@@ -24,6 +25,8 @@ export class Block {
   readonly #finder: HeaderFinder;
   readonly #keys: (LineKey | null)[] = [];
   readonly #indexes: Partial<Record<Property, Map<string | undefined, number>>> = {};
+  /** The lines that are not yet in the index of keys, by their end. Lines of JSON are under ''. */
+  #unindexed: Map<string, number[]> | undefined;
 
   private constructor(log: LogFile, bytes: Buffer, from: number, range: Span) {
     [this.#log, this.#bytes, this.#from, this.#finder] = [log, bytes, from, log.dialect.headerFinder()];
@@ -80,10 +83,28 @@ export class Block {
 
   /** Finds the first line with a value. */
   indexOf(value: string | undefined, property: Property): number | undefined {
-    this.#indexes[property] ??= new Map(
-      this.lines.map((_, index) => [this.valueAt(index, property), index] as const).reverse(),
-    );
-    return value === undefined ? undefined : this.#indexes[property].get(value);
+    if (value === undefined) return undefined;
+    const isNew = !this.#indexes[property];
+    const firstLines = (this.#indexes[property] ??= new Map<string | undefined, number>());
+    for (const index of property === 'key' ? this.#takeLinesLike(value) : isNew ? this.lines.keys() : []) {
+      const own = this.valueAt(index, property);
+      firstLines.set(own, Math.min(index, firstLines.get(own) ?? index));
+    }
+    return firstLines.get(value);
+  }
+
+  /** Returns the lines that may have a key, each only once. Most blocks are asked for a few keys. */
+  #takeLinesLike(key: string): number[] {
+    const unindexed = (this.#unindexed ??= listsBy(this.lines.keys(), (index) => {
+      const line = this.lines[index] ?? '';
+      return line.startsWith('{') || line.endsWith('}') ? '' : endOf(line);
+    }));
+    // A syslog line without a text ends with its header.
+    return (key.endsWith(' ') ? [...unindexed.keys()] : ['', endOf(key)]).flatMap((end) => {
+      const lines = unindexed.get(end) ?? [];
+      unindexed.delete(end);
+      return lines;
+    });
   }
 }
 

@@ -37,9 +37,11 @@ export const jvmRunOf = cachedAsync(async (log: LogFile): Promise<JvmRun | undef
   const { range, count } = await log.timeIndex();
   if (!range) return undefined;
   const [head, tail] = [await blockAt(log, 0), await blockAt(log, count - 1)];
-  const records = [...new Set([head, tail])].flatMap((block) => block.records());
-  const starts = records.map(startOfJvm).filter(Number.isFinite);
+  const records = [...new Set([head, tail])].flatMap((block) => block.gcRecords());
   const { bytes, starts: headers } = tail.block;
+  const starts = [...head.recordsAt(0), ...records, ...tail.recordsAt(headers.length - 1)]
+    .map(startOfJvm)
+    .filter(Number.isFinite);
   const isOneRun = Math.max(...starts) - Math.min(...starts) < MAX_DRIFT_MS;
   const pauses = records.flatMap(({ kind, eventPeriod, detail }) =>
     kind === 'pause' && eventPeriod && !detail ? { from: eventPeriod.start, to: eventPeriod.end } : [],

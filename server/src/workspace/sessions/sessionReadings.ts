@@ -57,10 +57,10 @@ export class SessionReadings {
   }
 
   /**
-   * Returns a catalogue that is complete for one session, from logs of any size. That is many times faster than
+   * Returns a catalogue that is complete for some sessions, from logs of any size. That is many times faster than
    * reading all sessions. Rejects with the signal's reason.
    */
-  async about(id: bigint, control: TaskControl = {}): Promise<SessionCatalogue> {
+  async about(id: bigint | readonly bigint[], control: TaskControl = {}): Promise<SessionCatalogue> {
     const ensemble = (this.#ensemble = await this.#getEnsemble(control.signal));
     const last = this.#lastLookup;
     if (last?.id === id && last.catalogue.ensemble === ensemble) return last.catalogue;
@@ -82,7 +82,7 @@ export class SessionReadings {
     });
     this.#searching = searching.catch(() => undefined);
     const catalogue = new SessionCatalogue(ensemble, new Map((await searching).flat()), [], skipped);
-    if (skipped.length === 0) this.#lastLookup = { id, catalogue };
+    if (skipped.length === 0 && typeof id === 'bigint') this.#lastLookup = { id, catalogue };
     return catalogue;
   }
 
