@@ -230,7 +230,12 @@ export const COLLECTION_INVARIANTS = {
     summary.map((entry) => {
       const involved = entry.incidents
         .flatMap((index) => incidents[index] ?? [])
-        .flatMap(({ outages, cause }) => [...outages, ...cause.servers].map(({ node }) => node));
+        .flatMap(({ outages, cause }) => [
+          ...outages,
+          ...outages.flatMap(({ leader }) => leader ?? []),
+          ...cause.servers,
+        ])
+        .map(({ node }) => node);
       return [entry, involved.length > 0 && entry.cause.servers.find(({ node }) => !involved.includes(node))];
     }),
 

@@ -151,10 +151,13 @@ describe('the problems of several clients', () => {
   it('are one if a shared network failed', async () => {
     const [problem, ...more] = await problemsOf(allCutOff);
     assert.deepEqual([problem?.count, more], [1, []]);
-    assert.match(problem?.words ?? '', /^All 3 clients .* share\. mq1 .* The same happened to mq2 and mq3\./);
+    assert.match(
+      problem?.words ?? '',
+      /^All 3 clients .* share\. mq1 .* mq2 and mq3 also lost a session\. The cause was the same\./,
+    );
     assert.match(JSON.stringify(problem?.cause), /rule out a paused leader.*load balancers that they share/);
     const { incident } = await correlate(allCutOff, 'mq2/server.log:5');
-    assert.match(incident?.words ?? '', /^mq2 .* The same happened to mq1 and mq3\./);
+    assert.match(incident?.words ?? '', /^mq2 .* mq1 and mq3 also lost a session\. The cause was the same\./);
     assert.deepEqual([incident?.alsoSeen, incident?.listedAs?.began], [[], problem?.from]);
   });
 
@@ -177,6 +180,7 @@ describe('the problems of several clients', () => {
     const [problem, ...more] = await problemsOf({ ...serversWithSessions(), ...allCutOff });
     assert.deepEqual(more, []);
     assert.match(problem?.words ?? '', /^mq1, mq2 and mq3 lost their sessions\. mq1 was cut off/);
+    assert.match(problem?.brief?.join(' ') ?? '', /^mq1, mq2 and mq3 lost their sessions\. Cause: .*cut off/);
   });
 
   it('stay apart at different times, and for a client that paused', async () => {

@@ -64,3 +64,7 @@ export const valuesByFrequency = (
   [...listsBy(messages, valueOf)]
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([value]) => value ?? []);
+
+/** Lists the limits that some refusals state, which may differ by server or over time. */
+export const limitsOf = ({ all }: MessageGroup): string =>
+  [...new Set(all.map(({ fields }) => Number(fields['limit'])))].slice(-3).join('/');

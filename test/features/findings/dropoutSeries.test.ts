@@ -54,7 +54,7 @@ describe('a follower that drops out again and again', () => {
       const summary = await summaryOf(logsOf(tickTime, mixed));
       assert.match(
         summary,
-        /^Server 1 dropped out 3 times\. Causes: 2× Freeze \(probably\), 1× Network timeout \(probably\)\. The timeout .*$/,
+        /^Server 1 dropped out 3 times\. Suspected in some: Freeze \(probably\), Network timeout \(probably\)\. The timeout .*$/,
       );
       assert.match(summary, timeout);
     }
@@ -79,7 +79,7 @@ describe('a follower that drops out again and again', () => {
 
   it('has reacted at once by the standard of a usual timeout, which is not mentioned', async () => {
     const summary = await summaryOf(logsOf(5_000, mixed));
-    assert.match(summary, /^Server 1 dropped out 3 times\. Causes: 2× Packets lost one way/);
+    assert.match(summary, /^Server 1 dropped out 3 times, for 11 s\. Cause: Network fault \(probably\)/);
     assert.doesNotMatch(summary, /syncLimit/);
   });
 
@@ -91,8 +91,8 @@ describe('a follower that drops out again and again', () => {
   });
 
   it('shares its entry only if a short timeout hits the others as often', async () => {
-    const inTurn = [1, 2, 1, 2].map(isCutOff);
-    assert.match(await summaryOf(logsOf(200, inTurn)), /^Servers 1 and 2 dropped out 4 times\..*$/);
+    const inTurn = [1, 2, 1, 2].map(freezes);
+    assert.match(await summaryOf(logsOf(200, inTurn)), /^Servers 1 and 2 dropped out 4 times in total\..*$/);
     assert.doesNotMatch(await summaryOf(logsOf(5_000, inTurn)), /Servers/);
     assert.match(
       await summaryOf(logsOf(200, [...mixed, freezes(2)])),
@@ -100,11 +100,35 @@ describe('a follower that drops out again and again', () => {
     );
   });
 
-  it('may wait for an fsync that is too short for a warning', async () => {
-    const ruledOut = async (tickTime: number): Promise<string> =>
-      (await diagnose(logsOf(tickTime, [1, 1, 1].map(isCutOff)))).recurrences[0]?.ruledOut.join() ?? '';
-    assert.match(await ruledOut(5_000), /Not a slow fsync/);
-    assert.equal(await ruledOut(200), '');
+  it('did not freeze if it reacts a moment late on a link that keeps failing', async () => {
+    const summary = await summaryOf(logsOf(200, [isCutOff(1), freezes(1), isCutOff(1)]));
+    assert.match(summary, /^Server 1 dropped out 3 times.* Cause: Network timeout or freeze \(possibly\)\./);
+  });
+
+  it('is not cleared of a slow fsync by a missing warning', async () => {
+    const { recurrences } = await diagnose(logsOf(5_000, [1, 1, 1].map(isCutOff)));
+    assert.deepEqual(recurrences[0]?.ruledOut, []);
+  });
+
+  it('has a limit of 2 s mentioned, whichever servers reached it', async () => {
+    assert.match(await summaryOf(logsOf(1_000, [1, 2, 1].map(freezes))), /syncLimit is 2 s/);
+    assert.doesNotMatch(await summaryOf(logsOf(1_000, [1, 2].map(isCutOff))), /syncLimit/);
+  });
+});
+
+describe('the leader at the end of all failed links', () => {
+  it('is named first, with one block of advice', async () => {
+    const { summary, recurrences } = await diagnose(logsOf(200, [1, 2, 1, 2].map(isCutOff)));
+    assert.deepEqual([summary.length, recurrences.map(({ host }) => host?.myid)], [1, [3]]);
+    assert.match(
+      summary[0]?.words ?? '',
+      /^Server 3 lost its connection to other servers 4 times.* lost servers 1 and 2\./,
+    );
+    assert.match(summary[0]?.cause.fix ?? '', /^Check the host of server 3 .*syncLimit=50/);
+  });
+
+  it('is not suspected if one follower accounts for them', async () => {
+    assert.match(await summaryOf(logsOf(5_000, [1, 1, 2, 1].map(isCutOff))), /^Server 1 dropped out 3 times/);
   });
 });
 

@@ -138,15 +138,15 @@ describe('the summary', () => {
     const long = incident('unknown/lost-connection', {
       quorumUnknown: true,
       outages: outageOf(3 * 86_400_000),
-      effect: 'quorum unknown · lasted at least 3 d',
+      duration: 'at least 3 d',
     });
     const incidents = [short, short, long];
     assert.match(
       recurrenceTexts({ incidents, example: short, pausesMs: undefined, totalOutages: undefined }).words,
-      /Longest outage: lasted at least 3 d\. Writes may have stopped in at least 2 of them\.$/,
+      /Longest outage: at least 3 d\. Writes may have stopped in at least 2 of them\.$/,
     );
     const [pair] = summarise({ incidents: [short, long], problems: [], recurrences: [] });
-    assert.match(pair?.words ?? '', /another time \(lasted at least 3 d\)\.$/);
+    assert.match(pair?.words ?? '', /one similar incident \(at least 3 d\)\.$/);
   });
 
   it('does not treat a damaged file on one server as lost data', () => {

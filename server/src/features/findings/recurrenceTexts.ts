@@ -123,7 +123,7 @@ export function recurrenceTexts(
             !areFreezes &&
               t(
                 'Cause: {0}.',
-                kind === 'sessions-expired' && cause.servers.length === 0 ? cause.words : label,
+                kind === 'sessions-expired' && !isJvmPause(cause) && !isFreeze(cause) ? cause.words : label,
               ),
           ]
         : causeSentences(incidents)),

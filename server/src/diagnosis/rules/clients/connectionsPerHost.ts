@@ -4,7 +4,7 @@ import { restartIfChanged } from '../../../advice/restart.ts';
 import { settingName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { collectMessages, problemFields } from '../../repeats.ts';
+import { collectMessages, limitsOf, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 
@@ -34,7 +34,7 @@ export const connectionsPerHost: Rule = {
           '{0} refused connections from {1}, which had reached maxClientCnxns ({2}).',
           capitalised(formatServerList(refusals.servers)),
           names,
-          limit,
+          limitsOf(refusals),
         ),
         fix: (deployment) => [
           t(

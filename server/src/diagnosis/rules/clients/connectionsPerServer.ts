@@ -4,7 +4,7 @@ import { restartIfChanged } from '../../../advice/restart.ts';
 import { settingName } from '../../../advice/settings.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { collectMessages, problemFields } from '../../repeats.ts';
+import { collectMessages, limitsOf, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 
 export const connectionsPerServer: Rule = {
@@ -27,7 +27,7 @@ export const connectionsPerServer: Rule = {
         text: t(
           '{0} refused clients at the limit of {1} connections (maxCnxns).',
           capitalised(formatServerList(refusals.servers)),
-          Number(refusals.last.fields['limit']),
+          limitsOf(refusals),
         ),
         fix: (deployment, servers) => [
           listConnections(deployment, servers),

@@ -32,13 +32,18 @@ export const slowFsync: ExcerptRule = {
       return undefined;
     const duration = formatDuration(fsync.ms ?? 0);
     const isDoubtful = await mayBeHiddenFreezes([fsync], outage.server, cluster);
+    const verbPhrase = isDoubtful
+      ? t('stalled for {0} in fsync, possibly because its disk is slow', duration)
+      : t('stalled for {0} in fsync (slow disk)', duration);
     return {
       certainty: isDoubtful ? 'possible' : 'proven',
       servers: [outage.server],
       label: t('Slow fsync'),
-      verbPhrase: isDoubtful
-        ? t('stalled for {0} in fsync, possibly because its disk is slow', duration)
-        : t('stalled for {0} in fsync (slow disk)', duration),
+      verbPhrase,
+      verbPhraseForAll: (findings) =>
+        findings.every((other) => other.verbPhrase === verbPhrase)
+          ? verbPhrase
+          : t('stalled in fsync, {0} for {1}', serverName(outage.server), duration),
       text: t('fsync took {0}', duration),
       fix: slowDiskFix,
       evidence: [troubleEvidence(fsync, cluster)],
