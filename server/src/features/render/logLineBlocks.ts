@@ -17,8 +17,8 @@ import { columnTime, countTable, minuteText, withEnsemble } from './overviewColu
 
 /** Lays out the counted lines. Counts of excerpts mean nothing, and starts alone are no trouble. */
 export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
-  const { logLines = [], fromExcerpts, ensembles } = findings;
-  if (fromExcerpts || logLines.every(({ id }) => id === START_ATTEMPTS)) return [];
+  const { logLines = [], fromExcerpts, fromShortInput, ensembles } = findings;
+  if (fromExcerpts || fromShortInput || logLines.every(({ id }) => id === START_ATTEMPTS)) return [];
   const time = columnTime(findings, style);
   const countOf = ({ count, atLeast }: LogLineCount): string => `${atLeast ? '≥ ' : ''}${count}`;
   const hasWriters =
