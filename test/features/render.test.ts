@@ -188,12 +188,6 @@ Problems
     assert.match(textOf({ incidents: [{ ...incident, words, lines }] }), / {2}LOOKING\n/);
   });
 
-  it('leave out startup warnings if there is no incident, unless they continue', () => {
-    const refused = { ...pattern, template: 'Cannot open channel to … Connection refused' };
-    assert.doesNotMatch(textOf({ incidents: [], patterns: [refused] }), /What repeats/);
-    assert.match(textOf({ incidents: [], patterns: [{ ...refused, to: AT + 3_600_000 }] }), /What repeats/);
-  });
-
   it("quote the command of an operator's change without repeating its host", () => {
     const command = { text: 'reboot', host: 'zk-1' };
     const changes = [{ ...location, instant: AT, words: 'reboot on zk-1', command, ...unknownVerdict }];
@@ -219,20 +213,14 @@ Problems
     );
   });
 
-  it('show five patterns, new ones first, if a cause is unknown or there is no incident', () => {
-    const patterns = [
-      ...Array.from({ length: 6 }, () => pattern),
-      { ...pattern, template: 'Fresh', newIn: 0 },
-    ];
-    const text = textOf({
-      incidents: [{ ...incident, cause: { ...cause, id: 'unknown/no-ack' } }],
-      patterns,
-    });
-    assert.deepEqual(text.match(/(?<=9× {2})\w+/g), ['Fresh', 'Gave', 'Gave', 'Gave', 'Gave']);
-    assert.match(text, /\nWhat repeats\n.* {2}new in incident 1 · WARN · server 1 · until .*02:47:26/);
-    assert.match(textOf({ incidents: [] }), /What repeats/);
-    const quoted = [{ ...pattern, at: location, count: 1 }];
-    assert.doesNotMatch(textOf({ incidents: [], problems: [problem], patterns: quoted }), /What repeats/);
+  it('quote three unknown warnings, but no known one and no evidence', () => {
+    const unknown = { ...pattern, unknown: true as const };
+    const patterns = Array.from({ length: 6 }, () => unknown);
+    assert.match(textOf({ incidents: [], patterns }), /Not explained\n(?:.*9× {2}Gave.*\n){3}$/);
+    assert.equal(textOf({ patterns }, { isFull: true }).match(/9× {2}Gave/g)?.length, 6);
+    assert.doesNotMatch(textOf({ incidents: [] }), /Not explained/);
+    const quoted = [{ ...unknown, at: location }];
+    assert.doesNotMatch(textOf({ incidents: [], problems: [problem], patterns: quoted }), /Not explained/);
   });
 });
 

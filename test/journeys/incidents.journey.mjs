@@ -107,4 +107,16 @@ export default async (open) => {
     assert.ok((await workbench.pickItems()).length > 5);
   });
   await workbench.screenshot('incidents-correlated');
+  await workbench.press('Escape');
+
+  // A counted row opens its lines.
+  await workbench.runCommand('Show Summary');
+  await workbench.webview().getByRole('link', { name: 'Link to a follower timed out' }).click();
+  await eventually(workbench.activeTab, (tab) => tab?.name === 'All Logs', 'All Logs');
+  await eventually(
+    async () => workbench.lineText((await workbench.cursorPosition()).line),
+    (text) => /Unexpected\sexception/.test(text),
+    'the last of those lines',
+  );
+  await workbench.screenshot('counted-lines');
 };

@@ -67,7 +67,7 @@ export const OPTIONS: readonly (readonly [
   [
     '--all',
     ['incidents'],
-    'print every incident in full, with the time and meaning of each line, and all patterns',
+    'print every incident in full, with the time and meaning of each line, and all table rows',
   ],
   ['--all', ['unusual'], 'list every row, not just the 30 that are rarest and nearest to the trouble'],
   ['--all', ['report'], 'include what is unusual in large logs too, which takes longer'],
