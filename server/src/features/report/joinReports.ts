@@ -25,6 +25,7 @@ export function joinReports(
     logLines: parts.flatMap(({ logLines = [] }) => logLines),
     ensembles,
     changes: parts.flatMap(({ changes }) => changes),
+    noWrites: parts.flatMap(({ noWrites = [] }) => noWrites),
     servers: parts.flatMap((part) =>
       part.servers.map((server) => ({ ...server, ensemble: part.ensembles[0]?.name })),
     ),

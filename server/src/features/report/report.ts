@@ -33,7 +33,7 @@ import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
 import { findNotesLead } from '../notes/notesLead.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { addressOf, rolesIn } from '../servers/serverRoles.ts';
+import { addressOf, rolesIn, writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/expiredSessions.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
 import { findMainStoryRows } from '../unusual/storyRows.ts';
@@ -214,6 +214,7 @@ async function ensembleReport(
     logLines: await countLogLines(cluster, openAtEnds(span, cluster.span)),
     ensembles: all.ensembles,
     changes: (inSpan.changes ?? []).filter(({ instant: at }) => at >= span.from),
+    noWrites: writeStops(incidents, diagnosed.history),
     servers: cluster.servers.map((server) =>
       toReportedServer(server, diagnosed, span, serverPauses, evidence),
     ),
