@@ -7,6 +7,9 @@ import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../conn
 import { FALLBACK_LANGUAGES, mayBeGuessed, setLogLanguage } from './logLanguage.ts';
 import { watchNotes } from './notes.ts';
 
+/** The languages that the server found, so that a late guess is corrected at once. */
+const knownLanguages = new WeakMap<vscode.TextDocument, string>();
+
 const SAMPLE_LINES = 200;
 const SAMPLE_CHARACTERS = 64 * 1024;
 
@@ -28,6 +31,8 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
     }
     // A guess may arrive after the language was set. It is corrected once, because it may be the user's choice.
     const isNewGuess = server.started && mayBeGuessed(document) && !guessedUris.has(uri);
+    const known = isNewGuess && knownLanguages.get(document);
+    if (known) setLogLanguage(document, known).catch(() => undefined);
     if (isNewGuess) guessedUris.add(uri);
     else if (
       checkedUris.has(uri) ||
@@ -84,8 +89,10 @@ async function recognise(server: ServerProcess, document: vscode.TextDocument): 
     recogniseParamsOf(document),
   );
   const languageId = answer?.languageId ?? ((await isOtherProgramLog(server, document)) ? 'log' : undefined);
-  if (languageId) await setLogLanguage(document, languageId);
-  return languageId !== undefined;
+  if (languageId === undefined) return false;
+  knownLanguages.set(document, languageId);
+  await setLogLanguage(document, languageId);
+  return true;
 }
 
 /** Whether a text might be a supported log. Does not need the server. */
