@@ -77,7 +77,7 @@ async function checkExtensionPage(workbench) {
       0,
     );
   };
-  await assertTabShows('Log Lens: Open the Sample Incident');
+  await assertTabShows('Log Lens: Open a Sample…');
   assert.doesNotMatch(await workbench.webview().locator('body').innerText(), /npm/);
   await workbench.screenshot('extension-page');
   await page.locator('.extension-editor .navbar .action-label', { hasText: 'Changelog' }).click();

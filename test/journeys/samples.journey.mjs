@@ -35,8 +35,23 @@ async function openFromExtensionPage(workbench) {
   const { page } = workbench;
   await page.locator('.activitybar .codicon-extensions-view-icon').click();
   await page.locator('.extension-list-item', { hasText: 'Log Lens for Apache ZooKeeper' }).first().click();
-  await workbench.webview().getByText('Log Lens: Open the Sample with a Trigger').waitFor();
-  await workbench.runCommand('Open the Sample Incident');
+  await workbench.webview().getByText('Log Lens: Open a Sample…').waitFor();
+  await workbench.runCommand('Open a Sample…');
+  await workbench.choosePickItem('Kafka');
+  await assertFullWidth(workbench, 'server.log');
+  await eventually(
+    async () => workbench.drawnLine((await workbench.cursorPosition()).line),
+    (line) => /^[\d:,]{12} INFO .*Session expired/.test(line ?? ''),
+    "the broker's line",
+  );
+  await eventually(
+    () => workbench.tree('Incidents'),
+    (rows) => rows.some(({ label }) => label.includes('mq3')),
+    "the broker's finding",
+  );
+  await workbench.screenshot('sample-kafka');
+  await workbench.runCommand('Open a Sample…');
+  await workbench.choosePickItem('ZooKeeper');
   await assertFullWidth(workbench, 'zookeeper.log');
   await waitForIncidents(workbench, 2);
   await workbench.screenshot('sample-from-extension-page');

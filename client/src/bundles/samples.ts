@@ -10,6 +10,8 @@ export const SAMPLES = {
   incident: { archive: 'sample-incident.tar.zst', log: 'zk-5/zookeeper.log', line: 285 },
   /** Three real servers, with their hosts' syslogs. It opens at the application's first error. */
   firewall: { archive: 'firewall-incident.tar.zst', log: 'shop-1/checkout.log', line: 663 },
+  /** Three real brokers and three servers. It opens where the controller learns that its session expired. */
+  kafka: { archive: 'kafka-incident.tar.zst', log: 'mq3/server.log', line: 492 },
   /** One generated hour, with tcpmon exports. It opens at the leader's read timeout. */
   tcpmon: { archive: 'tcpmon-incident.tar.zst', log: 'zk-9-node-143/zookeeper.log', line: 227 },
 } satisfies Record<string, Sample>;

@@ -47,6 +47,7 @@ export const TOGGLE_COMPACT = 'logLens.toggleCompactView';
 export const TOGGLE_WORD_WRAP = 'logLens.toggleWordWrap';
 export const SAVE_REPORT = 'logLens.saveReport';
 export const SAVE_FULL_REPORT = 'logLens.saveFullReport';
+export const CHOOSE_SAMPLE = 'logLens.openSample';
 export const OPEN_SAMPLE = 'logLens.openSampleIncident';
 export const OPEN_TRIGGER_SAMPLE = 'logLens.openTriggerSample';
 export const OPEN_TCPMON_SAMPLE = 'logLens.openTcpmonSample';

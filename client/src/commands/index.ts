@@ -27,7 +27,7 @@ import { goBack, stepThroughLogs } from './jump.ts';
 import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
-import { openSample } from './openSample.ts';
+import { chooseSample, openSample } from './openSample.ts';
 import { saveReport, saveReportAbout } from './saveReport.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
@@ -99,6 +99,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
     saveReport(services, branch, target),
   // VS Code passes the focused row to a button above a view, which would limit the report to that incident.
   [ids.SAVE_FULL_REPORT]: (services) => saveReportAbout(services, {}),
+  [ids.CHOOSE_SAMPLE]: chooseSample,
   [ids.OPEN_SAMPLE]: (services) => openSample(services, SAMPLES.incident),
   [ids.OPEN_TRIGGER_SAMPLE]: (services) => openSample(services, SAMPLES.firewall),
   [ids.OPEN_TCPMON_SAMPLE]: (services) => openSample(services, SAMPLES.tcpmon),

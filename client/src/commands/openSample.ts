@@ -8,6 +8,20 @@ import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { highlightJumpTarget } from '../views/jumpDecorations.ts';
 import { closeLogBundle } from './openLogBundle.ts';
 
+/** Runs "Open a Sample…". */
+export async function chooseSample(services: Services): Promise<void> {
+  const picked = await vscode.window.showQuickPick(
+    [
+      { label: 'ZooKeeper', description: t('Why did a follower drop out twice?'), sample: SAMPLES.incident },
+      { label: 'Kafka', description: t('Why did a broker lose its session?'), sample: SAMPLES.kafka },
+      { label: 'Syslog', description: t('Why did three orders fail?'), sample: SAMPLES.firewall },
+      { label: 'tcpmon', description: t('Was it a GC pause or the network?'), sample: SAMPLES.tcpmon },
+    ],
+    { placeHolder: t('Choose a sample'), matchOnDescription: true },
+  );
+  if (picked) await openSample(services, picked.sample);
+}
+
 /** Shows a sample's incidents in place of any other sample's, and opens its log in the active editor group. */
 export async function openSample(services: Services, { archive, log, line }: Sample): Promise<void> {
   const { bundles, incidents, server } = services;
