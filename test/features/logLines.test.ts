@@ -139,6 +139,15 @@ describe('the counted log lines', () => {
     }
   });
 
+  it('name no writer of a log that several servers share', async () => {
+    const lines = [1, 2, 1, 2].map((myid, at) =>
+      serverLog(myid, starts(`10:0${at}:00`), `10:0${at}:30 ${fsync(2_000)}`),
+    );
+    const { logLines = [] } = await diagnose({ 'zookeeper.out': lines.join('') });
+    assert.equal(logLines[0]?.count, 4);
+    assert.match(logLines[0].loggedBy, /^$|1 and 2/);
+  });
+
   it('are marked if a limit left some out, but not in a period after those', async () => {
     const files = ensemble({
       1: Array.from(

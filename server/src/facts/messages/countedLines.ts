@@ -4,6 +4,7 @@ import { cachedAsync } from '../../log/cached.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
+import { writersOf } from '../../workspace/nodes/logFacts.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { MAX_GC_BLOCKS } from '../pauses/pauseSeries.ts';
 import { clientsOf } from '../sessions/clientLogs.ts';
@@ -12,7 +13,7 @@ import { ALL_TIME } from './messages.ts';
 
 /** The lines of a counted message in one log, or of one client. */
 export interface CountedLines {
-  /** The server, or the name of the client. A log without roles has none, because several servers may share it. */
+  /** The server, or the name of the client. Undefined if several servers may share the log. */
   readonly writer: Pick<Server, 'node' | 'myid' | 'isUnnamed'> | undefined;
   readonly lines: readonly CountedLine[];
   /** Set if a limit left out lines before this instant. */
@@ -43,7 +44,8 @@ const scanTablesOf = cachedAsync(async ({ logs, servers, ensemble }: Cluster) =>
   const serverLogs = logs.filter(({ log }) => log.dialect.catalogue);
   return mapConcurrently(serverLogs, 1, async ({ log, clock }) => {
     const node = ensemble.memberOf(log.uri)?.node;
-    const writer = servers.find((server) => server.node === node?.name);
+    const isShared = writersOf(ensemble.roster.factsByLog.get(log.uri)?.facts ?? []).length > 1;
+    const writer = isShared ? undefined : servers.find((server) => server.node === node?.name);
     return {
       uri: log.uri,
       clock,

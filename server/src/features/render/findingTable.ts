@@ -177,7 +177,9 @@ function longestText(incidents: readonly Incident[]): string {
 /** Names the servers whose lines show some incidents. Without a cause, no server is known to be at fault. */
 function witnessesOf(incidents: readonly Incident[]): string {
   const lines = incidents.flatMap((incident) => incident.lines);
-  const servers = distinctServers(lines.flatMap(({ node = '', myid }) => (myid ? { node, myid } : [])));
+  const servers = distinctServers(
+    lines.flatMap(({ node = '', myid }) => (myid === undefined ? [] : { node, myid })),
+  );
   return servers.length > 0 ? t('seen by {0}', formatServers(servers)) : '';
 }
 
