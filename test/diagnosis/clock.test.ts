@@ -83,12 +83,8 @@ describe('a clock step', () => {
       assert.deepEqual((await diagnose(files)).incidents, []);
   });
 
-  it('is rated as possible from a single log, if it goes back', () =>
-    checkDiagnosis('clock/step', commitLogs(stepBy(-40), [1]), {
-      certainty: 'possible',
-      words: /go back by 38 s/,
-      evidence: /0x2000000a001010/,
-    }));
+  it('is not inferred from the timestamps of a single log', () =>
+    checkNoDiagnosis('clock/step', commitLogs(stepBy(-40), [1])));
 
   it('is found from the uptime in a GC log', async () => {
     await checkDiagnosis(

@@ -7,15 +7,6 @@ const everySecond = (minute: string, from: number, count: number): string[] =>
   Array.from({ length: count }, (_, index) => runs(`10:${minute}:${String(from + index).padStart(2, '0')}`));
 
 describe('in the middle of large logs', () => {
-  it('a clock that was set back is reported as a problem', async () => {
-    const files = ensemble({ 1: [...everySecond('02', 10, 20), ...everySecond('01', 30, 20)] });
-    const { problems } = await diagnose(padLogs(files, 6_000_000));
-    assert.deepEqual(
-      problems.map(({ cause }) => cause.id),
-      ['clock/step'],
-    );
-  });
-
   it('lines that are written late are not a clock step', async () => {
     const files = ensemble({
       1: [...everySecond('02', 10, 20), runs('10:02:05'), ...everySecond('02', 30, 20)],

@@ -196,7 +196,7 @@ it('infers no clock step from a file that several servers overwrote', async () =
   const lines = ['10', '20', '30', '40', '50'].map((second) => runs(`10:00:${second}`));
   const hasStep = async (myid: number): Promise<boolean> => {
     const files = { [LOG]: ensemble()[LOG]! + serverLog(myid, ...lines) };
-    return (await diagnose(files)).problems.some(({ cause }) => cause.id === 'clock/step');
+    return /\bback by/.test((await runCli(['clocks', new LogFolder(files).path])).out);
   };
   assert.deepEqual([await hasStep(1), await hasStep(2)], [true, false]);
 });

@@ -16,6 +16,7 @@ import { askRule } from './askRule.ts';
 import type { SearchScope } from './bugs/bug.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
 import { hedged, withAssumption } from './hedge.ts';
+import { withoutLateFailure } from './lateStarts.ts';
 import { withRepair } from './repairs.ts';
 import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding, Rule, SessionFinding } from './rule.ts';
 import { rules } from './rules/index.ts';
@@ -133,7 +134,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     // Without the server's own log, a mere symptom is not reported.
     ({ id, isSymptom }) => id !== cause.id && (isInOwnLog(outage) || !isSymptom),
   );
-  return {
+  return withoutLateFailure({
     ...outage,
     from: cause.since ?? outage.from,
     cause,
@@ -141,7 +142,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
     alsoSeen: [...others, ...otherJoinFailures].filter(isProvenCause),
     isOwnFault: !cause.isEffect,
-  };
+  });
 }
 
 /**

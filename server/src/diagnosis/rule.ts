@@ -188,6 +188,8 @@ export interface DiagnosedOutage extends ServerOutage {
   readonly cause: Diagnosed<Finding>;
   /** Why the server did not rejoin, if that has a different cause. */
   readonly joinFailure?: Diagnosed<Finding>;
+  /** Replaces `joinFailure` if that only delayed the end of a long stop. */
+  readonly lateFailure?: Diagnosed<ProblemFinding>;
   /** True if the server keeps failing to rejoin, and `joinFailure` is only a symptom. */
   readonly isStuck?: true;
   /** Other proven causes. */

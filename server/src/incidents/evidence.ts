@@ -320,7 +320,9 @@ const QUICK_SYNC_MS = 1_000;
 function roleText(server: Server, period: RolePeriod, { kind }: DiagnosedIncident): string {
   const { role, from, servingFrom = from, knownUntil } = period;
   const name = serverName(server);
-  if (role === 'leading') return t('{0} became the leader', name);
+  // A follower's line shows only that its leader led by then.
+  const isOwnLine = !period.beganBefore && server.logs.some(({ log }) => log.uri === period.location?.uri);
+  if (role === 'leading') return isOwnLine ? t('{0} became the leader', name) : t('{0} was the leader', name);
   if (servingFrom - from > QUICK_SYNC_MS && knownUntil === undefined)
     return t('{0} found the leader, and joined {1} later', name, formatDuration(servingFrom - from));
   return kind === 'not-joined' ? t('{0} joined', name) : t('{0} rejoined', name);

@@ -3,7 +3,9 @@ import { diagnoseExpiries } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { historyOf } from '../facts/history/history.ts';
+import { messagesOf } from '../facts/messages/messages.ts';
 import { keepNewest } from '../facts/omissions.ts';
+import { resetBefore } from '../facts/sessions/aftermath.ts';
 import { type ExpiryBurst, expiryBursts } from '../facts/sessions/expiries.ts';
 import type { Interval } from '../log/instant.ts';
 
@@ -19,7 +21,7 @@ const MAX_BURSTS = 500;
 /** The uncertainty of the time at which a client was last heard from. */
 const LAST_HEARD_SLACK_MS = 2_000;
 
-/** Finds the bursts of expired sessions that none of the `incidents` explains. */
+/** Finds the bursts of expired sessions that neither a start nor the `incidents` explain. */
 export async function findExpiredSessions(
   cluster: Cluster,
   incidents: readonly Interval[],
@@ -36,12 +38,25 @@ export async function findExpiredSessions(
     t('Only the last {0} bursts of expired sessions are listed.', MAX_BURSTS),
   );
   for (const burst of newest)
-    diagnosed.push({
-      ...burst,
-      cause: await diagnoseExpiries(burst, cluster),
-      wereAllServing: historyOf(cluster)
-        .at(burst.from)
-        .states.every(({ serving }) => serving === 'yes'),
-    });
+    if (!(await wasRestored(burst, cluster)))
+      diagnosed.push({
+        ...burst,
+        cause: await diagnoseExpiries(burst, cluster),
+        wereAllServing: historyOf(cluster)
+          .at(burst.from)
+          .states.every(({ serving }) => serving === 'yes'),
+      });
   return diagnosed;
+}
+
+/** Whether the sessions of a burst were loaded at a start, and not used again. */
+async function wasRestored({ from, to, first }: ExpiryBurst, cluster: Cluster): Promise<boolean> {
+  const [reset, last] = [from, to].map((at) => resetBefore(at, first.ms ?? 0, cluster));
+  if (!reset?.start || !last) return false;
+  const opened = await messagesOf(reset.server, ['session-established', 'session-tracked'], {
+    from: reset.at,
+    to: from,
+  });
+  const id = /0x[\da-f]+/.exec(first.text)?.[0];
+  return id !== undefined && !opened.some(({ text }) => text.includes(id));
 }

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { lateStartText } from '../diagnosis/lateStarts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
@@ -125,6 +126,7 @@ function openingSentences(
             primary.lostRole.role !== 'leading'
           ? t('Before that, it {0}.', verbPhrase)
           : t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
+      lateStartText(outage),
     ];
   }
   if (kind === 'flapping')

@@ -39,6 +39,8 @@ export type ClientEventKind =
   // The remaining kinds are about the process, not about a session.
   /** The `version` of the Java client's jar. */
   | 'version'
+  /** The program begins to shut down. */
+  | 'stopping'
   /** FIPS mode forbids SASL with a password. */
   | 'password-sasl-refused'
   /** The client found no JAAS section, and continues without SASL. */

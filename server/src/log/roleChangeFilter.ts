@@ -7,6 +7,7 @@ export const SERVING_ROLES: ReadonlySet<Role> = new Set<Role>(['following', 'lea
 export const mayBeginRun = (change: RoleChange | undefined): boolean =>
   change?.kind === 'start' ||
   change?.kind === 'mode' ||
+  change?.kind === 'reads-again' ||
   (change?.kind === 'role' && change.role === 'standalone');
 
 /**
@@ -36,6 +37,8 @@ export class RoleChangeFilter {
         return this.#setRole('starting');
       case 'mode':
         return this.#role !== 'starting' && this.#setRole('starting');
+      case 'reads-again':
+        return this.#role !== 'down' || this.#setRole('starting');
       case 'end':
         return this.#role !== 'down' && this.#setRole('down');
       case 'role':
@@ -65,7 +68,6 @@ export class RoleChangeFilter {
       case 'fails':
         return this.#mayServe || this.#role === 'standalone';
       case 'has-admin-port':
-      case 'reads-again':
       case 'reconfigured':
       case 'lost-peer':
       case 'lost-learner':

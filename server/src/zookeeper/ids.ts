@@ -44,12 +44,12 @@ export const formatSessionId = (id: bigint): string => `0x${id.toString(16)}`;
  * Decodes an id: 8 bits of server id, 40 bits of timestamp and 16 bits of counter
  * (SessionTrackerImpl.initializeNextSessionId). The clock is `System.currentTimeMillis` up to 3.4.10 and in
  * 3.5.0, and `System.nanoTime` from 3.4.11 and 3.5.1 on (ZOOKEEPER-1366). The version is not known here, so
- * the value decides.
+ * the value decides, with the time `loggedAt` of a line that has the id.
  */
-export function readSessionId(id: bigint): DecodedSessionId {
+export function readSessionId(id: bigint, loggedAt = Infinity): DecodedSessionId {
   const stampMs = Number((id >> 16n) & 0xff_ffff_ffffn);
   const myid = Number(id >> 56n);
-  const clock = clockOf(id, stampMs);
+  const clock = clockOf(id, stampMs, loggedAt);
   const isOfAnyServer = myid === 255 && clock.clock === 'epoch';
   return {
     id: formatSessionId(id),
@@ -80,11 +80,13 @@ const allOnesNote = (): string =>
  * host reaches.
  */
 const MIN_EPOCH_STAMP = 3.2e11;
+/** An earlier timestamp is a date too, if the id was logged within two years of that date. */
+const MAX_TENURE_MS = 6.3e10;
 
 /** Whether an id is a plain counter. As ZooKeeper's, it would be from the first second of its host's uptime. */
 export const isCounterId = (id: bigint): boolean => id > 0n && id >> 16n < 1_000n;
 
-function clockOf(id: bigint, stampMs: number): Pick<DecodedSessionId, 'clock' | 'reason'> {
+function clockOf(id: bigint, stampMs: number, loggedAt: number): Pick<DecodedSessionId, 'clock' | 'reason'> {
   if (id === 0n)
     return { clock: 'unknown', reason: t('Session id 0 means that the client has no session yet.') };
   if (id === 1n << 63n) {
@@ -103,6 +105,8 @@ function clockOf(id: bigint, stampMs: number): Pick<DecodedSessionId, 'clock' | 
       ),
     };
   }
+  if (Math.abs(loggedAt - epochOfStamp(stampMs)) <= MAX_TENURE_MS)
+    return { clock: 'epoch', reason: t('The timestamp is wall-clock time. It fits the date of the log.') };
   return {
     clock: 'monotonic',
     reason: t(

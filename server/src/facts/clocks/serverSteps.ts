@@ -5,15 +5,15 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
-import { type SingleLogStep, stepsBack, uptimeSteps } from './singleLogSteps.ts';
+import { type SingleLogStep, uptimeSteps } from './singleLogSteps.ts';
 
 /**
- * A jump of a server's clock. `source` is the evidence: when other servers logged the same commits, the
- * uptime in its GC log, or its own timestamps going back.
+ * A jump of a server's clock. `source` is the evidence: when other servers logged the same commits, or the
+ * uptime in its GC log. Timestamps that go back prove nothing: files get overwritten or joined.
  */
 export type ServerStep =
   | (MeasuredStep & { readonly source: 'commits'; readonly clock: Clock; readonly isCorrected: boolean })
-  | (SingleLogStep & { readonly source: 'uptime' | 'timestamps' });
+  | (SingleLogStep & { readonly source: 'uptime' });
 
 /** Finds the steps of a server's clock from the best source that shows any. Never rejects. */
 export async function serverSteps(
@@ -21,20 +21,16 @@ export async function serverSteps(
   periods: readonly RolePeriod[],
   omissions?: Omissions,
 ): Promise<ServerStep[]> {
-  const serverLogs = logs.filter(({ log }) => log.dialect.messages);
-  const clock = serverLogs[0]?.clock;
+  const clock = logs.find(({ log }) => log.dialect.messages)?.clock;
   if (clock?.error?.steps.length) {
     const { steps, correctedStep } = clock.error;
     return steps.map((step) => ({ ...step, source: 'commits', clock, isCorrected: step === correctedStep }));
   }
-  for (const [source, find, sourceLogs] of [
-    ['uptime', uptimeSteps, logs],
-    ['timestamps', stepsBack, serverLogs],
-  ] as const) {
-    for (const { log, clock: logClock } of sourceLogs) {
-      const steps = (await find(log, logClock, omissions)).filter((step) => !isInterruption(step, periods));
-      if (steps.length > 0) return steps.map((step) => ({ ...step, source }));
-    }
+  for (const { log, clock: logClock } of logs) {
+    const steps = (await uptimeSteps(log, logClock, omissions)).filter(
+      (step) => !isInterruption(step, periods),
+    );
+    if (steps.length > 0) return steps.map((step) => ({ ...step, source: 'uptime' }));
   }
   return [];
 }

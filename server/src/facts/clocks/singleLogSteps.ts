@@ -1,12 +1,10 @@
 import { t } from '@vscode/l10n';
-import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { blockAt, type CachedBlock } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
 import type { Omissions } from '../omissions.ts';
 
 /** A clock step that is visible in a single log. */
@@ -111,39 +109,4 @@ async function jvmStartAt(log: LogFile, index: number, count: number): Promise<n
     if (Number.isFinite(start)) return start;
   }
   return NaN;
-}
-
-/**
- * The largest step back. Larger ones come from files that were concatenated out of order, or from a change of
- * the time zone.
- */
-const MAX_STEP_BACK_MS = 14 * 60_000;
-
-/** Finds where the timestamps of a server log go back. Never rejects. */
-export async function stepsBack(log: LogFile, clock: Clock, omissions?: Omissions): Promise<SingleLogStep[]> {
-  if (log.quoted) return [];
-  const { steps = [], searchedFrom } = (await stepsBackIn(log).catch(() => undefined)) ?? {};
-  if (searchedFrom !== undefined)
-    omissions?.add(t('Many lines are out of order, so clock steps may be missed.'), {
-      from: -Infinity,
-      to: clock.toInstant(searchedFrom),
-    });
-  // Users often move the line of interest to the top of a paste, so a step back from there does not count.
-  const firstStamp = steps.length > 0 ? await firstStampOf(log).catch(() => undefined) : undefined;
-  return steps.flatMap(({ from, to, line, byteOffset }) => {
-    const [after, before] = [clock.toInstant(from), clock.toInstant(to)];
-    const byMs = before - after;
-    const isStep =
-      from !== firstStamp && byMs <= -MIN_OWN_STEP_MS && byMs >= -MAX_STEP_BACK_MS && !mayEndSummerTime(to);
-    return isStep ? { byMs, after, before, location: { uri: log.uri, line, byteOffset } } : [];
-  });
-}
-
-/**
- * Whether a step back may be the end of daylight saving time: early on a Sunday in spring or autumn. In a
- * quiet log, that step appears shorter than an hour.
- */
-function mayEndSummerTime(stamp: number): boolean {
-  const date = new Date(stamp + 3_600_000);
-  return date.getUTCDay() === 0 && date.getUTCHours() < 5 && [2, 3, 9, 10].includes(date.getUTCMonth());
 }

@@ -44,11 +44,13 @@ export class ServerHistory {
   /** For each absence, the latest end of it and all earlier ones. */
   readonly #ends: readonly number[];
   readonly #logged: Span;
+  readonly #isAlone: boolean;
   readonly #terms: ReadonlyMap<RolePeriod, FollowedTerm>;
   /** If it leads as its log begins: since when. An early loss of a learner shows that it led before. */
   readonly #ledSince: number;
 
-  constructor(server: Server, absences: readonly Absence[], { ensemble, followedLeaders }: Cluster) {
+  constructor(server: Server, absences: readonly Absence[], { ensemble, followedLeaders, voters }: Cluster) {
+    this.#isAlone = voters <= 1;
     this.server = server;
     this.#terms = followedLeaders;
     this.#absences = absences.toSorted((a, b) => a.from - b.from);
@@ -103,7 +105,9 @@ export class ServerHistory {
     // A process that died unnoticed is `down` from its last record, but its peers may have heard it for longer.
     const period = !absence && next && logged === next.outage.nextRole ? next.outage.lostRole : logged;
     const isLogged = this.#logged.from <= at && at < this.#logged.to;
-    const isCertain = absence && absence.certain.from <= at && at < absence.certain.to;
+    // The process that holds the port of a single server may be another ZooKeeper.
+    const mayBeReplaced = this.#isAlone && period?.isPortTaken && period !== server.periods.at(-1);
+    const isCertain = absence && !mayBeReplaced && absence.certain.from <= at && at < absence.certain.to;
     const mayBeOut =
       absence !== undefined ||
       (period !== undefined && (this.#terms.get(period)?.silentSince ?? Infinity) <= at) ||

@@ -5,6 +5,7 @@ import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Server, ServerPause } from '../cluster.ts';
 import type { ClientEnd } from '../ends/clientEnds.ts';
 import { type Evidence, asEvidence, withRole } from '../evidence.ts';
+import type { TimerReset } from './aftermath.ts';
 import type { ClientEvent, ClientLog } from './clientLogs.ts';
 
 /** An outage of a server, as its clients experienced it. */
@@ -39,6 +40,8 @@ export interface Disruption extends Interval {
   readonly startedAt?: Instant | undefined;
   /** Set if the client's process ended after it had noticed the disruption. */
   readonly clientEnd?: ClientEnd | undefined;
+  /** Set if the session expired one timeout after a start or an election, with no sign of its client since. */
+  readonly reset?: TimerReset | undefined;
   /** The client's lines, from the first failure on. Empty if only the servers show the disruption. */
   readonly events: readonly ClientEvent[];
   /** The events that the servers logged for the session over its whole lifetime. */

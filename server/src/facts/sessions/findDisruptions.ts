@@ -6,6 +6,7 @@ import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { CLEANUP_MS, findClientEnds } from '../ends/clientEnds.ts';
+import { resetBefore } from './aftermath.ts';
 import { type ClientEvent, type ClientLog, type ClientSession } from './clientLogs.ts';
 import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_MS } from './disruption.ts';
 import { type Episode, episodesOf, MAX_FAILURE_GAP_MS, silenceBefore } from './episodes.ts';
@@ -91,12 +92,12 @@ export async function findDisruptions(
   if (expiry) {
     const lastHeard = shift(expiry.at, -(timeoutMs ?? 0));
     const noticedAt = openEpisode?.to ?? refusalOf({ life, end: expiry })?.at ?? expiry.at;
-    const from = instant(Math.min(openEpisode?.from ?? Infinity, lastHeard));
+    const before = openEpisode ? undefined : resetBefore(expiry.at, timeoutMs ?? 0, cluster);
+    const reset = before && !hasConnectedSince(before.at, records) ? before : undefined;
+    const from = instant(Math.min(openEpisode?.from ?? reset?.at ?? Infinity, lastHeard));
     const span = { from, to: instant(Math.max(noticedAt, expiry.at)) };
-    return [
-      ...disruptions,
-      await withClientEnd(disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry), cluster),
-    ];
+    const expired = { ...disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry), reset };
+    return [...disruptions, await withClientEnd(expired, cluster)];
   }
   const outcome =
     openEpisode &&
@@ -112,6 +113,11 @@ export async function findDisruptions(
     );
   return disruptions;
 }
+
+const hasConnectedSince = (since: number, { life, session }: SessionRecords): boolean =>
+  [...life, ...(session?.events ?? [])].some(
+    ({ kind, at }) => at >= since && /^(?:created|established|moved|creation-committed)$/.test(kind),
+  );
 
 /** Adds the end of the client's process, if that came with its last lines about the disruption. */
 async function withClientEnd(disruption: Disruption, cluster: Cluster): Promise<Disruption> {

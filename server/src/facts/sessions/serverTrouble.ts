@@ -3,7 +3,6 @@ import { shift } from '../../log/instant.ts';
 import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
 import { overlapMs, serverPausesIn } from '../pauses/serverPauses.ts';
-import { leadershipsOf } from '../roles/leaders.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
@@ -42,7 +41,7 @@ export const findCausingServerPause = cached(
 
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
 export const findCausingOutages = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
-  const { events, server, from, tickMs, timeoutMs = 0 } = disruption;
+  const { events, server, from, reset, tickMs, timeoutMs = 0 } = disruption;
   if (findWrongPort(disruption, cluster)) return [];
   const expiry = expiryOf(disruption);
   // A session that expired while a process still ran was not lost by its end.
@@ -73,12 +72,8 @@ export const findCausingOutages = cached((disruption: Disruption, cluster: Clust
       }),
     );
   if (!expiry) return [];
-  // A new leader restarts every session's timer, so abandoned sessions expire one timeout after the election.
-  const isAfterElection = leadershipsOf(cluster).some(
-    (leadership) => Math.abs(expiry.at - timeoutMs - tickMs / 2 - leadership.from) <= tickMs,
-  );
   return outages.filter((outage) =>
-    outage.noWritesMs > 0 && isAfterElection
+    reset && (outage.noWritesMs > 0 || outage.server === reset.server)
       ? true
       : outage.server === server && Math.abs(outage.from - from) <= timeoutMs / 3 + tickMs,
   );

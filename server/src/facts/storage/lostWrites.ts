@@ -7,6 +7,7 @@ import { reachMsOf } from '../excerpts/shortExcerpts.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
 import { lastPeriod, nextPeriod, nextServing } from '../roles/periods.ts';
+import { lastFullBanner, propertyIn } from '../setup/banners.ts';
 import { directoriesAt, directoryChangesOf, snapshotReadAt } from '../setup/directories.ts';
 
 /** A line that shows the latest zxid in its server's data. */
@@ -55,7 +56,7 @@ export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> 
       ({ committed: { line: before }, resumed: { line: after } }) =>
         before.uri === after.uri || after.at - before.at <= reachMsOf(cluster),
     );
-    rollbacks.push(...own);
+    for (const rollback of own) if (!(await spansInstallations(rollback))) rollbacks.push(rollback);
     const runs = new Set(own.map(({ resumed }) => lastPeriod(server, 'starting', resumed.line.at)));
     for (const { at } of (await directoryChangesOf(server)).slice(-MAX_DIRECTORY_CHANGES)) {
       const run = lastPeriod(server, 'starting', at);
@@ -65,6 +66,17 @@ export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> 
   }
   return rollbacks.sort((a, b) => a.resumed.line.at - b.resumed.line.at);
 });
+
+/** Whether two standalone runs differ in host and working directory. A new container changes only the host. */
+async function spansInstallations({ committed, resumed }: Rollback): Promise<boolean> {
+  if (!standaloneRunOf(resumed.line)) return false;
+  const banners = await Promise.all(
+    [committed, resumed].map(({ line }) => lastFullBanner(line.server, line.at)),
+  );
+  return ['host.name', 'user.dir'].every(
+    (name) => new Set(banners.flatMap((banner) => propertyIn(banner, name) ?? [])).size > 1,
+  );
+}
 
 /** A data directory that differs between two runs of a server. */
 export interface DirectoryChange {

@@ -10,9 +10,7 @@ import { skewText } from '../../workspace/clocks/skew/skewTexts.ts';
  */
 export function withClockSteps(node: NodeClock, serverSteps: readonly ServerStep[]): NodeClock {
   // A step in the same direction as a known one is taken to be that step.
-  const added = serverSteps.filter(
-    ({ source, byMs }) => source !== 'timestamps' && !node.steps.some(({ by }) => by > 0 === byMs > 0),
-  );
+  const added = serverSteps.filter(({ byMs }) => !node.steps.some(({ by }) => by > 0 === byMs > 0));
   const [step] = added;
   if (!step) return node;
   const { skew, ...rest } = node;

@@ -190,7 +190,12 @@ async function readProblems(
   const isRequested = ({ from, to }: Span): boolean => from <= span.to && to >= span.from;
   const causes = causesOf(incidents).filter(isRequested);
   const mainCauses = causes.filter(({ isMain }) => isMain);
-  const diagnosed = await diagnoseProblems(cluster);
+  const diagnosed = [
+    ...(await diagnoseProblems(cluster)),
+    ...incidents.serverIncidents.flatMap(({ outages }) =>
+      outages.flatMap(({ lateFailure }) => lateFailure ?? []),
+    ),
+  ];
   // What a client reports explains no line of a server.
   const explaining = diagnosed.filter((problem) => !hasServerLogs(cluster) || !clientOf(problem, cluster));
   const explained = [...causes, ...explaining];

@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { isOrdinaryForClients } from '../../diagnosis/traits.ts';
-import { type Cluster, isServing } from '../../facts/cluster.ts';
+import type { Cluster } from '../../facts/cluster.ts';
 import { reachMsOf } from '../../facts/excerpts/shortExcerpts.ts';
+import { MOVE_MS, startsAndStopsOf } from '../../facts/sessions/aftermath.ts';
 import {
   type ClientLog,
   clientsOf,
@@ -15,10 +16,6 @@ import type { Harm, IncidentCause } from '../../protocol/incidents.ts';
 
 /** A client may notice an outage this much earlier than the servers, or this much later. */
 const CLIENT_NOTICE_MS = 10_000;
-/** While a quorum serves, clients leave a lost server within this time. */
-const MOVE_MS = 30_000;
-/** Applications are often started together with ZooKeeper, and wait this long for it. */
-const START_MS = 60_000;
 
 const disturbedSpans = cached(({ serverIncidents, cluster }: ClusterIncidents): Span[] => [
   ...serverIncidents.flatMap(({ outages, noWritesMs, isQuorumUnknown }) =>
@@ -31,23 +28,7 @@ const disturbedSpans = cached(({ serverIncidents, cluster }: ClusterIncidents): 
       };
     }),
   ),
-  // The first start and the last stop are no incidents.
-  ...cluster.servers.flatMap(({ periods }) => {
-    const [first, serving, last] = [periods[0], periods.find(isServing), periods.at(-1)];
-    return [
-      ...(first?.role === 'starting' && serving
-        ? [
-            {
-              from: first.from - START_MS,
-              to: Math.min(serving.servingFrom ?? serving.from, first.from + START_MS) + 1_000,
-            },
-          ]
-        : []),
-      ...(last && !isServing(last) && last.role !== 'unknown'
-        ? [{ from: last.from - 1_000, to: last.from + MOVE_MS }]
-        : []),
-    ];
-  }),
+  ...cluster.servers.flatMap((server) => startsAndStopsOf(server)),
 ]);
 
 /** Whether an outage, a start or a stop of a server accounts for a client's failure at an instant. */

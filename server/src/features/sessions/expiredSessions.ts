@@ -116,6 +116,7 @@ export async function disruptionProblems(
     );
   const all = (await disruptionsOfClients(snapshot, incidents, control))
     .filter((disruption) => disruption.from <= to && disruption.to >= from)
+    .filter(({ reset }) => !reset?.start)
     // Diagnosing every reconnection after every outage would be slow.
     .filter(
       (disruption) =>

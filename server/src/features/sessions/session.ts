@@ -33,7 +33,7 @@ export function explainSessionId(text: string, lookup?: SessionLookup): SessionA
 /** Decodes a session id, and adds what the logs show about it. */
 export function sessionAnswer(id: bigint, fullLookup?: SessionLookup): SessionAnswer {
   const lookup = fullLookup && { ...fullLookup, catalogue: fullLookup.catalogue.forSession(id) };
-  const decoded = readSessionId(id);
+  const decoded = readSessionId(id, lookup?.catalogue.mentionsOf(id)?.first?.at);
   const isSession = decoded.clock !== 'unknown' || isCounterId(id);
   if (!lookup || !isSession || lookup.catalogue.isEmpty) return { ...decoded };
   const clientName = fullLookup.catalogue.ensemble.addresses.clientOf(decoded.id);

@@ -108,7 +108,7 @@ export async function readClient(
       .map((gcLog) => (isOnServerHost ? gcLog : { ...gcLog, clock: withError(gcLog.clock, error) })),
     events,
     sessions,
-    notices: withFaults(lines.filter(isNotice)).filter(({ kind }) => kind !== 'reaction'),
+    notices: withFaults(withoutStops(lines).filter(isNotice)).filter(({ kind }) => kind !== 'reaction'),
     knownProgram: programAmong(
       parts.flatMap(({ programs = [] }) => programs),
       libraries.length > 0 && libraries.every((library) => library === 'Java' || library === 'Curator'),
@@ -180,6 +180,7 @@ const rotationsIn = cached((byUri: ReadonlyMap<string, DatedLog>) =>
 
 const NOTICES = new Set<ClientNotice['kind']>([
   'version',
+  'stopping',
   'password-sasl-refused',
   'sasl-not-configured',
   'request-failed',
@@ -189,6 +190,19 @@ const NOTICES = new Set<ClientNotice['kind']>([
 ]);
 
 const isNotice = ({ kind }: ClientNotice): boolean => NOTICES.has(kind);
+
+/** The threads of a program go on using its closed client for this long after it began to stop, in ms. */
+const SHUTDOWN_MS = 60_000;
+
+/** Drops a program's stops with their aftermath: each request on a closed client fails with SessionExpired. */
+function withoutStops(lines: readonly ClientNotice[]): ClientNotice[] {
+  let until = -Infinity;
+  return lines.filter(({ kind, at, code }) => {
+    if (kind === 'stopping') until = at + SHUTDOWN_MS;
+    else if (kind === 'version' || kind === 'established') until = -Infinity;
+    return kind !== 'stopping' && !(at <= until && code === 'SessionExpired');
+  });
+}
 
 const withError = (clock: Clock, error: ClockError | undefined): Clock =>
   error ? correctedClock(clock, error) : clock;

@@ -2,7 +2,6 @@ import { blockAt } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { type RunOnce, runOnce } from '../../files/runOnce.ts';
 import { cached } from '../../log/cached.ts';
-import { type Stamp, stamp } from '../../log/instant.ts';
 import { MIN_SETBACK_MS, type StepBack, StepSearch } from '../../passes/clockSteps.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -12,8 +11,6 @@ import { factsAtEnds, type LogFacts, writersOf } from '../nodes/logFacts.ts';
 export interface StepsBack {
   /** In file order. */
   readonly steps: readonly StepBack[];
-  /** Set if so many lines are out of order that steps before this time were not searched. */
-  readonly searchedFrom?: Stamp | undefined;
 }
 
 /** The maximum number of blocks with out-of-order lines that are read, newest first. They total 64 MiB. */
@@ -52,7 +49,7 @@ async function findSteps(log: LogFile, control: TaskControl = {}): Promise<Steps
   const steps = search.finish();
   // In a file of several servers, the time goes back where another's text begins.
   if (steps.length > 0 && writersOf((await factsAtEnds(log)).facts).length > 1) return { steps: [] };
-  return { steps, searchedFrom: first > 0 ? stamp(min[first] ?? NaN) : undefined };
+  return { steps };
 }
 
 /** Returns the first block to search, so that at most {@link MAX_BLOCKS} blocks have out-of-order lines. */

@@ -130,8 +130,8 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
 
 class RoleTracker {
   readonly periods: MutablePeriod[] = [];
-  /** When a newly started process logged that it is rereading its configuration. */
-  #rereadAt: Instant | undefined;
+  /** The line on which a newly started process logged that it is rereading its configuration. */
+  #reread: Omit<Required<DatedRoleChange>, 'change'> | undefined;
   /** The end of the previous log, if this one continues it. */
   #previousEnd: Instant | undefined;
   /** The current role of a learner whose version does not log when it begins to serve. */
@@ -192,29 +192,33 @@ class RoleTracker {
   applyChange({ change, at, after, began = at, location }: DatedRoleChange): void {
     this.settleFailure(at);
     const current = this.#current;
+    const reread = at - (this.#reread?.at ?? -Infinity) <= MAX_REREAD_MS ? this.#reread : undefined;
     switch (change.kind) {
       case 'start':
-        if (this.#rereadAt === undefined || at - this.#rereadAt > MAX_REREAD_MS)
-          this.#start(began, after, location);
-        this.#rereadAt = undefined;
+        if (!reread) this.#start(began, after, location);
+        this.#reread = undefined;
         break;
       case 'reconfigured':
         break;
       case 'reads-again':
-        this.#rereadAt = at;
+        this.#reread = { at, after, began, location };
         break;
       case 'mode':
         this.#ensureStart(began, after, location);
         break;
       case 'end':
+        // A process with wrong arguments reads no configuration, so only this line shows its start.
+        if (change.isFromStartup && reread) this.#ensureStart(reread.began, reread.after, reread.location);
+        this.#reread = undefined;
         // A standalone server logs its role before it opens its data and its port.
         if (
           change.isFromStartup &&
-          current?.role === 'standalone' &&
+          this.#current?.role === 'standalone' &&
           this.periods.at(-2)?.role === 'starting'
         )
           this.periods.pop();
-        if (current?.role !== 'down') this.#begin('down', at, location, t('the server logged its exit'));
+        if (this.#current?.role !== 'down')
+          this.#begin('down', at, location, t('the server logged its exit'));
         if (this.#current && (change.isPortTaken ?? (change.isAdminPortTaken && this.#hadAdminPort)))
           this.#current.isPortTaken = true;
         break;
@@ -222,6 +226,7 @@ class RoleTracker {
         this.#hadAdminPort = true;
         break;
       case 'role':
+        this.#reread = undefined;
         // A server that another program starts, such as HBase, reads no configuration first.
         if (change.role === 'standalone') this.#ensureStart(began, after, location);
         if (current?.role !== change.role || change.role !== 'looking')

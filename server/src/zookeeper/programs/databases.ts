@@ -152,6 +152,7 @@ export const DATABASES: readonly Program[] = [
     ],
     commonMessages: [
       ['Our previous ZooKeeper session was expired', /^/, 'expired'],
+      ['Shutting down CoreContainer', /^/, 'stopping', true],
       ['zkClient has connected', /^/, 'established', true],
       ['zkClient has disconnected', /^/, 'not-connected'],
       ['Could not connect to ZooKeeper ', /^(?:\S+ ){5}(?<connectString>\S+) within \d/, 'not-connected'],

@@ -15,7 +15,7 @@ export const clockStep: Rule = {
   doc: {
     title: 'The clock of a server stepped',
     evidence:
-      "The server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or the dates in its GC log leap against the JVM's uptime, or the timestamps of its log go back. A constant offset and a daylight saving change are no steps.",
+      "The server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or the dates in its GC log leap against the JVM's uptime. A constant offset and a daylight saving change are no steps.",
     lookalike:
       'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes. On macOS, and for a single server on an unknown system, a leap forward of a minute or more counts as sleep.',
     fix: 'Let NTP or chrony slew the clock instead of stepping it: limit `makestep` to the first updates after boot, or run `ntpd -x`. Remove `ntpdate` jobs, and turn off time sync by the hypervisor.',
@@ -36,7 +36,7 @@ export const clockStep: Rule = {
       // dropped a follower that lagged so much.
       const isProven = first.source === 'commits' && Math.abs(first.byMs) > server.timeoutMs;
       problems.push({
-        certainty: isProven ? 'proven' : first.source === 'timestamps' ? 'possible' : 'likely',
+        certainty: isProven ? 'proven' : 'likely',
         servers: [server],
         label: t('Clock step'),
         text: [stepSentence(first, name), effectSentence(first)].join(' '),
@@ -79,10 +79,8 @@ function timeOf(step: ServerStep): Instant {
   return clock.toInstant((clock.uncorrected ?? clock).toStamp(after));
 }
 
-function stepSentence({ byMs, source }: ServerStep, name: string): string {
+function stepSentence({ byMs }: ServerStep, name: string): string {
   const size = formatSpan(byMs);
-  if (source === 'timestamps')
-    return t('The timestamps of {0} go back by {1}, possibly because its clock was set back.', name, size);
   return byMs > 0
     ? t('The clock of {0} stepped forward by {1}.', name, size)
     : t('The clock of {0} stepped back by {1}.', name, size);
@@ -95,12 +93,7 @@ const effectSentence = (step: ServerStep): string =>
 
 async function evidenceOf(step: ServerStep, cluster: Cluster): Promise<(Evidence | undefined)[]> {
   if (step.source !== 'commits')
-    return [
-      asEvidence(
-        step.location,
-        step.source === 'uptime' ? t("the date leaps against the JVM's uptime") : t('the timestamps go back'),
-      ),
-    ];
+    return [asEvidence(step.location, t("the date leaps against the JVM's uptime"))];
   const [serverCommit, peerCommit] = await commitLines(step, cluster);
   return [
     asEvidence(serverCommit, t('first session committed after the step')),

@@ -13,6 +13,8 @@ import { newerZxid } from './newerZxid.ts';
 import { quorumLost } from './quorumLost.ts';
 import { sessionRequestTooLarge } from './requestTooLarge.ts';
 import { sessionResponseTooLarge } from './responseTooLarge.ts';
+import { restoredSession } from './restoredSession.ts';
+import { serverEnded } from './serverEnded.ts';
 import { serverPaused } from './serverPaused.ts';
 import { slowStart } from './slowStart.ts';
 import { wrongPort } from './wrongPort.ts';
@@ -32,6 +34,8 @@ export const sessionRules: readonly Rule[] = [
   slowStart,
   serverPaused,
   quorumLost,
+  restoredSession,
+  serverEnded,
   clientLink,
   localStall,
   clientEnded,

@@ -1,0 +1,46 @@
+// A cause begins no earlier than its evidence: a start that fails does not explain the time before that start.
+import { t } from '@vscode/l10n';
+import { sentences } from '../advice/step.ts';
+import { capitalised, serverName } from '../facts/names.ts';
+import { failedStarts } from '../facts/outages/failedStarts.ts';
+import type { ServerOutage } from '../facts/outages/outages.ts';
+import { periodsBegunIn } from '../facts/roles/periods.ts';
+import type { Instant } from '../log/instant.ts';
+import { formatDuration } from '../protocol/spans.ts';
+import type { Diagnosed, DiagnosedOutage, ProblemFinding } from './rule.ts';
+
+/** A stop and a start that are closer than this are one restart, in ms. */
+const MAX_RESTART_MS = 600_000;
+
+/** Returns when a server that had long been down was first started again. */
+function lateStartOf(outage: ServerOutage): Instant | undefined {
+  const [start] = outage.nextRole.role === 'down' ? periodsBegunIn(outage.server, 'starting', outage) : [];
+  return start && start.from - outage.from > MAX_RESTART_MS ? start.from : undefined;
+}
+
+/** Says how much of an outage came before the first attempt to start, if that was long. */
+export function lateStartText(outage: ServerOutage): string | undefined {
+  const at = lateStartOf(outage);
+  return at && t('No start is logged in the first {0}.', formatDuration(at - outage.from));
+}
+
+/** Makes a failure to come back a problem of its own, if it is over and the stop before it lasted longer. */
+export function withoutLateFailure(outage: DiagnosedOutage): DiagnosedOutage {
+  const { joinFailure, ...stop } = outage;
+  const { server, to, isOpen, cause } = outage;
+  if (!joinFailure || joinFailure.isSymptom || isOpen || cause.plannedRestart === undefined) return outage;
+  const from = lateStartOf(outage);
+  if (from === undefined || to - from > from - outage.from) return outage;
+  const failures = failedStarts(outage);
+  const lateFailure: Diagnosed<ProblemFinding> = {
+    ...joinFailure,
+    from,
+    to: failures.at(-1)?.at ?? to,
+    count: Math.max(1, failures.length),
+    text: sentences(
+      t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
+      joinFailure.detail,
+    ),
+  };
+  return { ...stop, lateFailure };
+}
