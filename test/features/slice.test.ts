@@ -451,7 +451,7 @@ describe('an editor can request', () => {
     const client = await editorWith({ folders: [folder] });
     const uri = folder.uri('node1/zookeeper.log');
     const info: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri });
-    assert.deepEqual(info, { bytes: LARGE_LOG.length, isText: true });
+    assert.deepEqual(info, { bytes: LARGE_LOG.length, isText: true, languageId: 'zookeeper-log' });
     for (const line of [0, 1, 9_000, LINES.length - 1]) {
       const byte = LINES.slice(0, line).reduce((sum, text) => sum + text.length + 1, 0);
       const found: LogDisplayInfo = await client.connection.sendRequest(requests.showing, { uri, byte });
