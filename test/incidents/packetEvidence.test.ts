@@ -31,7 +31,7 @@ it('a cut link is proven by its packets', async () => {
 
 it('a correlation names a frozen server that only packets reveal', async () => {
   const { out } = await runCli(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
-  assert.match(out, /Pauses and freezes\n +server 2 paused or froze for 13\.5 s: its process sent no data/);
+  assert.match(out, /\(server 2 paused or froze for 13\.5 s: its process sent no data/);
 });
 
 it('the sample incident is explained by its GC pause, its packets and its transactions', async () => {
@@ -39,8 +39,8 @@ it('the sample incident is explained by its GC pause, its packets and its transa
   assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 16', '4 network 17']);
   const { out } = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
   assert.match(out, /What happened\n +Server 4 paused for 15\.7 s \(Full GC\)/);
-  assert.match(out, /server 4 paused for 15\.7 s.*\n +zk-4\/gc\.log:201 +GC\(66\) Pause Full/);
-  assert.match(out, /sent no data for 16\.5 s, while its host sent \d+ TCP ACKs/);
+  assert.match(out, /GC\(66\) Pause Full.*server 4 paused for 15\.7 s · zk-4\/gc\.log:201/);
+  assert.match(out, /No data from server 4 for 16\.5 s, only TCP ACKs/);
   const session = await runCli(['session', '0x400021d7c6d0000', '.'], { cwd });
   assert.match(session.out, /version-2\/log\.100000001:118/);
 });

@@ -16,10 +16,11 @@ async function sectionsAround(
   path: string,
   file: string,
   text: string,
+  ...options: string[]
 ): Promise<ReadonlyMap<string, string>> {
   const lines = readFileSync(join(path, file), 'utf8').split('\n');
   const line = lines.findIndex((candidate) => candidate.includes(text)) + 1;
-  return sectionsOf(path, '--at', `${file}:${line}`);
+  return sectionsOf(path, '--at', `${file}:${line}`, ...options);
 }
 
 async function sectionsOf(...args: readonly string[]): Promise<ReadonlyMap<string, string>> {
@@ -58,6 +59,7 @@ describe('a correlation during an incident', () => {
       join(FIXTURES, 'quorum-lost'),
       'zk-3/zookeeper.log',
       'Shutdown called',
+      '--all',
     );
     assert.match(
       sections.get('Pauses and freezes') ?? '',
@@ -68,9 +70,9 @@ describe('a correlation during an incident', () => {
   it('names the servers in the key lines that come from packet captures', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
     const lines =
-      (await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('Key lines') ?? '';
-    assert.match(lines, / The process of server 4 paused or froze\. It sent no data for 16\.5 s/);
-    assert.match(lines, / server 4 lost the connection to the leader \(server 5\)\n/);
+      (await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('In time order') ?? '';
+    assert.match(lines, /\(No data from server 4 for 16\.5 s/);
+    assert.match(lines, /\(server 4 lost the connection to the leader \(server 5\) · /);
   });
 
   it('counts a line once if two logs of a server have it', async () => {
@@ -84,18 +86,31 @@ describe('a correlation during an incident', () => {
       'zk-2/zookeeper.log',
       'Exception when following the leader',
     );
-    assert.deepEqual(sections.get('Key lines')?.match(/^ {4}\+.*/gm), [
-      '    +2.021 s  server 2 lost the connection to the leader',
-      '    +7.005 s  server 2 rejoined',
-    ]);
+    assert.deepEqual(
+      sections
+        .get('In time order')
+        ?.match(/^ +\+.*/gm)
+        ?.map((row) => row.replace(/^ +(\S+ s).* {2}\((.*) · .*/, '$1  $2')),
+      ['+2.021 s  server 2 lost the connection to the leader', '+7.005 s  server 2 rejoined'],
+    );
   });
 });
 
 describe('a correlation far from any incident', () => {
   it('does not report a freeze at the much later end of a quiet period', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
-    const pauses = (await sectionsOf(sample, '--at', '17:49:10+08:00')).get('Pauses and freezes') ?? '';
+    const pauses =
+      (await sectionsOf(sample, '--at', '17:49:10+08:00', '--all')).get('Pauses and freezes') ?? '';
     assert.deepEqual(pauses.match(/for [\d.]+ s/g), ['for 0.52 s', 'for 0.507 s']);
+  });
+
+  it('states the asked time first, and then an outage that is over', async () => {
+    assert.match(
+      (await sectionsOf(join(FIXTURES, '../../../samples/recorded/incident'), '--at', '17:49')).get(
+        'What happened',
+      ) ?? '',
+      /ZooKeeper had a quorum at this time\..* A period without writes ended/,
+    );
   });
 
   const quiet = new LogFolder(
@@ -108,23 +123,19 @@ describe('a correlation far from any incident', () => {
   );
   const moment = [quiet.path, '--zone', 'UTC', '--at', '2023-10-24T10:32:00'];
 
-  it('says so, and has one section for all logs that are silent', async () => {
+  it('says so, and has a row for each silent server', async () => {
     const sections = await sectionsOf(...moment);
-    assert.deepEqual([...sections.keys()].slice(1), [
-      'What happened',
-      'GC pauses by server',
-      '7 logs have nothing near this time',
-    ]);
+    assert.deepEqual([...sections.keys()].slice(1), ['What happened', 'At this moment']);
     assert.equal(
       sections.get('What happened'),
       "  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.",
     );
-    const rows = sections.get('7 logs have nothing near this time')?.split('\n') ?? [];
+    const rows = sections.get('At this moment')?.split('\n') ?? [];
     assert.match(
-      rows[0] ?? '',
-      /zk-7[\\/]zookeeper\.log:1 {2}nothing logged for 2 min 53 s: the previous entry is 53 s earlier, the next is 2 min later$/,
+      rows[6] ?? '',
+      /zk-7 +nothing logged for 2 min 53 s: the previous entry is 53 s earlier, the next is 2 min later .*zookeeper\.log:1\)$/,
     );
-    assert.deepEqual(rows.slice(5), ['  and 2 more (--all lists them)']);
+    assert.equal(rows.length, 7);
   });
 
   it('lists each silent log with --all', async () => {
@@ -143,7 +154,9 @@ it("a GC log without pauses does not rule out a freeze if the server's log is si
     'zk-2/gc.log': gc,
   });
   const verdicts =
-    (await sectionsAround(folder.path, 'zk-1/zookeeper.log', 'LOOKING')).get('GC pauses by server') ?? '';
+    (await sectionsAround(folder.path, 'zk-1/zookeeper.log', 'LOOKING', '--all')).get(
+      'GC pauses by server',
+    ) ?? '';
   assert.match(verdicts, /zk-2 +no pause .*; the server logged too little to rule out a short freeze/);
   assert.doesNotMatch(verdicts, /zk-1 .*too little/);
 });

@@ -98,7 +98,16 @@ describe('archives in the terminal', () => {
       `${LOG_IN_ARCHIVE}:100`,
     );
     assert.equal(second.code, 0, second.err);
-    const { out } = await run(folder, 'correlate', '.', '--zone', 'UTC', '--at', '2023-10-24T00:01:00Z');
+    const { out } = await run(
+      folder,
+      'correlate',
+      '.',
+      '--zone',
+      'UTC',
+      '--at',
+      '2023-10-24T00:01:00Z',
+      '--all',
+    );
     assert.match(out, /zk-1 · zookeeper-log-zk-1\.tar\.gz!\/var\/log\/zookeeper\/zookeeper\.log:61/);
   });
 

@@ -140,7 +140,7 @@ describe('log-lens', { concurrency: 2 }, () => {
 describe('log-lens correlate', { concurrency: 2 }, () => {
   it('prints the lines of every log as text', async () => {
     const out = outputOfSuccess(
-      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:3'], { cwd: incident.path }),
+      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:3', '--all'], { cwd: incident.path }),
     );
     assert.equal(
       out,
@@ -170,7 +170,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 
   it('prints Markdown', async () => {
     const out = outputOfSuccess(
-      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:2', '--format', 'markdown'], {
+      await runCli(['correlate', '.', '--at', 'node9/log/zookeeper.log:2', '--all', '--format', 'markdown'], {
         cwd: incident.path,
       }),
     );

@@ -67,7 +67,7 @@ describe('the tools for assistants', () => {
       ),
     );
     const { text } = await call('correlate', { at: 'zk-1/zookeeper.log:6' });
-    assert.match(text, /zk-2\/zookeeper\.log:7 .*The cache was resized/);
+    assert.match(text, /zk-2\/zookeeper\.log:7\) .*The cache was resized/);
     assert.doesNotMatch(text, /ruok/);
   });
 });

@@ -60,7 +60,7 @@ export function layOutCorrelation(
   answer: Correlation,
   { room, isLate = false }: LayoutOptions = {},
 ): CorrelationLayout {
-  const { pivot, incident, before } = answer;
+  const { pivot, before } = answer;
   const nameOf = writerNames(answer);
   const ranked = rankLogs({ ...answer, logs: answer.logs.map(withoutRoutine) });
   const groups = groupByServer(answer, ranked, nameOf)
@@ -77,15 +77,8 @@ export function layOutCorrelation(
       .flatMap((row) => lineOfRow(row, pivot.instant))
       .filter(isNew);
   const [unusual, minor] = [unusualLines(before?.rows), unusualLines(before?.folded)];
-  // The finding already sums up the key lines, so most of them give way to what was unusual.
-  const [early, firstKeyLines] = [isLate ? [] : unusual, incident ? 2 : 1];
-  const wanted = [
-    ...keyLines.slice(0, 1),
-    ...early.slice(0, 1),
-    ...keyLines.slice(1, firstKeyLines),
-    ...early.slice(1),
-    ...keyLines.slice(firstKeyLines),
-  ];
+  // Key lines give way to what was unusual: the finding sums them up, and the servers' rows take them.
+  const wanted = [...keyLines.slice(0, 1), ...(isLate ? [] : unusual), ...keyLines.slice(1)];
   const count =
     room === undefined ? Infinity : Math.min(OPEN_LINES.max, Math.max(OPEN_LINES.min, room - groups.length));
   const lines = wanted.slice(0, count - Number(isLate));

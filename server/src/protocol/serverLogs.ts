@@ -49,14 +49,21 @@ export function groupByServer(
   nameOf: (writer: LogWriter) => string,
 ): ServerLogs[] {
   const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
+  // A log of the whole host has no `member`.
+  const byHost = new Map(
+    [pivot, ...ranked].flatMap((log) => (log.member && log.node ? [[log.node, log]] : [])),
+  );
   for (const log of ranked) {
     if (log.client !== undefined) continue;
-    const key = nameOf(log) || (log.set?.newest ?? log.uri);
+    const key =
+      nameOf((!log.member && log.program === undefined && byHost.get(log.node ?? '')) || log) ||
+      (log.set?.newest ?? log.uri);
     if (!byName.get(key)?.push(log)) byName.set(key, [log]);
   }
   return [...byName].flatMap(([key, logs]) => {
-    const writer = logs[0] ?? pivot;
-    const [{ member }, name, isOwn] = [writer, nameOf(writer), key === nameOf(pivot)];
+    const isOwn = key === nameOf(pivot);
+    const writer = isOwn && pivot.member ? pivot : (logs.find((log) => log.member) ?? logs[0] ?? pivot);
+    const [{ member }, name] = [writer, nameOf(writer)];
     const wasOut = incident?.outages.some(({ node }) => node === writer.node);
     if (!member && !wasOut && !logs.some(isServerLog)) return [];
     const covering = logs.find(

@@ -161,7 +161,7 @@ describe('a row', () => {
     );
     assert.deepEqual(await amongNoise(opens), ['more often: pool[4]: opened a connection']);
     assert.deepEqual(await amongNoise(every(5, (at) => (at < 400 ? 'clock[4]: in sync' : undefined))), [
-      'last time: clock[4]: in sync',
+      'not logged again: clock[4]: in sync',
     ]);
   });
 
@@ -220,7 +220,7 @@ describe('a row', () => {
     const writes = (sessionAt: (at: number) => string): Files =>
       transactionLog(every(2, (at) => `${sessionAt(at)} setData /config/limits`));
     const [row, ...others] = await rowsIn(writes((at) => (at === 300 ? SECOND_SESSION : FIRST_SESSION)));
-    assert.match(row ?? '', new RegExp(`^other session: setData /config/limits, .*${SECOND_SESSION}`));
+    assert.match(row ?? '', new RegExp(`^rare: setData /config/limits, .*${SECOND_SESSION}`));
     assert.deepEqual(others, []);
     const takesOver = writes((at) => (at >= 300 ? SECOND_SESSION : FIRST_SESSION));
     assert.deepEqual(await rowsIn(takesOver), []);
@@ -239,7 +239,7 @@ describe('a row', () => {
       };
       return (await unusualIn(logs)).rows.filter(({ kind }) => kind === 'znode').map(({ label }) => label);
     };
-    assert.deepEqual(await withClientLogs('cleanup/app.log'), ['other session']);
+    assert.deepEqual(await withClientLogs('cleanup/app.log'), ['rare']);
     assert.deepEqual(await withClientLogs('billing/app.log'), []);
   });
 

@@ -16,8 +16,12 @@ import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_TEXT_LENGTH = 180;
 
-function textCell(text: string): Cell {
-  const short = text.replaceAll(/\s+/g, ' ').trim();
+/** Only a terminal shortens messages and names addresses. Elsewhere, grep must find what is quoted. */
+type RowStyle = OutputStyle & { readonly isTerminal?: boolean };
+
+function textCell(line: Pick<ListedLine, 'text' | 'named' | 'isUnusual'>, { isTerminal }: RowStyle): Cell {
+  const text = isTerminal && !line.isUnusual ? shortMessage(displayText(line)) : line.text;
+  const short = text.replaceAll(/[\r\n]\s*/g, ' ').trim();
   return { code: short.length > MAX_TEXT_LENGTH ? `${short.slice(0, MAX_TEXT_LENGTH)}…` : short };
 }
 
@@ -44,7 +48,7 @@ function section(heading: string, columns: string[], rows: Cell[][], notes: stri
 export function lineBlocks(
   { lines, foldedLines }: Pick<CorrelationLayout, 'lines' | 'foldedLines'>,
   { pivot, before }: Correlation,
-  style: OutputStyle,
+  style: RowStyle,
   hint: string,
   heading = t('In time order'),
 ): OutputBlock[] {
@@ -56,7 +60,7 @@ export function lineBlocks(
   const rows = lines.map((line) => [
     { time: line.undated ? '' : timeOf(line) },
     line.source,
-    textCell(line.isUnusual ? line.text : shortMessage(displayText(line))),
+    textCell(line, style),
     notesCell(line.brief ?? line.title, 'decoded' in line && t('decoded'), locationText(line, style)),
   ]);
   return section(heading, [t('Time'), t('Where')], rows, [
@@ -68,17 +72,16 @@ export function lineBlocks(
 /** Lays out one row for each server and open log, and names the folded logs that could not be searched. */
 export function serverBlocks(
   { servers, logs, foldedLogs }: CorrelationLayout,
-  style: OutputStyle,
+  style: RowStyle,
   hint: string,
 ): OutputBlock[] {
   const rows = [...servers, ...logs].map(({ name, host, member, uri, log, line, status }) => {
     return [
       name || (log?.format === 'zookeeper' ? t('server unknown') : ''),
-      host,
+      [host, member && rolesText(member)].filter(Boolean).join(' · '),
       { time: line && !status ? formatDelta(line.deltaMs) : '' },
-      line && !status ? textCell(shortMessage(displayText(line))) : markedReason(status ?? ''),
+      line && !status ? textCell(line, style) : markedReason(status ?? ''),
       notesCell(
-        member && rolesText(member),
         log?.remark,
         !status && log?.clockNote,
         log?.zone.assumed && line && t('time zone {0} assumed', log.zone.name),
@@ -96,13 +99,10 @@ export function serverBlocks(
   ]);
 }
 
-/** Formats a role and its next changes: `follower, then looking +0.021 s`. */
+/** Formats a role, and the one at the end of the window: `looking → leader`. */
 function rolesText({ state, role = state, unsynced, turns = [] }: MemberAt): string {
-  const next = turns
-    .filter(({ deltaMs }) => deltaMs > 0)
-    .map((turn) => `${roleLabel(turn.role)} ${formatDelta(turn.deltaMs)}`)
-    .join(t(', '));
-  return [role && roleLabel(role, unsynced), next && t('then {0}', next)].filter(Boolean).join(t(', '));
+  const last = turns.findLast(({ deltaMs }) => deltaMs > 0)?.role ?? role;
+  return `${roleLabel(role ?? '', unsynced)} ${last && last !== role ? `→ ${roleLabel(last)}` : ''}`.trim();
 }
 
 export const unusableLogRows = (logs: readonly LogHits[], { nameOf }: OutputStyle): string[] =>

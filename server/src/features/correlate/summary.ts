@@ -27,16 +27,17 @@ export function summaryBlocks(
 ): OutputBlock[] {
   const { incident, pivot, still: pauses = [] } = answer;
   const layout = layOutCorrelation(answer);
+  const rowStyle = { ...style, isTerminal: format === 'text' };
   const hint = format === 'text' ? t('--all lists them') : '';
   return [
     ...whatHappenedBlocks(answer, style),
-    ...lineBlocks(layout, answer, style, hint),
+    ...lineBlocks(layout, answer, rowStyle, hint),
     ...(all
       ? listSection(
           t('Pauses and freezes'),
           pauses.map((pause) => pauseRow(pause, pivot.zone.name)),
         )
-      : serverBlocks(layout, style, hint)),
+      : serverBlocks(layout, rowStyle, hint)),
     ...adviceBlocks(answer),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
     ...recordingScriptBlocks(incident ? [incident] : []),
