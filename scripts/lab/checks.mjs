@@ -75,3 +75,15 @@ export function describeCauseAfterRepair({ incidents, problems }, id) {
   if (matches.length === 0) return 'not named';
   return matches.some(({ open }) => open) ? 'named, not over' : 'named';
 }
+
+/**
+ * Checks that the first sentence singles out the leader. One about a single follower only mentions it.
+ * @param {string} words @param {number} leader its id @param {number} size the number of servers
+ * @returns {string | undefined}
+ */
+export function checkLeaderIsNamed(words, leader, size) {
+  const lists = words.split('. ')[0].match(/\bservers? \d(?:(?:, | and )\d)*/gi) ?? [];
+  const ids = lists.join().match(/\d/g) ?? [];
+  const isRight = ids[0] === String(leader) || new Set(ids).size === size;
+  return isRight ? undefined : `The first sentence does not point to server ${leader}: ${words}`;
+}

@@ -1,4 +1,6 @@
 // Faults for the lab: followers drop out again and again under a short timeout.
+import { checkLeaderIsNamed } from '../checks.mjs';
+import { runOnEach } from '../sentenceHandlers.mjs';
 import { DATA } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 
@@ -100,22 +102,21 @@ function lossyLeader() {
         for (const server of elections.keys()) await waitUntil(`${server.name} rejoins`, () => server.mode());
       }
     },
-    checkAnswer({ summary: [{ words }] }) {
-      const lists = words.split('. ')[0].match(/\bservers? \d(?:(?:, | and )\d)*/gi) ?? [];
-      const ids = lists.join().match(/\d/g) ?? [];
-      // A sentence about one follower also mentions the leader, but does not single it out.
-      const isRight = ids[0] === String(leader.id) || new Set(ids).size === 5;
-      return isRight ? undefined : `The first sentence does not point to server ${leader.id}: ${words}`;
-    },
+    checkAnswer: ({ summary: [{ words }] }) => checkLeaderIsNamed(words, leader.id, 5),
     handlers: [
       {
-        sentence: /^Check .*\bnetwork\b/,
-        act({ words }) {
-          if (!words.includes(`server ${leader.id}`)) throw new Error('It checks only healthy hosts');
+        sentence: /^Check the host of server (\d) /,
+        act(task, id) {
+          if (Number(id) !== leader.id) throw new Error('It checks a healthy host');
+          return runOnEach(task);
         },
       },
-      // The bursts are over, so there is nothing to capture.
-      { sentence: /^To see packet loss next time, /, act: ({ takeCommand }) => takeCommand() },
+      // The bursts are over, so there is nothing to measure or to capture.
+      {
+        sentence:
+          /^(?:If they are healthy,|Ping server|If only the large ones are lost,|To see packet loss next time,) /,
+        act: ({ takeCommand }) => takeCommand(),
+      },
     ],
   };
 }

@@ -1,0 +1,1 @@
+export function checkLeaderIsNamed(words: string, leader: number, size: number): string | undefined;
