@@ -203,9 +203,10 @@ describe('a start after a missed restart', () => {
       /^Before you stop.*\nCompare .*Server 1 missed a restart.*\n\[outage\] Skip this step and the next, unless .* servers 2 and 3\.[^$\n]*\n\[data\] [^$\n]*\n[^]*Restart server 1\.[^]*same or only behind/,
     ));
 
-  it('needs no copy if another server ran on, or if it joined after that restart', async () => {
+  it('needs no copy if another server handed the data on, or if it joined after that restart', async () => {
     for (const files of [
       endingWith(down, back('10:02', 2), [runs('10:05:00')]),
+      endingWith(down, back('10:02', 2), [runs('10:02:50'), ...back('10:03', 3)]),
       endingWith(
         [...back('10:02', 1), failsToLoad('10:05:05', 'No space left on device')],
         ...[2, 3].map((myid) => [...back('10:02', myid), runs('10:07:00')]),

@@ -2,6 +2,7 @@ import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
 import { SERVER_FAILURES } from '../../zookeeper/exceptions/serverFailures.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { readZxid } from '../../zookeeper/ids.ts';
@@ -9,7 +10,7 @@ import { type Cluster, isServing, isVoter, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { NO_SNAPSHOT, withReason } from '../outages/fatalErrors.ts';
 import { isQuorum } from '../quorum.ts';
-import { nextPeriod, nextServing } from '../roles/periods.ts';
+import { lastPeriod, nextServing } from '../roles/periods.ts';
 import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
 
 /** What the logs show about a server's data when they end. */
@@ -22,7 +23,7 @@ export interface DataState {
   readonly loss?: 'empty' | 'older' | 'directory' | undefined;
   /** True if the others went on serving without it. */
   readonly isStale?: boolean;
-  /** True if all servers that served after it had restarted, possibly with older data than its own. */
+  /** True if all other servers restarted together without it, possibly with older data than its own. */
   readonly hasMissedRestart?: boolean;
   /** True if it has loaded its data and looks for a leader. */
   readonly isVoting?: boolean;
@@ -107,22 +108,22 @@ function isStale(server: Server, cluster: Cluster): boolean {
   );
 }
 
+/** In a rolling restart, each new process serves beside an old one, which hands the data on. That does not count. */
 function hasMissedRestart(server: Server, servedUntil: number | undefined, { servers }: Cluster): boolean {
-  const others = servers.filter(
-    (other) => other.node !== server.node && other.logs.length > 0 && isVoter(other),
-  );
-  const returns = others.map((other) => {
-    const since = servedUntil ?? other.periods.find(isServing)?.from ?? Infinity;
-    const start = nextPeriod(other, 'starting', since);
-    return start && nextServing(other, start.from)?.from;
-  });
-  const resumedAt = Math.min(...returns.map((at) => at ?? Infinity));
-  return (
-    resumedAt < Infinity &&
-    others.every(
-      (other, index) => returns[index] !== undefined || (lastServiceOf(other)?.to ?? 0) <= resumedAt,
-    )
-  );
+  const runs = servers
+    .filter((other) => other.node !== server.node && other.logs.length > 0 && isVoter(other))
+    .flatMap((other) => [
+      ...listsBy(other.periods.filter(isServing), ({ from }) => lastPeriod(other, 'starting', from)),
+    ])
+    .map(([start, periods]) => ({ start, from: periods[0]?.from ?? 0, to: periods.at(-1)?.to ?? 0 }))
+    .sort((a, b) => a.from - b.from);
+  const since = servedUntil ?? runs[0]?.from ?? Infinity;
+  let heldUntil = -Infinity;
+  for (const { start, from, to } of runs) {
+    if (start && start.from >= since && from >= heldUntil) return true;
+    heldUntil = Math.max(heldUntil, to);
+  }
+  return false;
 }
 
 /** The end of a process may be estimated from its peers. Only its own last record shows that it still ran. */
