@@ -106,7 +106,7 @@ The server with the data to keep starts first, and the others follow one at a ti
 
 ### Start after a missed restart
 
-If all other servers restarted while one was out, they may have come back from a backup. Joining them would discard the only copy of the later writes. The logs cannot rule that out, so advice that starts this server begins with [the copy and the comparison](#data). It restores the others from this server only if you find that they lost data.
+If all other servers restarted together while one was out, they may have come back from a backup. Joining them would discard the only copy of the later writes. The logs cannot rule that out, so advice that starts this server begins with [the copy and the comparison](#data). It restores the others from this server only if you find that they lost data.
 
 ### Resync
 
