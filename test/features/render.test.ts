@@ -147,14 +147,14 @@ Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.
 
 1. 2024-03-05 02:47:21.000 UTC  Server 1 cannot resolve its peers.
    Impact      It rejoined after 35 s. The quorum was kept.
-   Evidence      02:47:21  zk-1/zookeeper.log:428  16×  no such host
+   Evidence    02:47:21  zk-1/zookeeper.log:428  16×  no such host
    What to do  Check the server.N lines in zoo.cfg, and DNS on that host. In Kubernetes, the headless service needs
                “publishNotReadyAddresses: true”.
 
 Problems
 ! 2024-03-05 02:47:21.000 UTC  Server 1 refused 67 connections.
    Last seen   2024-03-05 02:48:21.000 UTC
-   Evidence      02:47:21  zk-1/zookeeper.log:428  Too many connections
+   Evidence    02:47:21  zk-1/zookeeper.log:428  Too many connections
    What to do  Raise maxClientCnxns.
 `,
     );
@@ -282,7 +282,7 @@ describe('a report', () => {
     assert.equal(titleOf(paused(1, 9_000), lost), 'Server 1 was cut off');
     assert.match(
       asMarkdown(reportPageOf(reportOf({ incidents: [paused(1, 9_000), lost] }), String)),
-      /Details:.* No writes were possible for 2 s\./,
+      /- Full GC 5 s · server 1\. No writes were possible for 2 s\./,
     );
   });
 
@@ -292,7 +292,10 @@ describe('a report', () => {
       paused(5, 1_000, {
         title: 'Packet loss · server 2',
         first: { node: 'zk-2', myid: 2 },
-        cause: { ...cause, id: 'network/packet-loss' },
+        outages: [
+          { node: 'zk-2', myid: 2, from: AT + 5 * MINUTE, to: AT + 5 * MINUTE + 1_000, how: 'was cut off' },
+        ],
+        cause: { ...cause, id: 'network/packet-loss', servers: [{ node: 'zk-2', myid: 2 }] },
       }),
     );
     const changes = [{ ...location, instant: AT + 3.5 * MINUTE, words: 'reboot', ...unknownVerdict }];

@@ -20,13 +20,12 @@ async function pageFor(lines: readonly string[]): Promise<string> {
 }
 
 describe('the summary page', () => {
-  it('links each finding once, has one next step, and no evidence', async () => {
+  it('explains one of many findings, and links each row', async () => {
     const html = await pageFor([...[400, 1_100, 1_400].map(dropsOut), ...RESTART]);
-    assert.deepEqual(html.match(/(?<=<td><a href=")\w+|Next step|Evidence/g), [
-      'recurrence',
-      'Next step',
-      'incident',
-    ]);
+    assert.equal(
+      html.match(/(?<=<td><a href="(?:command:logLens\.)?)\w+(?=["?])|Next step|(?<=>)Evidence/g)?.join(),
+      'recurrence,Evidence,Next step,recurrence,incident,mergeAround,openEvidence,mergeAround,openEvidence',
+    );
   });
 
   it('names a change that did not help below the recurrence', async () =>

@@ -71,6 +71,10 @@ export type ClientMessage = readonly [
 /** How many failed requests with the same error code are kept from the start of a log. */
 export const MAX_FAILED_REQUESTS = 1_000;
 
+export const DISK_FULL = 'No space left on device';
+/** How many records with that error are counted from the start of a log. */
+export const MAX_DISK_FULL = 1_000;
+
 /** An event of a ZooKeeper client, from one line of an application's log. */
 export interface ClientLine {
   readonly kind: ClientEventKind;

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { alreadyRead } from '../../files/passResults.ts';
+import { DISK_FULL, MAX_DISK_FULL } from '../../log/clientEvent.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { DISK_FULL, MAX_DISK_FULL } from '../../passes/clientLines.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';

@@ -11,7 +11,8 @@ import { harmOfIncident, harmOfProblem, mostHarmful } from '../findings/harm.ts'
 import { withoutAmount } from '../findings/recurrenceTexts.ts';
 import { distinctServers, formatServers } from '../findings/repeats.ts';
 import type { Cell, OutputBlock } from './blocks.ts';
-import { type Findings, numberOf, recurrenceTarget } from './findingBlocks.ts';
+import { numberOf, recurrenceTarget } from './findingBlocks.ts';
+import type { Findings } from './findings.ts';
 import type { OutputStyle } from './incidentBlocks.ts';
 import { columnTime, countTable, withEnsemble } from './overviewColumns.ts';
 
@@ -45,10 +46,11 @@ export function classOf(finding: Finding): (typeof CLASSES)[number] {
       return 'fault';
     return harmOfProblem(finding) === 'clients' ? 'sessions' : 'other';
   }
-  if (finding.open) return 'ongoing';
+  const { open, kind } = finding;
+  if (open) return 'ongoing';
   if (harmOfIncident(finding) === 'data') return 'data';
-  if (finding.kind === 'sessions-expired') return 'sessions';
-  if (isSetUp || finding.kind === 'not-joined') return 'set-up';
+  if (kind === 'sessions-expired') return 'sessions';
+  if (isSetUp || kind === 'not-joined') return 'set-up';
   return isPlannedWork(finding) || (isOnlyProcessEnd(cause) && !explainsErrors(cause)) ? 'stop' : 'fault';
 }
 
@@ -62,12 +64,22 @@ const recurrencesOf = cached(
     ),
 );
 
+/** Maps the dropouts that the summary counts together to their title. */
+const seriesOf = cached(
+  ({ summary, incidents }: Findings) =>
+    new Map<Finding | undefined, string | undefined>(
+      summary.flatMap((entry) => entry.incidents.map((index) => [incidents[index], entry.title])),
+    ),
+);
+
 /** Returns a finding's label without a length or count, and its cause. A recurrence is judged as a whole. */
 function verdictOn(
   finding: Finding,
   findings: Findings,
-): { label: string; cause: IncidentCause; host?: ServerName } {
+): { label: string; cause: IncidentCause; host?: ServerName; series?: string } {
   const judged = (!('open' in finding) && recurrencesOf(findings).get(finding)) || finding;
+  const series = isUnknownCause(judged.cause) && seriesOf(findings).get(finding);
+  if (series) return { label: t('Dropped out'), cause: judged.cause, series };
   return { label: withoutAmount(partsOf(finding).label), ...judged };
 }
 
@@ -81,9 +93,11 @@ function partsOf({ title }: Finding): { label: string; who: string } {
 function findingGroups(findings: Findings): Finding[][] {
   const { incidents, problems } = findings;
   const keyOf = (finding: Finding): string => {
-    const { label, cause, host } = verdictOn(finding, findings);
+    const { label, cause, host, series } = verdictOn(finding, findings);
     const unit = isIncident(finding) || finding.unit;
-    return [finding.ensemble, 'open' in finding, isUnknownCause(cause), unit, label, host?.node].join('\n');
+    return [finding.ensemble, 'open' in finding, isUnknownCause(cause), unit, label, host?.node, series].join(
+      '\n',
+    );
   };
   const rankOf = (finding: Finding): number =>
     CLASSES.indexOf(classOf(finding)) + (isUnknownCause(finding.cause) ? 0.5 : 0);

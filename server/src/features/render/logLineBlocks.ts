@@ -9,7 +9,7 @@ import { formatDuration } from '../../protocol/spans.ts';
 import { unexplainedPatterns } from '../incidents/patterns.ts';
 import { commandLink } from '../text/markdown.ts';
 import type { Cell, LabelledField, OutputBlock } from './blocks.ts';
-import type { Findings } from './findingBlocks.ts';
+import type { Findings } from './findings.ts';
 import { locationText, type OutputStyle, quoteSection, textField } from './incidentBlocks.ts';
 import { columnTime, countTable, minuteText, withEnsemble } from './overviewColumns.ts';
 

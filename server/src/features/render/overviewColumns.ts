@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { currentLanguage } from '../../language.ts';
 import { cached } from '../../log/cached.ts';
 import { type Cell, cellText, type OutputBlock } from './blocks.ts';
-import type { Findings } from './findingBlocks.ts';
+import type { Findings } from './findings.ts';
 import type { OutputStyle } from './incidentBlocks.ts';
 
 // The times and the incident numbers in the rows of an overview.
