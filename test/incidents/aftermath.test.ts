@@ -171,8 +171,8 @@ it("a refused client is explained by the end of the server's GC log", async () =
 it('two installations are not one server that lost data, but two containers are', async () => {
   const run = (hour: string, directory: string, zxid: string): string => `${starts(`${hour}:00:00`)}
 ${hour}:00:00.040 INFO Environment: Server environment:zookeeper.version=3.4.14-4c25d48, built on 03/06/2019 16:18 GMT
-${hour}:00:00.041 INFO Environment: Server environment:host.name=box${hour}
-${hour}:00:00.042 INFO Environment: Server environment:user.dir=${directory}
+${hour}:00:03.041 INFO Environment: Server environment:host.name=box${hour}
+${hour}:00:03.042 INFO Environment: Server environment:user.dir=${directory}
 ${hour}:00:05 INFO FileTxnLog: Creating new log file: log.${zxid}
 ${runs(`${hour}:30:00`)}`;
   const hasLoss = async (directory: string): Promise<boolean> =>

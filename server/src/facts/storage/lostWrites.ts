@@ -1,13 +1,14 @@
 import { parseZxid, readZxid } from '../../zookeeper/ids.ts';
 import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
+import { BANNER_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { reachMsOf } from '../excerpts/shortExcerpts.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
 import { lastPeriod, nextPeriod, nextServing } from '../roles/periods.ts';
-import { lastFullBanner, propertyIn } from '../setup/banners.ts';
+import { propertyIn } from '../setup/banners.ts';
 import { directoriesAt, directoryChangesOf, snapshotReadAt } from '../setup/directories.ts';
 
 /** A line that shows the latest zxid in its server's data. */
@@ -71,7 +72,11 @@ export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> 
 async function spansInstallations({ committed, resumed }: Rollback): Promise<boolean> {
   if (!standaloneRunOf(resumed.line)) return false;
   const banners = await Promise.all(
-    [committed, resumed].map(({ line }) => lastFullBanner(line.server, line.at)),
+    [committed, resumed].map(({ line }) => {
+      const { from = line.at } = standaloneRunOf(line) ?? {};
+      const to = shift(from, Math.min(BANNER_MS, line.at - from));
+      return messagesOf(line.server, ['environment'], { from, to });
+    }),
   );
   return ['host.name', 'user.dir'].every(
     (name) => new Set(banners.flatMap((banner) => propertyIn(banner, name) ?? [])).size > 1,
