@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { formatNameList } from '../facts/names.ts';
+import { compareNames } from '../facts/pauses/gcNodes.ts';
 import { isLoopbackEndpoint } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { areTogether, type Loss, type Witnesses } from '../facts/sessions/witnesses.ts';
@@ -10,10 +11,7 @@ import { formatDuration } from '../protocol/spans.ts';
 const MAX_NAMES = 4;
 
 export const formatClientList = (clients: readonly ClientLog[]): string =>
-  formatNameList(
-    [...new Set(clients)].map(({ name }) => name).sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
-    MAX_NAMES,
-  );
+  formatNameList([...new Set(clients)].map(({ name }) => name).sort(compareNames), MAX_NAMES);
 
 /** Says how many clients lost their connection, and then what follows from that. */
 export function witnessSentences(witnesses: Witnesses): [count: string, ...details: string[]] {

@@ -127,7 +127,14 @@ export function formatIso(moment: Instant, zone: string): string {
 
 /** Formats an instant for display: `2023-10-24 10:32:31.666 +08:00`. */
 export function formatMoment(moment: Instant, zone: string): string {
-  return `${toDateTime(moment, zone).toFormat('yyyy-MM-dd HH:mm:ss.SSS')} ${offsetLabel(moment, zone)}`;
+  const ms = Math.round(moment);
+  const iso = new Date(ms + offsetMinutes(zone, ms) * 60_000).toJSON() as string | null;
+  // Luxon is much slower, and needed only beyond the years with four digits.
+  const wall =
+    iso?.length === 24
+      ? iso.slice(0, -1).replace('T', ' ')
+      : toDateTime(moment, zone).toFormat('yyyy-MM-dd HH:mm:ss.SSS');
+  return `${wall} ${offsetLabel(moment, zone)}`;
 }
 
 /** `10:32:31.666 +08:00`. */

@@ -42,14 +42,24 @@ export function fastAdler32For(buffer: Uint8Array): typeof adler32 {
 }
 
 const adler32InKernel: typeof adler32 = (bytes, from, to) =>
-  kernel && to - from <= MAX_RUN_BYTES ? kernel.adler32(from, to) : adler32(bytes, from, to);
+  kernel && to - from <= MAX_RUN_BYTES
+    ? kernel.adler32(from, to)
+    : inRuns(1, adler32InKernel, bytes, from, to);
 
 /** Continues a checksum over more bytes. The checksum of no bytes is 1. */
-export function extendAdler32(checksum: number, bytes: Uint8Array): number {
+export const extendAdler32 = (checksum: number, bytes: Uint8Array): number =>
+  inRuns(checksum, fastAdler32For(bytes), bytes, 0, bytes.length);
+
+function inRuns(
+  checksum: number,
+  checksumOf: typeof adler32,
+  bytes: Uint8Array,
+  from: number,
+  to: number,
+): number {
   let [sum, sumOfSums] = [checksum & 0xffff, checksum >>> 16];
-  const checksumOf = fastAdler32For(bytes);
-  for (let at = 0; at < bytes.length; at += MAX_RUN_BYTES) {
-    const length = Math.min(MAX_RUN_BYTES, bytes.length - at);
+  for (let at = from; at < to; at += MAX_RUN_BYTES) {
+    const length = Math.min(MAX_RUN_BYTES, to - at);
     const run = checksumOf(bytes, at, at + length);
     sumOfSums = (sumOfSums + (run >>> 16) + length * (sum + MODULUS - 1)) % MODULUS;
     sum = (sum + (run & 0xffff) + MODULUS - 1) % MODULUS;

@@ -24,6 +24,8 @@ export interface TarEntry {
 
 /** The read size. Large reads suit many small files, but waste I/O if the headers are far apart. */
 const CHUNK = 64 << 10;
+/** After this many members, the reads grow if the members were small. */
+const MANY_MEMBERS = 1_000;
 /** Reading stops at this many damaged headers. */
 const MAX_ATTEMPTS = 50;
 
@@ -41,11 +43,11 @@ export async function* tarEntries(
   onSkipped: OnSkipped = () => undefined,
 ): AsyncGenerator<TarEntry> {
   const yielder = new Yielder(control);
-  const reader = new BufferedReader(source, undefined, CHUNK);
+  let reader = new BufferedReader(source, undefined, CHUNK);
   const count = entryCounter(limits);
   let isIntact = true;
   let end = 0;
-  for (let attempts = 1; ;) {
+  for (let attempts = 1, members = 0; ;) {
     const member = await readMember(reader);
     if (member === undefined || member === 'zeros') {
       if (member === undefined) attempts++;
@@ -56,15 +58,16 @@ export async function* tarEntries(
       reader.position = next;
       continue;
     }
-    const { name, kind, offset, size } = member;
+    const { name, kind, offset, size, sparse } = member;
     end = offset + paddedSize(size);
+    if (++members === MANY_MEMBERS && end < members * CHUNK) reader = new BufferedReader(source);
     reader.position = end;
     control.progress?.(Math.min(end, source.size));
     if (kind === 'file') {
       count(name.length);
-      yield { ...member, source: entrySource(source, member) };
+      yield { name, offset, size, source: entrySource(source, member), ...(sparse && { sparse }) };
     } else if (kind !== 'folder') onSkipped(kind, name);
-    await yielder.yieldIfDue();
+    if (members < MANY_MEMBERS || members % 32 === 0) await yielder.yieldIfDue();
   }
   if (!isIntact) throw new Damaged(t('part of the archive is corrupt, so files may be missing'));
   await checkEnd(source, end);

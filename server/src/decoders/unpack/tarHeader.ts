@@ -39,7 +39,11 @@ export function tarHeaderIn(block: Uint8Array): TarHeader | 'zeros' | undefined 
 export function hasTarChecksum(block: Uint8Array): boolean {
   if (block.length < TAR_BLOCK || !block.subarray(0, TAR_BLOCK).includes(0)) return false;
   let sum = 8 * 32;
-  for (let at = 0; at < TAR_BLOCK; at++) if (at < 148 || at >= 156) sum += block[at] ?? 0;
+  const words = new DataView(block.buffer, block.byteOffset, TAR_BLOCK);
+  for (let at = 0; at < TAR_BLOCK; at += at === 144 ? 12 : 4) {
+    const word = words.getInt32(at);
+    if (word !== 0) sum += (word & 0xff) + ((word >> 8) & 0xff) + ((word >> 16) & 0xff) + (word >>> 24);
+  }
   return tarNumber(block.subarray(148, 156)) === sum;
 }
 

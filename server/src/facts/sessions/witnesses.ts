@@ -1,4 +1,5 @@
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
+import { compareNames } from '../pauses/gcNodes.ts';
 import { alreadyRead } from '../../files/passResults.ts';
 import { bisect, countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
@@ -93,7 +94,7 @@ export function isSharedByHosts(disruption: Disruption, cluster: Cluster): boole
 const witnessesIn = cached((cluster: Cluster) =>
   clientsOf(cluster)
     .filter(canWitness)
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })),
+    .sort((a, b) => compareNames(a.name, b.name)),
 );
 
 const momentOf = ({ at }: { readonly at: number }): Span => ({ from: at, to: at });

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { formatNameList } from '../../facts/names.ts';
+import { compareNames } from '../../facts/pauses/gcNodes.ts';
 import { type ClientLog, clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import { type Disruption, expiryOf } from '../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../facts/sessions/episodes.ts';
@@ -110,7 +111,7 @@ type AffectedClients = NonNullable<Incident['affectedClients']>;
 const onePerClient = (losses: AffectedClients): AffectedClients =>
   [...listsBy(losses, ({ name }) => name)]
     .map(([name, own]) => ({ name, lostSession: own.some(({ lostSession }) => lostSession) }))
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+    .sort((a, b) => compareNames(a.name, b.name));
 
 /** Names the clients that lost their session in some incidents, and those that lost only their connection. */
 export function affectedClientsTexts(incidents: readonly Incident[]): string[] {

@@ -1,5 +1,6 @@
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { isLog } from '../../files/logFile.ts';
+import { cachedByText } from '../../log/cached.ts';
 import { hasSecret, maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
@@ -26,14 +27,16 @@ export async function prepareForDisplay<Answer extends object>(
   masksSecrets = snapshot.settings.masksSecrets,
 ): Promise<{ shown: Answer; notes: string[] }> {
   const notes = new Set<string>();
-  async function prepare(value: unknown, key: string): Promise<unknown> {
-    if (typeof value === 'string' && key !== 'uri' && masksSecrets) {
-      if (hasSecret(value)) notes.add(maskedNote());
-      return maskSecrets(value);
-    }
-    if (typeof value !== 'object' || value === null) return value;
+  // An answer has most of its texts many times.
+  const masked = cachedByText((text) => {
+    if (hasSecret(text)) notes.add(maskedNote());
+    return maskSecrets(text);
+  });
+  async function prepare(value: object, key: string): Promise<unknown> {
     const isLine = ['lines', 'keyLines', 'pivot'].includes(key) && 'uri' in value && 'line' in value;
-    const entries = Object.entries(isLine ? await withOriginalText(value as IncidentLine, snapshot) : value);
+    const entries: [string, unknown][] = Object.entries(
+      isLine ? await withOriginalText(value as IncidentLine, snapshot) : value,
+    );
     // A change found in a server log is a reconfiguration that we describe ourselves, so it is marked as
     // decoded.
     if (
@@ -43,7 +46,11 @@ export async function prepareForDisplay<Answer extends object>(
     )
       entries.push(['decoded', true]);
     const isList = Array.isArray(value);
-    for (const entry of entries) entry[1] = await prepare(entry[1], isList ? key : entry[0]);
+    for (const entry of entries) {
+      const [name, item] = [isList ? key : entry[0], entry[1]];
+      if (typeof item === 'object' && item !== null) entry[1] = await prepare(item, name);
+      else if (typeof item === 'string' && name !== 'uri' && masksSecrets) entry[1] = masked(item);
+    }
     return isList ? entries.map(([, item]): unknown => item) : Object.fromEntries(entries);
   }
   return { shown: inDocumentLines((await prepare(answer, '')) as Answer, snapshot), notes: [...notes] };

@@ -136,10 +136,11 @@ function firstMessageIn(
 ): MessageMatch | undefined {
   let first: MessageMatch | undefined;
   for (const [library, messages, program] of known)
-    for (const [text, pattern, kind, isAmbiguous] of messages) {
-      const start = line.indexOf(text);
-      const match: RegExpExecArray | false | null =
-        start >= 0 && start < (first?.start ?? Infinity) && pattern.exec(line.slice(start));
+    for (const message of messages) {
+      const start = line.indexOf(message[0]);
+      if (start < 0 || start >= (first?.start ?? Infinity)) continue;
+      const [, pattern, kind, isAmbiguous] = message;
+      const match = pattern.exec(line.slice(start));
       if (match && (messages !== NETWORK_EXCEPTIONS || isThrownInClient(below)))
         first = { library, program, kind, isAmbiguous, start, groups: match.groups ?? {} };
     }

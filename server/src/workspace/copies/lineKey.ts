@@ -64,10 +64,10 @@ function writtenTime([, year, month, day, hour, minute, second]: RegExpExecArray
 }
 
 /** Returns the end that a line and its key have in common, unless the line is JSON. */
-export const endOf = (text: string): string =>
-  SHARED_END.exec(text.slice(-16).replaceAll('#011', '\t'))?.[0] ?? '';
-
-const SHARED_END = /[^\s:]{0,12}$/;
+export function endOf(text: string): string {
+  const end = text.slice(-16).replaceAll('#011', '\t').slice(-12);
+  return end.slice(Math.max(end.lastIndexOf(' '), end.lastIndexOf('\t'), end.lastIndexOf(':')) + 1);
+}
 
 /** Identifies a line without a date by its last word, which no prefix changes. '' if it has none. */
 export const lastWordOf = (line: string): string =>

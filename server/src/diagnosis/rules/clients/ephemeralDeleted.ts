@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { parentPath } from '../../../zookeeper/znodes.ts';
+import { compareNames } from '../../../facts/pauses/gcNodes.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { formatNameList } from '../../../facts/names.ts';
@@ -118,7 +119,7 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
 async function clientNames(sessions: readonly string[], cluster: Cluster): Promise<string> {
   const { addresses } = cluster.ensemble;
   const byClient = [...listsBy(sessions, (session) => addresses.clientOf(session) ?? session)].sort(
-    ([a], [b]) => a.localeCompare(b, 'en', { numeric: true }),
+    ([a], [b]) => compareNames(a, b),
   );
   const shown = await withClientAddresses(
     byClient.slice(0, MAX_NAMES).map(([, [session = '']]) => ({ session })),
