@@ -149,7 +149,7 @@ java.lang.IllegalArgumentException: myid file is missing`;
     const files = ensemble();
     const { incidents } = await diagnose({
       ...files,
-      'zk-1/zookeeper.log': serverLog(1, failed) + files['zk-1/zookeeper.log'],
+      'zk-1/zookeeper.log': serverLog(1, failed) + (files['zk-1/zookeeper.log'] ?? ''),
     });
     assert.deepEqual([incidents[0]?.quorumUnknown, incidents[0]?.noWritesMs], [true, 0]);
   });
