@@ -123,6 +123,7 @@ describe('the last pass over a short input', () => {
       ['Cannot read the price list from ZooKeeper', /price list.*not known/],
       ['The ZooKeeper watcher got state Expired', /session had expired/],
       [logged('ERROR', 'KeeperException$NoNodeException: KeeperErrorCode = NoN'), /missing znode/],
+      [logged('ERROR', `zk: ${'failure: '.repeat(20)}(Clock skew too great)`), /“Clock skew too great”/],
       ['Error: connect ECONNREFUSED 10.0.0.1:2181', /Nothing is listening/],
     ] as const)
       assert.match(await explained(text), answer);

@@ -40,7 +40,6 @@ const STATES = ['AuthFailed', 'SessionExpired', 'ConnectionLoss'];
 const FRAME = /\bat [\w$@/.<>-]{3,300} ?\(|^\s*(?:File "|\d{1,3}[.#] )/;
 const PATH = /(?<=[\s='"([]|:2181)\/[A-Za-z_](?:[\w./:@-]{0,300}\w)?/;
 const MAX_NOTES = 3;
-const MAX_PREAMBLE = 120;
 
 const isWarning = ({ level }: LooseRecord): boolean => level === 'WARN' || level === 'ERROR';
 const isAboutZooKeeper = ({ lines }: LooseRecord): boolean =>
@@ -92,16 +91,15 @@ function describeException(exception: ExceptionReading, record: LooseRecord): Li
   const { actor, failure } = exception;
   const { title, meaning, check } = exceptionTexts(exception, actor ?? 'client');
   const { id, kind } = EXCEPTION_RULES[failure?.category ?? 'unknown'];
-  // Without a class, the text is the whole line, and the reason may come late in it.
-  const start = exception.text.search(failure?.pattern ?? /^/);
-  const reason =
-    start > MAX_PREAMBLE ? { ...exception, text: exception.text.slice(start).replace(/\)$/, '') } : exception;
   const who = !actor ? t('the process') : actor === 'client' ? t('the client') : t('the server');
   return {
     id,
     kind,
     label: title,
-    text: sentences(serverSentence(who, failedPhrase(reason)), meaning ?? t('This exception is not known.')),
+    text: sentences(
+      serverSentence(who, failedPhrase(exception)),
+      meaning ?? t('This exception is not known.'),
+    ),
     fix: () => check ?? searchForException(exception),
     record,
     quote: linesOf(record).find(({ text }) => text.includes(exception.text)) ?? {

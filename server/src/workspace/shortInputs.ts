@@ -48,7 +48,7 @@ const contentOf = cached(async (file: LogFile | Unusable, { bundles }: Snapshot)
   const notesText = isLog(file) ? file.notesText : undefined;
   const text =
     notesText ?? file.unsavedText ?? (await readNotes(file.uri, bundles, MAX_BYTES).catch(() => undefined));
-  if (!text || (!notesText && (text.length > MAX_BYTES || text.includes('\0') || text.startsWith('#!'))))
+  if (!text || (!notesText && (text.length > MAX_BYTES || text.includes('\0\0') || text.startsWith('#!'))))
     return undefined;
   const { records, outputs } = await readLooseText(text);
   // The rules have read a file that is console output as a whole.

@@ -58,7 +58,13 @@ async function withInput(
   const standIns = await clustersOf(standInsOf(snapshot).map((standIn) => standIn.snapshot));
   const hasClients = [...clusters, ...standIns].some((own) => clientsOf(own).length > 0);
   const earlier = [...answer.incidents, ...answer.problems];
-  const apart = await diagnoseApart(input, answer, hasClients, context);
+  // A server's message may have been joined with a line beside it, as if the text were wrapped.
+  const judged = await usedLines(uri, earlier, clusters, snapshot);
+  const isMissed = ({ writer, known, level, line }: LooseRecord): boolean =>
+    writer === 'server' && known !== undefined && level !== 'INFO' && !judged.has(line);
+  const hasServers =
+    answer.servers > 0 && (isWholeLog || earlier.length > 0 || !input.records.some(isMissed));
+  const apart = await diagnoseApart(input, answer, { hasServers, hasClients }, context);
   const found = [...earlier, ...apart];
   const used = await usedLines(uri, found, clusters, snapshot);
   const wasRead = ({ writer, lines }: LooseRecord): boolean =>
@@ -108,14 +114,14 @@ function covers({ cause, lines }: Incident | Problem, finding: LineFinding): boo
 async function diagnoseApart(
   { uri, text, records, outputs }: ShortInput,
   { servers, incidents, problems }: IncidentsAnswer,
-  hasClients: boolean,
+  { hasServers, hasClients }: { readonly hasServers: boolean; readonly hasClients: boolean },
   { snapshot, diagnose }: PassContext,
 ): Promise<Problem[]> {
   const linesOf = (writer: LooseRecord['writer']): TextLine[] =>
     records.flatMap((record) => (record.writer === writer ? record.lines : []));
   const isRelevant = servers === 0 && mentionsZooKeeper(text);
   const groups = [
-    servers === 0 ? linesOf('server') : [],
+    hasServers ? [] : linesOf('server'),
     hasClients || incidents.length + problems.length > 0 ? [] : linesOf('client'),
     ...outputs
       .filter((lines) => isRelevant || isOutputOfZooKeeper('', lines.map((line) => line.text).join('\n')))

@@ -11,10 +11,13 @@ import { readExceptionOf } from '../../../facts/messages/stackTrace.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 
 const MAX_QUOTE_LENGTH = 160;
+const MAX_PREAMBLE_LENGTH = 120;
 
-/** Quotes an exception. Of a Kerberos error, it quotes only the reason, which follows a long preamble. */
-export function quoteThrown({ text }: Thrown): string {
-  const reason = /Mechanism level: ([^()]*[^() ])/.exec(text)?.[1] ?? text.replace(/\.$/, '');
+/** Quotes an exception. If the reason follows a long preamble, as in a Kerberos error, it quotes only that. */
+export function quoteThrown({ text, failure }: Thrown): string {
+  const start = text.search(failure?.pattern ?? /^/);
+  const rest = start > MAX_PREAMBLE_LENGTH ? text.slice(start).replace(/^([^(]*)\)$/, '$1') : text;
+  const reason = /Mechanism level: ([^()]*[^() ])/.exec(text)?.[1] ?? rest.replace(/\.$/, '');
   return quoteLog(reason.length > MAX_QUOTE_LENGTH ? `${reason.slice(0, MAX_QUOTE_LENGTH)}…` : reason);
 }
 
