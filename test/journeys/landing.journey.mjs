@@ -124,6 +124,8 @@ async function checkServers(workbench) {
     await press('Control+Alt+k');
     await assertEventually(async () => {
       const labels = (await workbench.pickItems()).slice(0, 12).map(({ label }) => label.trim());
+      // The unusual row came with the finding, so it has its place in time.
+      assert.match(labels.slice(2, 5).join(), /^−10\.0 s.*,−9\.2 s.*,−1\.0 s/);
       assert.deepEqual(
         labels.filter((label) => label.startsWith('server')),
         [1, 2, 3, 4, 5].map((id) => `server ${id}  zk-${id}`),

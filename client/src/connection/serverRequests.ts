@@ -55,7 +55,7 @@ export async function requestCorrelationSilently(
   try {
     const request = {
       command: commands.correlate,
-      arguments: [{ ...params, before: false, partialResultToken }],
+      arguments: [{ before: false, ...params, partialResultToken }],
     };
     const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
     return { ...answer, logs: [...parts.flat(), ...answer.logs] };

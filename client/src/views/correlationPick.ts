@@ -169,7 +169,10 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
       else if (accepted?.description) pick.placeholder = t('No line to open: {0}', accepted.description);
     });
     pick.onDidTriggerItemButton(({ item, button }) => {
-      if (button === UNFOLD_SERVER) return unfold(item);
+      if (button === UNFOLD_SERVER) {
+        unfold(item);
+        return;
+      }
       if (button === CORRECT_CLOCK) commandRow = { ...item, command: SET_CLOCK };
       else sliceRow = item;
       pick.hide();

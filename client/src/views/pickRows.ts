@@ -103,7 +103,6 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, isLat
         .sort((a, b) => a.instant - b.instant)
         .map(toRow)
     : [
-        ...(isLate ? [lateLine ? toRow(lateLine) : waitingRow] : []),
         ...lines.map(toRow),
         ...(isLate || foldedLines.length > 0
           ? [foldRow(FOLDS.lines, moreLinesText(foldedLines.length))]
@@ -122,6 +121,8 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, isLat
   const rows = [
     ...causeLinesOf(answer).map(causeRow),
     ...stateRows(answer),
+    // Its time is unknown when its place is reserved, so it is above the list.
+    ...(isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : []),
     ...section(t('in time order'), listed),
     ...section(t('at this moment'), [
       ...serverRows,

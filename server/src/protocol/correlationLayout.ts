@@ -142,7 +142,8 @@ function rankKeyLines(
 }
 
 const lineOfRow = (row: UnusualRow, at: number): ListedLine[] =>
-  row.lines.slice(0, 1).map(({ named: _, ...line }) => {
+  row.lines.slice(0, 1).map((first) => {
+    const { named: _, ...line } = first;
     const { source, text, instant } = row;
     const brief = neededLabelOf(row);
     return {
@@ -158,8 +159,9 @@ const lineOfRow = (row: UnusualRow, at: number): ListedLine[] =>
 
 const severityOf = ({ level }: Hit): number => (isError(level) ? 2 : Number(level === 'WARN'));
 
-/** Whether all the hits of a log are routine. */
-const isOnlyRoutine = ({ routine }: LogHits): boolean => routine !== undefined && !routine.nearestOther;
+/** Whether all the hits of a log are routine. A warning may be steady only because its fault lasts. */
+const isOnlyRoutine = ({ routine, nearest }: LogHits): boolean =>
+  routine !== undefined && !routine.nearestOther && !(nearest && severityOf(nearest));
 
 const routineText = ({ more }: LogHits): string =>
   more === 0 ? t('only routine') : t('the nearest lines are routine');
@@ -205,7 +207,12 @@ function serverRow(
     ),
     ...(main && isNotable(main) ? [...warnings, main.nearest].flatMap((hit) => rowOf(main, hit)) : []),
     ...logs.flatMap((log) =>
-      isNotable(log) && isError(log.nearest?.level) && !log.remark ? rowOf(log, log.nearest) : [],
+      isNotable(log) &&
+      (!log.routine || log.routine.nearestOther) &&
+      isError(log.nearest?.level) &&
+      !log.remark
+        ? rowOf(log, log.nearest)
+        : [],
     ),
   ];
   if (best) return best;

@@ -64,7 +64,7 @@ export function groupByServer(
     const isOwn = key === nameOf(pivot);
     const writer = isOwn && pivot.member ? pivot : (logs.find((log) => log.member) ?? logs[0] ?? pivot);
     const [{ member }, name] = [writer, nameOf(writer)];
-    const wasOut = incident?.outages.some(({ node }) => node === writer.node);
+    const wasOut = incident?.outages.some(({ node }) => node === writer.node && !byHost.has(node));
     if (!member && !wasOut && !logs.some(isServerLog)) return [];
     const covering = logs.find(
       (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),

@@ -16,13 +16,17 @@ import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_TEXT_LENGTH = 180;
 
+const clip = (text: string): string =>
+  text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
+
 /** Only a terminal shortens messages and names addresses. Elsewhere, grep must find what is quoted. */
 type RowStyle = OutputStyle & { readonly isTerminal?: boolean };
 
 function textCell(line: Pick<ListedLine, 'text' | 'named' | 'isUnusual'>, { isTerminal }: RowStyle): Cell {
   const text = isTerminal && !line.isUnusual ? shortMessage(displayText(line)) : line.text;
   const short = text.replaceAll(/[\r\n]\s*/g, ' ').trim();
-  return { code: short.length > MAX_TEXT_LENGTH ? `${short.slice(0, MAX_TEXT_LENGTH)}…` : short };
+  // A long message must not cut off its exception.
+  return { code: short.split(' · ').map(clip).join(' · ') };
 }
 
 const notesCell = (...notes: readonly (string | false | undefined)[]): string =>
