@@ -267,7 +267,7 @@ describe('incomplete copies', () => {
   });
 
   it('are not the same if an archive is cut', async () => {
-    const whole = await tarball({ ...started().files('version-2'), 'z/rest': 'x'.repeat(9_000) });
+    const whole = await tarball({ ...started().files('version-2'), 'z/rest': Buffer.alloc(9_000, 'x') });
     assert.equal(await verdictsIn({ 'a.tar': whole, 'b.tar': whole }), 'same');
     const cut = whole.subarray(0, Buffer.from(whole).indexOf('xxxx') + 100);
     assert.equal(await verdictsIn({ 'a.tar': whole, 'b.tar': cut }), 'unknown');
@@ -284,7 +284,7 @@ describe('incomplete copies', () => {
       ...good,
       'c.tar': '',
       'd.tar': await tarball({}),
-      'e.tar': await tarball({ 'version-2/currentEpoch': '1' }),
+      'e.tar': await tarball({ 'version-2/currentEpoch': Buffer.from('1') }),
       'f/myid': '6\n',
       'g/version-2/currentEpoch': '1',
       'h.tgz': gzipSync(good['a.tar']).fill(255, 10),
@@ -294,7 +294,7 @@ describe('incomplete copies', () => {
 
   it('names them for assistants too', async () =>
     inFolder(
-      { 'a.tar': await tarOf(started()), 'c.tar': '', 'e.tar': await tarball({ myid: '1' }) },
+      { 'a.tar': await tarOf(started()), 'c.tar': '', 'e.tar': await tarball({ myid: Buffer.from('1') }) },
       async ({ path }) =>
         assert.match(
           (await localAssistant([path]).call('znodes', {})).text,

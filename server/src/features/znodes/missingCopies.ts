@@ -14,6 +14,12 @@ const isWithin = (uri: string, place: string): boolean => keyOf(uri).startsWith(
 const hasFilesIn = ({ uri, logsUri = uri }: DataCopy, place: string): boolean =>
   isWithin(uri, place) || isWithin(logsUri, place);
 
+/** Whether a place has an application's logs and nothing of a server, so that no data is expected there. */
+const isOfOtherProgram = (place: string, { logs, otherLogs, nonLogFiles }: Snapshot): boolean =>
+  otherLogs.some(({ uri }) => isWithin(uri, place)) &&
+  !logs.some(({ uri, recognition }) => recognition.format.id === 'zookeeper' && isWithin(uri, place)) &&
+  !nonLogFiles.some(({ uri }) => uri.endsWith('/myid') && isWithin(uri, place));
+
 /** Whether a copy is in an archive that ends early, so that whole files may be missing. */
 export const isInCutArchive = (copy: DataCopy, { leftOut }: Snapshot): boolean =>
   leftOut.some((archive) => 'incomplete' in archive && hasFilesIn(copy, archive.uri));
@@ -37,6 +43,7 @@ export function missingCopyNotes(snapshot: Snapshot, places: readonly string[] =
   for (const { uri } of unread) byKey.delete(keyOf(uri));
   for (const [, place] of [...byKey].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if ((outer && isWithin(place, outer)) || copies.some((copy) => hasFilesIn(copy, place))) continue;
+    if (isOfOtherProgram(place, snapshot)) continue;
     outer = place;
     names.push(nameOf(place));
   }
