@@ -230,13 +230,18 @@ export const COLLECTION_INVARIANTS = {
     summary.map((entry) => {
       const involved = entry.incidents
         .flatMap((index) => incidents[index] ?? [])
-        .flatMap(({ outages, cause }) => [
-          ...outages,
-          ...outages.flatMap(({ leader }) => leader ?? []),
-          ...cause.servers,
-        ])
-        .map(({ node }) => node);
-      return [entry, involved.length > 0 && entry.cause.servers.find(({ node }) => !involved.includes(node))];
+        .flatMap(({ outages, cause }) => [...outages, ...cause.servers].map(({ node }) => node));
+      // A series may name the leader at which all of its failed links end.
+      const isSharedLeader = (node: string): boolean =>
+        entry.incidents.length > 1 &&
+        entry.incidents.every((index) =>
+          incidents[index]?.outages.some(({ leader }) => leader?.node === node),
+        );
+      return [
+        entry,
+        involved.length > 0 &&
+          entry.cause.servers.find(({ node }) => !involved.includes(node) && !isSharedLeader(node)),
+      ];
     }),
 
   'the summary counts only listed incidents, and each once': ({ findings: { summary, incidents } }) =>
