@@ -44,7 +44,7 @@ describe('the story of a finding', () => {
 
   it('has its own unusual rows, and none of an earlier incident', async () => {
     const [first, second] = [await sampleIncident(0), await sampleIncident(1)];
-    assert.equal(first.unusual?.length, 3);
+    assert.equal(first.unusual?.length, 2);
     assert.match(rowsOf(first).join('\n'), /^: closeSession .*\/locks\/backup/m);
     assert.ok(second.unusual?.every(({ instant }) => instant >= second.from));
   });

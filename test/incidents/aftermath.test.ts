@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { readSessionId } from '../../server/src/zookeeper/ids.ts';
+import { kafkaLog } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -24,6 +25,12 @@ const starts = (time: string): string => `${readsConfig(time)}
 ${noQuorum(time)}
 ${time}.020 INFO ZooKeeperServerMain: Starting server
 ${time}.030 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181`;
+
+const portTaken = (time: string): string => `${starts(time)}
+${time}.040 ERROR ZooKeeperServerMain: Unexpected exception, exiting abnormally
+java.net.BindException: Address already in use`;
+const connects = (time: string, address = 'localhost/127.0.0.1:2181'): string =>
+  `${time}.000 Session establishment complete on server ${address}, sessionid = 0x100004d2a7c0001, negotiated timeout = 18000`;
 
 const causesIn = async (files: Files): Promise<string[]> => {
   const { incidents, problems } = await diagnose(files);
@@ -101,12 +108,54 @@ ${time}.030 ERROR ServiceUtils: Exiting JVM with code 2`;
     );
   });
 
-  it('does not prove that writes stopped, if another process had the port', async () => {
-    const taken =
-      '10:00:00.040 ERROR ZooKeeperServerMain: Unexpected exception, exiting abnormally\njava.net.BindException: Address already in use';
-    const { incidents } = await diagnose(
-      alone(starts('10:00:00'), taken, starts('10:20:00'), runs('10:25:00')),
+  it('does not last, if a client got a session at that address afterwards', async () => {
+    const isOpen = async (line: string): Promise<unknown[]> =>
+      (await diagnose({ ...alone(portTaken('10:00:00')), 'app/app.log': kafkaLog(line) })).incidents.map(
+        ({ open }) => open,
+      );
+    assert.deepEqual(await isOpen(connects('10:00:20')), [undefined]);
+    for (const line of [
+      connects('09:59:00'),
+      connects('10:00:20', 'localhost/127.0.0.1:2182'),
+      connects('10:00:20', 'far/10.9.9.9:2181'),
+    ])
+      assert.deepEqual(await isOpen(line), [true]);
+  });
+
+  it('is not counted as going down, unless the server had run', async () => {
+    const summaryOf = async (files: Files): Promise<string> =>
+      (await diagnose(files)).summary[0]?.words ?? '';
+    const hours = ['10', '13', '17'];
+    const rotated = hours.map((hour): [string, string] => [
+      `zk/zookeeper.log.${20 - Number(hour)}`,
+      alone(portTaken(`${hour}:00:00`))['zk/zookeeper.log']!,
+    ]);
+    assert.match(await summaryOf(Object.fromEntries(rotated)), /could not start on (at least )?3 occasions/);
+    const outages = hours.flatMap((hour) => [
+      runs(`${hour}:00:00`),
+      fails(`${hour}:01:00`),
+      starts(`${hour}:02:00`),
+    ]);
+    assert.match(
+      await summaryOf(afterRun(...outages, runs('18:00:00'))),
+      /went down 3 times.*Writes stopped in all of them/,
     );
+  });
+
+  it('has one row in the table, as an incident or as a problem', async () => {
+    const late = ['12', '15'].flatMap((hour) => [
+      fails(`${hour}:00:00`),
+      starts(`${hour}:00:30`),
+      runs(`${hour}:05:00`),
+    ]);
+    const files = afterRun(fails('09:01:00'), starts('09:01:05'), runs('09:05:00'), ...late);
+    const { out } = await runCli(['incidents', new LogFolder(files).path]);
+    const table = /^Findings[^]*?\n\n/m.exec(out)?.[0] ?? '';
+    assert.deepEqual(table.match(/\d×/g)?.sort(), ['2×', '3×'], out);
+  });
+
+  it('does not prove that writes stopped, if another process had the port', async () => {
+    const { incidents } = await diagnose(alone(portTaken('10:00:00'), starts('10:20:00'), runs('10:25:00')));
     assert.equal(incidents.length, 1);
     assert.doesNotMatch(incidents[0]?.words ?? '', /no writes/i);
   });
@@ -128,6 +177,56 @@ it('a request on a closed client is no problem while its program stops', async (
   });
   assert.deepEqual(await causesIn(solrLog('10:00:00')), []);
   assert.deepEqual(await causesIn(solrLog('09:30:00')), ['unknown/client-no-connection']);
+});
+
+it('a lost connection is no problem while a broker stops', async () => {
+  const lost = `10:00:00.400 Unable to read additional data from server sessionid 0x100004d2a7c0001, likely server has closed socket, closing socket connection and attempting reconnect
+10:00:01.500 Opening socket connection to server localhost/127.0.0.1:2181.`;
+  const countWith = async (stop: string): Promise<number> => {
+    const lines = [
+      connects('09:10:00'),
+      ...lost.split('\n'),
+      `${stop}.000 Terminating process due to signal SIGTERM`,
+    ];
+    return (
+      await causesIn({
+        ...alone(starts('09:00:00'), runs('09:30:00')),
+        'app/app.log': kafkaLog(lines.sort().join('\n')),
+      })
+    ).length;
+  };
+  assert.deepEqual(
+    [await countWith('10:00:00'), await countWith('10:00:01'), await countWith('09:50:00')],
+    [0, 1, 1],
+  );
+});
+
+it('data that a later start loaded is not lost, unless it may be new data', async () => {
+  const loads = (time: string, zxid: string): string => `${starts(time)}
+${time}.050 INFO FileTxnSnapLog: Snapshotting: 0x${zxid} to /data/version-2/snapshot.${zxid}`;
+  const refusals = ['05', '15', '25'].map(
+    (second) =>
+      `11:00:${second} INFO ZooKeeperServer: Refusing session request for client /10.0.0.9:410${second} as it has seen zxid 0x70 our last zxid is 0x0 client must try another server`,
+  );
+  const wordsAfter = async (...lines: string[]): Promise<string> => {
+    const files = alone(
+      loads('10:00:00', '60'),
+      runs('10:59:00'),
+      loads('11:00:00', '0'),
+      ...refusals,
+      ...lines,
+      runs('11:30:00'),
+    );
+    return (await diagnose(files)).problems.map(({ words }) => words).join();
+  };
+  assert.match(
+    await wordsAfter(loads('11:01:00', '72')),
+    /^(?!.*lost).*A later start loaded that data again/,
+  );
+  assert.match(await wordsAfter(loads('11:01:00', '50')), /Committed data was lost/);
+  assert.match(await wordsAfter(loads('11:01:00', '65')), /probably lost/);
+  const writes = '11:00:30 INFO FileTxnLog: Creating new log file: log.1';
+  assert.match(await wordsAfter(writes, loads('11:01:00', '72')), /Committed data was lost/);
 });
 
 it('the timestamp of a session id in a log of 2013 is a date', () => {

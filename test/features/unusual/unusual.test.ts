@@ -400,6 +400,18 @@ describe('the report', () => {
     assert.match(folded, /useradd/);
   });
 
+  it("has a program's line as evidence only above INFO", async () => {
+    const reportWith = (level: string): Promise<string> => {
+      const lines = every(5, (at) =>
+        at === 345 ? `${level} Shutting down the exporter` : 'INFO Polled the queue',
+      );
+      const log = lines.map(([at, text]) => `2026-03-02 ${timeAt(at)},000 ${text}\n`).join('');
+      return reportOn({ ...noisyLogs(), 'zk-1/messages': noisySyslog('zk-1', 1), 'zk-1/agent.log': log });
+    };
+    assert.match(await reportWith('ERROR'), /^\| before .*the exporter/m);
+    assert.doesNotMatch(await reportWith('INFO'), /^\| before .*the exporter/m);
+  });
+
   it('has the trigger in large logs, and all rows only with --all', async () => {
     const lines = Array.from(
       { length: 600 },

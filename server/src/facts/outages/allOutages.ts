@@ -4,6 +4,7 @@ import { type Cluster, periodAt } from '../cluster.ts';
 import { outagesIn } from '../history/history.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import { findCausingPause } from '../pauses/causingPause.ts';
+import { isServedAfterExit } from '../sessions/servedAfterExit.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
 import {
   findLostConnections,
@@ -31,7 +32,12 @@ export async function findAllOutages(
   for (const dropout of dropouts)
     if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
   const lost = withStatedOutages([...outages, ...outagesShownBy(unexplained, cluster)], cluster);
-  return { outages: [...lost, ...(await findWaits(lost, cluster))].sort((a, b) => a.to - b.to), notes };
+  const all = [...lost, ...(await findWaits(lost, cluster))].map((outage): ServerOutage => {
+    if (!outage.isOpen || !isServedAfterExit(cluster)) return outage;
+    const { isOpen: _isOpen, ...rest } = outage;
+    return { ...rest, isEndUnknown: true };
+  });
+  return { outages: all.sort((a, b) => a.to - b.to), notes };
 }
 
 /** Whether a lost connection belongs to a known outage, or the learner's complete log shows that it had none. */

@@ -3,7 +3,13 @@ import { type Instant, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { emptyResumptionsOf, rollbacksOf, standaloneRunOf } from './lostWrites.ts';
+import {
+  emptyResumptionsOf,
+  isLoadedAgain,
+  positionsOf,
+  rollbacksOf,
+  standaloneRunOf,
+} from './lostWrites.ts';
 
 /** Clients that ran before a restart are back within this time. A later one may come from elsewhere. */
 const RECONNECT_MS = 300_000;
@@ -14,6 +20,15 @@ const MIN_REFUSALS = 3;
 /** Whether the refusals of one client, in time order, last longer than lag explains. */
 export const outlastsLag = (refusals: readonly Message[]): boolean =>
   refusals.length >= MIN_REFUSALS && (refusals.at(-1)?.at ?? 0) - (refusals[0]?.at ?? 0) > LAG_MS;
+
+/** Whether a later start loaded all that some refused clients had seen. */
+export async function isDataBack(refusals: readonly Message[]): Promise<boolean> {
+  for (const refusal of refusals) {
+    const zxid = BigInt(refusal.fields['clientZxid'] ?? 0);
+    if (!isLoadedAgain(zxid, refusal, await positionsOf(refusal.server))) return false;
+  }
+  return true;
+}
 
 /** The service began with an empty database, although its clients had seen transactions. */
 export interface Emptied {
@@ -39,7 +54,7 @@ export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<
       .filter(([first]) => first && first.at >= start.at && first.at - start.at <= RECONNECT_MS)
       .flat();
     const until = instant(own.reduce((last, { at }) => Math.max(last, at), -Infinity));
-    if (own[0]) return { start, refusal: own[0], until };
+    if (own[0] && !(await isDataBack(own))) return { start, refusal: own[0], until };
   }
   return undefined;
 });

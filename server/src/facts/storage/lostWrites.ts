@@ -7,7 +7,7 @@ import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { reachMsOf } from '../excerpts/shortExcerpts.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
-import { lastPeriod, nextPeriod, nextServing } from '../roles/periods.ts';
+import { isGap, lastPeriod, nextPeriod, nextServing, periodsEndingAfter } from '../roles/periods.ts';
 import { propertyIn } from '../setup/banners.ts';
 import { directoriesAt, directoryChangesOf, snapshotReadAt } from '../setup/directories.ts';
 
@@ -65,8 +65,35 @@ export const rollbacksOf = cached(async (cluster: Cluster): Promise<Rollback[]> 
       runs.add(run);
     }
   }
-  return rollbacks.sort((a, b) => a.resumed.line.at - b.resumed.line.at);
+  return rollbacks
+    .filter(
+      ({ committed, resumed: { line } }) =>
+        !isLoadedAgain(committed.zxid, line, positions.get(line.server) ?? []),
+    )
+    .sort((a, b) => a.resumed.line.at - b.resumed.line.at);
 });
+
+/**
+ * Whether a later start loaded a zxid that the standalone run of a line lacked. Nothing may have been written
+ * meanwhile, since new data reaches the same zxids.
+ */
+export function isLoadedAgain(zxid: bigint, line: Message, positions: readonly ZxidPosition[]): boolean {
+  const run = standaloneRunOf(line);
+  if (!run || run.beganBefore) return false;
+  const from = Math.min(run.from, line.at);
+  const first = positions.find((position) => position.line.at >= from);
+  const next =
+    first &&
+    positions.find(
+      ({ line: { at, kind }, zxid: other }) =>
+        at >= from && (kind === 'transaction-log-created' || other > first.zxid),
+    );
+  if (!next || periodsEndingAfter(line.server, from, next.line.at).some(isGap)) return false;
+  return (
+    standaloneRunOf(next.line) !== undefined &&
+    (resumptionAt(next, { line, zxid })?.resumed.zxid ?? -1n) >= zxid
+  );
+}
 
 /** Whether two standalone runs differ in host and working directory. A new container changes only the host. */
 async function spansInstallations({ committed, resumed }: Rollback): Promise<boolean> {

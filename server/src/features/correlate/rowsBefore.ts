@@ -1,7 +1,5 @@
-import { hasDefaultPriority } from '../../facts/routine/routine.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { BeforeParams } from '../../protocol/correlation.ts';
-import { isDebug } from '../../protocol/rankLogs.ts';
 import type { Unusual } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -9,7 +7,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';
-import { traitsOf } from '../unusual/messageTraits.ts';
+import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
@@ -56,10 +54,8 @@ function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, hasFindin
   const candidates = bestFirst.filter((event) => {
     const [{ kind, message }] = event.members;
     const [{ template }, { activity, reach }] = [message, traitsOf(message)];
-    if (event.weight < MIN_WEIGHT || kind === 'stopped') return false;
+    if (event.weight < MIN_WEIGHT || kind === 'stopped' || isOrdinaryInfo(message)) return false;
     if (template.kind === 'transaction') return true;
-    const isInfo = isDebug(template.level) || (template.level === 'INFO' && !hasDefaultPriority(template));
-    if (isInfo && !activity) return false;
     return !hasFinding || (!activity && reach === 'event') || isRelated(event);
   });
   const isRecent = ({ members: [{ citations }] }: UnusualEvent): boolean =>

@@ -91,11 +91,13 @@ export function recurrenceTexts(
         ? frozeText(subject, count, cause)
         : arePauses
           ? t('{0} paused {1} times', subject, count)
-          : endsProcess(cause)
-            ? t('{0} went down {1} times', subject, count)
-            : incidents.every(onlyWitnessOf)
-              ? t('{0} lost its leader {1} times', subject, count)
-              : t('{0} dropped out {1} times', subject, count);
+          : incidents.every((incident) => incident.kind === 'not-joined')
+            ? notJoinedText(subject, count, cause)
+            : endsProcess(cause)
+              ? t('{0} went down {1} times', subject, count)
+              : incidents.every(onlyWitnessOf)
+                ? t('{0} lost its leader {1} times', subject, count)
+                : t('{0} dropped out {1} times', subject, count);
   const intervalMs =
     listed === incidents.length ? regularIntervalMs(incidents.map(({ from }) => from)) : undefined;
   const lengths = areFreezes || arePauses ? pausesMs : host ? undefined : outageLengths(incidents);
@@ -136,7 +138,7 @@ export function recurrenceTexts(
       droppedOthers > 1 &&
         t('{0} was also the leader in {1} unexplained dropouts of other servers.', subject, droppedOthers),
       longest,
-      ...impactSentences(incidents),
+      ...impactSentences(incidents, totalOutages),
     ]),
   };
 }
@@ -173,6 +175,11 @@ export const lengthText = (incident: Incident): string | undefined =>
   incident.open
     ? t('up to {0} by the end of the logs', formatDuration(longestOutageMs(incident)))
     : incident.duration;
+
+const notJoinedText = (subject: string, count: number | string, cause: IncidentCause): string =>
+  endsProcess(cause)
+    ? t('{0} could not start on {1} occasions', subject, count)
+    : t('{0} could not join on {1} occasions', subject, count);
 
 const frozeText = (subject: string, count: number | string, { certainty }: IncidentCause): string =>
   certainty === 'proven'
@@ -212,10 +219,11 @@ function formatDurationRange(lengthsMs: readonly number[]): string {
 }
 
 /** Counts the incidents in which writes certainly stopped, or else those in which they may have. */
-function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): string {
+function noWritesText(incidents: readonly Incident[], mayBeMore: boolean, total: number): string {
   const { length } = incidents.filter(
     ({ noWrites, noWritesMs }) => (noWrites?.atLeastMs ?? noWritesMs) >= MIN_NOTICEABLE_MS,
   );
+  if (length === total && total > 1) return t('Writes stopped in all of them.');
   const countText = (count: number): string | number =>
     mayBeMore || count < countDropouts(incidents) ? t('at least {0}', count) : count;
   return length > 0
@@ -223,8 +231,11 @@ function noWritesText(incidents: readonly Incident[], mayBeMore: boolean): strin
     : t('Writes may have stopped in {0} of them.', countText(incidents.length));
 }
 
-/** Sums up the impact. */
-export function impactSentences(incidents: readonly Incident[]): (string | false | undefined)[] {
+/** Sums up the impact. `total` counts the outages that the answer speaks of, analysed or not. */
+export function impactSentences(
+  incidents: readonly Incident[],
+  total = countDropouts(incidents),
+): (string | false | undefined)[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const mayBeMore = incidents.some(
     (incident) =>
@@ -232,7 +243,7 @@ export function impactSentences(incidents: readonly Incident[]): (string | false
   );
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 && noWritesText(blocking, mayBeMore),
+    blocking.length > 0 && noWritesText(blocking, mayBeMore, total),
     incidents.every(({ quorumKept }) => quorumKept) && t('The quorum was kept.'),
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),

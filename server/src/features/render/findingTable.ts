@@ -1,5 +1,11 @@
 import { t } from '@vscode/l10n';
-import { categoryOf, explainsErrors, isOfClients, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
+import {
+  categoryOf,
+  explainsErrors,
+  isOfClients,
+  isOnlyProcessEnd,
+  namesClient,
+} from '../../diagnosis/traits.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { cached } from '../../log/cached.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
@@ -94,7 +100,7 @@ function findingGroups(findings: Findings): Finding[][] {
   const { incidents, problems } = findings;
   const keyOf = (finding: Finding): string => {
     const { label, cause, host, series } = verdictOn(finding, findings);
-    const unit = isIncident(finding) || finding.unit;
+    const unit = isIncident(finding) ? '' : (finding.unit ?? (finding.harm && 'clients'));
     return [finding.ensemble, 'open' in finding, isUnknownCause(cause), unit, label, host?.node, series].join(
       '\n',
     );
@@ -136,8 +142,7 @@ function rowOf(
   const { cause, host, label: common } = verdictOn(example, findings);
   const isUnknown = isIncident(example) && isUnknownCause(cause);
   const label = all.length === 1 && countOf(example) === 1 ? partsOf(example).label : common;
-  const isOfClient =
-    !isIncident(example) && example.harm !== undefined && !categoryOf(example.cause).startsWith('client-');
+  const isOfClient = !isIncident(example) && example.harm !== undefined && !namesClient(example.cause);
   const text = isUnknown ? t('{0}, cause unknown', label) : isOfClient ? t('Client: {0}', label) : label;
   const times = all.flatMap((finding) =>
     'undated' in finding ? [] : [finding.from, countOf(finding) > 1 ? finding.to : finding.from],

@@ -93,7 +93,7 @@ export async function disruptionProblems(
   const { cluster } = incidents;
   const isExplained = (disruption: DiagnosedDisruption): boolean =>
     (disruption.cause.isEffect === true && disruption.outages.length > 0) ||
-    (isInconclusive(disruption) && isDuringOutage(disruption, incidents)) ||
+    (isInconclusive(disruption) && (isDuringOutage(disruption, incidents) || isDuringStop(disruption))) ||
     reported.some(
       (other) =>
         other.from <= disruption.to &&
@@ -287,6 +287,10 @@ function isDuringOutage(
     )
   );
 }
+
+/** Whether a disruption began and ended while its client was shutting down. */
+const isDuringStop = ({ client, from, to }: Disruption): boolean =>
+  client?.stops.some((stop) => stop.from <= from && to <= stop.to) === true;
 
 const unsearchedNote = (): string =>
   t(

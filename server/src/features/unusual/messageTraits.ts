@@ -1,11 +1,11 @@
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
-import { reportsTrouble } from '../../facts/routine/routine.ts';
+import { hasDefaultPriority, reportsTrouble } from '../../facts/routine/routine.ts';
 import { cached } from '../../log/cached.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { type HostActivity, hostActivity } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { reportsChange } from '../../log/templates/families.ts';
-import { isError } from '../../protocol/rankLogs.ts';
+import { isDebug, isError } from '../../protocol/rankLogs.ts';
 import type { Reach } from './focus.ts';
 
 /** What the words of a message say, wherever and however often it comes. */
@@ -52,6 +52,13 @@ const STACK_FRAME = /^(?:\s|#011|$)|Traceback \(most recent|^(?:During handling 
 const NEW_STATE = /\bstate changed?\b/i;
 const OVERWRITE = /^(?:multi )?(?:delete|setData) /;
 const EXCEPTION = /^[\w.$]+(?:Error|Exception)(?::|$)/;
+
+/** Whether a message is at INFO or below, and neither a host's action nor a transaction. */
+export function isOrdinaryInfo(message: LoggedMessage): boolean {
+  const { template } = message;
+  const isInfo = isDebug(template.level) || (template.level === 'INFO' && !hasDefaultPriority(template));
+  return isInfo && template.kind !== 'transaction' && !traitsOf(message).activity;
+}
 
 export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
   const { template } = message;

@@ -6,7 +6,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { isQuickToFind } from './countLogs.ts';
 import type { UnusualEvent } from './events.ts';
 import type { Focus } from './focus.ts';
-import { traitsOf } from './messageTraits.ts';
+import { isOrdinaryInfo, traitsOf } from './messageTraits.ts';
 import { relatedPartFor } from './relatedness.ts';
 import { findUnusual } from './unusual.ts';
 import { relatedRows } from './unusualBlocks.ts';
@@ -45,7 +45,7 @@ export async function findStoryRows(
       .filter((event) => event === near[0] || mayStillAct(event, focus))
       .flatMap((event) => relatedPart(event) ?? []);
     return [
-      ...related.slice(0, MAX_STORY_ROWS),
+      ...related.slice(0, MAX_STORY_ROWS).filter(({ members: [{ message }] }) => !isOrdinaryInfo(message)),
       ...near.slice(0, MAX_STORY_ROWS).filter((event) => !relatedPart(event)),
     ];
   };

@@ -1,7 +1,7 @@
 import type { Program, ProgramFault } from '../../zookeeper/programs/program.ts';
 import { cached } from '../../log/cached.ts';
 import type { ClientLibrary } from '../../log/clientEvent.ts';
-import type { Instant, Interval } from '../../log/instant.ts';
+import type { Instant, Interval, Span } from '../../log/instant.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import type { ClientEvent, ClientSession } from './clientSessions.ts';
 
@@ -25,6 +25,8 @@ export interface ClientLog extends DatedLog {
   readonly knownProgram: Program | undefined;
   /** The lines on which the program logged what it did, in time order. */
   readonly reactions: readonly ClientNotice[];
+  /** The times in which the program was shutting down. */
+  readonly stops: readonly Span[];
   /** The client's IP address, if a line has it. */
   readonly address: string | undefined;
   /** True if its clock was aligned with the servers' clocks, using a session that both sides logged. */

@@ -5,7 +5,7 @@ import { readOnce } from '../../files/passResults.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
-import { instant } from '../../log/instant.ts';
+import { instant, type Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { ClientLines } from '../../passes/clientLines.ts';
@@ -88,6 +88,7 @@ export async function readClient(
   const rotated = (rotationsIn(byUri).get(rotationKey(log)) ?? []).filter(
     (other) => isFromOtherProgram(other.log) && !clocks.has(other.log.uri),
   );
+  const { stops, rest } = splitStops(lines);
   const withoutLines = (part: Part): DatedLog => ({ log: part.log, clock: part.clock, node });
   return {
     ...names,
@@ -108,7 +109,8 @@ export async function readClient(
       .map((gcLog) => (isOnServerHost ? gcLog : { ...gcLog, clock: withError(gcLog.clock, error) })),
     events,
     sessions,
-    notices: withFaults(withoutStops(lines).filter(isNotice)).filter(({ kind }) => kind !== 'reaction'),
+    stops,
+    notices: withFaults(rest.filter(isNotice)).filter(({ kind }) => kind !== 'reaction'),
     knownProgram: programAmong(
       parts.flatMap(({ programs = [] }) => programs),
       libraries.length > 0 && libraries.every((library) => library === 'Java' || library === 'Curator'),
@@ -194,14 +196,17 @@ const isNotice = ({ kind }: ClientNotice): boolean => NOTICES.has(kind);
 /** The threads of a program go on using its closed client for this long after it began to stop, in ms. */
 const SHUTDOWN_MS = 60_000;
 
-/** Drops a program's stops with their aftermath: each request on a closed client fails with SessionExpired. */
-function withoutStops(lines: readonly ClientNotice[]): ClientNotice[] {
-  let until = -Infinity;
-  return lines.filter(({ kind, at, code }) => {
-    if (kind === 'stopping') until = at + SHUTDOWN_MS;
-    else if (kind === 'version' || kind === 'established') until = -Infinity;
-    return kind !== 'stopping' && !(at <= until && code === 'SessionExpired');
+/** Takes out a program's stops with their aftermath: each request on a closed client fails with SessionExpired. */
+function splitStops(lines: readonly ClientNotice[]): { stops: Span[]; rest: ClientNotice[] } {
+  const stops: { from: number; to: number }[] = [];
+  const rest = lines.filter(({ kind, at, code }) => {
+    const stop = stops.at(-1);
+    if (kind === 'stopping') stops.push({ from: at, to: at + SHUTDOWN_MS });
+    else if (stop && (kind === 'version' || kind === 'requested' || kind === 'established'))
+      stop.to = Math.min(stop.to, at);
+    return kind !== 'stopping' && !(stop && at < stop.to && code === 'SessionExpired');
   });
+  return { stops, rest };
 }
 
 const withError = (clock: Clock, error: ClockError | undefined): Clock =>

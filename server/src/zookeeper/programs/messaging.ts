@@ -23,6 +23,7 @@ export const MESSAGING: readonly Program[] = [
     ],
     commonMessages: [
       ['zookeeper state changed (Expired)', /^/, 'expired'],
+      ['Terminating process due to signal', /^/, 'stopping', true],
       // From 3.7. A broker in KRaft mode logs it too.
       ['Invalid cluster.id in: ', /^(?<code>Invalid cluster\.id)/, 'request-failed', true],
     ],

@@ -165,7 +165,7 @@ function describeTimeout(
   const isShort = sessionMs <= SHORT_TIMEOUT_MS * 1.1;
   const mayBePaused = !isSharedByHosts(disruption, cluster);
   return {
-    label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Client timed out'),
+    label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Timed out'),
     text: silentMs
       ? t('it timed out after {0} without an answer from its server', formatDuration(silentMs))
       : t('it timed out without an answer from its server'),

@@ -116,7 +116,7 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         : isLost
           ? t('Session lost')
           : lines.every(isTimeout)
-            ? t('Client timed out')
+            ? t('Timed out')
             : t('No connection'),
       text: sentences(
         hasExpired

@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
 import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
+import { sentences } from '../../../advice/step.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
-import { hasLostData, outlastsLag } from '../../../facts/storage/emptied.ts';
+import { hasLostData, isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
@@ -36,7 +37,7 @@ export const clientAhead: ExcerptRule = {
       stuck.sort((a, b) => a.at - b.at),
       allRefusals?.isSample === true,
     );
-    return refusals ? [describe(refusals, await hasLostData(cluster))] : [];
+    return refusals ? [describe(refusals, await hasLostData(cluster), await isDataBack(stuck))] : [];
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
@@ -45,7 +46,7 @@ export const clientAhead: ExcerptRule = {
   },
 };
 
-function describe(refusals: MessageGroup, isDataLost: boolean): ProblemFinding {
+function describe(refusals: MessageGroup, isDataLost: boolean, isBack = false): ProblemFinding {
   const { names, ...subject } = describeClients(refusals.all);
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {
@@ -53,14 +54,22 @@ function describe(refusals: MessageGroup, isDataLost: boolean): ProblemFinding {
     ...subject,
     certainty: 'proven',
     label: t('Client ahead of the server'),
-    text: t(
-      '{0} refused {1}, because the client has seen a newer zxid ({2}) than the server has ({3}). The server probably lost its data, or the client comes from another ensemble.',
-      capitalised(formatServerList(refusals.servers)),
-      names,
-      clientZxid,
-      lastZxid,
+    text: sentences(
+      t(
+        '{0} refused {1}, because the client has seen a newer zxid ({2}) than the server has ({3}).',
+        capitalised(formatServerList(refusals.servers)),
+        names,
+        clientZxid,
+        lastZxid,
+      ),
+      isBack
+        ? t('A later start loaded that data again.')
+        : t('The server probably lost its data, or the client comes from another ensemble.'),
     ),
-    fix: () => [restoreBeforeClients(isDataLost), verifyLogsAreClean()],
+    fix: () =>
+      isBack
+        ? t('Find out why the server started without its data.')
+        : [restoreBeforeClients(isDataLost), verifyLogsAreClean()],
   };
 }
 

@@ -3,7 +3,7 @@ import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
-import { hasLostData } from '../../../facts/storage/emptied.ts';
+import { hasLostData, isDataBack } from '../../../facts/storage/emptied.ts';
 import type { Rule } from '../../rule.ts';
 
 export const newerZxid: Rule = {
@@ -23,6 +23,7 @@ export const newerZxid: Rule = {
     const [first] = messages;
     if (!first) return undefined;
     const isDataLost = await hasLostData(cluster);
+    const isBack = await isDataBack(messages);
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     return {
       certainty: isExact ? 'proven' : matchesOnlyByTime ? 'possible' : 'likely',
@@ -31,10 +32,12 @@ export const newerZxid: Rule = {
       text: t('the client has seen a newer zxid than the servers have'),
       detail: matchesOnlyByTime
         ? t('The refusal matches only by its time, and may be that of another client.')
-        : t('The servers probably lost their data, unless the address now leads to another ensemble.'),
+        : isBack
+          ? t('A later start loaded that data again.')
+          : t('The servers probably lost their data, unless the address now leads to another ensemble.'),
       fix: () => [
         matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
-        restoreBeforeClients(isDataLost),
+        isBack ? t('Find out why the server started without its data.') : restoreBeforeClients(isDataLost),
       ],
       evidence: [
         asEvidence(first, t('a client that is ahead of the server was refused'), messages.length),
