@@ -172,8 +172,8 @@ async function checkLoneLog(open, recorded, folder) {
 /** Presses Next until the starting editor is active, and returns the names of the tabs on the way. */
 async function stepToStart({ page, press, activeTab }) {
   const activeGroup = page.locator('.editor-group-container.active');
-  // Tabs of different servers differ in their badge.
-  const describeTab = () => activeGroup.locator('.tab.active .tab-label').getAttribute('aria-label');
+  // Tabs of different servers can have the same name.
+  const describeTab = () => activeGroup.locator('.monaco-editor').first().getAttribute('data-uri');
   const visited = [];
   for (;;) {
     const previous = await describeTab();

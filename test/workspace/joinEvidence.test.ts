@@ -146,7 +146,7 @@ it('servers on one host keep their own roles', async () => {
     runs('10:05:00'),
   );
   const answer = await output({ 'a.log': FIRST, 'b.log': leader }, 'correlate', '--at', 'a.log:5');
-  assert.match(answer, /^ {2}server 3 .*leader/m);
+  assert.match(answer, /server 3 +looking → leader/);
 });
 
 describe('a copy', () => {

@@ -105,7 +105,7 @@ export async function requestMembers(
   correlation: Correlation,
 ): Promise<Correlation | null> {
   const client = await server.client();
-  const params: MembersParams = { correlation };
+  const params: MembersParams = { correlation, before: 'ifQuick' };
   return client.sendRequest<Correlation | null>(requests.members, params);
 }
 
