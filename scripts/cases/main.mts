@@ -64,7 +64,9 @@ async function main(): Promise<void> {
     return;
   }
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
-  const count = await (values.compare ? compare(cases, dist, values.compare) : (values.reworded ? compareReworded : judgeAll)(cases, dist));
+  const count = await (values.compare
+    ? compare(cases, dist, values.compare)
+    : (values.reworded ? compareReworded : judgeAll)(cases, dist));
   if (values.compare ?? values.reworded) console.log(`${cases.length - count} same, ${count} changed`);
   process.exitCode = count > 0 ? 1 : 0;
 }

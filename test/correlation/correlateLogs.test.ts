@@ -289,11 +289,16 @@ describe('a correlation with an invalid starting point', () => {
 // zookeeper: a/zookeeper.log
 ${zookeeperLine('10:00:10,000', 'only')}`;
 
-  for (const time of ['25:00:00+08:00', '2023-13-24T10:00:00Z', 'yesterday', '']) {
+  for (const [time, part] of Object.entries({
+    '25:00:00+08:00': '25:00:00',
+    '2023-13-24T10:00:00Z': '2023-13-24',
+    yesterday: '',
+    '': '',
+  })) {
     it(`rejects "${time}" and shows a valid example`, () =>
       assert.rejects(correlateAround(log, { time }), {
         name: 'CannotAnswer',
-        message: `"${time}" is not a valid time. Enter a time such as 10:32, 2023-10-24 or 2023-10-24 10:32:31 +08:00.`,
+        message: `"${time}" is not a valid time. ${part && `"${part}" was not understood. `}Enter a time such as 10:32, 2023-10-24 or 2023-10-24 10:32:31 +08:00.`,
       }));
   }
 

@@ -4,6 +4,7 @@ const FINALIZING = `Finalizing session ${ID}. finalization_started: false, queue
 /** For each program, a line for every message, notation of ids and reaction in its table. */
 export const PROGRAM_SAMPLES: Readonly<Record<string, readonly string[]>> = {
   Kafka: [
+    'Terminating process due to signal SIGTERM',
     '[ZooKeeperClient Kafka server] Session expired.',
     `Stat of the created znode at /brokers/ids/1 is: 9,9,1772445600000,1772445600000,1,0,0,${ID},200,0,9`,
     'Timed out waiting for connection while in state: CONNECTING',
@@ -77,6 +78,7 @@ export const PROGRAM_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     'Demoting self (immediate-nolock)',
   ],
   Solr: [
+    'Shutting down CoreContainer instance=4711',
     'Our previous ZooKeeper session was expired. Attempting to reconnect',
     'zkClient has connected',
     'zkClient has disconnected',
