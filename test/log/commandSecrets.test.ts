@@ -114,6 +114,7 @@ it('a report has the command, and none of its secrets', async () => {
     await runCli(['report', '.', '--zone', 'UTC', '--output', name], { cwd: path });
     const report = readFileSync(join(path, name), 'utf8');
     assert.match(report, /nft /);
+    assert.match(report, /A quoted command may still have a secret/);
     for (const part of `${first} ${second}`.match(/[a-z\d]{6,}/gi) ?? [])
       assert.ok(!report.includes(part), part);
   }

@@ -68,6 +68,8 @@ export const maskCommands = (text: string): string =>
     .replace(COMMAND, (_, start: string, rest: string) => start + maskArguments(start, rest))
     .replace(RESOURCE, (_, resource: string, rest: string) => resource + maskValues(resource, rest));
 
+export const hasCommand = (text: string): boolean => text.search(COMMAND) >= 0;
+
 /** Whether a command has an argument to mask, or one that is masked already. */
 export const hasCommandSecret = (text: string): boolean =>
   [COMMAND, RESOURCE].some((pattern) => maskCommands(text).match(pattern)?.join().includes(MASK));

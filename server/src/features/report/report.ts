@@ -7,6 +7,7 @@ import { Omissions } from '../../facts/omissions.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
+import { hasCommand } from '../../log/commandSecrets.ts';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
@@ -234,6 +235,8 @@ async function ensembleReport(
     unread: all.unread,
   };
   const { shown, notes } = await prepareForDisplay(fullReport, snapshot);
+  if (hasCommand(JSON.stringify(shown)))
+    notes.push(t('A quoted command may still have a secret that looks like a word.'));
   return { ...shown, notes: [...shown.notes, ...notes] };
 }
 
