@@ -54,6 +54,8 @@ export async function diagnoseExcerpts(
 /** The time and the servers that a finding accounts for. */
 export interface ExplainedSpan extends ReportedFinding {
   readonly servers: readonly Server[];
+  /** Servers that an incident mentions with the same fault. That explains one occurrence on each. */
+  readonly mentioned?: readonly Server[];
 }
 
 const findingsAround = (at: number, findings: readonly ExplainedSpan[]): ExplainedSpan[] =>

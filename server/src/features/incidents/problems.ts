@@ -118,9 +118,9 @@ const causesOf = cached(
           kind: finding.kind,
           from,
           to: isOpen ? Infinity : to,
+          mentioned: serversWithCause(finding, incident),
           servers: [
             ...finding.servers,
-            ...serversWithCause(finding, incident),
             ...incident.outages.flatMap(({ server, cause: own, joinFailure }) =>
               [own, joinFailure].some((other) => other && faultKey(other) === faultKey(finding))
                 ? server
@@ -157,7 +157,10 @@ const isSameFault = (problem: Diagnosed<ProblemFinding>, cause: ExplainedSpan): 
   faultKey(cause) === faultKey(problem) &&
   (problem.servers.length === 0 ||
     cause.servers.length === 0 ||
-    problem.servers.some((server) => cause.servers.includes(server)));
+    problem.servers.some(
+      (server) =>
+        cause.servers.includes(server) || (problem.count === 1 && cause.mentioned?.includes(server)),
+    ));
 
 /** A fault is a condition of its own if it shows this often. */
 const MIN_CHRONIC_COUNT = 5;

@@ -36,6 +36,12 @@ const CLASSES = ['ongoing', 'data', 'fault', 'sessions', 'stop', 'other', 'set-u
 
 const isIncident = (finding: Finding): finding is Incident => 'kind' in finding;
 
+/** A single server has no quorum to lose. */
+const hasLostQuorum = ({ kind, noWrites, ensemble }: Incident, { extents = [] }: Findings): boolean =>
+  kind === 'quorum-lost' &&
+  !!noWrites?.atLeastMs &&
+  extents.some((extent) => extent.ensemble === ensemble && extent.lastLines.length > 1);
+
 export function classOf(finding: Finding): (typeof CLASSES)[number] {
   const { cause } = finding;
   const isSetUp = categoryOf(cause) === 'bind-address' || categoryOf(cause) === 'config-mismatch';
@@ -143,7 +149,10 @@ function rowOf(
   const isUnknown = isIncident(example) && isUnknownCause(cause);
   const label = all.length === 1 && countOf(example) === 1 ? partsOf(example).label : common;
   const isOfClient = !isIncident(example) && example.harm !== undefined && !namesClient(example.cause);
-  const text = isUnknown ? t('{0}, cause unknown', label) : isOfClient ? t('Client: {0}', label) : label;
+  const named = isUnknown ? t('{0}, cause unknown', label) : isOfClient ? t('Client: {0}', label) : label;
+  const lossCount = own.filter((incident) => hasLostQuorum(incident, findings)).length;
+  const loss = all.length > 1 ? t('{0}, quorum lost {1}×', named, lossCount) : t('{0}, quorum lost', named);
+  const text = lossCount > 0 ? loss : named;
   const times = all.flatMap((finding) =>
     'undated' in finding ? [] : [finding.from, countOf(finding) > 1 ? finding.to : finding.from],
   );

@@ -13,6 +13,8 @@ import { connectionErrors, textWithReasons } from '../../../facts/sessions/serve
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 
+const MEMORY_ENDS: readonly ClientEnd['how'][] = ['java-memory', 'native-memory'];
+
 export const clientEnded: Rule = {
   id: 'client-ended/not-closed',
   kind: 'clients',
@@ -56,7 +58,7 @@ export const clientEnded: Rule = {
       return {
         certainty: 'likely',
         servers: [],
-        label: t('Client ended'),
+        label: MEMORY_ENDS.includes(end.how) ? t('Client out of memory') : t('Client ended'),
         variant: end.how,
         text,
         detail: clientEndSentence(end, client.name),
