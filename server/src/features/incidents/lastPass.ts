@@ -95,7 +95,9 @@ async function withInput(
     return isRecognised && isAlone ? { ...answer, fromShortInput: true } : answer;
   // The notes of an empty answer would deny what was found.
   const notes =
-    isRecognised && (earlier.length > 0 || problems.length === 0) ? answer.notes : await timeNotes(snapshot);
+    isRecognised && (earlier.length > 0 || problems.length === 0)
+      ? answer.notes
+      : [...clusters.flatMap(({ ensemble }) => ensemble.notes), ...(await timeNotes(snapshot))];
   return {
     ...answer,
     ...(isAlone && { fromShortInput: true }),

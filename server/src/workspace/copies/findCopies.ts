@@ -31,6 +31,8 @@ const MANY_COPIES = 100;
 const MIN_OVERLAP_LINES = 3;
 /** After this many missing records, a log is not contained in another. */
 const MAX_MISSING = 200;
+/** A log is no copy if it shares lines only by chance with this many of its likeliest originals. */
+const MAX_CHANCE_LINKS = 100;
 const LOG_NAME = /\.(?:log|out)\b/;
 
 /**
@@ -276,7 +278,8 @@ async function subtract(
 ): Promise<Copy | undefined> {
   let remainder = [log.bytes];
   const shares: { readonly uri: string; readonly bytes: number }[] = [];
-  for (const other of others) {
+  for (const [index, other] of others.entries()) {
+    if (index >= MAX_CHANCE_LINKS && shares.length === 0) break;
     const comparison = remainder.length > 0 ? await compareWith(other) : undefined;
     if (!comparison) continue;
     remainder = without(remainder, comparison.repeated);
