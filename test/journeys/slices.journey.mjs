@@ -28,7 +28,7 @@ export default async (open) => {
     await chooseFromMenu(workbench, 'Correlate Around This Line');
     await assertEventually(async () => {
       const other = (await workbench.pickItems()).find(({ label }) => label.endsWith('server 1 (zk-2)'));
-      assert.match(other?.description ?? '', /^0 ms .* zookeeper\.log:/);
+      assert.match(other?.description ?? '', /^the nearest lines are routine · zookeeper\.log/);
     });
     await workbench.press('Enter');
     await eventually(
@@ -36,6 +36,7 @@ export default async (open) => {
       (breadcrumbs) => breadcrumbs.includes('zk-2'),
       'the landing in the small log',
     );
+    await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 120, 'the same moment');
     await workbench.screenshot('large-file-landing');
     await workbench.press('Control+Alt+h');
     await eventually(
@@ -67,9 +68,10 @@ export default async (open) => {
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
       const landing = (await workbench.pickItems()).find(({ label }) => label.endsWith('server 1 (zk-2)'));
-      assert.match(landing?.description ?? '', /zookeeper\.log:2000/);
+      assert.match(landing?.description ?? '', /zookeeper\.log/);
     });
     await workbench.press('Enter');
+    await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 2000, 'the end of the small log');
     await workbench.showCorrelatedLogs();
     // The view shows the previous answer until the new one arrives.
     await eventually(

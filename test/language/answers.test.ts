@@ -75,6 +75,7 @@ describe('the sample incident in Chinese', () => {
       '2 个故障 · 5 台服务器 · 时间按 +08:00',
       '1. 2023-10-25 14:17:38.214 +08:00  服务器 8 停顿了 12.9 s（Full GC）。',
       '2. 2023-10-25 14:42:07.247 +08:00  服务器 8 因丢包与服务器 9 的连接中断。',
+      '1 秒及以上的 GC 停顿       3  14:16:50  14:34:12  12.9 s  服务器 3 和 8  zk-8-node-141/gc.log.0.current:143',
     ]);
     assert.match(text, /^ {3}影响 {6}它在 13\.1 s 后重新加入。保持了 quorum。其间有 1 个客户端会话过期。$/m);
   });
@@ -93,23 +94,22 @@ describe('the sample incident in Chinese', () => {
   影响  它在 ~13 s 后重新加入。保持了 quorum。
   ZooKeeper 保持了 quorum。此时前后掉线：服务器 8。leader 是服务器 9。
 
-此行之前
-  −44.9 s  服务器 9  Purge task started.  (zk-9-node-143/zookeeper.log:547)
+按时间顺序
+  −9.247 s  服务器 8  RetransTotal 2 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)  (服务器 8 与服务器 9 之间的首次 TCP 重传 · 已解码 · zk-8-node-141/metrics.txt:3156)
+  −0.247 s  服务器 8  RetransTotal 6 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)  (服务器 8 与服务器 9 之间的最后一次 TCP 重传 · 已解码 · zk-8-node-141/metrics.txt:3642)
+  +0.016 s  服务器 9  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out  (服务器 9（leader）等待服务器 8 超时 · zk-9-node-143/zookeeper.log:559)
+  +3.029 s  服务器 8  FOLLOWING  (服务器 8 重新加入 · zk-8-node-141/zookeeper.log:429)
+  … 另有 1 行 (--all 可列出全部)
 
-关键行
-    −9.247 s  服务器 8 与服务器 9 之间的首次 TCP 重传
-              zk-8-node-141/metrics.txt:3156  （已解码）  RetransTotal 2 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)
-    −0.247 s  服务器 8 与服务器 9 之间的最后一次 TCP 重传
-              zk-8-node-141/metrics.txt:3642  （已解码）  RetransTotal 6 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)
-    +0.016 s  服务器 9（leader）等待服务器 8 超时
-              zk-9-node-143/zookeeper.log:559  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out
-    +3.029 s  服务器 8 重新加入
-              zk-8-node-141/zookeeper.log:429  FOLLOWING
+此刻
+  服务器 2  zk-2-node-96 · follower             +0.314 s  Revalidating client: 0x902bc7d15913670  (zk-2-node-96/zookeeper.log:322)
+  服务器 3  zk-3-node-97 · follower             −0.651 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-3-node-97/zookeeper.log:310)
+  服务器 7  zk-7-node-109 · follower            −5.339 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-7-node-109/zookeeper.log:301)
+  服务器 8  zk-8-node-141 · looking → follower            起始行  (zk-8-node-141/zookeeper.log:373)
+  服务器 9  zk-9-node-143 · leader              +0.017 s  ******* GOODBYE /10.20.0.141:42652 (服务器 8) ********  (zk-9-node-143/zookeeper.log:572)
+  … 7 个其他日志 (--all 可列出全部)
 
 处理建议  …
-
-其他日志
-  7 个日志在时间窗口内共 58 行 · 4 个日志在此时间附近没有记录 · --all 可列出全部
 `,
     );
   });

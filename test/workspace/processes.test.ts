@@ -59,7 +59,7 @@ const run = async (files: Files, command: string, ...options: string[]): Promise
 describe('one process', () => {
   it('is one client with all its logs', async () => {
     await checkClients(BROKER, 'mq1 kafka: 6');
-    assert.match(await run(BROKER, 'incidents'), /· 1 problem ·[^]*paused 20 s for GC/);
+    assert.match(await run(BROKER, 'incidents'), /^1 problem ·[^]*paused 20 s for GC/);
   });
 
   it('has the lines that only its console kept', async () => {

@@ -223,7 +223,7 @@ function serverRow(
 }
 
 export const moreLinesText = (count: number): string =>
-  count === 1 ? t('1 more line') : t('{0} more lines', count);
+  count === 0 ? t('No more lines') : count === 1 ? t('1 more line') : t('{0} more lines', count);
 
 export const otherLogsText = (count: number): string =>
   t(count === 1 ? '{0} other log' : '{0} other logs', count);
