@@ -9,8 +9,8 @@ export const name = 'Commands prompt only for what is missing, under their own t
 export default async (open) => {
   const folder = createLogFolder();
   try {
-    fs.writeFileSync(path.join(folder, 'data.txt'), 'no log\n');
-    const workbench = await open({ folder, openFile: 'data.txt' });
+    fs.writeFileSync(path.join(folder, 'data.json'), '{ "no": "log" }\n');
+    const workbench = await open({ folder, openFile: 'data.json' });
     await workbench.runCommand('Set the Clock of This Log…');
     const notice = workbench.page.locator('.notification-toast', { hasText: 'No supported log was found' });
     await notice.waitFor();
