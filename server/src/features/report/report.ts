@@ -119,6 +119,8 @@ export async function buildReport(
   const lead = requested ? undefined : await findNotesLead(snapshot, cited, notesAccess);
   const fromNotes = { ...(lead && { lead }), ...(noted.length > 0 && { noted }) };
   const { shown, notes } = await prepareForDisplay(fromNotes, snapshot);
+  if (hasCommand(JSON.stringify([report, shown])))
+    notes.push(t('A quoted command may still have a secret that looks like a word.'));
   return { ...report, ...shown, notes: [...new Set([...report.notes, ...notes])] };
 }
 
@@ -235,8 +237,6 @@ async function ensembleReport(
     unread: all.unread,
   };
   const { shown, notes } = await prepareForDisplay(fullReport, snapshot);
-  if (hasCommand(JSON.stringify(shown)))
-    notes.push(t('A quoted command may still have a secret that looks like a word.'));
   return { ...shown, notes: [...shown.notes, ...notes] };
 }
 
