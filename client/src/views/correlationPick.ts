@@ -15,6 +15,7 @@ import {
   CORRECT_CLOCK,
   FOLDS,
   isSelectable,
+  latePartOf,
   type PickRow,
   rowsOf,
   uncomparedRows,
@@ -95,12 +96,11 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   pick.buttons = buttonsOf(answer);
   keepOrder(pick);
   const unfolded = new Set<string>();
-  let isLate = false;
+  const late = latePartOf(answer);
   const isSearching = (): boolean => pick.value.trim() !== '';
   const rows = (shown: Correlation): PickRow[] => {
-    isLate ||= shown.still !== undefined && !shown.before;
     const all = [
-      ...rowsOf(shown, isSearching() ? new Set(Object.values(FOLDS)) : unfolded, isLate),
+      ...rowsOf(shown, isSearching() ? new Set(Object.values(FOLDS)) : unfolded, late),
       ...settingRows(shown, services.incidents.answer),
       ...uncomparedRows(shown),
     ];

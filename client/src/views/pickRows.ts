@@ -13,7 +13,7 @@ import {
   type ServerRow,
 } from '#protocol';
 import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
-import { SHOW_FILES, SHOW_PAGE } from '../commands/ids.ts';
+import { SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
 import { gcTextFor } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
@@ -84,11 +84,20 @@ export const UNFOLD_SERVER: vscode.QuickInputButton = {
 
 export const FOLDS = { lines: 'more lines', logs: 'other logs' };
 
+/** What was not known yet when the rows were first shown. */
+export type Late = 'finding' | 'unusual' | undefined;
+
+export const latePartOf = ({ still, before }: Correlation): Late =>
+  still === undefined ? 'finding' : before ? undefined : 'unusual';
+
 /**
  * Builds the rows of a correlation: the finding, ZooKeeper's state, one list of lines, and the servers. `unfolded`
- * has the keys of the open folds and servers. With `isLate`, one row is kept free for what was unusual.
+ * has the keys of the open folds and servers.
+ *
+ * What is `late` moves no row. One row is kept free for it, and the rest of a late finding follows the servers.
  */
-export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, isLate: boolean): PickRow[] {
+export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late: Late): PickRow[] {
+  const isLate = late !== undefined && answer.still !== undefined;
   const { lines, foldedLines, lateLine, servers, logs, foldedLogs } = pickLayout(answer, isLate);
   const { before, scope } = answer;
   const toRow = (line: ListedLine): PickRow => lineRow(line, answer);
@@ -118,22 +127,31 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, isLat
     return [row, ...others.map((log) => logRow(log, answer))];
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
-  const rows = [
-    ...causeLinesOf(answer).map(causeRow),
-    ...stateRows(answer),
-    // Its time is unknown when its place is reserved, so it is above the list.
-    ...(isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : []),
-    ...section(t('in time order'), listed),
-    ...section(t('at this moment'), [
-      ...serverRows,
-      ...[...logs, ...(isOpen ? rest.values() : [])].map((log) => logRow(log, answer)),
-      ...(isOpen ? [] : [foldRow(FOLDS.logs, otherLogsText(rest.size))]),
-      ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
-      ...unreadRow(answer),
-    ]),
-  ];
-  return rows.slice(rows.findIndex(isSelectable));
+  const answerRows = [...causeLinesOf(answer).map(causeRow), ...stateRows(answer)];
+  // Its time is unknown when its place is reserved, so it is above the list.
+  const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
+  const inTimeOrder = section(t('in time order'), listed);
+  const atThisMoment = section(t('at this moment'), [
+    ...serverRows,
+    ...[...logs, ...(isOpen ? rest.values() : [])].map((log) => logRow(log, answer)),
+    ...(isOpen ? [] : [foldRow(FOLDS.logs, otherLogsText(rest.size))]),
+    ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
+    ...unreadRow(answer),
+  ]);
+  if (late !== 'finding') {
+    const rows = [...answerRows, ...unusualRows, ...inTimeOrder, ...atThisMoment];
+    return rows.slice(rows.findIndex(isSelectable));
+  }
+  const [first = noFindingRow(answer), ...others] = answerRows;
+  return [first, ...atThisMoment, ...others, ...unusualRows, ...inTimeOrder];
 }
+
+/** Keeps the place of a late finding. Very large logs are analysed only when the incidents are asked for. */
+const noFindingRow = ({ still }: Correlation): PickRow => ({
+  ...plainRow('no finding', `$(question)  ${still ? t('Cause unknown') : t('Cause not known yet')}`),
+  description: t('Enter lists the incidents'),
+  command: SHOW_INCIDENTS,
+});
 
 /** Builds the row that says what was not compared. It may arrive late, and so belongs at the end. */
 export const uncomparedRows = ({ before }: Correlation): PickRow[] =>

@@ -102,6 +102,8 @@ export interface Correlation {
    * signals when to ask again.
    */
   membersPending?: true;
+  /** Present if the finding takes a search of large logs. `logLens.members` adds it. */
+  findingPending?: true;
 }
 
 /** Asks for the {@link Correlation.before} of an answer. */

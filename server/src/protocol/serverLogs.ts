@@ -16,12 +16,19 @@ export interface ServerLogs {
   readonly logs: readonly LogHits[];
 }
 
+type NameOf = (writer: LogWriter & Pick<LogHits, 'program'>) => string;
+
 /** Names the writers of logs: `server 4`, with its folder if another folder has the same myid. '' if unknown. */
-export function writerNames({ pivot, logs }: Correlation): (writer: LogWriter) => string {
+export function writerNames({ pivot, logs }: Correlation): NameOf {
   const folders = new Map<number | undefined, Set<string>>();
-  for (const { member } of [pivot, ...logs])
+  const byHost = new Map<string | undefined, MemberAt>();
+  for (const { member, node } of [pivot, ...logs]) {
     if (member) folders.set(member.myid, (folders.get(member.myid) ?? new Set<string>()).add(member.name));
-  return ({ member, client, node }) => {
+    if (member && node) byHost.set(node, member);
+  }
+  return ({ member: own, client, node, program }) => {
+    // A log of a whole host has no `member`, and is named after the server there.
+    const member = own ?? (client === undefined && program === undefined ? byHost.get(node) : undefined);
     // A standalone server logs the id 0.
     if (member?.myid === undefined || (member.myid === 0 && member.role === 'standalone'))
       return unlessPlaceholder(member?.name ?? client ?? node ?? '');
@@ -46,25 +53,20 @@ const isServerLog = ({ format, client }: LogHits): boolean => format === 'zookee
 export function groupByServer(
   { pivot, incident }: Correlation,
   ranked: readonly LogHits[],
-  nameOf: (writer: LogWriter) => string,
+  nameOf: NameOf,
 ): ServerLogs[] {
   const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
-  // A log of the whole host has no `member`.
-  const byHost = new Map(
-    [pivot, ...ranked].flatMap((log) => (log.member && log.node ? [[log.node, log]] : [])),
-  );
+  const hosts = new Set([pivot, ...ranked].flatMap(({ member, node }) => (member && node) || []));
   for (const log of ranked) {
     if (log.client !== undefined) continue;
-    const key =
-      nameOf((!log.member && log.program === undefined && byHost.get(log.node ?? '')) || log) ||
-      (log.set?.newest ?? log.uri);
+    const key = nameOf(log) || (log.set?.newest ?? log.uri);
     if (!byName.get(key)?.push(log)) byName.set(key, [log]);
   }
   return [...byName].flatMap(([key, logs]) => {
     const isOwn = key === nameOf(pivot);
     const writer = isOwn && pivot.member ? pivot : (logs.find((log) => log.member) ?? logs[0] ?? pivot);
     const [{ member }, name] = [writer, nameOf(writer)];
-    const wasOut = incident?.outages.some(({ node }) => node === writer.node && !byHost.has(node));
+    const wasOut = incident?.outages.some(({ node }) => node === writer.node && !hosts.has(node));
     if (!member && !wasOut && !logs.some(isServerLog)) return [];
     const covering = logs.find(
       (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),

@@ -1,9 +1,9 @@
-import { t } from '@vscode/l10n';
 import { clientsOf } from '../../facts/sessions/clientLogs.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
+import { isError } from '../../protocol/rankLogs.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
@@ -13,8 +13,18 @@ import { hasOrdinarySize } from './folderSize.ts';
 
 const SESSION = /session(?: ?id)?[ :=(]{1,3}(0x[\da-f]{1,16})\b/i;
 
-const maySearch = async (snapshot: Snapshot): Promise<boolean> =>
+const namedSession = ({ text }: PivotHit): bigint | undefined => parseSessionId(SESSION.exec(text)?.[1] ?? '');
+
+const isQuickToSearch = async (snapshot: Snapshot): Promise<boolean> =>
   isSmallEnoughToAnalyse(snapshot) || hasOrdinarySize(snapshot);
+
+/** Nearly every line of a busy server names a session, so large logs are searched only for one in trouble. */
+const reportsTrouble = ({ level, text }: PivotHit): boolean =>
+  level === 'WARN' || isError(level) || /expir/i.test(text);
+
+/** Whether the finding of a line takes a search of large logs for its session. */
+export const needsSessionSearch = async (pivot: PivotHit, snapshot: Snapshot): Promise<boolean> =>
+  !!namedSession(pivot) && reportsTrouble(pivot) && !(await isQuickToSearch(snapshot));
 
 /** Diagnoses what was wrong at a line with the session that it names. Rejects with the signal's reason. */
 export async function disruptionOfNamedSession(
@@ -23,8 +33,8 @@ export async function disruptionOfNamedSession(
   snapshot: Snapshot,
   control: TaskControl,
 ): Promise<DiagnosedDisruption | undefined> {
-  const id = parseSessionId(SESSION.exec(pivot.text)?.[1] ?? '');
-  if (!id || !(await maySearch(snapshot))) return undefined;
+  const id = namedSession(pivot);
+  if (!id || !(reportsTrouble(pivot) || (await isQuickToSearch(snapshot)))) return undefined;
   const { cluster } = incidents;
   const [owner] = clientsOf(cluster).flatMap((client) =>
     client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
@@ -37,14 +47,4 @@ export async function disruptionOfNamedSession(
       : disruption.outcome !== 'closed' && distanceTo(pivot, disruption) <= SAME_EVENT_MS,
   );
   return found && (await withCauses([found], cluster))[0];
-}
-
-/** Says where to find the reason for an expiry, if the logs were too large to look it up. */
-export async function unsearchedSessionNote({ text }: PivotHit, snapshot: Snapshot): Promise<string | false> {
-  const id = /expir/i.test(text) && SESSION.exec(text)?.[1];
-  return (
-    !!id &&
-    !(await maySearch(snapshot)) &&
-    t('Large logs are not searched for this session. Hover over its id, or run log-lens session {0}.', id)
-  );
 }

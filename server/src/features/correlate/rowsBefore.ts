@@ -8,6 +8,7 @@ import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
+import { relatedPartFor } from '../unusual/relatedness.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
@@ -17,7 +18,7 @@ const MAX_OPEN_ROWS = 4;
 /** An open row has at least this weight, and this share of the best one's. */
 const MIN_WEIGHT = 0.3;
 const MIN_SHARE = 0.4;
-/** Of what came longer before the trouble, only one changed setting is open. */
+/** Of what came longer before the trouble, only one changed setting on a suffering host is open. */
 const MAX_LEAD_MS = 180_000;
 const CHANGED = /\b(?:set|changed?)\b/i;
 
@@ -37,7 +38,7 @@ export async function rowsBefore(
     scope: 'near' as const,
     maxRows: MAX_ROWS,
     choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
-      open = chooseOpen(events, focus.starts[0] ?? instant, incident !== undefined);
+      open = chooseOpen(events, focus.starts[0] ?? instant, incident && relatedPartFor([incident], snapshot));
       return [...new Set([...open, ...nearMoment(events)])];
     },
   };
@@ -47,8 +48,8 @@ export async function rowsBefore(
   return { ...shown, rows, folded, omitted: shown.omitted + folded.length };
 }
 
-/** Chooses the events that are not folded, best first. */
-function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, hasFinding: boolean): UnusualEvent[] {
+/** Chooses the events that are not folded, best first. Without a finding, there is no `partInFinding`. */
+function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, partInFinding: ReturnType<typeof relatedPartFor> | undefined): UnusualEvent[] {
   const isRelated = ({ members: [{ all }] }: UnusualEvent): boolean =>
     all.some(({ relatedness }) => relatedness >= 1);
   const candidates = bestFirst.filter((event) => {
@@ -56,13 +57,14 @@ function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, hasFindin
     const [{ template }, { activity, reach }] = [message, traitsOf(message)];
     if (event.weight < MIN_WEIGHT || kind === 'stopped' || isOrdinaryInfo(message)) return false;
     if (template.kind === 'transaction') return true;
-    return !hasFinding || (!activity && reach === 'event') || isRelated(event);
+    return !partInFinding || (!activity && reach === 'event') || isRelated(event);
   });
   const isRecent = ({ members: [{ citations }] }: UnusualEvent): boolean =>
     start - citations[0].at <= MAX_LEAD_MS;
   const olderSetting = candidates.find((event) => {
     const { reach, isRun, text } = traitsOf(event.members[0].message);
-    return reach === 'setting' && (isRun || CHANGED.test(text)) && !isRecent(event) && isRelated(event);
+    const isChange = reach === 'setting' && (isRun || CHANGED.test(text));
+    return isChange && !isRecent(event) && (partInFinding ? partInFinding(event) : isRelated(event));
   });
   return candidates
     .filter(isRecent)

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
 import { withRolesFrom } from '../../correlation/members.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
 import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
@@ -19,7 +18,6 @@ import { ensembleStateAt } from './ensembleState.ts';
 import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
-import { unsearchedSessionNote } from './namedSession.ts';
 import { nearestFinding } from './nearestFinding.ts';
 import { withRoutineMarked } from './routineHits.ts';
 
@@ -71,7 +69,6 @@ export async function withWhatHappened(
   };
   if (pivot.uri !== undefined) extended.pivot = { ...extended.pivot, brief: shortMessage(pivot.text) };
   const state = await ensembleStateAt(extended, nearbyIncidents.history);
-  if (!incident) state.details = sentences(state.details, await unsearchedSessionNote(pivot, snapshot));
   const nearest = incident ? undefined : await nearestFinding(pivot, [snapshot], control);
   const lines = await chooseKeyLines(
     extended,
