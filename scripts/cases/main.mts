@@ -8,14 +8,14 @@ import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
 import { compare } from './compare.ts';
 import { visitCases } from './product.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
-import { compareReworded } from './reworded.ts';
+import { answersOf, compareReworded } from './reworded.ts';
 import { type FailedCheck, judge } from './truth.ts';
 
 const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
 
 Judges the answers about the cases in test/cases.
   --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
-  --reworded        Show what else changes when every text of ours is replaced by another
+  --reworded        Also check that nothing else changes when every text of ours is replaced by another
   --commit COMMIT   Use COMMIT instead of the working tree
   --extract FOLDER  Only write the logs of the cases into FOLDER`;
 
@@ -28,17 +28,21 @@ const caseOfFolder = (folder: string): Case => ({
   writeTo: (target) => cp(folder, target, { recursive: true, preserveTimestamps: true }),
 });
 
-async function judgeAll(cases: readonly Case[], dist: string): Promise<number> {
+async function judgeAll(cases: readonly Case[], dist: string, rewords = false): Promise<number> {
   const known = parseKnownFailures(readFileSync(join(CASES_FOLDER, 'knownFailures.txt'), 'utf8'));
   // This throws if a listed case does not exist.
   listCases(known.map(caseOfEntry));
   const results = new Map<string, FailedCheck[]>(cases.map(({ name }) => [name, []]));
-  await visitCases(cases, dist, async ({ name, truth }, product) => {
-    results.set(name, await judge(truth, product));
+  const plain = new Map<Case, unknown>();
+  await visitCases(cases, dist, async (each, product) => {
+    results.set(each.name, await judge(each.truth, product));
+    if (rewords) plain.set(each, await answersOf(each.truth, product));
   });
+  const changed = rewords ? await compareReworded(plain, dist) : 0;
+  if (rewords) console.log(`Reworded: ${cases.length - changed} same, ${changed} changed`);
   const { text, failed } = report(results, known);
   console.log(text);
-  return failed;
+  return failed + changed;
 }
 
 async function main(): Promise<void> {
@@ -66,8 +70,8 @@ async function main(): Promise<void> {
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
   const count = await (values.compare
     ? compare(cases, dist, values.compare)
-    : (values.reworded ? compareReworded : judgeAll)(cases, dist));
-  if (values.compare ?? values.reworded) console.log(`${cases.length - count} same, ${count} changed`);
+    : judgeAll(cases, dist, values.reworded));
+  if (values.compare) console.log(`${cases.length - count} same, ${count} changed`);
   process.exitCode = count > 0 ? 1 : 0;
 }
 

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Case } from './caseFiles.ts';
 import { complaintCommand } from './checks/correlate.ts';
 import { type Product, visitCases } from './product.ts';
@@ -11,6 +12,7 @@ import type { Truth } from './truth.ts';
 const BUNDLE = 'l10n/bundle.l10n.zh-cn.json';
 const MARK = '§';
 const MAX_DIFFERENCES = 4;
+const MAX_WITHOUT_TABLE = 3;
 
 /** Keeps nothing of a text but its placeholders, in reverse order. */
 const reword = (text: string): string =>
@@ -33,11 +35,17 @@ function rewordedBuild(dist: string, folder: string): string {
   return join(folder, 'dist');
 }
 
-async function answersOf({ checks }: Truth, product: Product, language: string): Promise<unknown> {
+/** Returns the JSON answers about a case, and the numbers of the findings in the order of the table's rows. */
+export async function answersOf({ checks }: Truth, product: Product, ...options: string[]): Promise<unknown> {
   const complaints = checks.filter((check) => check.check === 'complaint').slice(0, 1);
   const answers: Record<string, unknown> = {};
   for (const args of [['incidents', product.input], ...complaints.map((check) => complaintCommand(check))])
-    answers[args[0] ?? ''] = await product.json([...args, '--language', language]);
+    answers[args[0] ?? ''] = await product.json([...args, ...options]);
+  const { incidents = [], problems = [] } = answers['incidents'] as Partial<IncidentsAnswer>;
+  if (incidents.length + problems.length > MAX_WITHOUT_TABLE) {
+    const { stdout } = await product.run(['incidents', product.input, ...options]);
+    answers['rows'] = stdout.match(/(?<= {2})#\d+(?= {2}|$)/gm);
+  }
   // Each run has a temporary folder of its own.
   return JSON.parse(JSON.stringify(answers).replaceAll(dirname(product.folder), ''));
 }
@@ -60,17 +68,17 @@ function differences(plain: unknown, reworded: unknown, path: string): string[] 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
-/** Prints what changes in the JSON answers when every text is reworded. Returns how many cases change. */
-export async function compareReworded(cases: readonly Case[], dist: string): Promise<number> {
+/** Prints what changes in the `plain` answers when every text is reworded. Returns how many cases change. */
+export async function compareReworded(plain: ReadonlyMap<Case, unknown>, dist: string): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'log-lens-reworded-'));
-  const plain = new Map<Case, unknown>();
   let changed = 0;
   try {
-    await visitCases(cases, dist, async (each, product) => {
-      plain.set(each, await answersOf(each.truth, product, 'en'));
-    });
-    await visitCases(cases, rewordedBuild(dist, folder), async (each, product) => {
-      const found = differences(plain.get(each), await answersOf(each.truth, product, 'zh-cn'), '');
+    await visitCases([...plain.keys()], rewordedBuild(dist, folder), async (each, product) => {
+      const found = differences(
+        plain.get(each),
+        await answersOf(each.truth, product, '--language', 'zh-cn'),
+        '',
+      );
       if (found.length === 0) return;
       changed++;
       console.log([each.name, ...found.slice(0, MAX_DIFFERENCES)].join('\n  '));

@@ -19,6 +19,7 @@ const at = (time: string): number => Date.parse(`2023-10-25T${time}+08:00`);
 const log = 'file:///logs/zk-9/zookeeper.log';
 
 const pause: Incident = {
+  label: 'Full GC',
   from: at('14:17:38.214'),
   to: at('14:17:51.281'),
   kind: 'follower-lost',
@@ -290,7 +291,18 @@ describe('the incident page', () => {
 
   it('of a problem links to the logs around it, unless its lines have no time', () => {
     const { ensemble, from, to, cause, words, lines } = pause;
-    const dated = { ensemble, from, to, cause, words, lines, count: 1, title: 'Quota exceeded' };
+    const dated = {
+      ensemble,
+      from,
+      to,
+      cause,
+      words,
+      lines,
+      count: 1,
+      title: 'Quota exceeded',
+      label: 'Quota exceeded',
+      brief: [words],
+    };
     const linksOf = (problem: Problem): unknown[] =>
       [
         ...pageBar(pageTargetOf(problem), { ...answer, incidents: [], problems: [problem] }).matchAll(

@@ -16,6 +16,7 @@ import { asMarkdown } from '../../server/src/features/render/markdown.ts';
 import { maskedNote } from '../../server/src/features/render/secrets.ts';
 import { asText } from '../../server/src/features/render/text.ts';
 import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
+import { serverCountText } from '../../server/src/protocol/index.ts';
 import type {
   Incident,
   IncidentCause,
@@ -55,6 +56,7 @@ const incident: Incident = {
   words: 'Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.',
   impact: ['It rejoined after 35 s.', 'The quorum was kept.'],
   title: 'DNS · server 1',
+  label: 'DNS',
   effect: 'quorum kept · rejoined after 35 s',
   lines: [
     { ...location, instant: AT, level: 'WARN', title: 'a lookup failed', text: 'no such host', count: 16 },
@@ -68,9 +70,19 @@ const problem: Problem = {
   count: 67,
   cause: { ...cause, id: 'connection-limit/per-host', fix: 'Raise maxClientCnxns.' },
   words: 'Server 1 refused 67 connections.',
+  brief: ['Server 1 refused 67 connections.'],
   title: 'Too many connections',
+  label: 'Too many connections',
   lines: [{ ...location, instant: AT, text: 'Too many connections' }],
 };
+
+it('says that a heading counts only the servers with a log, if others are known', () => {
+  const ensembles = [{ name: 'east', servers: [1, 2, 3].map((myid) => ({ node: `zk-${myid}`, myid })) }];
+  assert.deepEqual(
+    [0, 1, 3].map((servers) => serverCountText({ servers, ensembles })),
+    ['0 servers', 'logs of 1 server', '3 servers'],
+  );
+});
 
 const pattern: Pattern = {
   template: 'Gave up after <n> ms',

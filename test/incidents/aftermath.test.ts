@@ -100,6 +100,20 @@ ${time}.030 ERROR ServiceUtils: Exiting JVM with code 2`;
     assert.equal(problems[0]?.from, Date.parse('2026-03-02T15:00:00.010Z'));
   });
 
+  it('has its own time in the table, also within minutes of the stop', async () => {
+    const days = ['09:05', '10:05', '11:05', '12:05'].flatMap((minute) => [
+      fails(`${minute}:00`),
+      starts(`${minute}:30`),
+      runs(`${Number(minute.slice(0, 2)) + 1}:00:00`),
+    ]);
+    const { out } = await runCli(['incidents', '.', '--zone', 'UTC'], {
+      cwd: new LogFolder(afterRun(...days)).path,
+    });
+    assert.match(out, /4× +09:05:00 +12:05:00/);
+    const { incidents } = await diagnose(afterRun(...days));
+    assert.match(incidents[0]?.words ?? '', /No start is logged in the first 5 min/);
+  });
+
   it('remains the cause while the server is down', async () => {
     const { incidents } = await diagnose(afterRun(fails('15:00:00')));
     assert.match(

@@ -28,7 +28,9 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
   return vscode.Disposable.from(
     correlations.onDidChange(() =>
       queue.add((current) =>
-        (current.answer.membersPending ?? current.answer.findingPending) ? requestWithMembers(server, current) : undefined,
+        (current.answer.membersPending ?? current.answer.findingPending)
+          ? requestWithMembers(server, current)
+          : undefined,
       ),
     ),
     server.onDidLearnMore((news) => queue.add((current) => requestUpdate(server, current, news))),

@@ -82,8 +82,7 @@ export function paintIncidents(
       before: nextX() === Infinity ? x - nextFreeX - 20 : 0,
       after: Math.min(nextX(), viewport.width) - end - 8,
     };
-    nextFreeX =
-      end + (lastLabelled === index ? paintTitle(brush, incident.title, [x, end], room, y + 10) : 0);
+    nextFreeX = end + (lastLabelled === index ? paintTitle(brush, incident, [x, end], room, y + 10) : 0);
   }
   // Thickness shows the difference without colour.
   paintWriteStops(brush, model, y + height - 7, 5);
@@ -95,15 +94,14 @@ export function paintIncidents(
  */
 function paintTitle(
   brush: Brush,
-  title: string,
+  { title, label, fullLabel = label }: Incident,
   [start, end]: readonly [number, number],
   room: { readonly before: number; readonly after: number },
   y: number,
 ): number {
   useFont(brush, 'plain');
-  const [cause = ''] = title.split(' · ');
   // Never truncate, because that could drop a "probably".
-  for (const text of [title, cause]) {
+  for (const text of [title, fullLabel]) {
     const { width } = brush.context.measureText(text);
     if (width > Math.max(room.before, room.after)) continue;
     paintTextOnBackground(brush, text, width <= room.after ? end + 4 : start - width - 4, y);

@@ -23,7 +23,7 @@ export async function advise(
 }
 
 function toProtocolStep(
-  { text, command, powershell, risk, forNextTime, suspect, servers = [] }: AdviceStep,
+  { text, command, powershell, risk, forNextTime, linkToUnusual, suspect, servers = [] }: AdviceStep,
   { members }: Deployment,
 ): ShownStep {
   const platformCommand = members.some(({ isWindows }) => isWindows) ? powershell : command;
@@ -32,6 +32,7 @@ function toProtocolStep(
     ...(platformCommand !== undefined && { command: platformCommand }),
     ...(risk && { risk }),
     ...(forNextTime && { forNextTime }),
+    ...(linkToUnusual && { linkToUnusual }),
     ...(suspect && { suspect }),
     ...(servers.length > 0 && {
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),

@@ -25,6 +25,8 @@ export interface AdviceStep {
   readonly isServingCheck?: true;
   /** Set if the step changes a client's session timeout, so that no other step names it again. */
   readonly isAboutSessionTimeout?: true;
+  /** For a step that asks for the unusual lines: its text without the command. */
+  readonly linkToUnusual?: string;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */
@@ -45,6 +47,12 @@ export function flatSteps(steps: Steps): AdviceStep[] {
   return 'text' in steps ? [steps] : steps.flatMap(flatSteps);
 }
 
+/** Sentences in order. `false` and `undefined` stand for those that do not apply. */
+export type Sentences = readonly (string | false | undefined)[];
+
+/** Returns the sentences that apply. */
+export const presentSentences = (all: Sentences): string[] => all.flatMap((sentence) => sentence || []);
+
 /** Joins sentences, and leaves out those that do not apply. */
-export const sentences = (...all: readonly (string | false | undefined)[]): string =>
+export const sentences = (...all: Sentences): string =>
   all.reduce<string>((text, next) => (next ? (text === '' ? next : t('{0} {1}', text, next)) : text), '');

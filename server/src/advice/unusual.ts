@@ -1,18 +1,16 @@
 import { t } from '@vscode/l10n';
+import type { AdviceStep } from './step.ts';
 
-const COMMAND = 'log-lens unusual';
+/** Builds a step that asks for the unusual lines. A page shows it as a link, which needs no command. */
+const lookAtUnusual = (say: (what: string) => string): AdviceStep => ({
+  text: say(t('{0} ({1})', t('what is unusual before it'), 'log-lens unusual')),
+  linkToUnusual: say(t('what is unusual before it')),
+});
 
 /** The step before advice to buy a faster disk. What started the trouble may be cheaper to stop. */
-export const lookForWriter = (): string =>
-  t('Look at what is unusual before it ({0}), such as a job that began to write to that disk.', COMMAND);
+export const lookForWriter = (): AdviceStep =>
+  lookAtUnusual((what) => t('Look at {0}, such as a job that began to write to that disk.', what));
 
 /** The step before advice to raise the heap. */
-export const lookForLeak = (): string =>
-  t(
-    'Look at what is unusual before it ({0}), because a client that leaks would fill a larger heap too.',
-    COMMAND,
-  );
-
-/** Returns the words of such a step for a link, which needs no command. Undefined for any other step. */
-export const asLinkToUnusual = (words: string): string | undefined =>
-  words.includes(COMMAND) ? words.replace(/ ?[(（]log-lens unusual[)）]/, '') : undefined;
+export const lookForLeak = (): AdviceStep =>
+  lookAtUnusual((what) => t('Look at {0}, because a client that leaks would fill a larger heap too.', what));

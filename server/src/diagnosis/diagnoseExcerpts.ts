@@ -104,5 +104,5 @@ async function withFittingBugs(
   const scope = { cluster, servers: [server], clients: [], span: ALL_TIME };
   const explained = await withKnownBug(problem, scope);
   if (explained.knownBug || problem.certainty !== 'possible') return explained;
-  return { ...problem, text: sentences(problem.text, await fittingBugsText(server, cluster)) };
+  return { ...problem, sentences: [...problem.sentences, await fittingBugsText(server, cluster)] };
 }

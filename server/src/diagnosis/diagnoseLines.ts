@@ -29,7 +29,7 @@ import { sessionAuth } from './rules/sessions/auth.ts';
 // Reads single records of any program, by the tables of failures, error codes and programs.
 
 /** What one record shows. The lowest `rank` says most. */
-export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 'text' | 'fix'>> {
+export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 'sentences' | 'fix'>> {
   readonly record: LooseRecord;
   readonly quote: TextLine;
   readonly rank: number;
@@ -96,10 +96,7 @@ function describeException(exception: ExceptionReading, record: LooseRecord): Li
     id,
     kind,
     label: title,
-    text: sentences(
-      serverSentence(who, failedPhrase(exception)),
-      meaning ?? t('This exception is not known.'),
-    ),
+    sentences: [serverSentence(who, failedPhrase(exception)), meaning ?? t('This exception is not known.')],
     fix: () => check ?? searchForException(exception),
     record,
     quote: linesOf(record).find(({ text }) => text.includes(exception.text)) ?? {
@@ -124,24 +121,25 @@ function describeCode(
       kind: clientNoConnection.kind,
       isExpiry: name === 'SessionExpired',
       label,
-      text: sentences(text, t('These lines do not show why.')),
+      sentences: [text, t('These lines do not show why.')],
       fix: () => [name === 'SessionExpired' ? t(check) : sendSrvrFromClient(undefined), addServerLogs()],
     };
   }
   const { id, kind } = { AuthFailed: sessionAuth, NoAuth: clientNoAuth }[name] ?? clientRequestFailed;
   const common = { id, kind, fix: () => t(check) };
-  if (name === 'AuthFailed') return { ...common, label: t('Client authentication failed'), text: t(meaning) };
+  if (name === 'AuthFailed')
+    return { ...common, label: t('Client authentication failed'), sentences: [t(meaning)] };
   const path = PATH.exec(line)?.[0];
   return {
     ...common,
     label: t('Request failed ({0})', name),
-    text: sentences(
+    sentences: [
       name === 'NoNode'
         ? t('The application reported a missing znode.')
         : t('A request failed with {0}.', name),
       path && t('Its error names {0}.', quoteLog(path)),
       t(meaning),
-    ),
+    ],
   };
 }
 

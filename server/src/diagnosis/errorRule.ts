@@ -136,7 +136,6 @@ export async function consoleProblems(
     if (!texts) continue;
     const loggedAt = parseLineTime(line, output, cluster) ?? server?.periods.at(-1)?.to ?? cluster.span?.to;
     const at = loggedAt ?? modified;
-    const summary = t('{0} {1}', serverSentence(name, texts.verbPhrase), describeError(line.text));
     const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
     const evidence: Evidence | undefined = quotedLine(line, title, { server });
     problems.push({
@@ -144,10 +143,11 @@ export async function consoleProblems(
       servers: server ? [server] : [],
       label: texts.label,
       fix: texts.fix,
-      text:
-        loggedAt === undefined && isInFile(line)
-          ? t('{0} The time shown is that of the file.', summary)
-          : summary,
+      sentences: [
+        serverSentence(name, texts.verbPhrase),
+        describeError(line.text),
+        loggedAt === undefined && isInFile(line) && t('The time shown is that of the file.'),
+      ],
       from: at,
       to: at,
       count: 1,

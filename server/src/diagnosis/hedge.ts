@@ -1,31 +1,30 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../advice/step.ts';
+import { presentSentences, sentences } from '../advice/step.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from './rule.ts';
 
-/** Matches the first sentence. A full stop inside a quotation does not end it. */
-const FIRST_SENTENCE = /^(?:“[^”]*”|[^“.。]|\.(?! |$))*/;
-
 /** Adds "probably" or "possibly" to the texts of an unproven finding, unless they have it already. */
 export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
 ): Diagnosed<Result> {
-  const { certainty, label, text } = finding;
+  const { certainty, label, plainLabel } = finding;
   // An unknown cause claims nothing, so it needs no adverb.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
   const adverb = certainty === 'likely' ? t('probably') : t('possibly');
   const hedgedClause = (clause: string): string =>
     isHedged(clause) ? clause : t('{0} ({1})', clause, adverb);
-  const texts: {
-    -readonly [Key in 'label' | 'text' | 'verbPhrase' | 'verbPhraseForAll']?: NonNullable<Finding[Key]>;
-  } = {
+  const hedgedSentence = (sentence: string): string => sentence.replace(/^.*[^.。]/s, hedgedClause);
+  const texts: { -readonly [Key in keyof (Finding & ProblemFinding)]?: (Finding & ProblemFinding)[Key] } = {
     label: hedgedClause(label),
+    ...(plainLabel && { plainLabel: hedgedClause(plainLabel) }),
   };
-  // Only the first sentence gets the adverb.
-  if (text !== undefined) texts.text = text.replace(FIRST_SENTENCE, hedgedClause);
+  if ('sentences' in finding) {
+    const [first = '', ...others] = presentSentences(finding.sentences);
+    texts.sentences = [hedgedSentence(first), ...others];
+  } else if (finding.text !== undefined) texts.text = hedgedSentence(finding.text);
   if ('verbPhrase' in finding) {
     const { verbPhrase, verbPhraseForAll } = finding;
     texts.verbPhrase = hedgedVerb(verbPhrase, certainty);
@@ -47,8 +46,8 @@ export function withAssumption<Result extends Finding | ProblemFinding | Session
   );
   if (!assumption) return finding;
   const texts =
-    'count' in finding
-      ? { text: sentences(finding.text, assumption.text) }
+    'sentences' in finding
+      ? { sentences: [...finding.sentences, assumption.text] }
       : { detail: sentences(finding.detail, assumption.text) };
   return Object.assign({}, finding, texts, { certainty: 'possible' });
 }

@@ -9,13 +9,15 @@ import type { Instant } from '../log/instant.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Diagnosed, DiagnosedOutage, ProblemFinding } from './rule.ts';
 
-/** A stop and a start that are closer than this are one restart, in ms. */
+/** A start that comes this long after the stop has a time of its own, in ms. */
+const MIN_LATE_MS = 60_000;
+/** A stop and a start that are closer than this are one incident, in ms. */
 const MAX_RESTART_MS = 600_000;
 
-/** Returns when a server that had long been down was first started again. */
-function lateStartOf(outage: ServerOutage): Instant | undefined {
+/** Returns when a server was first started again, unless that directly followed its stop. */
+export function lateStartOf(outage: ServerOutage): Instant | undefined {
   const [start] = outage.nextRole.role === 'down' ? periodsBegunIn(outage.server, 'starting', outage) : [];
-  return start && start.from - outage.from > MAX_RESTART_MS ? start.from : undefined;
+  return start && start.from - outage.from > MIN_LATE_MS ? start.from : undefined;
 }
 
 /** Says how much of an outage came before the first attempt to start, if that was long. */
@@ -30,17 +32,14 @@ export function withoutLateFailure(outage: DiagnosedOutage): DiagnosedOutage {
   const { server, to, isOpen, cause } = outage;
   if (!joinFailure || joinFailure.isSymptom || isOpen || cause.plannedRestart === undefined) return outage;
   const from = lateStartOf(outage);
-  if (from === undefined || to - from > from - outage.from) return outage;
+  if (from === undefined || from - outage.from <= Math.max(MAX_RESTART_MS, to - from)) return outage;
   const failures = failedStarts(outage);
   const lateFailure: Diagnosed<ProblemFinding> = {
     ...joinFailure,
     from,
     to: failures.at(-1)?.at ?? to,
     count: Math.max(1, failures.length),
-    text: sentences(
-      t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
-      joinFailure.detail,
-    ),
+    sentences: [t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase), joinFailure.detail],
   };
   return { ...stop, lateFailure };
 }

@@ -91,10 +91,7 @@ export function fromEndReports(
           fix,
           repair,
           prevention,
-          text:
-            detail === undefined
-              ? serverSentence(name, verbPhrase)
-              : t('{0} {1}', serverSentence(name, verbPhrase), detail),
+          sentences: [serverSentence(name, verbPhrase), detail],
           from,
           to,
           // Reports within 5 s of each other are about the same exit.

@@ -1,4 +1,4 @@
-import type { Advice } from '../advice/step.ts';
+import type { Advice, Sentences } from '../advice/step.ts';
 import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
@@ -86,6 +86,8 @@ interface BaseFinding {
   readonly servers: readonly Server[];
   /** The cause in two or three words: `Disk full`. */
   readonly label: string;
+  /** `label` without its length, if it has one. Findings with the same one are counted together. */
+  readonly plainLabel?: string;
   /**
    * What to do or check next, built from the procedures in `advice/`. Called only for findings that are
    * shown.
@@ -148,6 +150,8 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   readonly text: string;
   /** Findings of one rule are counted together only if this is equal. */
   readonly variant?: string;
+  /** True if `label` says that the session expired. */
+  readonly namesExpiry?: true;
 }
 
 /** A cause that several outages share. */
@@ -162,8 +166,8 @@ export interface SharedFinding extends Finding {
 
 /** Harm or misconfiguration without an outage. Repeated occurrences are one problem with a count. */
 export interface ProblemFinding extends BaseFinding, Interval {
-  /** What is wrong, in whole sentences. */
-  readonly text: string;
+  /** What is wrong. The first sentence is the headline, and a summary adds the second. */
+  readonly sentences: Sentences;
   readonly count: number;
   /** True if only a part of large logs was counted. */
   readonly atLeast?: true;
@@ -176,7 +180,9 @@ export interface ProblemFinding extends BaseFinding, Interval {
   /** True if every occurrence is an event for other clients, as when a lock is released. */
   readonly affectsOthers?: true;
   /** Describes one of `occurrences`, if they differ in more than their time. */
-  readonly describeOccurrence?: (index: number) => Promise<Pick<ProblemFinding, 'text' | 'fix' | 'evidence'>>;
+  readonly describeOccurrence?: (
+    index: number,
+  ) => Promise<Pick<ProblemFinding, 'sentences' | 'fix' | 'evidence'>>;
 }
 
 /** A finding with the rule that made it. */

@@ -1,4 +1,3 @@
-import { sentences } from '../advice/step.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { reactionsIn } from '../facts/sessions/reactions.ts';
 import type { Span } from '../log/instant.ts';
@@ -13,14 +12,14 @@ export function withReactions(
 ): ProblemFinding {
   const { occurrences, describeOccurrence } = problem;
   const spansOf = (some: typeof lines): Span[] => some.map(({ at }) => ({ from: at, to: at }));
-  const extend = <Texts extends Pick<ProblemFinding, 'text' | 'evidence'>>(
+  const extend = <Texts extends Pick<ProblemFinding, 'sentences' | 'evidence'>>(
     texts: Texts,
     during: readonly Span[],
   ): Texts => {
     const reactions = reactionsIn(client, during, lost);
     return {
       ...texts,
-      text: sentences(texts.text, ...reactions.map(({ sentence }) => sentence)),
+      sentences: [...texts.sentences, ...reactions.map(({ sentence }) => sentence)],
       evidence: [...texts.evidence, ...reactions.map(({ evidence }) => evidence)],
     };
   };
@@ -29,8 +28,8 @@ export function withReactions(
     ...(client.reactions.length > 0 &&
       occurrences && {
         describeOccurrence: async (index) => {
-          const { text, fix, evidence } = (await describeOccurrence?.(index)) ?? problem;
-          return extend({ text, fix, evidence }, spansOf(occurrences.slice(index, index + 1)));
+          const { sentences, fix, evidence } = (await describeOccurrence?.(index)) ?? problem;
+          return extend({ sentences, fix, evidence }, spansOf(occurrences.slice(index, index + 1)));
         },
       }),
   };

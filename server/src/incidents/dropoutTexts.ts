@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Dropout } from '../facts/links/dropouts.ts';
 import type { LinkLine } from '../facts/links/linkLines.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
+import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
 
@@ -29,9 +30,20 @@ export function dropoutSentences(incident: DiagnosedIncident, simultaneous: read
     : sentences;
 }
 
-function oneServerSentences(name: string, { leaderLines, learnerLines }: Dropout): string[] {
-  if (learnerLines[0]?.kind === 'connect-failed')
-    return [t('{0} {1}.', name, t('could not connect to the leader'))];
+const failedToConnect = ({ learnerLines }: Dropout): boolean => learnerLines[0]?.kind === 'connect-failed';
+
+/** Whether all that the lines show is that one server dropped out. */
+export const isPlainDropout = ({ kind, primary, outages }: DiagnosedIncident): boolean =>
+  kind !== 'flapping' &&
+  outages.length === 1 &&
+  !primary.isOwnFault &&
+  isUnknownCause(primary.cause) &&
+  primary.lostConnections?.[0] !== undefined &&
+  !failedToConnect(primary.lostConnections[0]);
+
+function oneServerSentences(name: string, dropout: Dropout): string[] {
+  const { leaderLines, learnerLines } = dropout;
+  if (failedToConnect(dropout)) return [t('{0} {1}.', name, t('could not connect to the leader'))];
   const opening = t('{0} dropped out.', name);
   if (hasKind(leaderLines, 'timeout'))
     return [

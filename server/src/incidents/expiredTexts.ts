@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
 import { capitalised, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import { titleFrom } from '../protocol/title.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
-import { type IncidentTexts, joinSentences } from './incidentTexts.ts';
-import { labelWithServers, withAmount } from './titles.ts';
+import { effectFields, type IncidentTexts, joinSentences } from './incidentTexts.ts';
+import { titleWithServers } from './titles.ts';
 
 const texts = (...brief: string[]): Pick<IncidentTexts, 'words' | 'brief'> => ({
   words: joinSentences(brief),
@@ -30,11 +31,8 @@ export function expiredTexts({
         ),
         t('No server dropped out.'),
       ),
-      title: labelWithServers(withAmount(cause.label, formatDuration(cause.pause.to - cause.pause.from)), [
-        server,
-      ]),
-      label: cause.label,
-      effect: t('{0} sessions expired · no server dropped out', count),
+      ...titleWithServers(cause.label, [server], formatDuration(cause.pause.to - cause.pause.from)),
+      ...effectFields(t('{0} sessions expired', count), t('no server dropped out')),
     };
   const span = to - from < 1_000 ? t('within a second') : t('within {0}', formatDuration(to - from));
   return {
@@ -44,8 +42,7 @@ export function expiredTexts({
         : t('{0} sessions expired {1}.', count, span),
       t('Their clients {0}.', cause.verbPhrase),
     ),
-    title: t('{0} sessions expired', count),
-    label: t('Expired sessions'),
-    effect: wereAllServing ? t('{0} · all servers available', span) : span,
+    ...titleFrom(t('Expired sessions'), undefined, t('{0} sessions expired', count)),
+    ...effectFields(span, wereAllServing && t('all servers available')),
   };
 }

@@ -101,12 +101,14 @@ export function withoutRedundant(
 const servesLater = ({ server, to }: DiagnosedIncident['primary']): boolean =>
   server.periods.some((period) => period.from >= to && isServing(period));
 
-/** Says when the servers rejoined. `subject` names the server if only one was unavailable. */
+/** Says when the servers rejoined. `name` is that of the server if only one was unavailable. */
 export function recoveryImpact(
   incident: DiagnosedIncident,
-  subject: string | undefined,
+  name: string | undefined,
   cluster: Cluster,
+  isPronoun = false,
 ): Impact {
+  const subject = isPronoun && name !== undefined ? t('It') : name;
   const { kind, primary, outages, from, to } = incident;
   const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
   if (stillOut.length > 0) {
@@ -198,10 +200,9 @@ export function recoveryImpact(
     : {
         duration,
         short: t('rejoined after {0}', duration),
-        sentence:
-          subject === t('It')
-            ? t('It rejoined after {0}.', duration)
-            : t('{0} rejoined after {1}.', subject, duration),
+        sentence: isPronoun
+          ? t('It rejoined after {0}.', duration)
+          : t('{0} rejoined after {1}.', subject, duration),
       };
 }
 

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { presentSentences, type Sentences } from '../advice/step.ts';
 import { lateStartText } from '../diagnosis/lateStarts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
@@ -14,16 +15,26 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import type { Title } from '../protocol/title.ts';
 import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
-import { dropoutSentences } from './dropoutTexts.ts';
+import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
 import { quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
-import { labelWithServers, titleOf } from './titles.ts';
+import { titleOf, titleWithServers } from './titles.ts';
 
 /** The texts of an incident: its description, and its label and effect for a row of a list. */
 export type IncidentTexts = Pick<
   Incident,
-  'firstWasLeader' | 'words' | 'brief' | 'impact' | 'title' | 'effect' | 'label' | 'duration' | 'quorumKept'
+  | 'firstWasLeader'
+  | 'words'
+  | 'brief'
+  | 'impact'
+  | keyof Title
+  | 'effect'
+  | 'shortEffect'
+  | 'plainDropout'
+  | 'duration'
+  | 'quorumKept'
 >;
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
@@ -38,15 +49,14 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const { cause, outage } = mainCauseOf(incident);
   const repair = repairOf(cause, incident);
   const otherFaults = otherFaultSentences(incident);
-  const singleSubject =
+  const isOnlySubject =
     others.length === 0 &&
     !repair &&
     !primary.lostConnections &&
     outage === primary &&
-    cause.detail === undefined
-      ? t('It')
-      : capitalised(serverName(primary.server));
-  const recovery = recoveryImpact(incident, outageServers.length === 1 ? singleSubject : undefined, cluster);
+    cause.detail === undefined;
+  const name = outageServers.length === 1 ? capitalised(serverName(primary.server)) : undefined;
+  const recovery = recoveryImpact(incident, name, cluster, isOnlySubject);
   const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.lostConnections ? 0 : outageServers.length + stillOut.length;
@@ -79,15 +89,15 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       unknownText(isCauseUnknown, isEndUnknown),
     ]),
     impact: [...effects, ...impact],
-    title: titleOf(incident, similar),
-    label: cause.label,
+    ...titleOf(incident, similar),
+    ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
     ...(recovery.duration && { duration: recovery.duration }),
     ...(parts.some(({ isQuorumKept }) => isQuorumKept) && { quorumKept: true }),
-    effect: joinParts([
+    ...effectFields(
       quorum?.short,
       recovery.short,
-      affected > 1 ? t('{0} of {1} servers affected', affected, cluster.size) : undefined,
-    ]),
+      affected > 1 && t('{0} of {1} servers affected', affected, cluster.size),
+    ),
   };
 }
 
@@ -271,9 +281,8 @@ function restartSeriesTexts(
       ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step }))),
     ]),
     impact,
-    title: labelWithServers(label, fault?.servers ?? servers),
-    label,
-    effect: joinParts([quorum?.short, recovery?.short ?? t('took {0}', duration)]),
+    ...titleWithServers(label, fault?.servers ?? servers),
+    ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
   };
 }
 
@@ -283,7 +292,10 @@ const wasRestarted = (outage: DiagnosedOutage): boolean =>
 export const joinSentences = (sentences: readonly (string | undefined)[]): string =>
   sentences.filter((sentence) => sentence !== undefined).reduce((all, next) => t('{0} {1}', all, next));
 
-const joinParts = (parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
+export function effectFields(...all: Sentences): Pick<Incident, 'effect' | 'shortEffect'> {
+  const parts = presentSentences(all);
+  return { effect: parts.join(' · '), shortEffect: parts.slice(0, 2).join(t(', ')) };
+}
 
 function electionText(incident: DiagnosedIncident): string | undefined {
   const election = failedElection(incident);

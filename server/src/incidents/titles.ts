@@ -5,6 +5,7 @@ import { faultKey } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
+import { type Title, titleFrom } from '../protocol/title.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 
@@ -12,10 +13,10 @@ import { mainCauseOf } from './mainCause.ts';
  * Builds the title of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the outages of
  * other servers that failed in the same way.
  */
-export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): string {
+export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): Title {
   const { primary, kind, dropoutCount = 0 } = incident;
   const { cause, outage } = mainCauseOf(incident);
-  if (cause !== primary.cause) return labelWithServers(cause.label, [outage.server]);
+  if (cause !== primary.cause) return titleWithServers(cause.label, [outage.server]);
   // If learners in an excerpt dropped out together for an unknown cause, the title counts them all.
   const outages = primary.lostConnections && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const alsoFlapping = incident.outages.filter(
@@ -35,18 +36,19 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
           outages.map((other) => other.cause),
           true,
         );
-  return labelWithServers(
-    withAmount(cause.label, amount),
+  return titleWithServers(
+    cause.label,
     [...outages, ...alsoFlapping].map(({ server }) => server),
+    amount,
   );
 }
 
-/** Appends the servers to a label: `Packet loss · server 4`, `Rolling restart · 5 servers`. */
-export function labelWithServers(label: string, servers: readonly Server[]): string {
+/** Builds a title with a duration or count before any "(probably)": `Freeze 7 s (probably) · server 4`. */
+export function titleWithServers(label: string, servers: readonly Server[], amount = ''): Title {
   const [only, ...others] = new Set(servers);
-  return `${label} · ${only && others.length === 0 ? serverName(only) : t('{0} servers', others.length + 1)}`;
+  return titleFrom(
+    label,
+    only && others.length === 0 ? serverName(only) : t('{0} servers', others.length + 1),
+    amount === '' ? label : label.replace(/(?= \(|（|$)/, () => ` ${amount}`),
+  );
 }
-
-/** Inserts a duration or count into a label, before any "(probably)": `Freeze 7 s (probably)`. */
-export const withAmount = (label: string, amount: string): string =>
-  amount === '' ? label : label.replace(/(?= \(|（|$)/, () => ` ${amount}`);

@@ -29,6 +29,8 @@ export interface Explanation {
   readonly links?: readonly string[];
   /** The start and end of the event, if it has a duration. The hover converts both with the log's clock. */
   readonly eventPeriod?: { readonly start: Stamp; readonly end: Stamp };
+  /** How many rows come before those times. */
+  readonly rowsBeforeTimes?: number;
   /**
    * A time that the token states in another form than the log's timestamps, such as a JVM uptime. It is also
    * shown as a date and time.

@@ -102,7 +102,7 @@ export interface Correlation {
    * signals when to ask again.
    */
   membersPending?: true;
-  /** Present if the finding takes a search of large logs. `logLens.members` adds it. */
+  /** Present if the finding takes a search of large logs. `logLens/members` adds it. */
   findingPending?: true;
 }
 

@@ -1,8 +1,10 @@
+import { t } from '@vscode/l10n';
 import type { Change, Verdict } from './changes.ts';
 import type { IncidentLine } from './incidentLine.ts';
 import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { LogExtent, LogLineCount } from './logLines.ts';
+import type { Title } from './title.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
@@ -71,6 +73,16 @@ export const otherNotes = ({
 }: Pick<IncidentsAnswer, 'notes' | 'omissions'>): string[] =>
   notes.filter((note) => !omissions.includes(note));
 
+/** Formats `3 servers`, or `logs of 1 server` if the logs mention others, which the timeline also draws. */
+export function serverCountText({
+  servers,
+  ensembles,
+}: Pick<IncidentsAnswer, 'servers' | 'ensembles'>): string {
+  const count = servers === 1 ? t('1 server') : t('{0} servers', servers);
+  const known = ensembles.flatMap((ensemble) => ensemble.servers).filter(({ myid }) => myid !== undefined);
+  return servers > 0 && known.length > servers ? t('logs of {0}', count) : count;
+}
+
 /**
  * The impact of an incident or problem. From most to least serious: data lost or diverged, a server still
  * down, writes stopped, clients affected, a recurring cause, anything else, an orderly restart.
@@ -131,13 +143,17 @@ export interface CommonTrait {
 }
 
 /** A period in which servers of the cluster were unavailable, or many sessions were lost. */
-export interface Incident {
+export interface Incident extends Title {
   from: number;
   to: number;
   /** Present if it is still ongoing when the logs end. */
   open?: true;
   /** Present if writes are still impossible when the logs end. */
   writesStopped?: true;
+  /** When its server was started again, if that was long after the stop and `cause` is why that start failed. */
+  startFailedAt?: number;
+  /** Present if the logs show only that one server dropped out. */
+  plainDropout?: true;
   /** For `flapping`: how often its first server dropped out. */
   dropouts?: number;
   /**
@@ -199,15 +215,13 @@ export interface Incident {
     | { is: 'problem'; began: number; title: string };
   /** For a restart that is recorded in notes: the line that records it. */
   planned?: LineLocation;
-  /** A short label, cause first: `Full GC 15.7 s · server 4`. */
-  title: string;
-  /** The cause in `title`, without a length or count. */
-  label?: string;
   /** How long it lasted, if that is known: `about 8 s`. */
   duration?: string;
   quorumKept?: true;
   /** The impact, for the same row: `quorum kept · rejoined after 15.8 s`. */
   effect: string;
+  /** The first two parts of `effect`, as one phrase. */
+  shortEffect?: string;
   /** A few lines that prove it, in time order. */
   lines: IncidentLine[];
   /** In a report, for the findings of its summary: up to three unusual rows around it. */
@@ -225,7 +239,7 @@ export interface EnsembleName {
 }
 
 /** A fault that caused no outage. All its repeats count as one problem. */
-export interface Problem {
+export interface Problem extends Title {
   ensemble: string;
   from: number;
   to: number;
@@ -239,16 +253,14 @@ export interface Problem {
   cause: IncidentCause;
   /** What is wrong, in a sentence or two. */
   words: string;
-  /** The sentences for a summary, if they are not the first two of `words`. */
-  brief?: string[];
+  /** The sentences for a summary. The first is the headline. */
+  brief: string[];
   /** Present if a server stalled often, and for long enough to explain timeouts. */
   chronic?: true;
   /** The sentences of `words` that state the harm to clients, beyond a lost session. */
   clientImpact?: string[];
   /** Set for a client's failures, whose harm does not follow from their cause. */
   harm?: Harm;
-  /** A short label, cause first: `Too many connections · 10.4.1.7`. */
-  title: string;
   lines: IncidentLine[];
   /** As for an incident. */
   unusual?: UnusualRow[];
@@ -358,6 +370,8 @@ export interface Step {
   risk?: Risk;
   /** Set on the step whose script collects evidence of the next occurrence. It is shown once, at the end. */
   forNextTime?: true;
+  /** For a step that asks for the unusual lines: its words without the command, to be shown as a link. */
+  linkToUnusual?: string;
   /** The suspected cause that the step looks into. A recurrence that rules it out does not have the step. */
   suspect?: Suspect;
   /** The servers to do it on, in this order. */

@@ -1,5 +1,6 @@
 import type { IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
+import type { Title } from './title.ts';
 
 export interface SessionParams {
   /** The session id, in any form that ZooKeeper prints. */
@@ -47,16 +48,16 @@ export interface SessionAnswer {
 export type SessionOutcome = 'survived' | 'expired' | 'closed' | 'refused';
 
 /** A period in which a session had no working connection, or the end of the session. */
-export interface SessionDisruption {
+export interface SessionDisruption extends Title {
   from: number;
   to: number;
   outcome: SessionOutcome;
   /** The cause, described in one clause: `the client paused 56 s for GC`. */
   cause: IncidentCause;
-  /** A short label, cause first: `Client GC 56 s · broker-1`. */
-  title: string;
   /** What happened, in a few sentences. */
   words: string;
+  /** The first two of them. */
+  brief: string[];
   /** Sentences about the znodes that the expiry deleted, and which client took them over. */
   impact?: string[];
   /**
@@ -169,6 +170,8 @@ export interface ClientLane {
     expiredAt?: number;
     /** A short label: `Client GC 56 s`. */
     label: string;
+    /** The same without a length, if it has one. */
+    plainLabel?: string;
     /** The cause: `the client paused 56 s for GC`. */
     words: string;
     /** The line that shows the cause. */

@@ -1,4 +1,3 @@
-import { t } from '@vscode/l10n';
 import type { IncidentLine } from './incidentLine.ts';
 
 /** A time in which something was wrong, and the names of the servers that it involved. */
@@ -23,6 +22,8 @@ export interface UnusualRow {
   instant: number;
   /** What is unusual, in a word or two: `new`, `9 → 83,498`. */
   label: string;
+  /** Set if its line would be misread without the label. */
+  needsLabel?: true;
   /** Where it was logged: `servers 1 and 2`, `db1 postgresql`. */
   source: string;
   /** The source, the label and the first line. */
@@ -40,8 +41,7 @@ export interface UnusualRow {
 }
 
 /** Returns the label of a row if its line would be misread without it. */
-export const neededLabelOf = ({ label }: UnusualRow): string | undefined =>
-  label === t('new') || label === t('rare') ? undefined : label;
+export const neededLabelOf = ({ label, needsLabel }: UnusualRow): string | undefined => needsLabel && label;
 
 /** What is unusual in the logs. */
 export interface Unusual {

@@ -79,12 +79,14 @@ async function detectFile(file: string, settings: Settings, zones: KnownZones): 
   const supported = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
   const accepted = supported ?? detectGenericLog(head);
   const parts = supported?.dialect ? partsIn(head, { ...supported, dialect: supported.dialect }) : [];
+  const reason = accepted?.reason ?? specificRefusalOf(head);
   return {
     file,
     format: accepted?.format.id ?? null,
     confidence: accepted?.confidence ?? best?.confidence ?? 0,
     dialect: accepted?.dialect?.name ?? null,
-    reason: accepted?.reason ?? specificRefusalOf(head) ?? t('not recognised'),
+    reason: reason ?? t('not recognised'),
+    ...(reason === undefined && { lacksReason: true }),
     refusals: (supported ? others : best ? [best, ...others] : []).map(({ format, reason }) => ({
       format: format.id,
       reason,
@@ -205,10 +207,9 @@ function asText(detection: Detection): string {
     const refusalLines = refusals.map(
       (refusal) => `  ${t('not {0}: {1}', refusal.format, visibleText(refusal.reason))}\n`,
     );
-    const heading =
-      reason === t('not recognised')
-        ? t('{0}: not recognised', name)
-        : t('{0}: not recognised: {1}', name, visibleText(reason));
+    const heading = detection.lacksReason
+      ? t('{0}: not recognised', name)
+      : t('{0}: not recognised: {1}', name, visibleText(reason));
     return `${heading}\n${refusalLines.join('')}`;
   }
   if (dialect === null) return `${t('{0}: {1}: {2}', name, format, visibleText(reason))}\n`;

@@ -87,6 +87,8 @@ export interface Detection {
   confidence: number;
   dialect: string | null;
   reason: string;
+  /** Set if `reason` only says that it is not recognised. */
+  lacksReason?: true;
   /** Why other formats did not accept the file. */
   refusals: { format: string; reason: string }[];
   /** Notes on damage to the file, or on what it is used for. */

@@ -23,8 +23,14 @@ const causeOf = (id: string): IncidentCause => ({
   servers: [server],
   words: id,
 });
-const common = { from: 0, to: 1_000, ensemble: 'a', title: '', lines: [] };
-const problem = (id: string): Problem => ({ ...common, count: 1, cause: causeOf(id), words: `${id}.` });
+const common = { from: 0, to: 1_000, ensemble: 'a', title: '', label: '', lines: [] };
+const problem = (id: string): Problem => ({
+  ...common,
+  count: 1,
+  cause: causeOf(id),
+  words: `${id}.`,
+  brief: [`${id}.`],
+});
 const incident = (id: string, parts: Partial<Incident> = {}): Incident => ({
   ...common,
   kind: 'follower-lost',

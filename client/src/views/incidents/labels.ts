@@ -7,6 +7,7 @@ import {
   type Outage,
   dayText,
   offsetText,
+  serverCountText,
 } from '#protocol';
 import { countText, timeText } from '../labels.ts';
 import { type TimeFormat, timeFormatOf } from './branches.ts';
@@ -17,7 +18,7 @@ export function headingText(answer: IncidentsAnswer): string | undefined {
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
   return [
     findingCountText(answer, ' · '),
-    serverCountText(answer),
+    serversText(answer),
     servers + answer.incidents.length > 0 && timeRangeText(answer),
   ]
     .filter(Boolean)
@@ -26,10 +27,12 @@ export function headingText(answer: IncidentsAnswer): string | undefined {
 
 /** Formats `5 servers, 14 incidents`. */
 export const statusText = (answer: IncidentsAnswer): string =>
-  t('{0}, {1}', serverCountText(answer), findingCountText(answer, t(', ')).toLowerCase());
+  t('{0}, {1}', serversText(answer), findingCountText(answer, t(', ')).toLowerCase());
 
-const serverCountText = ({ servers, incidents, pending }: IncidentsAnswer): string =>
-  servers + incidents.length + pending.length === 0 ? t('no server log') : countText(servers, 'server');
+const serversText = (answer: IncidentsAnswer): string =>
+  answer.servers + answer.incidents.length + answer.pending.length === 0
+    ? t('no server log')
+    : serverCountText(answer);
 
 /** Formats `67×`, or `≥ 67×` if only a part of the logs was counted. */
 export const occurrencesText = ({

@@ -127,10 +127,10 @@ function nodeItem(node: Node): vscode.TreeItem {
     state: Collapsed,
   });
   item.id = idOf(node);
-  // The label leaves out a name that only repeats the id.
+  // The label has the address in place of the name, and leaves out a name that only repeats the id.
+  const { name, myid } = node;
   const labelHasName =
-    label.split(' · ').includes(node.name) ||
-    (node.myid !== undefined && memberLabel({ name: node.name, myid: node.myid }) === String(node.myid));
+    myid === undefined || (address ?? name) === name || memberLabel({ name, myid }) === String(myid);
   item.description = visibleText(
     [
       ...(labelHasName ? [] : [node.name]),

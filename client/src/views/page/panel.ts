@@ -140,7 +140,7 @@ export class IncidentPage implements vscode.Disposable {
   /** Displays a page. VS Code ignores unchanged HTML, so such an update keeps the scroll position. */
   #draw(page: EditorPage, bar: string): void {
     if (!this.#panel) return;
-    this.#panel.title = page.title.split(' = ', 1)[0] ?? '';
+    this.#panel.title = page.title;
     this.#panel.webview.html = pageDocument(page, bar, vscode.env.language);
   }
 }

@@ -32,14 +32,14 @@ function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
   match: BugMatch,
 ): Diagnosed<Result> {
   const { id, fixedIn, workaround } = match.bug;
-  const text = sentences(attribution(match), match.bug.summary());
+  const about = [attribution(match), match.bug.summary()];
+  const text = sentences(...about);
   const line = evidenceOf(match);
   const { fix, prevention } = finding;
   const added: Partial<Finding> = {
     knownBug: { id, fixedIn: [...fixedIn], words: text, at: lineLocationOf(line) },
-    // Only a problem has `count`. Its `text` is whole sentences, while other findings have `detail` for that.
-    ...('count' in finding
-      ? { text: sentences(finding.text, text) }
+    ...('sentences' in finding
+      ? { sentences: [...finding.sentences, ...about] }
       : { detail: sentences(finding.detail, text) }),
     evidence: [...finding.evidence, line],
     fix: (deployment, servers) => {

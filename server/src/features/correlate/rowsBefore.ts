@@ -49,7 +49,11 @@ export async function rowsBefore(
 }
 
 /** Chooses the events that are not folded, best first. Without a finding, there is no `partInFinding`. */
-function chooseOpen(bestFirst: readonly UnusualEvent[], start: number, partInFinding: ReturnType<typeof relatedPartFor> | undefined): UnusualEvent[] {
+function chooseOpen(
+  bestFirst: readonly UnusualEvent[],
+  start: number,
+  partInFinding: ReturnType<typeof relatedPartFor> | undefined,
+): UnusualEvent[] {
   const isRelated = ({ members: [{ all }] }: UnusualEvent): boolean =>
     all.some(({ relatedness }) => relatedness >= 1);
   const candidates = bestFirst.filter((event) => {

@@ -7,7 +7,7 @@ import { countDropouts } from './harm.ts';
 type Fault = NonNullable<Outage['fault']>;
 
 /** Returns the cause of each dropout in an incident. */
-export const faultsOf = ({ kind, cause, first, outages, title, label = title }: Incident): Fault[] =>
+export const faultsOf = ({ kind, cause, first, outages, label }: Incident): Fault[] =>
   kind === 'flapping' && outages[0]?.fault?.id === cause.id
     ? outages.flatMap(({ node, fault }) => (node === first.node && fault) || [])
     : [{ id: cause.id, kind: cause.kind, certainty: cause.certainty, label }];

@@ -5,6 +5,7 @@ import { lineLocationOf } from '../../facts/evidence.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident } from '../../protocol/incidents.ts';
+import { titleFrom } from '../../protocol/title.ts';
 import type { DatedChange } from '../../workspace/notedChanges.ts';
 import { paragraph } from './sentences.ts';
 
@@ -55,7 +56,7 @@ export function withPlannedRestarts(
 }
 
 function asPlanned(incident: Incident, note: DatedChange): Incident {
-  const { title, words, brief = [], cause, open } = incident;
+  const { subject, words, brief = [], cause, open } = incident;
   const planned = lineLocationOf(note);
   const isEpisode = isPlannedWork(incident);
   // A command on one host does not explain why several servers stopped together. A server that stays down
@@ -76,8 +77,7 @@ function asPlanned(incident: Incident, note: DatedChange): Incident {
     ...incident,
     planned,
     cause: withoutAdvice,
-    label,
-    title: label + title.slice(incident.label?.length),
+    ...titleFrom(label, subject),
     words: words.replace(guess, () => fact),
     brief: brief.map((sentence) => (sentence === guess ? fact : sentence)),
   };

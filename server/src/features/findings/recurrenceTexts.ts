@@ -14,11 +14,6 @@ import { countDropouts, longestOutageMs, onlyWitnessOf, writeStopMs } from './ha
 import { commonServersOf, distinctServers, failedServersOf, formatServers, hasServer } from './repeats.ts';
 import { formatRoughly, sentenceFields } from './sentences.ts';
 
-/** Matches the duration or count in a label: ` 7 s` in `Freeze 7 s (probably)`. */
-const AMOUNT = / \d[\d.]*(?:×| (?:ms|s|min|h)\b| [毫秒分小][秒钟时]?)/g;
-
-export const withoutAmount = (label: string): string => label.replace(AMOUNT, '');
-
 /** Incidents with the same cause on the same server. */
 export interface RepeatedIncidents {
   /** In time order. */
@@ -64,10 +59,9 @@ export function recurrenceTexts(
     .flatMap(faultsOf)
     .every(
       ({ id, label, certainty }) =>
-        id === cause.id && (label === (example.label ?? example.title) || certainty !== cause.certainty),
+        id === cause.id && (label === example.label || certainty !== cause.certainty),
     );
-  const label =
-    verdict ?? (areAlike || isUnknownCause(cause) ? (example.label ?? example.title) : generalLabel(cause));
+  const label = verdict ?? (areAlike || isUnknownCause(cause) ? example.label : generalLabel(cause));
   const common = host ? [host] : commonServersOf(incidents);
   const failed = distinctServers(incidents.flatMap(failedServersOf));
   const named = common.length > 0 ? common : failed;

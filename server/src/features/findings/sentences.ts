@@ -1,11 +1,5 @@
 import { t } from '@vscode/l10n';
 
-/** Matches the first sentence. Full stops inside a quotation do not end it. */
-const FIRST_SENTENCE = /^(?:“[^”]*”?|[^“.。]|\.(?! |$))*[.。]?/;
-
-/** Returns the headline of a text that a rule wrote as one message. All other texts carry theirs as a field. */
-export const firstSentence = (text: string): string => FIRST_SENTENCE.exec(text)?.[0] ?? text;
-
 /** Returns sentences both as a list and as a paragraph, without duplicates. */
 export function sentenceFields(all: readonly (string | false | undefined)[]): {
   words: string;

@@ -33,7 +33,7 @@ import {
   longestOutageText,
 } from './recurrenceTexts.ts';
 import { commonServersOf, formatServers, groupRepeats } from './repeats.ts';
-import { firstSentence, paragraph, sentenceFields } from './sentences.ts';
+import { paragraph, sentenceFields } from './sentences.ts';
 
 const MAX_ENTRIES = 3;
 
@@ -245,7 +245,7 @@ function withRepeats(
       (incident) => incident.brief?.[0] === sentences[0] && lengthText(incident) === lengthText(worst),
     );
   if (!isTwice || isPlannedWork(worst)) return [...sentences, repeatsText(worst, incidents) ?? ''];
-  return sentences[0] === t('{0} dropped out.', name)
+  return worst.plainDropout
     ? [t('{0} dropped out twice.', name), ...sentences.slice(1)]
     : [...sentences, t('This happened twice.')];
 }
@@ -268,15 +268,11 @@ function repeatsText(worst: Incident, incidents: readonly Incident[]): string | 
 }
 
 function problemCandidate(problem: Problem, index: number): SummaryCandidate {
-  const { words, brief, cause, clientImpact = [], count } = problem;
-  const headline = firstSentence(words);
+  const { brief, cause, clientImpact = [], count } = problem;
   const harm = harmOfProblem(problem);
   return {
     entry: {
-      ...sentenceFields([
-        ...(brief ?? [headline, firstSentence(words.slice(headline.length).trim())]),
-        ...clientImpact,
-      ]),
+      ...sentenceFields([...brief, ...clientImpact]),
       cause,
       harm,
       incidents: [],

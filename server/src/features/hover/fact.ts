@@ -34,7 +34,7 @@ export function explainFact(
   context: HoverContext,
 ): string {
   const { clock, dialect } = context;
-  const { rows, eventPeriod, at, series, ping } = explanation;
+  const { rows, rowsBeforeTimes = 0, eventPeriod, at, series, ping } = explanation;
   const isDated = dialect.timeBase === 'utc' || dialect.timeBase === 'local';
   const times: [string, string][] =
     eventPeriod && isDated
@@ -60,14 +60,7 @@ export function explainFact(
   const change = series && describeValueChange(series, line, context);
   const changes: [string, string][] = change === undefined ? [] : [[t('Change'), change]];
   const pingCard = ping && recordContext && explainPing(ping, recordContext.record, context);
-  // The meaning of a message is the main answer, so it comes before the times.
-  const meaningRowCount = rows[0]?.[0] === t('Meaning') ? 1 : 0;
-  const details: PopupRow[] = [
-    ...rows.slice(0, meaningRowCount),
-    ...times,
-    ...rows.slice(meaningRowCount),
-    ...changes,
-  ];
+  const details: PopupRow[] = [...rows.toSpliced(rowsBeforeTimes, 0, ...times), ...changes];
   return renderCard(
     { ...explanation, ...pingCard, rows: [...(pingCard?.rows ?? []), ...details] },
     context.popup,

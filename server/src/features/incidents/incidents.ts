@@ -7,6 +7,7 @@ import type { Omission } from '../../facts/omissions.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import { diagnosedHistory, partialHistoryNote } from '../../facts/znodes/transactionHistory.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
+import { lateStartOf } from '../../diagnosis/lateStarts.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
@@ -239,7 +240,8 @@ async function describeIncident(
   control: TaskControl,
 ): Promise<Incident> {
   const { kind, primary, outages, from, to, noWritesMs } = found;
-  const { cause, alsoSeen } = mainCauseOf(found);
+  const { cause, alsoSeen, outage: blamed } = mainCauseOf(found);
+  const startFailedAt = cause === blamed.joinFailure && lateStartOf(blamed);
   const stillOut = outages.flatMap(({ server, isOpen, isEndUnknown }) =>
     isOpen && !isEndUnknown ? server : [],
   );
@@ -261,6 +263,7 @@ async function describeIncident(
     ...(outages.some(({ isEndUnknown }) => isEndUnknown) ? { endUnknown: true as const } : {}),
     ...(found.isQuorumUnknown ? { quorumUnknown: true as const } : {}),
     ...(found.areWritesStopped && { writesStopped: true }),
+    ...(startFailedAt && { startFailedAt }),
     ...(found.dropoutCount !== undefined && { dropouts: found.dropoutCount }),
     kind,
     first: toProtocolName(primary.server),

@@ -10,6 +10,7 @@ import type { Span } from '../../log/instant.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
 import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
+import { titleIn } from '../../protocol/title.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { costliest, disruptionToIncident } from '../sessions/lineDisruption.ts';
 import { isShared, type Occasion, withOtherClients } from '../sessions/sharedLosses.ts';
@@ -132,7 +133,7 @@ async function nearestRun(
   );
   const [first, last, nearest] = [run[0], run.at(-1), all[index]];
   if (!first || !last || !nearest) return undefined;
-  const { text, fix, evidence } = (await finding.describeOccurrence?.(index)) ?? {
+  const { sentences, fix, evidence } = (await finding.describeOccurrence?.(index)) ?? {
     ...finding,
     evidence: finding.evidence.map((line) => {
       if (!line || start === 0 || !isSameLine(line, all[0])) return line;
@@ -143,7 +144,7 @@ async function nearestRun(
   const span = { from: first.at, to: last.at };
   const narrowed = {
     ...finding,
-    text,
+    sentences,
     fix,
     evidence,
     ...(starts.length > 1 && { ...span, count: run.length }),
@@ -173,15 +174,15 @@ const asIncident = ({
   atLeast,
   cause,
   words,
-  title,
   lines,
+  ...problem
 }: Problem): Incident => ({
   ensemble,
   from,
   to,
   cause,
   words,
-  title,
+  ...titleIn(problem),
   lines,
   kind: 'problem',
   first: cause.servers[0] ?? { node: lines[0]?.node ?? '' },

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
+import { presentSentences, sentences } from '../../advice/step.ts';
 import { diagnoseProblems } from '../../diagnosis/diagnose.ts';
 import {
   diagnoseExcerpts,
@@ -29,12 +29,13 @@ import {
 } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, serversWithCause } from '../../incidents/mainCause.ts';
-import { labelWithServers } from '../../incidents/titles.ts';
+import { titleWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Problem } from '../../protocol/incidents.ts';
+import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -248,15 +249,29 @@ export async function toProtocolProblem(
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Problem> {
-  const { from, to, count, label, subject, servers, evidence, longestStallMs = 0 } = problem;
+  const {
+    from,
+    to,
+    count,
+    label,
+    plainLabel = label,
+    subject,
+    servers,
+    evidence,
+    longestStallMs = 0,
+  } = problem;
   const client = clientOf(problem, cluster);
-  const words = sentences(problem.text, problem.repair?.text, whichClientText(client, cluster));
+  const all = presentSentences([
+    ...problem.sentences,
+    problem.repair?.text,
+    whichClientText(client, cluster),
+    problem.atLeast && t('There may be more, because only a part of the logs was counted.'),
+  ]);
+  const name = client && isUnnamedClient(client) ? undefined : subject;
   const title =
-    subject === undefined || (client && isUnnamedClient(client))
-      ? servers.length > 0
-        ? labelWithServers(label, servers)
-        : label
-      : `${label} · ${subject}`;
+    name === undefined && servers.length > 0
+      ? titleWithServers(label, servers)
+      : titleFrom(plainLabel, name, label);
   const lines = await readEvidence(evidence, cluster, control);
   return {
     ensemble: cluster.ensemble.name,
@@ -268,11 +283,10 @@ export async function toProtocolProblem(
     ...(count >= MIN_CHRONIC_COUNT &&
       servers.some(({ timeoutMs }) => longestStallMs >= timeoutMs / 2) && { chronic: true }),
     cause: await toProtocolCause(problem, cluster),
-    words: problem.atLeast
-      ? t('{0} There may be more, because only a part of the logs was counted.', words)
-      : words,
+    words: sentences(...all),
+    brief: all.slice(0, 2),
     ...(client && { harm: harmToClient(problem, count, harmsClients(problem)) }),
-    title,
+    ...title,
     lines,
   };
 }

@@ -1,5 +1,6 @@
 import { advise } from '../../advice/advise.ts';
 import { afterRepair } from '../../advice/repaired.ts';
+import { sentences } from '../../advice/step.ts';
 import type { Diagnosed, Finding, ProblemFinding } from '../../diagnosis/rule.ts';
 import { type Cluster, type Server } from '../../facts/cluster.ts';
 import { lineLocationOf } from '../../facts/evidence.ts';
@@ -20,7 +21,7 @@ export const toProtocolCause = async (
   stillOut: readonly Server[] = [],
 ): Promise<IncidentCause> => ({
   kind: cause.kind,
-  words: 'verbPhrase' in cause ? (cause.text ?? cause.verbPhrase) : cause.text,
+  words: 'sentences' in cause ? sentences(...cause.sentences) : (cause.text ?? cause.verbPhrase),
   ...decidingLine(cause),
   id: cause.id,
   certainty: cause.certainty,

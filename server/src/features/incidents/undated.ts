@@ -1,8 +1,10 @@
 import { t } from '@vscode/l10n';
+import { presentSentences, sentences } from '../../advice/step.ts';
+import { titleIn } from '../../protocol/title.ts';
 import { capitalised, serverName } from '../../facts/names.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
-import { labelWithServers } from '../../incidents/titles.ts';
+import { titleWithServers } from '../../incidents/titles.ts';
 import type { StandIn } from '../../log/format.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
@@ -136,9 +138,9 @@ export async function asProblem(incident: Incident, snapshot: Snapshot): Promise
   const sentence = main
     ? t('{0} {1}.', capitalised(serverName(main.outage.server)), main.cause.verbPhrase.replace(/\.$/, ''))
     : incident.title;
-  const words = main?.cause.detail === undefined ? sentence : t('{0} {1}', sentence, main.cause.detail);
-  const title = main ? labelWithServers(main.cause.label, [main.outage.server]) : incident.title;
-  return { ensemble, from, to, count: 1, cause, words, title, lines };
+  const brief = presentSentences([sentence, main?.cause.detail]);
+  const title = main ? titleWithServers(main.cause.label, [main.outage.server]) : titleIn(incident);
+  return { ensemble, from, to, count: 1, cause, words: sentences(...brief), brief, ...title, lines };
 }
 
 function withoutTimes(problem: Problem, { lines }: StandIn): Problem {

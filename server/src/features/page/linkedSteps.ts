@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { asLinkToUnusual } from '../../advice/unusual.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import { PAGE_COMMANDS, type PageSubject, pageTargetOf } from '../../protocol/page.ts';
@@ -40,7 +39,7 @@ function withLinks<Holder extends { readonly cause: IncidentCause }>(
   if (!finding || !first || 'undated' in finding) return holder;
   const { cause } = holder;
   const steps = (cause.steps ?? []).map((step): LinkedStep => {
-    const words = asLinkToUnusual(step.words);
+    const words = step.linkToUnusual;
     return words === undefined ? step : { words, link: linkToUnusual(pageTargetOf(first)) };
   });
   if ('kind' in finding && isUnknownCause(cause))

@@ -14,7 +14,6 @@ import type { Incident, IncidentCause, Problem, Recurrence, ServerName } from '.
 import { pageTargetOf } from '../../protocol/page.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { harmOfIncident, harmOfProblem, mostHarmful } from '../findings/harm.ts';
-import { withoutAmount } from '../findings/recurrenceTexts.ts';
 import { distinctServers, formatServers } from '../findings/repeats.ts';
 import type { Cell, OutputBlock } from './blocks.ts';
 import { numberOf, recurrenceTarget } from './findingBlocks.ts';
@@ -92,13 +91,7 @@ function verdictOn(
   const judged = (!('open' in finding) && recurrencesOf(findings).get(finding)) || finding;
   const series = isUnknownCause(judged.cause) && seriesOf(findings).get(finding);
   if (series) return { label: t('Dropped out'), cause: judged.cause, series };
-  return { label: withoutAmount(partsOf(finding).label), ...judged };
-}
-
-/** Splits a title into its label and whom it concerns. */
-function partsOf({ title }: Finding): { label: string; who: string } {
-  const [label = '', who = '', ...outcome] = title.split(' · ');
-  return { label: [label, ...outcome].join(t(', ')), who };
+  return { label: finding.label, ...judged };
 }
 
 /** Groups the findings into rows, the most serious first. What is ongoing has a row of its own. */
@@ -147,15 +140,16 @@ function rowOf(
   const firstOfRecurrence = incidents[recurrencesOf(findings).get(example)?.incidents[0] ?? -1];
   const { cause, host, label: common } = verdictOn(example, findings);
   const isUnknown = isIncident(example) && isUnknownCause(cause);
-  const label = all.length === 1 && countOf(example) === 1 ? partsOf(example).label : common;
+  const label = all.length === 1 && countOf(example) === 1 ? (example.fullLabel ?? example.label) : common;
   const isOfClient = !isIncident(example) && example.harm !== undefined && !namesClient(example.cause);
   const named = isUnknown ? t('{0}, cause unknown', label) : isOfClient ? t('Client: {0}', label) : label;
   const lossCount = own.filter((incident) => hasLostQuorum(incident, findings)).length;
   const loss = all.length > 1 ? t('{0}, quorum lost {1}×', named, lossCount) : t('{0}, quorum lost', named);
   const text = lossCount > 0 ? loss : named;
-  const times = all.flatMap((finding) =>
-    'undated' in finding ? [] : [finding.from, countOf(finding) > 1 ? finding.to : finding.from],
-  );
+  const times = all.flatMap((finding) => {
+    const from = (isIncident(finding) && finding.startFailedAt) || finding.from;
+    return 'undated' in finding ? [] : [from, countOf(finding) > 1 ? finding.to : from];
+  });
   const timeCell = (at: number): Cell => ({ time: times.length > 0 ? columnTime(findings, style)(at) : '' });
   return {
     name: `${text} ${number}`,
@@ -212,7 +206,7 @@ function witnessesOf(incidents: readonly Incident[]): string {
 }
 
 function subjectsOf(all: readonly Finding[]): string {
-  const names = [...new Set(all.map((finding) => partsOf(finding).who))];
+  const names = [...new Set(all.map(({ subject = '' }) => subject))];
   return (
     only(names) ??
     (all.every(({ cause }) => cause.servers.length > 0 && !isOfClients(cause))

@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Report } from '../../protocol/report.ts';
 import type { OutputBlock } from '../render/blocks.ts';
-import { withoutAmount } from '../findings/recurrenceTexts.ts';
 import type { OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_LISTED = 5;
@@ -13,7 +12,7 @@ export function clientSection(
 ): OutputBlock[] {
   const others = clients
     .map(({ name, disruptions }) => {
-      const clientProblems = problems.filter(({ words }) => words.startsWith(`${name} `));
+      const clientProblems = problems.filter(({ subject }) => subject === name);
       return {
         name,
         disruptions: disruptions.filter(
@@ -32,7 +31,7 @@ export function clientSection(
     { time: time(Math.min(...disruptions.map(({ from }) => from))) },
     String(disruptions.length),
     String(disruptions.filter(({ outcome }) => outcome === 'expired').length),
-    listFirstFew(disruptions.map(({ label }) => withoutAmount(label))),
+    listFirstFew(disruptions.map(({ label, plainLabel = label }) => plainLabel)),
     listFirstFew(
       incidents
         .filter((incident) => disruptions.some(({ from, to }) => from <= incident.to && to >= incident.from))

@@ -15,6 +15,7 @@ import {
 } from '../../incidents/disruptions.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
+import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -156,11 +157,12 @@ export async function toProtocolDisruption(
   { extent, isBrief }: { readonly extent?: string | undefined; readonly isBrief?: boolean } = {},
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client } = disruption;
-  const { id, kind, certainty, text, label, servers, knownBug, since = from } = cause;
+  const { id, kind, certainty, text, label, plainLabel = label, servers, knownBug, since = from } = cause;
   const { sentences, brief, impact, fix, ephemerals, evidence } = await describeDisruption(
     disruption,
     cluster,
   );
+  const all = isBrief ? brief : [...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact];
   const decidingLine = cause.evidence.find((line) => line !== undefined);
   return {
     from: Math.round(since),
@@ -176,10 +178,9 @@ export async function toProtocolDisruption(
       ...(await advise(fix, servers, cluster)),
       ...(knownBug && { knownBug }),
     },
-    title: client ? t('{0} · {1}', label, client.name) : label,
-    words: isBrief
-      ? joinSentences(...brief)
-      : joinSentences(...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact),
+    ...titleFrom(plainLabel, client?.name, label),
+    words: joinSentences(...all),
+    brief: all.slice(0, 2),
     ...(impact.length > 0 && {
       impact: impact.filter((text) => !isBrief || brief.includes(text)),
       ephemerals: [...ephemerals],

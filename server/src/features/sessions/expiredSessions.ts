@@ -21,6 +21,7 @@ import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
 import type { ClientLane, SessionDisruption } from '../../protocol/session.ts';
+import { type Title, titleFrom, titleIn } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -149,11 +150,14 @@ export async function disruptionProblems(
     const [group, count, occasion] = [occasions.flat(), occasions.length, occasions.at(-1) as Occasion];
     const [last] = occasion;
     const isTruncated = group.some(({ client }) => truncatedClients.has(client));
-    const { title, words, cause, lines, brief, ...span } = await describeLast(
-      occasions,
-      isTruncated,
-      cluster,
-    );
+    const {
+      from: lastFrom,
+      words,
+      cause,
+      lines,
+      brief,
+      ...described
+    } = await describeLast(occasions, isTruncated, cluster);
     const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
     const heldTwice = overlaps.find(Boolean);
     const sentencesOf = (disruptions: readonly Disruption[]): string[] => [
@@ -168,7 +172,7 @@ export async function disruptionProblems(
     const clientImpact = [...done, ...doneEarlier, ...(heldTwice ? [heldTwice] : [])];
     return {
       ensemble: cluster.ensemble.name,
-      from: group.length > 1 ? Math.min(span.from, enclosingSpan(group).from) : span.from,
+      from: group.length > 1 ? Math.min(lastFrom, enclosingSpan(group).from) : lastFrom,
       to: enclosingSpan(occasion).to,
       count,
       ...(isTruncated && { atLeast: true as const }),
@@ -185,8 +189,8 @@ export async function disruptionProblems(
         !overlaps[0] && heldTwice,
         ...doneEarlier,
       ),
-      ...(brief && { brief }),
-      title: last.outcome === 'expired' ? withExpiry(title, last) : title,
+      brief,
+      ...(last.outcome === 'expired' && !last.cause.namesExpiry ? withExpiry(described) : titleIn(described)),
       lines,
     };
   });
@@ -216,7 +220,7 @@ async function describeLast(
   occasions: readonly Occasion[],
   isTruncated: boolean,
   cluster: Cluster,
-): Promise<SessionDisruption & Pick<Problem, 'brief'>> {
+): Promise<SessionDisruption> {
   const occasion = occasions.at(-1) as Occasion;
   const [last] = occasion;
   const at = lossOf(last)?.event.at;
@@ -231,7 +235,9 @@ async function describeLast(
     const extent = countSentence(last, occasions, isTruncated, cluster);
     const own = await toProtocolDisruption(last, cluster, { extent });
     // A pause needs no witness.
-    return isClientPause(last.cause) ? own : { ...own, words: sentences(own.words, ...seen) };
+    return isClientPause(last.cause)
+      ? own
+      : { ...own, words: sentences(own.words, ...seen), brief: [...own.brief, ...seen].slice(0, 2) };
   }
   const shared = await withOtherClients(
     await toProtocolDisruption(last, cluster, { isBrief: true }),
@@ -244,8 +250,9 @@ async function describeLast(
   const lost = occasion.every(({ outcome }) => outcome === 'expired')
     ? t('{0} lost their sessions.', namesOf(occasion))
     : t('{0} lost their connections.', namesOf(occasion));
+  const opening = seen.length > 0 ? seen : [lost];
   const words = sentences(
-    ...(seen.length > 0 ? seen : [lost]),
+    ...opening,
     shared.words,
     occasions.length > 1 &&
       t('Clients lost their connections together {0} times, and this was the last.', occasions.length),
@@ -261,7 +268,9 @@ async function describeLast(
       ? t('Cause: {0}.', label)
       : t('{0}: {1}.', namesOf(members), label),
   );
-  return { ...shared, words, ...(causes.length > 0 && seen.length === 0 && { brief: [lost, ...causes] }) };
+  const brief =
+    causes.length > 0 && seen.length === 0 ? [lost, ...causes] : [...opening, ...shared.brief].slice(0, 2);
+  return { ...shared, words, brief };
 }
 
 /** Whether the cause of a disruption is at most a guess, so that a fault of the servers explains it better. */
@@ -298,8 +307,10 @@ const unsearchedNote = (): string =>
   );
 
 /** Adds "session expired" to a title that names only the cause and the client. */
-const withExpiry = (title: string, { cause }: DiagnosedDisruption): string =>
-  cause.label === t('Session expired') ? title : t('{0} · session expired', title);
+const withExpiry = ({ title, label, fullLabel = label, subject }: Title): Title => ({
+  ...titleFrom(t('{0}, session expired', label), subject, t('{0}, session expired', fullLabel)),
+  title: t('{0} · session expired', title),
+});
 
 /** Whether a lost connection adds nothing to a pause that the application reports itself. */
 const isSamePause = (cause: ExplainedSpan, disruption: DiagnosedDisruption): boolean =>
@@ -371,6 +382,7 @@ function toLaneEntry({
     ...(id !== undefined && { session: formatSessionId(id) }),
     ...(outcome === 'expired' && end && { expiredAt: end.at }),
     label: cause?.label ?? t('Not analysed'),
+    ...(cause?.plainLabel && { plainLabel: cause.plainLabel }),
     words:
       cause?.text ?? t('only the last {0} disruptions of a client are analysed here', MAX_DIAGNOSED_IN_LANE),
     ...(decidingLine && { at: { uri: decidingLine.uri, line: decidingLine.line } }),

@@ -176,6 +176,7 @@ export async function disruptionToIncident(
   const {
     outcome,
     ephemerals: [znode] = [],
+    brief: _,
     ...disruption
   } = await toProtocolDisruption(diagnosed, cluster, { isBrief: true });
   return {

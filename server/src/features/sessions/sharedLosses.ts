@@ -10,6 +10,7 @@ import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
+import { titleFrom } from '../../protocol/title.ts';
 
 /** The disruptions of one fault. The first one says most about it. */
 export type Occasion = readonly [DiagnosedDisruption, ...DiagnosedDisruption[]];
@@ -122,7 +123,7 @@ export async function withOtherClients<
   const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
   return {
     ...described,
-    title: t('{0} · {1}', cause.label, namesOf(occasion)),
+    ...titleFrom(cause.plainLabel ?? cause.label, namesOf(occasion), cause.label),
     words: sentences(
       described.words,
       expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),

@@ -52,6 +52,7 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
     kind: first.kind === 'writer' || first.message.template.kind === 'transaction' ? 'znode' : first.kind,
     instant: first.citations[0].at,
     label,
+    ...((first.number ?? (first.kind === 'rate' || first.kind === 'stopped')) && { needsLabel: true }),
     source,
     words: `${source} · ${label} · ${quoteLog(lines[0]?.text ?? '')}`,
     text: shortText(lines[0] as IncidentLine),
@@ -66,7 +67,17 @@ export function rowOfQuote(line: IncidentLine, snapshot: Snapshot): UnusualRow {
   const source = node === undefined ? snapshot.nameOf(uri) : formatServerList([{ node, myid }]);
   const label = t('quoted');
   const words = `${source} · ${label} · ${quoteLog(text)}`;
-  return { kind: 'rare', instant, label, source, words, text: shortText(line), count: 1, lines: [line] };
+  return {
+    kind: 'rare',
+    instant,
+    label,
+    needsLabel: true,
+    source,
+    words,
+    text: shortText(line),
+    count: 1,
+    lines: [line],
+  };
 }
 
 /** The extreme value of a number, and the other values of a setting, also in other logs. */

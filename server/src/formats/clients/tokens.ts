@@ -159,7 +159,13 @@ function inProgram(
       code === parsed.code && path?.test(parsed.path ?? '') !== false && near?.test(line) !== false,
   );
   if (fault)
-    return { start, explanation: toExplanation([fault.label(), fault.explain(parsed.path ?? parsed.text)]) };
+    return {
+      start,
+      explanation: toExplanation([
+        fault.label(),
+        fault.explain(parsed.path ?? parsed.text).reduce((all, next) => t('{0} {1}', all, next)),
+      ]),
+    };
   const reaction = reactionOf(program, parsed.reaction);
   const isLoss = /^(?:expir|not-connected|state-change)/.test(kindToExplain(parsed));
   // A start logs some reactions too.

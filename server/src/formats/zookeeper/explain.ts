@@ -33,7 +33,10 @@ export function explainMessage(
     ...(isVote && { remark: t('server {0} votes for server {1}', peerMyid, votedMyid) }),
     rows,
     ...(row.loggedAtEnd &&
-      typeof ms === 'number' && { eventPeriod: { start: stampAt(stamp - ms), end: stamp } }),
+      typeof ms === 'number' && {
+        eventPeriod: { start: stampAt(stamp - ms), end: stamp },
+        rowsBeforeTimes: 1,
+      }),
     ...(row.kind === 'ping-timed' &&
       typeof ms === 'number' && { ping: timedPing(ms, !row.loggedAtEnd, lines[0] ?? '') }),
   };

@@ -75,26 +75,26 @@ export const DATABASES: readonly Program[] = [
         code: 'SessionExpired',
         near: /XID overflow|xid equal to close_xid/,
         label: () => t('Request counter overflowed'),
-        explain: () =>
-          t(
-            "The client's request counter (XID) overflowed, so it ended its session to open a new one. That happens after about two billion requests, and is no fault of the servers.",
-          ),
+        explain: () => [
+          t("The client's request counter (XID) overflowed, so it ended its session to open a new one."),
+          t('That happens after about two billion requests, and is no fault of the servers.'),
+        ],
         fix: () => [t('Retry the queries that failed. If it happens often, send fewer and larger inserts.')],
       },
       {
         code: 'SessionExpired',
         near: /more optimal node/,
         label: () => t('Planned change of server'),
-        explain: () =>
-          t(
-            'ClickHouse ended its session on purpose, to move to a server that it prefers. That is no fault.',
-          ),
+        explain: () => [
+          t('ClickHouse ended its session on purpose, to move to a server that it prefers.'),
+          t('That is no fault.'),
+        ],
         fix: () => [t('Retry any queries that failed meanwhile.')],
       },
       {
         code: 'Exception',
         label: () => t('Client error'),
-        explain: (message) => t("ClickHouse's ZooKeeper client failed with {0}.", message),
+        explain: (message) => [t("ClickHouse's ZooKeeper client failed with {0}.", message)],
         fix: () => [
           t("Search ClickHouse's issues for that message, and read the servers' logs of that time."),
         ],

@@ -50,11 +50,10 @@ export const HADOOP: readonly Program[] = [
         path: /\/ActiveStandbyElectorLock$/,
         near: /create error/,
         label: () => t('Election znode missing'),
-        explain: (path) =>
-          t(
-            'The lock {0} could not be created, because its parent does not exist (NoNode). The parent was deleted, or ZooKeeper lost its data.',
-            path,
-          ),
+        explain: (path) => [
+          t('The lock {0} could not be created, because its parent does not exist (NoNode).', path),
+          t('The parent was deleted, or ZooKeeper lost its data.'),
+        ],
         fix: () => [
           t(
             'Find out who deleted the parent. For example, hdfs zkfc -formatZK deletes it and creates it again.',
@@ -93,10 +92,11 @@ export const HADOOP: readonly Program[] = [
         near: /STATE_STORE_FENCED|State-store fenced|RMStateStore has been fenced/,
         isInferred: true,
         label: () => t('ResourceManager fenced'),
-        explain: () =>
+        explain: () => [
           t(
             'The other ResourceManager probably took over, and fenced this one with the ACL of the state store (NoAuth).',
           ),
+        ],
         fix: () => [
           t('Leave the ACL as it is. It keeps two ResourceManagers from writing at once.'),
           t(

@@ -49,15 +49,22 @@ export const MESSAGING: readonly Program[] = [
         ownerId: /owner '(-?\w+)'/,
         explain: (path, owner) =>
           owner
-            ? t(
-                'The broker could not register, because a session of {1} owned {0} (NodeExists).',
-                path,
-                owner,
-              )
-            : t(
-                'The broker could not register, because another session still owned {0} (NodeExists). Either another broker has the same id, or this one restarted before its earlier session expired.',
-                path,
-              ),
+            ? [
+                t(
+                  'The broker could not register, because a session of {1} owned {0} (NodeExists).',
+                  path,
+                  owner,
+                ),
+              ]
+            : [
+                t(
+                  'The broker could not register, because another session still owned {0} (NodeExists).',
+                  path,
+                ),
+                t(
+                  'Either another broker has the same id, or this one restarted before its earlier session expired.',
+                ),
+              ],
         fix: (owner) => [
           owner
             ? t(
@@ -75,10 +82,12 @@ export const MESSAGING: readonly Program[] = [
       {
         code: 'InconsistentClusterId',
         label: () => t('Different cluster id'),
-        explain: () =>
+        explain: () => [
+          t('The cluster id in ZooKeeper is not the one that the broker has stored.'),
           t(
-            "The cluster id in ZooKeeper is not the one that the broker has stored. ZooKeeper lost its data, the connect string or chroot changed, or the broker has another cluster's disk.",
+            "ZooKeeper lost its data, the connect string or chroot changed, or the broker has another cluster's disk.",
           ),
+        ],
         fix: () => [
           t('Restart no broker that still runs. It may fail to start in the same way.'),
           t(

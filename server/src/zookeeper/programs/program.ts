@@ -66,7 +66,7 @@ export interface ProgramFault {
   readonly label: () => string;
   /** Its first group is the id of the session that owns the znode. */
   readonly ownerId?: RegExp;
-  /** Gets the path, or else the message, as a quotation. `owner` names another client that owns the znode. */
-  readonly explain: (quoted: string, owner?: string) => string;
+  /** Returns sentences. Gets the path, or else the message, as a quotation. `owner` names another client that owns the znode. */
+  readonly explain: (quoted: string, owner?: string) => readonly string[];
   readonly fix: (owner?: string) => readonly string[];
 }

@@ -3,7 +3,7 @@ import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { MAX_FAILED_REQUESTS } from '../../../log/clientEvent.ts';
 import type { ProblemFinding } from '../../rule.ts';
 
-export type ProblemTexts = Pick<ProblemFinding, 'label' | 'text' | 'fix'>;
+export type ProblemTexts = Pick<ProblemFinding, 'label' | 'plainLabel' | 'sentences' | 'fix'>;
 
 /**
  * Reports similar lines of a client's log as one problem, if there are any. The first line is quoted as

@@ -55,7 +55,7 @@ export const clientLost: Rule = {
   },
 };
 
-type SessionTexts = Pick<SessionFinding, 'label' | 'text' | 'detail' | 'fix'>;
+type SessionTexts = Pick<SessionFinding, 'label' | 'plainLabel' | 'namesExpiry' | 'text' | 'detail' | 'fix'>;
 
 function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): SessionTexts | undefined {
   if (loss.kind === 'read-timeout' || isStalledTransfer(loss))
@@ -65,6 +65,7 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   if (endWhileConnected(disruption))
     return {
       label: t('Session expired'),
+      namesExpiry: true,
       text: t('the servers ended it while the client was connected'),
       detail: t('The client noticed at once, so it was running then.'),
       fix: () =>
@@ -90,6 +91,7 @@ function describe(loss: ClientEvent, disruption: Disruption, cluster: Cluster): 
   if (loss.kind !== 'expired' && loss.kind !== 'expiry-injected') return undefined;
   return {
     label: t('Session expired'),
+    namesExpiry: true,
     // Curator may also reset a client that has just connected.
     text:
       disruption.client?.knownProgram?.endsSessionAtAnyError ||
@@ -166,6 +168,7 @@ function describeTimeout(
   const mayBePaused = !isSharedByHosts(disruption, cluster);
   return {
     label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Timed out'),
+    plainLabel: t('Timed out'),
     text: silentMs
       ? t('it timed out after {0} without an answer from its server', formatDuration(silentMs))
       : t('it timed out without an answer from its server'),

@@ -27,10 +27,13 @@ export const clientDeadlineExceeded: Rule = {
       const longest = formatDuration(delays.reduce((max, { ms = 0 }) => Math.max(max, ms), 0));
       return clientProblem(client, delays, t('the client runs again'), () => ({
         label: t('Client {0} late', longest),
-        text: t(
-          'The client ran {0} late: its process froze, its host was suspended, or its clock jumped.',
-          longest,
-        ),
+        plainLabel: t('Client late'),
+        sentences: [
+          t(
+            'The client ran {0} late: its process froze, its host was suspended, or its clock jumped.',
+            longest,
+          ),
+        ],
         fix: () =>
           t(
             "Check the system log of the client's host for a suspend or a clock step at that time, then for swapping and CPU throttling.",

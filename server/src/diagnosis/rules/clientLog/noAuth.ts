@@ -23,14 +23,14 @@ function deniedRequests(client: ClientLog, cluster: Cluster): Promise<ProblemFin
   const lines = client.notices.filter(({ code, fault }) => code === 'NoAuth' && !fault);
   return requestProblem({ client, lines, title: t('a request was denied') }, cluster, ({ path }, change) => ({
     label: t('Denied by an ACL'),
-    text: sentences(
+    sentences: [
       path
         ? t("An ACL denied the client's request for {0} (NoAuth).", quoteLog(path))
         : t("An ACL denied the client's request (NoAuth)."),
       change?.text,
       client.notices.some(({ kind }) => kind === 'sasl-not-configured') &&
         t('The client connected without SASL, because its SASL configuration failed.'),
-    ),
+    ],
     fix: () => [
       t(
         'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',

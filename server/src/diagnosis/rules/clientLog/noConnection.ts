@@ -86,10 +86,13 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
   if (isOnlyReported(lines, client))
     return clientProblem(client, lines, t('the application reports a failure'), ({ at, text }) => ({
       label: t('Reported by the application'),
-      text: t(
-        'The application reported {0}, but its ZooKeeper client logged no lost connection. A slow reply can cause that.',
-        quoteLog(text),
-      ),
+      sentences: [
+        t(
+          'The application reported {0}, but its ZooKeeper client logged no lost connection.',
+          quoteLog(text),
+        ),
+        t('A slow reply can cause that.'),
+      ],
       fix: () => [checkClientPauses(client), serverLogStep({ from: at, to: at }, cluster)],
     })).map((problem) => withReactions(problem, client));
   const connectString = all.findLast((line) => line.connectString)?.connectString;
@@ -118,7 +121,7 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
           : lines.every(isTimeout)
             ? t('Timed out')
             : t('No connection'),
-      text: sentences(
+      sentences: [
         hasExpired
           ? mayBeClosed
             ? t("The client's session had expired, or the application had closed it, as it does at shutdown.")
@@ -131,7 +134,7 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         connectString && t('Its connect string is {0}.', quoteLog(connectString)),
         t('These lines do not show why.'),
         isBack && t('A later attempt succeeded.'),
-      ),
+      ],
       fix: (deployment) => [
         isLost ? checkClientPauses(client) : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
         showClientLines(client) ??

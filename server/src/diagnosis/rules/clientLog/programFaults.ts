@@ -51,7 +51,7 @@ async function findFaults(
           const owner = otherOwner(fault.ownerId?.exec(text)?.[1] ?? change?.session, client, cluster);
           return {
             label: fault.label(),
-            text: sentences(fault.explain(quoteLog(path ?? text), owner), change?.text),
+            sentences: [...fault.explain(quoteLog(path ?? text), owner), change?.text],
             fix: () => fault.fix(owner),
           };
         },

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
+import type { Sentences } from '../../../advice/step.ts';
 import { errorCodeOf } from '../../../zookeeper/exceptions/errorCodes.ts';
 import { SECURITY_FAILURES } from '../../../zookeeper/exceptions/securityFailures.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
@@ -20,9 +20,9 @@ function textsOf(
   { code, path }: ClientNotice,
   change?: DescribedChange,
   wasSearched = false,
-): readonly [text: string, fix: string] | undefined {
+): readonly [sentences: Sentences, fix: string] | undefined {
   const { noKeytab } = SECURITY_FAILURES;
-  if (code === 'LoginFailed') return [t(noKeytab.meaning), t(noKeytab.check)];
+  if (code === 'LoginFailed') return [[t(noKeytab.meaning)], t(noKeytab.check)];
   const error = errorCodeOf(code);
   if (!error || OTHER_CODES.has(error.name)) return undefined;
   const summary = path
@@ -30,15 +30,14 @@ function textsOf(
     : t('A request failed with {0}.', error.name);
   if (!change && code === 'NoNode' && path && wasSearched)
     return [
-      sentences(summary, t(error.meaning)),
+      [summary, t(error.meaning)],
       t(
         'Check the path and the chroot in the connect string, and that the program which creates the znode is running.',
       ),
     ];
-  if (!change || code !== 'NoNode')
-    return [sentences(summary, change?.text, t(error.meaning)), t(error.check)];
+  if (!change || code !== 'NoNode') return [[summary, change?.text, t(error.meaning)], t(error.check)];
   return [
-    sentences(summary, change.text),
+    [summary, change.text],
     change.isTransient
       ? t(
           'Ephemeral and sequential znodes come and go. Check that the application expects this one to be gone.',
@@ -49,10 +48,12 @@ function textsOf(
   ];
 }
 
-const missingSaslTexts = (): readonly [text: string, fix: string] => [
-  t(
-    'The application reported an authentication failure, because the SASL configuration of its client failed.',
-  ),
+const missingSaslTexts = (): readonly [sentences: Sentences, fix: string] => [
+  [
+    t(
+      'The application reported an authentication failure, because the SASL configuration of its client failed.',
+    ),
+  ],
   t(
     "If the servers require SASL, correct the Client section of the JAAS file. Otherwise add -Dzookeeper.sasl.client=false to the JVM options of the client, or set ZOOKEEPER_SASL_ENABLED=false in Confluent's images.",
   ),
@@ -112,11 +113,11 @@ export const clientRequestFailed: Rule = {
         const { code = '' } = line;
         const lacksSasl =
           code === 'AuthFailed' && group.client.notices.some(({ kind }) => kind === 'sasl-not-configured');
-        const [text = '', fix] =
+        const [sentences = [], fix] =
           (lacksSasl ? missingSaslTexts() : textsOf(line, change, logs.length > 0)) ?? [];
         return {
           label: t('Request failed ({0})', code),
-          text,
+          sentences,
           fix: () => [fix, code === 'Unimplemented' && ttlStep],
         };
       }),

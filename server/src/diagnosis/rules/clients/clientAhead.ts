@@ -54,7 +54,7 @@ function describe(refusals: MessageGroup, isDataLost: boolean, isBack = false): 
     ...subject,
     certainty: 'proven',
     label: t('Client ahead of the server'),
-    text: sentences(
+    sentences: [
       t(
         '{0} refused {1}, because the client has seen a newer zxid ({2}) than the server has ({3}).',
         capitalised(formatServerList(refusals.servers)),
@@ -65,7 +65,7 @@ function describe(refusals: MessageGroup, isDataLost: boolean, isBack = false): 
       isBack
         ? t('A later start loaded that data again.')
         : t('The server probably lost its data, or the client comes from another ensemble.'),
-    ),
+    ],
     fix: () =>
       isBack
         ? t('Find out why the server started without its data.')

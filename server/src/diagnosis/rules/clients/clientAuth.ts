@@ -34,7 +34,9 @@ export const clientAuth: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Client authentication failed'),
-        text: t('{0} could not authenticate {1}.', capitalised(formatServerList(failures.servers)), names),
+        sentences: [
+          t('{0} could not authenticate {1}.', capitalised(formatServerList(failures.servers)), names),
+        ],
         fix: () => [fixFor(errorText), verifyLogsAreClean()],
       },
     ];

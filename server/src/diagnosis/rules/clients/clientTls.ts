@@ -44,11 +44,13 @@ export const clientTlsHandshake: Rule = {
         evidence: problemFields({ ...failures, first }, t('a TLS handshake with a client failed')).evidence,
         certainty: 'proven',
         label: t('Client TLS failed'),
-        text: t(
-          '{0} could not complete TLS handshakes with clients: {1}.',
-          capitalised(formatServerList(failures.servers)),
-          quoteLog(reason),
-        ),
+        sentences: [
+          t(
+            '{0} could not complete TLS handshakes with clients: {1}.',
+            capitalised(formatServerList(failures.servers)),
+            quoteLog(reason),
+          ),
+        ],
         fix: (deployment, servers) => [fixFor(reason, deployment, servers), verifyLogsAreClean()],
       },
     ];

@@ -40,10 +40,12 @@ export const clientWrongPort: Rule = {
         ...problemFields(plainOnTlsPort, t('a client used plain text on the TLS port')),
         certainty: 'proven',
         label: t('Plain text on the TLS port'),
-        text: t(
-          '{0} refused clients that used plain text on the TLS port.',
-          capitalised(formatServerList(plainOnTlsPort.servers)),
-        ),
+        sentences: [
+          t(
+            '{0} refused clients that used plain text on the TLS port.',
+            capitalised(formatServerList(plainOnTlsPort.servers)),
+          ),
+        ],
         fix: () => [
           t(
             'Restart the client with zookeeper.client.secure=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty and its stores. Or connect it to clientPort, unencrypted.',
@@ -66,11 +68,13 @@ export const clientWrongPort: Rule = {
         certainty: 'proven',
         label: t('TLS on the plain text port'),
         ...subject,
-        text: t(
-          '{0} refused {1}, which used TLS on the plain text port.',
-          capitalised(formatServerList(tlsOnPlainPort.servers)),
-          names,
-        ),
+        sentences: [
+          t(
+            '{0} refused {1}, which used TLS on the plain text port.',
+            capitalised(formatServerList(tlsOnPlainPort.servers)),
+            names,
+          ),
+        ],
         fix: securePortFix,
       });
     }

@@ -30,12 +30,14 @@ export const connectionsPerHost: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Too many connections'),
-        text: t(
-          '{0} refused connections from {1}, which had reached maxClientCnxns ({2}).',
-          capitalised(formatServerList(refusals.servers)),
-          names,
-          limitsOf(refusals),
-        ),
+        sentences: [
+          t(
+            '{0} refused connections from {1}, which had reached maxClientCnxns ({2}).',
+            capitalised(formatServerList(refusals.servers)),
+            names,
+            limitsOf(refusals),
+          ),
+        ],
         fix: (deployment) => [
           t(
             'Find the application on {0} that opens connections without closing them.',

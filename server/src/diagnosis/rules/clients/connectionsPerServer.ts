@@ -24,11 +24,13 @@ export const connectionsPerServer: Rule = {
         ...problemFields(refusals, t('a connection was refused')),
         certainty: 'proven',
         label: t('Too many connections'),
-        text: t(
-          '{0} refused clients at the limit of {1} connections (maxCnxns).',
-          capitalised(formatServerList(refusals.servers)),
-          limitsOf(refusals),
-        ),
+        sentences: [
+          t(
+            '{0} refused clients at the limit of {1} connections (maxCnxns).',
+            capitalised(formatServerList(refusals.servers)),
+            limitsOf(refusals),
+          ),
+        ],
         fix: (deployment, servers) => [
           listConnections(deployment, servers),
           t(

@@ -85,21 +85,16 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
     affectsOthers: true,
     describeOccurrence: (index) => describeDeletes(deletes.slice(index, index + 1), cluster),
     label: t('Ephemeral znode deleted'),
-    text:
+    sentences:
       deletes.length === 1
-        ? t(
-            '{0} deleted the ephemeral znode {1} of {2}. Its session was still open, so the owner may not have noticed.',
-            actor,
-            quoteLog(first.path),
-            owners,
-          )
-        : t(
-            '{0} deleted {1} ephemeral znodes of {2} under {3}. Their sessions were still open, so the owners may not have noticed.',
-            actor,
-            deletes.length,
-            owners,
-            places,
-          ),
+        ? [
+            t('{0} deleted the ephemeral znode {1} of {2}.', actor, quoteLog(first.path), owners),
+            t('Its session was still open, so the owner may not have noticed.'),
+          ]
+        : [
+            t('{0} deleted {1} ephemeral znodes of {2} under {3}.', actor, deletes.length, owners, places),
+            t('Their sessions were still open, so the owners may not have noticed.'),
+          ],
     evidence: [
       asEvidence(first.deletion, t('another session deleted it'), deletes.length),
       asEvidence(first.creation, t('the owner created the ephemeral znode')),

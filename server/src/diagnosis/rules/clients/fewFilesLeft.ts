@@ -29,12 +29,14 @@ export const fewFilesLeft: Rule = {
           certainty: 'proven',
           servers: [server],
           label: t('Few file descriptors left'),
-          text: t(
-            '{0} used {1} of {2} file descriptors when its metrics were collected.',
-            capitalised(name),
-            openFiles.value,
-            maxOpenFiles.value,
-          ),
+          sentences: [
+            t(
+              '{0} used {1} of {2} file descriptors when its metrics were collected.',
+              capitalised(name),
+              openFiles.value,
+              maxOpenFiles.value,
+            ),
+          ],
           fix: fileLimitFix,
           evidence: [quotedLine(openFiles, t('open files'), { server })],
         };

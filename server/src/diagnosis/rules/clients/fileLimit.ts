@@ -40,12 +40,14 @@ export const fileLimit: Rule = {
         ...problemFields(errors, t('{0} reached its limit of open files', serverName(errors.first.server))),
         certainty: 'proven',
         label: t('Too many open files'),
-        text: errors.all.some((error) => isRefusedClient(error) || /accept/i.test(error.text))
-          ? t(
-              '{0} reached the limit of open files, and could not accept new connections.',
-              capitalised(names),
-            )
-          : t('{0} reached the limit of open files.', capitalised(names)),
+        sentences: [
+          errors.all.some((error) => isRefusedClient(error) || /accept/i.test(error.text))
+            ? t(
+                '{0} reached the limit of open files, and could not accept new connections.',
+                capitalised(names),
+              )
+            : t('{0} reached the limit of open files.', capitalised(names)),
+        ],
         fix: fileLimitFix,
       },
     ];

@@ -63,17 +63,11 @@ export const overload: Rule = {
             certainty: mayBeDisk ? 'possible' : 'likely',
             servers: [server],
             label: t('Overload'),
-            text: client
-              ? t(
-                  '{0} {1}',
-                  text,
-                  t(
-                    '{0}% of the queued requests came from {1}.',
-                    Math.round(100 * client.value),
-                    client.host,
-                  ),
-                )
-              : text,
+            sentences: [
+              text,
+              client &&
+                t('{0}% of the queued requests came from {1}.', Math.round(100 * client.value), client.host),
+            ],
             fix: (deployment) => [
               client
                 ? t('Limit the request rate of the client on {0}.', client.host)

@@ -41,9 +41,11 @@ function describeQuota(refusals: MessageGroup): ProblemFinding {
     certainty: 'proven',
     subject: path,
     label: t('Quota exceeded'),
-    text: isCount
-      ? t('Writes under {0} were refused at its hard quota of {1} znodes.', quoteLog(path), limit)
-      : t('Writes under {0} were refused at its hard quota of {1} bytes.', quoteLog(path), limit),
+    sentences: [
+      isCount
+        ? t('Writes under {0} were refused at its hard quota of {1} znodes.', quoteLog(path), limit)
+        : t('Writes under {0} were refused at its hard quota of {1} bytes.', quoteLog(path), limit),
+    ],
     fix: (deployment, servers) => [
       {
         text: t('Compare the quota of {0} with its usage.', quoteLog(path)),

@@ -36,12 +36,14 @@ export const requestTooLarge: Rule = {
         ...subject,
         certainty: 'proven',
         label: t('Request too large'),
-        text: t(
-          '{0} disconnected {1}, because a request of {2} bytes exceeded jute.maxbuffer.',
-          capitalised(formatServerList(refusals.servers)),
-          names,
-          bytes,
-        ),
+        sentences: [
+          t(
+            '{0} disconnected {1}, because a request of {2} bytes exceeded jute.maxbuffer.',
+            capitalised(formatServerList(refusals.servers)),
+            names,
+            bytes,
+          ),
+        ],
         fix: requestTooLargeFix(bytes),
       },
     ];

@@ -31,7 +31,7 @@ export const steadyExpiries: Rule = {
         certainty: 'proven',
         servers: [],
         label: t('Sessions expire steadily'),
-        text: t('Sessions kept expiring, typically {0} per minute.', rates[rates.length >> 1] ?? 0),
+        sentences: [t('Sessions kept expiring, typically {0} per minute.', rates[rates.length >> 1] ?? 0)],
         fix: () => [
           {
             text: t('Find the clients of these sessions.'),

@@ -39,7 +39,7 @@ export const clockStep: Rule = {
         certainty: isProven ? 'proven' : 'likely',
         servers: [server],
         label: t('Clock step'),
-        text: [stepSentence(first, name), effectSentence(first)].join(' '),
+        sentences: [stepSentence(first, name), effectSentence(first)],
         fix: () => [
           t(
             'Check NTP on the host of {0}, and let it slew the clock instead of stepping it (chrony: makestep only at boot; ntpd: -x). Remove ntpdate jobs and time sync by the hypervisor.',

@@ -37,19 +37,23 @@ export const dataDiverged: Rule = {
         certainty: 'proven',
         repair,
         label: t('Data diverged'),
-        text: repair
-          ? isSingleLearner
-            ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
-            : t('The data on {0} did not match the digests of earlier transactions.', names)
+        sentences: repair
+          ? [
+              isSingleLearner
+                ? t("The data of {0} had diverged from the leader's: their digests differed.", names)
+                : t('The data on {0} did not match the digests of earlier transactions.', names),
+            ]
           : isSingleLearner
-            ? t(
-                "The data of {0} has diverged from the leader's: their digests differ. Clients may read different data from different servers.",
-                names,
-              )
-            : t(
-                'The data on {0} does not match the digests that were recorded with its transactions.',
-                names,
-              ),
+            ? [
+                t("The data of {0} has diverged from the leader's: their digests differ.", names),
+                t('Clients may read different data from different servers.'),
+              ]
+            : [
+                t(
+                  'The data on {0} does not match the digests that were recorded with its transactions.',
+                  names,
+                ),
+              ],
         fix: (deployment) => reconcile(deployment),
         prevention: () =>
           t(

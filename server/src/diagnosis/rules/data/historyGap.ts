@@ -30,12 +30,8 @@ export const historyGap: Rule = {
     const gaps = await collectMessages(cluster, (server) => messagesOf(server, KINDS));
     const finding = gaps && (await findGap(gaps.first.server, { from: gaps.first.at, to: gaps.first.at }));
     if (!gaps || !finding) return [];
-    const text = t(
-      '{0} {1}',
-      serverSentence(serverName(gaps.first.server), finding.verbPhrase),
-      finding.detail ?? '',
-    );
-    return [{ ...finding, ...problemFields(gaps, finding.label), text }];
+    const sentences = [serverSentence(serverName(gaps.first.server), finding.verbPhrase), finding.detail];
+    return [{ ...finding, ...problemFields(gaps, finding.label), sentences }];
   },
 };
 

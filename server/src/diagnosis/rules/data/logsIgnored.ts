@@ -36,10 +36,9 @@ export const logsIgnored: Rule = {
         ...problemFields(starts, t('{0} found no snapshot', serverName(first.server))),
         certainty: 'likely',
         label: t('Started without data'),
-        text: t(
-          '{0} started without the data in the transaction logs.',
-          capitalised(formatServerList(servers)),
-        ),
+        sentences: [
+          t('{0} started without the data in the transaction logs.', capitalised(formatServerList(servers))),
+        ],
         fix: (deployment) => [
           t('Act at once: new writes can overwrite the old transaction log.'),
           restore(

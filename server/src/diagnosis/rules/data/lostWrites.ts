@@ -65,7 +65,7 @@ export const lostWrites: Rule = {
         count: Math.max(1, ownRollbacks.length),
         servers,
         label: t('Data lost'),
-        text: sentences(
+        sentences: [
           await explainLoss(main, changes.flat()[0]),
           rollbackText(main),
           main.source === 'own' &&
@@ -74,7 +74,7 @@ export const lostWrites: Rule = {
               '{0} then discarded the newer data to follow the leader.',
               capitalised(formatServerList(serversIn(truncated))),
             ),
-        ),
+        ],
         fix: (deployment) =>
           isBeforeEnsemble
             ? t(
@@ -223,13 +223,14 @@ async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefine
       count: 1,
       servers: cluster.servers,
       label: t('Data lost'),
-      text: sentences(
+      sentences: [
+        t('ZooKeeper probably lost all its data.'),
         t(
-          'ZooKeeper probably lost all its data. It started with an empty database, but a client had already seen zxid {0}.',
+          'It started with an empty database, but a client had already seen zxid {0}.',
           String(refusal.fields['clientZxid']),
         ),
         isTemporary(dataDir) && t('Its dataDir is in /tmp, which the system clears.'),
-      ),
+      ],
       fix: (deployment) => recover(deployment, 0n, [], true),
       evidence: [
         asEvidence(start, t('{0} found no data', serverName(start.server))),
@@ -252,13 +253,15 @@ async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {
       count: 1,
       servers: [server],
       label: t('Data lost'),
-      text: t(
-        '{0} discarded transactions that were possibly committed. It had reached zxid {1}, but the leader was elected with {2}, after {3} had lost or failed to load its data.',
-        capitalised(serverName(server)),
-        zxidOf(loser),
-        zxidOf(winner),
-        serverName(replaced),
-      ),
+      sentences: [
+        t('{0} discarded transactions that were possibly committed.', capitalised(serverName(server))),
+        t(
+          'It had reached zxid {0}, but the leader was elected with {1}, after {2} had lost or failed to load its data.',
+          zxidOf(loser),
+          zxidOf(winner),
+          serverName(replaced),
+        ),
+      ],
       fix: () => [
         t(
           'Copy version-2 on {0} to another disk now. Its transaction logs may still have those writes.',

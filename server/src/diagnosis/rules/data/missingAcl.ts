@@ -34,10 +34,10 @@ export const missingAcl: Rule = {
         ...problemFields(errors, t('an ACL was missing')),
         certainty: 'proven',
         label: t('Missing ACL'),
-        text: t(
-          'On {0}, a znode refers to an ACL that the database lacks. Requests for that znode fail there.',
-          names,
-        ),
+        sentences: [
+          t('On {0}, a znode refers to an ACL that the database lacks.', names),
+          t('Requests for that znode fail there.'),
+        ],
         fix: (deployment) =>
           reconcile(deployment, t('Go on only if that znode still fails on some servers, but not on all.')),
       },

@@ -75,26 +75,32 @@ export const slowFsync: ExcerptRule = {
         longestStallMs: ms,
         ...(isSample && { atLeast: true }),
         label: t('Slow fsync'),
-        text: isFew
-          ? t(
-              'Two fsyncs on {0} took up to {1}, possibly because its disk stalled.',
-              name,
-              formatDuration(ms),
-            )
-          : isDoubtful
-            ? t(
-                'At least {1} fsyncs on {0} took 1 s or more, possibly because its disk is slow. A process that gets too little CPU looks the same at level WARN.',
+        sentences: isFew
+          ? [
+              t(
+                'Two fsyncs on {0} took up to {1}, possibly because its disk stalled.',
                 name,
-                count,
-              )
-            : isSample
-              ? t('The disk of {0} is probably slow. At least {1} fsyncs took 1 s or more.', name, count)
-              : t(
-                  'The disk of {0} is probably slow. {1} fsyncs took 1 s or more, the longest {2}.',
-                  name,
+                formatDuration(ms),
+              ),
+            ]
+          : isDoubtful
+            ? [
+                t(
+                  'At least {0} fsyncs on {1} took 1 s or more, possibly because its disk is slow.',
                   count,
-                  formatDuration(ms),
+                  name,
                 ),
+                t('A process that gets too little CPU looks the same at level WARN.'),
+              ]
+            : isSample
+              ? [
+                  t('The disk of {0} is probably slow.', name),
+                  t('At least {0} fsyncs took 1 s or more.', count),
+                ]
+              : [
+                  t('The disk of {0} is probably slow.', name),
+                  t('{0} fsyncs took 1 s or more, the longest {1}.', count, formatDuration(ms)),
+                ],
         fix: isDoubtful ? diskOrCpuFix : slowDiskFix,
         evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, formatDuration(ms)), count)],
       });
@@ -115,12 +121,16 @@ export const slowFsync: ExcerptRule = {
       to: fsyncs.at(-1)?.at ?? longest.at,
       count: fsyncs.length,
       label: t('Slow fsync'),
-      text: t(
-        '{0} stalled for {1} in fsync, {2} because its disk is slow. It acknowledged no write meanwhile. A pause of the process would look the same.',
-        capitalised(name),
-        duration,
-        isLikely ? t('probably') : t('possibly'),
-      ),
+      sentences: [
+        t(
+          '{0} stalled for {1} in fsync, {2} because its disk is slow.',
+          capitalised(name),
+          duration,
+          isLikely ? t('probably') : t('possibly'),
+        ),
+        t('It acknowledged no write meanwhile.'),
+        t('A pause of the process would look the same.'),
+      ],
       fix: (deployment, servers) => [
         !isLikely &&
           t(

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Advice } from '../../../advice/step.ts';
-import { sentences } from '../../../advice/step.ts';
+import { type Sentences } from '../../../advice/step.ts';
 import { exceptionTexts, thrownIn } from '../../../zookeeper/exceptions/readException.ts';
 import { quotedLine, type RawLine } from '../../../facts/attachments/attachments.ts';
 import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
@@ -9,7 +9,7 @@ import { describeError } from '../../errorRule.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { searchForError } from '../exceptions/texts.ts';
 
-type Report = readonly [pattern: Pick<RegExp, 'test'>, label: string, summary: string, fix: Advice];
+type Report = readonly [pattern: Pick<RegExp, 'test'>, label: string, sentences: Sentences, fix: Advice];
 
 const addLog = (): string =>
   t(
@@ -20,23 +20,26 @@ const reports = (): readonly Report[] => [
   [
     /FAILED TO START/,
     t('Start failed'),
-    t('zkServer.sh found no running server right after the start. These lines do not show why.'),
+    [t('zkServer.sh found no running server right after the start.'), t('These lines do not show why.')],
     addLog,
   ],
   [
     /Error contacting service\. It is probably not running/,
     t('Not serving'),
-    t(
-      'zkServer.sh status got no Mode from the server. It prints this if the server is down, but also if it is running without a quorum. These lines do not show which.',
-    ),
+    [
+      t('zkServer.sh status got no Mode from the server.'),
+      t('It prints this if the server is down, but also if it is running without a quorum.'),
+      t('These lines do not show which.'),
+    ],
     () => [t('In an ensemble, start more than half of the servers before you ask for the status.'), addLog()],
   ],
   [
     /This ZooKeeper instance is not currently serving requests/,
     t('Not serving'),
-    t(
-      'The server was running, but not serving clients: it had no leader, or was still starting. These lines do not show why.',
-    ),
+    [
+      t('The server was running, but not serving clients: it had no leader, or was still starting.'),
+      t('These lines do not show why.'),
+    ],
     () => [
       t(
         'Check that more than half of the servers are running, and that they can reach the quorum and election ports in their server.N lines.',
@@ -47,9 +50,10 @@ const reports = (): readonly Report[] => [
   [
     /is not executed because it is not in the whitelist/,
     t('Command not allowed'),
-    t(
-      'The server is running, but does not allow that four-letter word. From 3.5.3, only srvr is allowed by default.',
-    ),
+    [
+      t('The server is running, but does not allow that four-letter word.'),
+      t('From 3.5.3, only srvr is allowed by default.'),
+    ],
     () =>
       t(
         'Send srvr instead, or add the word to 4lw.commands.whitelist in zoo.cfg. That takes effect at the next restart.',
@@ -58,7 +62,10 @@ const reports = (): readonly Report[] => [
   [
     /log4j:ERROR setFile/,
     t('Log file not opened'),
-    t('log4j could not open its log file. That does not stop ZooKeeper, but nothing is logged to that file.'),
+    [
+      t('log4j could not open its log file.'),
+      t('That does not stop ZooKeeper, but nothing is logged to that file.'),
+    ],
     () =>
       t(
         'Check the path in the error below that line, in the log4j configuration and ZOO_LOG_DIR, and that the user may write there.',
@@ -85,7 +92,7 @@ function errorAfterBanner(lines: readonly RawLine[]): Report | undefined {
   return [
     { test: (other) => other === text },
     t('Start failed'),
-    sentences(t('ZooKeeper probably did not start.'), describeError(thrown?.text ?? text), meaning),
+    [t('ZooKeeper probably did not start.'), describeError(thrown?.text ?? text), meaning],
     () => check ?? searchForError(),
   ];
 }
@@ -104,7 +111,7 @@ export const scriptReport: Rule = {
     return outputs.flatMap(({ lines, modified, isAboutZooKeeper }) =>
       [errorAfterBanner(lines), ...reports()]
         .filter((report) => report !== undefined)
-        .flatMap(([pattern, label, summary, fix]): ProblemFinding[] => {
+        .flatMap(([pattern, label, sentences, fix]): ProblemFinding[] => {
           const line = isAboutZooKeeper ? lines.find(({ text }) => pattern.test(text)) : undefined;
           if (!line) return [];
           const evidence = [quotedLine(line, label, {})];
@@ -113,7 +120,7 @@ export const scriptReport: Rule = {
               certainty: 'proven',
               servers: [],
               label,
-              text: summary,
+              sentences,
               fix,
               from: modified,
               to: modified,

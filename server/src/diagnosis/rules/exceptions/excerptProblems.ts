@@ -179,11 +179,11 @@ function describe(records: readonly FailedRecord[], excerpt: Excerpt): Diagnosed
     certainty: 'proven',
     servers: server && actor !== 'client' ? [server] : [],
     label: title,
-    text: sentences(
+    sentences: [
       serverSentence(nameOf(first, excerpt), failedPhrase(exception)),
       meaning ?? t('This exception is not known.'),
       recovery && t('A later attempt succeeded.'),
-    ),
+    ],
     fix: () => check ?? searchForException(exception),
     from: first.at,
     to: last.at,

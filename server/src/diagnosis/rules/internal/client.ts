@@ -31,9 +31,11 @@ export const clientError: Rule = {
         servers: [],
         subject: client.name,
         label: t('Client cannot connect'),
-        text: isUnnamedClient(client)
-          ? t('The client could not connect.')
-          : t('The client {0} could not connect.', client.name),
+        sentences: [
+          isUnnamedClient(client)
+            ? t('The client could not connect.')
+            : t('The client {0} could not connect.', client.name),
+        ],
         fix: () => undefined,
         from: line.at,
         to: line.at,

@@ -62,11 +62,13 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
           ...problemFields(lines, titleOf(server)),
           certainty: 'proven',
           label: label(),
-          text: t(
-            '{0} {1}',
-            serverSentence(serverName(server), verbPhrase()),
-            t('Until a restart, it may fail to rejoin after an election.'),
-          ),
+          sentences: [
+            t(
+              '{0} {1}',
+              serverSentence(serverName(server), verbPhrase()),
+              t('Until a restart, it may fail to rejoin after an election.'),
+            ),
+          ],
           fix: restartUnlessRestarted(lines.last),
         });
       }

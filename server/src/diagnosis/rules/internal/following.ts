@@ -47,11 +47,13 @@ export const followingError: Rule = {
         ...problemFields(errors, t('an attempt to follow the leader failed')),
         certainty: 'proven',
         label: t('Internal error'),
-        text: t(
-          '{0} {1}',
-          t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
-          describeError(withReason(errors.first).reason),
-        ),
+        sentences: [
+          t(
+            '{0} {1}',
+            t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
+            describeError(withReason(errors.first).reason),
+          ),
+        ],
         fix: searchIssueTracker,
       },
     ];

@@ -41,7 +41,13 @@ export const standalone: Rule = {
         'Split brain: {0} ran in standalone mode although it belongs to an ensemble.',
         serverName(server),
       );
-      problems.push({ ...finding, text, from: first.period.from, to: last.period.to, count: runs.length });
+      problems.push({
+        ...finding,
+        sentences: [text],
+        from: first.period.from,
+        to: last.period.to,
+        count: runs.length,
+      });
     }
     return problems.length > 0 ? problems : allStandalone(cluster);
   },
@@ -71,10 +77,12 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
       certainty: 'possible',
       servers,
       label: t('All servers standalone'),
-      text: t(
-        'Each of {0} ran standalone with its own data, possibly because zoo.cfg lacks the server.N lines.',
-        formatServerList(servers),
-      ),
+      sentences: [
+        t(
+          'Each of {0} ran standalone with its own data, possibly because zoo.cfg lacks the server.N lines.',
+          formatServerList(servers),
+        ),
+      ],
       fix: formEnsemble,
       evidence: await Promise.all(lines),
     },

@@ -60,7 +60,7 @@ export const heapFull: Rule = {
         ...(heap.beganEarlier && { atLeast: true }),
         ...(await repairByLargerHeap(heap.to, server, contents.filler)),
         label: t('Heap full'),
-        text: sentences(serverSentence(name, t('had almost no free heap')), heapDetail(heap), contents.text),
+        sentences: [serverSentence(name, t('had almost no free heap')), heapDetail(heap), contents.text],
         fix: (deployment) => growHeap(deployment, [server], heap.capacityMb, contents.filler),
         evidence: [heapEvidence(heap, name), contents.evidence],
       });

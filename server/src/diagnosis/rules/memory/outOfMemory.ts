@@ -84,7 +84,7 @@ export const outOfMemory: Rule = {
         evidence: [...fields.evidence, ...evidence],
         certainty: 'proven',
         ...texts,
-        text: t('{0} {1}', serverSentence(name, verbPhrase), detail ?? ''),
+        sentences: [serverSentence(name, verbPhrase), detail],
       });
     }
     return problems;

@@ -56,9 +56,11 @@ function findPauses(client: ClientLog): ProblemFinding[] {
     servers: [],
     subject: name,
     label: t('Application pause'),
-    text: longest.isGc
-      ? t('The JVM of {0} paused for {1} (GC).', who, duration)
-      : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
+    sentences: [
+      longest.isGc
+        ? t('The JVM of {0} paused for {1} (GC).', who, duration)
+        : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
+    ],
     fix: (deployment) => [
       t("Check the application's GC log, and whether its host swaps or is short of CPU."),
       nameSessionTimeout(client.knownProgram, deployment),

@@ -40,10 +40,14 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
       certainty: 'likely',
       servers: [server],
       label: t('CPU starvation'),
-      text: t(
-        'The process of {0} probably got too little CPU. It froze {1} times without a GC, for {2} in total.',
-        ...[name, pauses.length, formatDuration(totalMs(pauses))],
-      ),
+      sentences: [
+        t('The process of {0} probably got too little CPU.', name),
+        t(
+          'It froze {0} times without a GC, for {1} in total.',
+          pauses.length,
+          formatDuration(totalMs(pauses)),
+        ),
+      ],
       fix: () => [
         {
           text: t(

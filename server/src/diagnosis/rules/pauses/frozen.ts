@@ -85,7 +85,7 @@ export const frozen: ExcerptRule = {
       to: pause.at,
       count: 1,
       label: t('Freeze'),
-      text,
+      sentences: [text],
       fix: () =>
         t(
           'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',

@@ -46,7 +46,7 @@ export const gcPausesWithoutOutage: ExcerptRule = {
       to: pause.at,
       count: 1,
       label: t('GC pauses'),
-      text: t('A GC paused {0} for {1}.', name, duration),
+      sentences: [t('A GC paused {0} for {1}.', name, duration)],
       fix: (deployment) => [
         t(
           'Add the GC log of {0}. It shows whether the heap is full, the JVM gets no CPU, or the collector is too slow.',
@@ -75,13 +75,18 @@ async function findGcPauses(server: Server, cluster: Cluster): Promise<ProblemFi
       certainty: 'proven',
       servers: [server],
       label: t('GC pauses'),
-      text:
+      sentences:
         pauses.length === 1
-          ? t('A GC paused {0} for {1}. It kept its role.', name, duration)
-          : t(
-              'GC paused {0} {1} times, for {2} in total. The longest pause took {3}.',
-              ...[name, pauses.length, formatDuration(totalMs(pauses)), duration],
-            ),
+          ? [t('A GC paused {0} for {1}.', name, duration), t('It kept its role.')]
+          : [
+              t(
+                'GC paused {0} {1} times, for {2} in total.',
+                name,
+                pauses.length,
+                formatDuration(totalMs(pauses)),
+              ),
+              t('The longest pause took {0}.', duration),
+            ],
       fix: await gcFix(longest, cluster),
       evidence: [
         asEvidence(longest.location, t('{server} {did}', { server: name, did: verbPhrase }), pauses.length),

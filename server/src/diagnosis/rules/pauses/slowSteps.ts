@@ -38,8 +38,14 @@ export const slowSteps: ExcerptRule = {
     const [first, last] = [steps[0], steps.at(-1)];
     if (!first || !last) return undefined;
     const { verbPhrase, detail, ...finding } = describe(steps, server);
-    const text = sentences(serverSentence(serverName(server), verbPhrase), detail);
-    return { ...finding, text, from: first.before.at, to: last.after.at, count: steps.length };
+    const opening = serverSentence(serverName(server), verbPhrase);
+    return {
+      ...finding,
+      sentences: [opening, detail],
+      from: first.before.at,
+      to: last.after.at,
+      count: steps.length,
+    };
   },
 };
 

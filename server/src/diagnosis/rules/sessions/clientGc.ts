@@ -47,6 +47,7 @@ export const clientGc: Rule = {
       servers: [],
       since: pauses[0].from,
       label: t('Client GC {0}', formatDuration(ms)),
+      plainLabel: t('Client GC'),
       text:
         pauses.length === 1
           ? t('the client paused {0} for GC', formatDuration(ms))

@@ -60,7 +60,7 @@ export const clientSuspended: Rule = {
         () => ({
           certainty: 'likely',
           label: t('Client paused or frozen'),
-          text: sentences(t('The client lost its connection: {0}.', causeText(first)), gapText(first)),
+          sentences: [t('The client lost its connection: {0}.', causeText(first)), gapText(first)],
           fix,
         }),
       ).map((problem) => withReactions(problem, client, 'connection'));

@@ -45,6 +45,7 @@ export const serverPaused: Rule = {
       isEffect: true,
       servers: [server],
       label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
+      ...(cause === 'gc' && { plainLabel: t('Server GC') }),
       text,
       fix: () =>
         sentences(

@@ -34,15 +34,21 @@ export const slowStart: Rule = {
         () => ({
           certainty: isWithoutLogin ? 'likely' : 'possible',
           label: t('Slow name lookup'),
-          text: isWithoutLogin
-            ? t(
-                'The client waited {0} before it tried to connect, probably for a reverse DNS lookup. The application had no connection meanwhile.',
-                delay,
-              )
-            : t(
-                'The client waited {0} before it tried to connect, possibly for a reverse DNS lookup or a Kerberos login. The application had no connection meanwhile.',
-                delay,
-              ),
+          sentences: isWithoutLogin
+            ? [
+                t(
+                  'The client waited {0} before it tried to connect, probably for a reverse DNS lookup.',
+                  delay,
+                ),
+                t('The application had no connection meanwhile.'),
+              ]
+            : [
+                t(
+                  'The client waited {0} before it tried to connect, possibly for a reverse DNS lookup or a Kerberos login.',
+                  delay,
+                ),
+                t('The application had no connection meanwhile.'),
+              ],
           fix: () => [
             lookUpHosts(
               t("On the client's host, check how long a lookup of the server's address takes."),

@@ -33,7 +33,7 @@ export const deadlock: Rule = {
         from: at,
         to: at,
         count: 1,
-        text: t('{0} {1}.', capitalised(serverName(dump.server)), verbPhrase),
+        sentences: [t('{0} {1}.', capitalised(serverName(dump.server)), verbPhrase)],
       };
     });
   },

@@ -49,8 +49,8 @@ export const loggedError: ExcerptRule = {
     const error = await lastExplainedError(server, ALL_TIME);
     if (!error) return undefined;
     const { verbPhrase, ...finding } = describe(error);
-    const text = t('{0} {1}', serverSentence(serverName(server), verbPhrase), error.meaning);
-    return { ...finding, text, from: error.at, to: error.at, count: 1 };
+    const sentences = [serverSentence(serverName(server), verbPhrase), error.meaning];
+    return { ...finding, sentences, from: error.at, to: error.at, count: 1 };
   },
 };
 

@@ -86,10 +86,13 @@ export const notJoined: ExcerptRule = {
       ...problemFields(refusals, t('{0} turned a client away', name)),
       certainty: 'proven',
       label: t('Not serving'),
-      text: t(
-        '{0} was running, but not serving clients: it had no leader, or was still starting. These lines do not show why.',
-        capitalised(name),
-      ),
+      sentences: [
+        t(
+          '{0} was running, but not serving clients: it had no leader, or was still starting.',
+          capitalised(name),
+        ),
+        t('These lines do not show why.'),
+      ],
       fix: (deployment, servers) => [
         t(
           'Check that more than half of the servers are running, and that they can reach the quorum and election ports in their server.N lines.',

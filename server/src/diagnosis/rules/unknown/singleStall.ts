@@ -34,7 +34,7 @@ export function stallProblems(
   const text =
     stall.category === 'paused'
       ? t('{0} {1}.', capitalised(name), t('paused or froze for {0}', duration))
-      : t('An fsync on {0} took {1}. Its disk stalled, or the whole process paused.', name, duration);
+      : t('An fsync on {0} took {1}.', name, duration);
   return [
     {
       id: singleStall.id,
@@ -45,7 +45,7 @@ export function stallProblems(
       to: stall.at,
       count: 1,
       label: t('Stall'),
-      text,
+      sentences: [text, stall.category !== 'paused' && t('Its disk stalled, or the whole process paused.')],
       fix: () =>
         t(
           'Check the GC log of {0}, and its host for swapping, CPU throttling and a slow disk at that time.',

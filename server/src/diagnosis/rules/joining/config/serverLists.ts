@@ -152,7 +152,7 @@ export const serverLists: Rule = {
         count: 1,
         servers: outliers.map(({ server }) => server),
         label: t('Server lists differ'),
-        text: listsSentence(first, usual),
+        sentences: [listsSentence(first, usual)],
         fix,
         evidence: listsEvidence(first, usual),
       },

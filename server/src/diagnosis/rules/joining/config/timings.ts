@@ -34,13 +34,15 @@ export const timingsDiffer: Rule = {
         count: 1,
         servers: outliers.map(({ server }) => server),
         label: t('{0} differs', key),
-        text: t(
-          'The zoo.cfg of {0} sets {1}, but that of {2} sets {3}.',
-          serverName(first.server),
-          `${key}=${first.value}`,
-          serverName(usual.server),
-          `${key}=${usual.value}`,
-        ),
+        sentences: [
+          t(
+            'The zoo.cfg of {0} sets {1}, but that of {2} sets {3}.',
+            serverName(first.server),
+            `${key}=${first.value}`,
+            serverName(usual.server),
+            `${key}=${usual.value}`,
+          ),
+        ],
         fix: (deployment: Deployment, servers: readonly Server[]) => [
           changeSetting(deployment, servers, key, usual.value, {
             note: t('Otherwise the timeouts depend on which server is the leader.'),

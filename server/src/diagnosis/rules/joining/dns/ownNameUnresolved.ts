@@ -65,7 +65,13 @@ export const ownNameUnresolved: ExcerptRule = {
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
     const fix = fixFor(lastAddressIn(unresolved.last.text)?.name);
-    return { ...problemFields(unresolved, text), certainty: 'proven', label: t('DNS failure'), text, fix };
+    return {
+      ...problemFields(unresolved, text),
+      certainty: 'proven',
+      label: t('DNS failure'),
+      sentences: [text],
+      fix,
+    };
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;

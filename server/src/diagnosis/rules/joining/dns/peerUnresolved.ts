@@ -66,11 +66,14 @@ export const peerUnresolved: Rule = {
         ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('DNS failure'),
-        text: t(
-          '{0} could not resolve {1}, possibly because of a DNS fault. That peer may also have been down: a stopped pod has no DNS record.',
-          capitalised(serverName(server)),
-          host,
-        ),
+        sentences: [
+          t(
+            '{0} could not resolve {1}, possibly because of a DNS fault.',
+            capitalised(serverName(server)),
+            host,
+          ),
+          t('That peer may also have been down: a stopped pod has no DNS record.'),
+        ],
         fix: fixFor([host], false),
       },
     ];

@@ -38,13 +38,13 @@ export const clientOnElectionPort: Rule = {
         ...problemFields(lines, t('a connect request was read as a server id')),
         certainty: 'proven',
         label: t('Client on the election port'),
-        text: sentences(
+        sentences: [
           t(
             'A client connects to the election port of {0}, where it cannot get a session.',
             formatServerList(lines.servers),
           ),
           ip !== undefined && t('The last connection came from {0}.', ip),
-        ),
+        ],
         fix: () => [t('Put the client port (usually 2181) into the connect string of that client.')],
       },
     ];

@@ -70,11 +70,14 @@ export const electionBlocked: Rule = {
         ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
         label: t('Port {0} blocked', address.port),
-        text: t(
-          '{0} could not reach a peer at {1}, possibly because of a firewall. That host may also have been down, or have a new address.',
-          capitalised(serverName(server)),
-          showAddress(address),
-        ),
+        sentences: [
+          t(
+            '{0} could not reach a peer at {1}, possibly because of a firewall.',
+            capitalised(serverName(server)),
+            showAddress(address),
+          ),
+          t('That host may also have been down, or have a new address.'),
+        ],
         fix: openPortsFix(server, address),
       },
     ];

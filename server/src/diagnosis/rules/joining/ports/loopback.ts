@@ -108,11 +108,13 @@ export const loopback: ExcerptRule = {
       certainty:
         peers.length > 0 || (address.name !== undefined && !isLoopback(address.name)) ? 'likely' : 'possible',
       label: t('Listening on loopback'),
-      text: t(
-        '{0} cannot be reached by its peers. Its election port is bound to a loopback address ({1}), which works only if all servers are on one host.',
-        capitalised(name),
-        showAddress(address),
-      ),
+      sentences: [
+        t('{0} cannot be reached by its peers.', capitalised(name)),
+        t(
+          'Its election port is bound to a loopback address ({0}), which works only if all servers are on one host.',
+          showAddress(address),
+        ),
+      ],
       fix: (deployment, servers) => [
         editServerLines(
           deployment,

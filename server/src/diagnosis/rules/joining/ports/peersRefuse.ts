@@ -93,11 +93,14 @@ export const peersRefuse: ExcerptRule = {
       certainty: 'possible',
       servers: [],
       label: t('Peers not listening'),
-      text: t(
-        '{0} could not reach the election port of {1} (connection refused), possibly because ZooKeeper was not running there, or listened on another address. While servers start one after the other, this is normal.',
-        capitalised(name),
-        peers,
-      ),
+      sentences: [
+        t(
+          '{0} could not reach the election port of {1} (connection refused), possibly because ZooKeeper was not running there, or listened on another address.',
+          capitalised(name),
+          peers,
+        ),
+        t('While servers start one after the other, this is normal.'),
+      ],
       fix: () => [
         findListener(
           t(

@@ -39,10 +39,13 @@ export const secondStart: Rule = {
         ...problemFields(portConflicts, t('a second process failed to start')),
         certainty: 'likely',
         label: t('Second start'),
-        text: t(
-          'A second process failed to start, probably because {0} was already running. That does not interrupt the first process.',
-          formatServerList(portConflicts.servers),
-        ),
+        sentences: [
+          t(
+            'A second process failed to start, probably because {0} was already running.',
+            formatServerList(portConflicts.servers),
+          ),
+          t('That does not interrupt the first process.'),
+        ],
         fix: (deployment, servers) =>
           sendSrvr(
             deployment,

@@ -96,7 +96,7 @@ export const fipsMode: Rule = {
           servers: [],
           subject: client.name,
           label: t('FIPS mode forbids DIGEST-MD5'),
-          text: t('The client did not authenticate, because {0}.', reason()),
+          sentences: [t('The client did not authenticate, because {0}.', reason())],
           fix: clientFix,
           from: first.at,
           to: last.at,

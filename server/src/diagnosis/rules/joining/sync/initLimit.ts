@@ -121,10 +121,12 @@ export const initLimitExceeded: ExcerptRule = {
       ...problemFields(repeats, t('The sync ended on {0}', name)),
       certainty: 'possible',
       label: t('Sync exceeded initLimit'),
-      text: t(
-        '{0} timed out while the leader and its followers were joining, possibly because tickTime × initLimit is too short for them to load and sync their data.',
-        capitalised(name),
-      ),
+      sentences: [
+        t(
+          '{0} timed out while the leader and its followers were joining, possibly because tickTime × initLimit is too short for them to load and sync their data.',
+          capitalised(name),
+        ),
+      ],
       fix: (deployment) => [
         t(
           'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',

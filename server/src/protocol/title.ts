@@ -1,0 +1,24 @@
+/** The title of a finding, and its parts. */
+export interface Title {
+  /** Cause first: `Full GC 15.7 s · server 4`. */
+  title: string;
+  /** The cause without a length or count: `Full GC`. */
+  label: string;
+  /** The cause with its length or count, if the title has one: `Full GC 15.7 s`. */
+  fullLabel?: string;
+  /** Whom it concerns: `server 4`, `3 servers`, or the name of a client. */
+  subject?: string;
+}
+
+export const titleFrom = (label: string, subject?: string, fullLabel = label): Title => ({
+  title: subject ? `${fullLabel} · ${subject}` : fullLabel,
+  label,
+  ...(fullLabel !== label && { fullLabel }),
+  ...(subject && { subject }),
+});
+
+/** Takes the title of a finding. */
+export const titleIn = ({ title, label, fullLabel, subject }: Title): Title => ({
+  ...titleFrom(label, subject, fullLabel),
+  title,
+});
