@@ -96,14 +96,6 @@ export class Slices implements vscode.Disposable {
     return uri;
   }
 
-  /** Shows a line of a log in an open slice, or else in a new one. Returns undefined if the user cancels. */
-  async showLine(log: vscode.Uri, line: number, options: OpenOptions = {}): Promise<vscode.Uri | undefined> {
-    const tab = tabsOf(log).find(({ slice }) => slice && slice.fromLine <= line && line < slice.toLine);
-    const answer =
-      (tab && this.get(tab.uri)) ?? (await this.request({ source: log.toString(), at: { line } }));
-    return answer && this.show(answer, line, options);
-  }
-
   /** Loads a document and sets its language before it is shown. */
   async loadDocument(uri: vscode.Uri, languageId: string): Promise<void> {
     const document = await vscode.workspace.openTextDocument(uri);

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { SLICE_SCHEME, sourceUriOf, visibleText } from '#protocol';
+import { SLICE_SCHEME, sourceUriOf, visibleText, formatCount } from '#protocol';
 import { EARLIER, FILTER_LOGS, LATER, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
 import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../documents/slices.ts';
 
@@ -120,6 +120,5 @@ function watch(folder: string, check: (uris: readonly vscode.Uri[]) => void): vs
 
 const logOf = (slice: vscode.Uri): vscode.Uri => vscode.Uri.parse(sourceUriOf(slice.toString()));
 const baseName = (uri: vscode.Uri): string => path.posix.basename(uri.path);
-const formatCount = (count: number): string => count.toLocaleString('en-US');
 /** Escapes `$(name)`, which a lens would turn into an icon. */
 const escapeIcons = (text: string): string => visibleText(text).replaceAll('$(', '$ (');

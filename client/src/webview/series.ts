@@ -1,3 +1,4 @@
+import { DAY_MS } from '#protocol';
 import { countBefore } from './counts.ts';
 import { MARK_WIDTH, msPerPixel, plotLeft, type Viewport, xOf } from './layout.ts';
 import type { ChartLineModel, ChartModel } from './model.ts';
@@ -13,7 +14,6 @@ export interface PixelColumn {
 }
 
 const BAR_SECONDS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 10_800, 21_600, 43_200];
-const DAY_MS = 86_400_000;
 const MIN_BAR_PIXELS = 3;
 
 /** Returns the time that one bar covers: a round duration that is wide enough to see. */

@@ -1,11 +1,8 @@
 import { type ScaleTime, scaleUtc } from 'd3-scale';
 import { utcFormat } from 'd3-time-format';
-import { offsetText, type DisplayTimeZone } from '#protocol';
+import { offsetText, type DisplayTimeZone, DAY_MS, MINUTE_MS, SECOND_MS } from '#protocol';
 import { lengthOf, type TimeSpan } from './span.ts';
 
-const SECOND = 1_000;
-const MINUTE = 60 * SECOND;
-const DAY = 1_440 * MINUTE;
 const MIN_TICK_PIXELS = 70;
 
 const formats = {
@@ -43,14 +40,14 @@ export class TimeFormatter {
 
   /** A span in whole seconds, as a user would type it: `2026-11-23 08:15:05 UTC/2026-11-23 08:16:00 UTC`. */
   interval = ({ from, to }: TimeSpan): string =>
-    [Math.floor(from / SECOND) * SECOND, Math.ceil(to / SECOND) * SECOND]
+    [Math.floor(from / SECOND_MS) * SECOND_MS, Math.ceil(to / SECOND_MS) * SECOND_MS]
       .map((at) => `${this.day(at)} ${formats.seconds(this.#local(at))} ${this.offset(at)}`)
       .join('/');
 
   /** Returns round times in a span, for an axis of this width in pixels. */
   ticks(span: TimeSpan, width: number): Tick[] {
     const scaleAt = (minutes: number): ScaleTime<number, number> =>
-      scaleUtc().domain([span.from + minutes * MINUTE, span.to + minutes * MINUTE]);
+      scaleUtc().domain([span.from + minutes * MINUTE_MS, span.to + minutes * MINUTE_MS]);
     const scale = scaleAt(this.#minutes(span.from));
     const targetCount = Math.max(2, width / 110);
     // There is no tick step between one and five, so the nearer step may leave no room for the labels.
@@ -61,11 +58,11 @@ export class TimeFormatter {
     const ticks = scale.ticks(count);
     const step = ticks.length > 1 ? Number(ticks[1]) - Number(ticks[0]) : lengthOf(span);
     const format =
-      step < SECOND
+      step < SECOND_MS
         ? formats.milliseconds
-        : step < MINUTE
+        : step < MINUTE_MS
           ? formats.seconds
-          : step < DAY
+          : step < DAY_MS
             ? formats.minutes
             : formats.day;
     // Daylight saving time may change within the span, so each offset has its own ticks.
@@ -74,20 +71,20 @@ export class TimeFormatter {
       .flatMap((minutes) =>
         scaleAt(minutes)
           .ticks(count)
-          .map((tick) => Number(tick) - minutes * MINUTE)
+          .map((tick) => Number(tick) - minutes * MINUTE_MS)
           .filter((at) => this.#minutes(at) === minutes),
       )
       .sort((a, b) => a - b)
       .map((at) => {
         const local = this.#local(at);
         // Label midnight with the date.
-        const isMidnight = step >= MINUTE && Number(local) % DAY === 0;
+        const isMidnight = step >= MINUTE_MS && Number(local) % DAY_MS === 0;
         return { at, label: isMidnight ? formats.day(local) : format(local) };
       });
   }
 
   /** Returns the wall-clock time as a UTC date. */
-  #local = (instant: number): Date => new Date(instant + this.#minutes(instant) * MINUTE);
+  #local = (instant: number): Date => new Date(instant + this.#minutes(instant) * MINUTE_MS);
 
   #minutes(instant: number): number {
     const { offsets } = this.#zone;

@@ -1,4 +1,4 @@
-import { isExcerptName } from '../files/excerpts/excerptName.ts';
+import { isExcerptName } from '../protocol/excerptName.ts';
 import type { DataCopy } from '../files/znodes/dataCopy.ts';
 import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';

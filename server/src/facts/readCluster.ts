@@ -1,4 +1,4 @@
-import { isExcerptName } from '../files/excerpts/excerptName.ts';
+import { isExcerptName } from '../protocol/excerptName.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';

@@ -1,3 +1,4 @@
+import { LF } from '../log/ascii.ts';
 import { ATTACHMENT_FORMATS } from '../zookeeper/attachments.ts';
 import { plainText, withoutMargin } from '../log/copiedText.ts';
 import { findText } from '../reading/search/findText.ts';
@@ -21,7 +22,6 @@ const MAX_BYTES = 4 << 20;
 /** How many matching lines are kept. */
 const MAX_MATCHES = 10_000;
 const MAX_LINE_LENGTH = 8_000;
-const LF = 0x0a;
 
 type NumberedLine = Pick<RawLine, 'line' | 'text'>;
 

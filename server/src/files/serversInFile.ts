@@ -13,6 +13,7 @@ import {
   ServerAttribution,
   withoutBlankLines,
 } from '../formats/detect.ts';
+import { LF, SPACE } from '../log/ascii.ts';
 import { bisect } from '../log/bisect.ts';
 import type { Dialect, FileHead, LogPart } from '../log/format.ts';
 import { addTo } from '../log/listsBy.ts';
@@ -43,8 +44,6 @@ const WINDOW_BYTES = 4 << 10;
 const LINE_PREFIX_BYTES = 400;
 /** A compressed file with one of the logger's own names is not decompressed just to look for other servers. */
 const USUAL_NAME = /^(?:zookeeper|server)\.(?:log|out)|-server-|\d{4}-\d\d-\d\d/;
-const LF = 0x0a;
-const SPACE = 0x20;
 
 /**
  * Splits a server log that holds several servers' lines, interleaved or joined by `cat`. Empty for an ordinary

@@ -1,3 +1,5 @@
+import { ESCAPE } from '../log/ascii.ts';
+
 /** A line restored to its original form. */
 export interface RestoredLine {
   readonly text: string;
@@ -45,7 +47,6 @@ function columnsWithoutCodes(line: string): number[] {
   return columns;
 }
 
-const ESCAPE = 0x1b;
 const BLANKS = new Set<number | undefined>([0x09, 0x20]);
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 const encoder = new TextEncoder();

@@ -1,4 +1,5 @@
 import type { LocatedFact, RoleChange, Trait } from '../log/server.ts';
+import { ZONE_STEP_MS } from '../protocol/units.ts';
 
 /** When and on which host the server of one log ran. The times are the log's own timestamps. */
 export interface Activity {
@@ -26,8 +27,6 @@ const HOST_TRAITS: readonly Trait[] = ['host', 'election', 'client'];
 /** A shorter overlap may be a handover between two hosts whose clocks differ. */
 const MIN_OVERLAP_MS = 2_000;
 const MAX_COMPARED_CHANGES = 20;
-/** Time zones differ by multiples of this. */
-const ZONE_STEP_MS = 15 * 60_000;
 
 /** Summarises when and where a log's server ran. Undefined for a log without timestamps. */
 export function activityOf({ first, last, unread, facts, roleChanges }: LogSummary): Activity | undefined {

@@ -1,3 +1,4 @@
+import { DAY_MS, MINUTE_MS } from '../protocol/units.ts';
 import { type Stamp, stamp } from './instant.ts';
 import { isFixedZone, offsetChanges } from './offsetChanges.ts';
 
@@ -11,21 +12,18 @@ export interface Fold {
   readonly after: number;
 }
 
-const MINUTE = 60_000;
-const DAY = 86_400_000;
-
 /** Whether a time zone can have folds. A fixed offset cannot. */
 export const mayFold = (zone: string): boolean => !isFixedZone(zone);
 
 /** Finds the folds of a time zone that overlap the local times `[from, to]`, in time order. */
 export function foldsBetween(zone: string, from: Stamp, to: Stamp): Fold[] {
   if (!(from <= to)) return [];
-  return offsetChanges(zone, { from: from - DAY, to: to + DAY })
+  return offsetChanges(zone, { from: from - DAY_MS, to: to + DAY_MS })
     .map(({ at, before, after }) => ({
-      from: stamp(at + after * MINUTE),
-      to: stamp(at + before * MINUTE),
-      before: before * MINUTE,
-      after: after * MINUTE,
+      from: stamp(at + after * MINUTE_MS),
+      to: stamp(at + before * MINUTE_MS),
+      before: before * MINUTE_MS,
+      after: after * MINUTE_MS,
     }))
     .filter((fold) => fold.from < fold.to && fold.from <= to && fold.to > from);
 }

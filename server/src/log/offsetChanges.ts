@@ -1,8 +1,7 @@
+import { DAY_MS, MINUTE_MS } from '../protocol/units.ts';
 import type { Span } from './instant.ts';
 import { changesInName, type OffsetChange, offsetMinutes } from './zone.ts';
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 const WEEK_MS = 7 * DAY_MS;
 /** Limits a search to about 50 years, which no real log exceeds. */
 const MAX_SPAN_MS = 53 * 50 * WEEK_MS;

@@ -73,3 +73,7 @@ export function weightOf(level: Level | undefined): number {
       return 3;
   }
 }
+
+/** Whether a record is a warning, or worse. */
+export const isWarning = ({ level }: { readonly level?: LogRecord['level'] }): boolean =>
+  weightOf(level) >= weightOf('WARN');

@@ -1,3 +1,4 @@
+import { CR, LF, SPACE, ZERO } from '../log/ascii.ts';
 import type { Dialect, HeaderFinder } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import type { TableBuilder } from '../log/templates/table.ts';
@@ -7,10 +8,6 @@ import { byteOrderMark } from '../reading/text/lines.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 
 const CHUNK_BYTES = 256 << 10;
-const LF = 0x0a;
-const CR = 0x0d;
-const SPACE = 0x20;
-const ZERO = 0x30;
 /** The time of a header is within this many bytes. */
 const MAX_HEADER_BYTES = 400;
 const TIME = /\d:\d\d:(?=\d\d)/;

@@ -1,4 +1,5 @@
 // A new process may log anything before the line that announces its start. Those lines are its lead-in.
+import { LF } from '../log/ascii.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
@@ -20,7 +21,6 @@ export interface ProcessBoundary {
 const MAX_LEAD_IN_MS = 15_000;
 /** The classes that launch a server. They stand in for the main thread if the layout names no threads. */
 const LAUNCH_CLASSES = /^(?:ManagedUtil|QuorumPeerConfig|QuorumPeerMain|DatadirCleanupManager)$/;
-const LF = 0x0a;
 
 /**
  * Whether a record without a role change may be part of a lead-in. A new process has only its main thread, and

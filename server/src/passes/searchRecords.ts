@@ -1,3 +1,4 @@
+import { CR, LF, TAB } from '../log/ascii.ts';
 import { cached } from '../log/cached.ts';
 import type { Dialect, Section } from '../log/format.ts';
 import { type Stamp, stamp } from '../log/instant.ts';
@@ -251,8 +252,5 @@ export class FoundHeader {
   }
 }
 
-const TAB = 0x09;
-const LF = 0x0a;
-const CR = 0x0d;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });

@@ -3,9 +3,6 @@ import type { ListedFile } from './files.ts';
 import type { RecordLocation } from './recordLocation.ts';
 import type { UnreadFile } from './unread.ts';
 
-/** Asks how the servers' clocks differ. It has no parameters. */
-export type ClocksParams = Record<string, never>;
-
 export interface ClocksAnswer {
   /**
    * The clock that the others are measured against. Absent if the logs show no messages between two servers.

@@ -54,6 +54,7 @@ export { dayText, offsetText, zoneLabel } from './zoneTexts.ts';
 export { formatDelta, formatSpan, formatDuration } from './spans.ts';
 export type * from './methods.ts';
 export * from './page.ts';
+export * from './units.ts';
 export { stepText } from './steps.ts';
 export { visibleText } from './visibleText.ts';
 export { type PacketSelection, wiresharkFilter } from './wireshark.ts';

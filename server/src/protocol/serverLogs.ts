@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Correlation, LogHits } from './correlation.ts';
+import { isExcerptName } from './excerptName.ts';
 import type { LogWriter, MemberAt } from './member.ts';
 
 /** The logs of one server in a correlation. */
@@ -42,10 +43,7 @@ const hostOf = ({ name, myid }: MemberAt): string =>
   [`myid-${myid}`, t('server {0}', myid ?? '')].includes(name) ? '' : unlessPlaceholder(name);
 
 /** A row has its line in the notes, so a name that only repeats it adds nothing. */
-function unlessPlaceholder(name: string): string {
-  const line = /\d+/.exec(name)?.[0] ?? '';
-  return [t('server at line {0}', line), t('excerpt at line {0}', line)].includes(name) ? '' : name;
-}
+const unlessPlaceholder = (name: string): string => (isExcerptName(name) ? '' : name);
 
 const isServerLog = ({ format, client }: LogHits): boolean => format === 'zookeeper' && client === undefined;
 

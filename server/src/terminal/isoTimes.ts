@@ -1,7 +1,7 @@
 import type { Instant } from '../log/instant.ts';
 import { formatIso, offsetMinutes } from '../log/zone.ts';
+import { MINUTE_MS } from '../protocol/units.ts';
 
-const MINUTE = 60_000;
 /** The number of cached minutes. Logs jump back and forth between only a few. */
 const MAX_CACHED_MINUTES = 1_000;
 
@@ -18,17 +18,17 @@ export function createIsoFormatter(zone: string): (instant: Instant) => string {
   let last: MinuteAffixes | undefined;
   return (instant) => {
     const ms = Math.round(instant);
-    const minute = Math.floor(ms / MINUTE);
+    const minute = Math.floor(ms / MINUTE_MS);
     if (minute !== lastMinute) {
       if (!byMinute.has(minute)) {
         if (byMinute.size >= MAX_CACHED_MINUTES) byMinute.clear();
-        byMinute.set(minute, affixesOf(minute * MINUTE, zone));
+        byMinute.set(minute, affixesOf(minute * MINUTE_MS, zone));
       }
       lastMinute = minute;
       last = byMinute.get(minute);
     }
     if (last === undefined) return formatIso(instant, zone);
-    const msInMinute = ms - minute * MINUTE;
+    const msInMinute = ms - minute * MINUTE_MS;
     const second = Math.floor(msInMinute / 1000);
     return `${last.before}${TWO_DIGITS[second] ?? ''}.${THREE_DIGITS[msInMinute - second * 1000] ?? ''}${last.after}`;
   };
@@ -42,7 +42,7 @@ interface MinuteAffixes {
 
 function affixesOf(start: number, zone: string): MinuteAffixes | undefined {
   const offset = offsetMinutes(zone, start);
-  if (!Number.isInteger(offset) || offsetMinutes(zone, start + MINUTE - 1) !== offset) return undefined;
+  if (!Number.isInteger(offset) || offsetMinutes(zone, start + MINUTE_MS - 1) !== offset) return undefined;
   const [, before, after] = /^(.*:)00\.000(.*)$/.exec(formatIso(start as Instant, zone)) ?? [];
   return before === undefined || after === undefined ? undefined : { before, after };
 }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type LogFilter, type MergedLog, withoutHeader } from '#protocol';
+import { type LogFilter, type MergedLog, withoutHeader, formatCount } from '#protocol';
 import { conditionsOf, searchConditions, serverText, withTemplate } from './filters.ts';
 
 /** A row of the filter pick. What is checked is shown, or for a search, stays in force. */
@@ -15,8 +15,6 @@ export interface CheckBox {
   /** True if typing its label means this box, and no search. */
   readonly isName?: true;
 }
-
-const numberText = (count: number): string => count.toLocaleString('en');
 
 /** Lists all that the rows can be filtered by. `cursorTemplate` is the message of the cursor's record. */
 export function checkBoxesOf(filter: LogFilter, merged: MergedLog, cursorTemplate?: string): CheckBox[] {
@@ -86,7 +84,7 @@ function sourceBoxes(current: LogFilter, { sources, rows }: MergedLog, key: 'ser
     return {
       section: key === 'servers' ? t('servers') : t('logs'),
       label: group.label,
-      description: t('{0} of {1} records', numberText(group.shown), numberText(group.total)),
+      description: t('{0} of {1} records', formatCount(group.shown), formatCount(group.total)),
       isChecked,
       toggle,
       only: (filter) => ({ ...filter, [key]: [id], [notKey]: [] }),
@@ -126,7 +124,7 @@ function messageBoxes(
         list.filter((other) => !templates.includes(other));
       return {
         section: t('messages'),
-        label: count === 0 ? text : `${numberText(count)}×  ${text}`,
+        label: count === 0 ? text : `${formatCount(count)}×  ${text}`,
         description: '',
         isChecked,
         toggle: (filter) =>

@@ -11,6 +11,7 @@ import {
   type MergedSource,
   offsetText,
   type UndatedMatch,
+  formatCount,
 } from '#protocol';
 import { conditionsOf } from './filters.ts';
 
@@ -87,7 +88,7 @@ export function layOut(
   const moment = (at: number): string =>
     new Date(at + zoneOffsetMinutes * 60_000).toISOString().slice(0, 23).replace('T', ' ');
   const kept = rows.reduce((sum, { flood }) => sum + (flood?.count ?? 1), 0);
-  const counts = t('{0} of {1} records', kept.toLocaleString('en'), total.toLocaleString('en'));
+  const counts = t('{0} of {1} records', formatCount(kept), formatCount(total));
   const summary = [counts, ...conditionsOf(filter, sources).map(({ label }) => label)];
   const lines: DocumentLine[] = [];
   const remark = (text: string): void => void lines.push({ text: asciiPunctuation(text) });

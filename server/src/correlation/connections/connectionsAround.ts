@@ -5,6 +5,7 @@ import { cachedByKey } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Endpoint, isSameEndpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { type ConnectionSample, type MeasuredSockets, readSockets, type SocketQuery } from './readSockets.ts';
@@ -192,14 +193,12 @@ function joinSide(
   };
 }
 
-const SECOND = 1000;
-
 /** Lists the seconds of a window, aligned to an exported second. Empty if nothing was exported. */
 function secondsOf({ from, to }: Interval, exported: Instant | undefined): Instant[] {
   if (exported === undefined) return [];
   const seconds: Instant[] = [];
-  const first = exported + Math.ceil((from - exported) / SECOND) * SECOND;
-  for (let second = first; second <= to; second += SECOND) seconds.push(second as Instant);
+  const first = exported + Math.ceil((from - exported) / SECOND_MS) * SECOND_MS;
+  for (let second = first; second <= to; second += SECOND_MS) seconds.push(second as Instant);
   return seconds;
 }
 
@@ -208,7 +207,7 @@ function intervalsOf(seconds: readonly Instant[]): Interval[] {
   const intervals: { from: Instant; to: Instant }[] = [];
   for (const second of seconds) {
     const last = intervals.at(-1);
-    if (last && second - last.to <= SECOND) last.to = second;
+    if (last && second - last.to <= SECOND_MS) last.to = second;
     else intervals.push({ from: second, to: second });
   }
   return intervals;

@@ -1,4 +1,5 @@
 import type { LogFile } from '../../files/logFile.ts';
+import { LF } from '../../log/ascii.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { ConnectionValues, SocketSample } from '../../log/connection.ts';
 import {
@@ -11,6 +12,7 @@ import {
 import type { Dialect } from '../../log/format.ts';
 import { type Instant, type Interval, stamp as stampOf } from '../../log/instant.ts';
 import { portPattern } from '../../log/ports.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
@@ -18,7 +20,6 @@ import { isPrinted } from '../../reading/source/printedText.ts';
 import { linesWith } from '../../reading/text/lines.ts';
 import { MAX_BUSY_MS, type TaskControl } from '../../reading/yielder.ts';
 
-const SECOND = 1000;
 /** The limit on connections read for one endpoint. A client port may have thousands. */
 const MAX_SERIES = 200;
 /** The limit on text read for one query, which is a few tenths of a second of work. */
@@ -49,9 +50,9 @@ export async function readSockets(
   const { dialect } = log;
   if (!dialect.connections?.reader) return undefined;
   const timeIndex = await log.timeIndex(control);
-  const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND);
+  const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND_MS);
   const [from, to] = [toSecond(query.window.from), toSecond(query.window.to)];
-  const [fromStamp, toStamp] = [from * SECOND, to * SECOND + SECOND - 1];
+  const [fromStamp, toStamp] = [from * SECOND_MS, to * SECOND_MS + SECOND_MS - 1];
   const blocks = [...blocksWhere(timeIndex, (min, max) => min <= toStamp && max >= fromStamp)];
   if (blocks.length === 0) return undefined;
   const pivot = clock.toStamp(query.at);
@@ -68,7 +69,7 @@ export async function readSockets(
     wanted.sort((a, b) => distance(a) - distance(b) || a - b);
     await reader.readAll(source, wanted, control);
   });
-  const secondToInstant = (second: number): Instant => clock.toInstant(stampOf(second * SECOND));
+  const secondToInstant = (second: number): Instant => clock.toInstant(stampOf(second * SECOND_MS));
   return reader.result(secondToInstant);
 }
 
@@ -134,8 +135,8 @@ class SocketReader {
   }
 
   *#secondsOf(block: number): Generator<number> {
-    const first = Math.max(this.#span.from, Math.floor((this.#timeIndex.min[block] ?? Infinity) / SECOND));
-    const last = Math.min(this.#span.to, Math.floor((this.#timeIndex.max[block] ?? -Infinity) / SECOND));
+    const first = Math.max(this.#span.from, Math.floor((this.#timeIndex.min[block] ?? Infinity) / SECOND_MS));
+    const last = Math.min(this.#span.to, Math.floor((this.#timeIndex.max[block] ?? -Infinity) / SECOND_MS));
     for (let second = first; second <= last; second++) yield second;
   }
 
@@ -160,7 +161,7 @@ class SocketReader {
   }
 
   #add(sample: SocketSample): void {
-    const second = Math.floor(sample.stamp / SECOND);
+    const second = Math.floor(sample.stamp / SECOND_MS);
     const { local, peer, values } = sample;
     if (second < this.#span.from || second > this.#span.to) return;
     this.#exported.add(second);
@@ -208,7 +209,7 @@ class SocketReader {
     for (let start = 0, count = 0; start < bytes.length && uncheckedSeconds.size > 0; count++) {
       const lineFeed = bytes.indexOf(LF, start);
       const end = lineFeed < 0 ? bytes.length : lineFeed;
-      const second = Math.floor(finder.stampAt(bytes, start, end) / SECOND);
+      const second = Math.floor(finder.stampAt(bytes, start, end) / SECOND_MS);
       if (uncheckedSeconds.has(second)) {
         const sample = parseSample(decoder.decode(bytes.subarray(start, end)).replace(/\r$/, ''));
         if (sample) {
@@ -241,7 +242,6 @@ class SocketReader {
   }
 }
 
-const LF = 0x0a;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 

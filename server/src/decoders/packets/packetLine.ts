@@ -1,3 +1,4 @@
+import { SPACE, ZERO } from '../../log/ascii.ts';
 import type { FrameReader } from './frames.ts';
 import type { Flow } from './flows.ts';
 import type { PacketMessage } from './message.ts';
@@ -10,8 +11,6 @@ import { ACK, FIN, PSH, RST, type Segment, SYN } from './segment.ts';
 export const LINE_BYTES = 176;
 export const IPV6_LINE_BYTES = 232;
 
-const SPACE = 0x20;
-const ZERO = 0x30;
 const TIME_BYTES = '2026-12-18T00:50:09.109123Z '.length;
 const encoder = new TextEncoder();
 const ascii = (text: string): Uint8Array => encoder.encode(text);

@@ -1,14 +1,13 @@
 // tcpmon's data files are binary: a series of frames, each a sample of sockets, interfaces or host counters.
 // They are shown as text, which is generated ("printed") on demand, using the indexes built here.
 import type { Stamp } from '../../log/instant.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import { PRINTED_BLOCK_BYTES, type TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
 import { FramePrinter } from './framePrinter.ts';
 import { walkFrames } from './walkFrames.ts';
-
-const MS_PER_SECOND = 1000;
 
 /**
  * Maps the blocks of printed text to positions in a data file. Blocks are about 64 KiB, and start at a
@@ -89,7 +88,7 @@ class IndexColumns {
       const last = this.#blockOffsets.length - 1;
       if (last < 0 || this.#byteCount - (this.#blockOffsets[last] ?? 0) >= PRINTED_BLOCK_BYTES)
         this.#beginBlock(frame, offset + (parts.offsets[index] ?? 0));
-      this.#widenRange(second * MS_PER_SECOND);
+      this.#widenRange(second * SECOND_MS);
       this.#byteCount += parts.bytes[index] ?? 0;
       this.#lineCount += parts.lines[index] ?? 0;
     }
@@ -198,7 +197,7 @@ function rangeOf(files: readonly IndexedFile[]): TimeIndex['range'] {
   for (const { frames } of files.map(({ index }) => index))
     for (let frame = 0; frame < frames.count; frame++) {
       if ((frames.starts[frame] ?? 0) >= (frames.ends[frame] ?? 0)) continue;
-      const stamp = (frames.seconds[frame] ?? 0) * MS_PER_SECOND;
+      const stamp = (frames.seconds[frame] ?? 0) * SECOND_MS;
       if (stamp < range.min) range.min = stamp;
       if (stamp > range.max) range.max = stamp;
     }

@@ -1,3 +1,5 @@
+import { formatCount } from '../../protocol/units.ts';
+
 /** How many damaged sections are described individually. */
 const MAX_DESCRIBED = 4;
 
@@ -59,5 +61,3 @@ export class DamageNotes {
     else this.#omittedCount++;
   }
 }
-
-const formatCount = (value: number): string => value.toLocaleString('en-US');

@@ -1,4 +1,5 @@
 import type { Dialect } from '../../log/format.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import type { Block } from '../../reading/records/block.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { asLatin1, type PrintedText } from '../../reading/source/printedText.ts';
@@ -53,7 +54,7 @@ export class ExportText implements PrintedText {
 
   stampsIn(block: number): number[] {
     const stamps: number[] = [];
-    for (const { second } of this.#partsOf(block)) stamps.push(second * MS_PER_SECOND);
+    for (const { second } of this.#partsOf(block)) stamps.push(second * SECOND_MS);
     return stamps;
   }
 
@@ -168,5 +169,4 @@ interface FramePart {
   readonly beginsFrame: boolean;
 }
 
-const MS_PER_SECOND = 1000;
 const FILE_CHANGED = 'the file changed while it was being read';

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../protocol/units.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import type { ChangeLines } from './changeLines.ts';
 import { HostPrinter, InterfacePrinter } from './counterPrinters.ts';
@@ -16,7 +17,6 @@ const LAST_SECOND = 9_999_999_999;
 const SUFFIX_BYTES = 12;
 const SECOND_TAG = tagOf(1, VARINT);
 const ITEM_TAG = tagOf(3, LENGTH_DELIMITED);
-const MS_PER_SECOND = 1000;
 
 export const isPlausibleSecond = (second: number): boolean => second >= FIRST_SECOND && second <= LAST_SECOND;
 
@@ -187,7 +187,7 @@ export class FramePrinter {
     const suffix = bytesOf(` ${second}\n`);
     const printer = this.#printers[kind];
     await eachItem(bytes, kind, yielder, (reader, end) => {
-      printer.printChanges(reader, end, suffix, second * MS_PER_SECOND, into);
+      printer.printChanges(reader, end, suffix, second * SECOND_MS, into);
     });
   }
 }

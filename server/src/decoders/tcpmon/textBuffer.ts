@@ -1,5 +1,5 @@
-const ZERO = 48;
-const POINT = 46;
+import { POINT, ZERO } from '../../log/ascii.ts';
+
 const MICRO = 1_000_000;
 /** Above this, multiplying by a million loses too much precision for rounding. */
 const MAX_EXACT = 1e9;

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { formatCount } from '../../protocol/units.ts';
 
 /** How many damaged sections are described individually. */
 const MAX_DESCRIBED = 4;
@@ -50,4 +51,3 @@ export class TransactionDamageNotes {
 }
 
 /** Formats a number as `1,200,001`. */
-const formatCount = (count: number): string => count.toLocaleString('en-US');

@@ -1,3 +1,4 @@
+import { SLASH } from '../../log/ascii.ts';
 import { OPERATION_NAMES } from '../../zookeeper/operations.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -7,7 +8,6 @@ import { walkTransactions } from './walkTransactions.ts';
 
 const ERROR = -1;
 const MULTI = 14;
-const SLASH = 0x2f;
 const CXID_AT = 8;
 const ZXID_AT = 12;
 const TYPE_AT = 28;

@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
+import { SLASH } from '../../log/ascii.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { Damaged } from '../unpack/limits.ts';
 import { FILE_HEADER_BYTES, fileKindOf } from './layout.ts';
 import { corrupt, SnapshotStream, type StreamControl, truncated } from './snapshotStream.ts';
-import { encodePath, HASH_BLOCK_BYTES, hashData, joinZxid, SLASH, viewOf, Znode } from './znode.ts';
+import { encodePath, HASH_BLOCK_BYTES, hashData, joinZxid, viewOf, Znode } from './znode.ts';
 
 // What follows the data of a znode: the index of its ACL, and its stat.
 const STAT_BYTES = 68;

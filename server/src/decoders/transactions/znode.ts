@@ -1,3 +1,5 @@
+import { SLASH } from '../../log/ascii.ts';
+
 /** Data is hashed in blocks of this size, so that a large znode need not be in memory. */
 export const HASH_BLOCK_BYTES = 1 << 16;
 
@@ -94,8 +96,6 @@ export class Znode {
     return length <= 0 ? '/' : this.#bytes.toString('utf8', this.#pathAt, this.#pathAt + length);
   }
 }
-
-export const SLASH = 0x2f;
 
 /** Encodes a path as a snapshot does. */
 export const encodePath = (path: string): Buffer => Buffer.from(path === '/' ? '' : path);

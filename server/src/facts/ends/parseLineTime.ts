@@ -1,8 +1,8 @@
 import { type Clock, localClock } from '../../log/clock.ts';
 import { type Instant, instant, stamp } from '../../log/instant.ts';
 import { findSpan } from '../../protocol/times/readTime.ts';
-import { MINUTE_MS } from '../../protocol/times/timeParts.ts';
 import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 import type { AttachedFile, RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 

@@ -4,7 +4,7 @@ import { readOnce } from '../../files/passResults.ts';
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import { type LogRecord, weightOf } from '../../log/record.ts';
+import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
 import { logsThatMayOverlap } from '../pauses/logSilences.ts';
@@ -81,8 +81,6 @@ export const rootCauseOf = ({ exceptions }: LogMessage): JavaException | undefin
 
 /** The fields that a record and a message share. */
 type RecordOrMessage = Pick<LogRecord | LogMessage, 'kind' | 'level'>;
-
-const isWarning = ({ level }: RecordOrMessage): boolean => weightOf(level) >= weightOf('WARN');
 
 async function findMessages(
   server: Server,

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { isExcerptName } from '../../files/excerpts/excerptName.ts';
+import { isExcerptName } from '../../protocol/excerptName.ts';
 import { readingProblem } from '../../files/logFile.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { GcVerdict, Pause } from '../../protocol/correlation.ts';

@@ -1,4 +1,5 @@
 import type { Span } from '../../log/instant.ts';
+import { DAY_MS, HOUR_MS } from '../../protocol/units.ts';
 
 /**
  * Events are regular if their gaps vary by less than this share of the mean. Random gaps vary by as much as
@@ -56,9 +57,6 @@ export function commonPhase(times: readonly number[], periodMs: number): Phase |
   const chance = periods * share ** (periods - 1);
   return periods >= MIN_PERIODS && share <= 0.25 && chance <= MAX_CHANCE ? { from, to, periods } : undefined;
 }
-
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 24 * HOUR_MS;
 
 /** Events belong to one burst if they are this many times closer than the average. */
 const BURST_DENSITY = 10;

@@ -3,7 +3,7 @@ import { ROUTINE_KINDS } from '../../formats/zookeeper/catalogue/kinds.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { hostActivity } from '../../log/hostActivity.ts';
-import { type LogRecord, weightOf } from '../../log/record.ts';
+import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
 import { hostPrefix } from '../../log/syslogHeader.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -64,9 +64,6 @@ export async function routineTest(
   }
   return (record) => !isWarning(record) && isRoutine(record);
 }
-
-export const isWarning = ({ level }: { readonly level?: LogRecord['level'] }): boolean =>
-  weightOf(level) >= weightOf('WARN');
 
 /** Whether a message is a warning, or reads like one in a log without levels. */
 export const reportsTrouble = ({ template }: LoggedMessage): boolean =>

@@ -8,10 +8,11 @@ import { listsBy } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import type { Period } from '../../log/templates/periods.ts';
 import { BURST_MS, type Template, type TemplateTable } from '../../log/templates/table.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { type ComparedWindows, MINUTE_MS } from '../recurring/precursors.ts';
+import { type ComparedWindows } from '../recurring/precursors.ts';
 import { identityOf } from './acrossLogs.ts';
 import { type CountedLog, type LoggedMessage, LogMessages } from './logMessages.ts';
 import {

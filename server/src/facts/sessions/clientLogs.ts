@@ -1,5 +1,5 @@
 import { type Thrown, thrownIn } from '../../zookeeper/exceptions/readException.ts';
-import { isExcerptName } from '../../files/excerpts/excerptName.ts';
+import { isExcerptName } from '../../protocol/excerptName.ts';
 import { cached } from '../../log/cached.ts';
 import type { ClientLog, ClientNotice } from '../../workspace/clients/clientLog.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';

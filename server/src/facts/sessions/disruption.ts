@@ -69,13 +69,13 @@ export const refusalOf = ({ life, end }: Pick<Disruption, 'life' | 'end'>): Life
   end && life.find(({ kind, at }) => kind === 'refused' && at >= end.at);
 
 /** A running client notices a closed socket within this time, in ms. */
-const AT_ONCE_MS = 100;
+const NOTICE_CLOSE_MS = 100;
 
 /** Returns the event with which the servers ended a session, if its client was connected and noticed at once. */
 export function endWhileConnected({ events: [loss], life, outcome }: Disruption): LifeStep | undefined {
   if (outcome !== 'expired' || loss?.kind !== 'connection-closed' || !loss.wasConnected) return undefined;
   const end = life.find(({ kind }) => /^(?:expir|ended$|close-committed$|closed-by-server$)/.test(kind));
-  return end && Math.abs(loss.at - end.at) + loss.resolutionMs <= AT_ONCE_MS ? end : undefined;
+  return end && Math.abs(loss.at - end.at) + loss.resolutionMs <= NOTICE_CLOSE_MS ? end : undefined;
 }
 
 /** Creates evidence from a line of the client's log. */

@@ -19,7 +19,7 @@ export interface LoggedReaction extends Reaction {
 }
 
 /** An application's threads log one event within this time of its client. */
-const AT_ONCE_MS = 2_000;
+const SAME_REACTION_MS = 2_000;
 /** An application reacts within this time of its client's last failure. */
 const REACTION_MS = 10_000;
 
@@ -41,7 +41,7 @@ export function reactionsIn(
   for (const { from, to } of spans) {
     next = Math.max(
       next,
-      bisect(lines.length, (index) => timeOf(index) >= from - AT_ONCE_MS),
+      bisect(lines.length, (index) => timeOf(index) >= from - SAME_REACTION_MS),
     );
     for (; next < lines.length && timeOf(next) <= to + lateMs; next++) {
       const reaction = reactionOf(program, lines[next]?.reaction);
@@ -72,13 +72,13 @@ export function reactionsTo(disruption: Disruption): LoggedReaction[] {
     kind === 'connection-closed' && wasConnected && !events.some((event) => event.kind === 'expired')
       ? at
       : after === 'session'
-        ? at - AT_ONCE_MS
+        ? at - SAME_REACTION_MS
         : -Infinity;
   const reactions = reactionsIn(
     client,
     [disruption],
     lost,
-    outcome === 'survived' ? AT_ONCE_MS : REACTION_MS,
+    outcome === 'survived' ? SAME_REACTION_MS : REACTION_MS,
     earliestOf,
   );
   if (

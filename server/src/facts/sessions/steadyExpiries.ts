@@ -1,4 +1,5 @@
 import { cached } from '../../log/cached.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 import type { Server } from '../cluster.ts';
 import { sampledSpans } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
@@ -11,7 +12,6 @@ export interface Expiries {
   readonly unusual: readonly TroubleMessage[];
 }
 
-const MINUTE_MS = 60_000;
 /**
  * A rate is steady if most of this many consecutive minutes have at least {@link MIN_PER_MINUTE} expiries.
  */

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { Cluster } from '../../facts/cluster.ts';
-import { DAY_MS } from '../../facts/recurring/rhythm.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { endpointsIn, isSameEndpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
 import type { KeyLine, PivotHit } from '../../protocol/correlation.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { endpointsOnPastedLine } from '../navigation/pastedEndpoints.ts';
 
 /** Matches the TCP flags of a row from Wireshark or tcpdump. */

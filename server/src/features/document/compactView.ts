@@ -3,6 +3,7 @@ import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { offsetMinutes as offsetOfZone } from '../../log/zone.ts';
 import type { CompactParams, CompactRange } from '../../protocol/compactView.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { journalColumns, recordColumns, syslogColumns } from './keptColumns.ts';
 import type { LineSource } from './lineSource.ts';
 
@@ -10,7 +11,6 @@ import type { LineSource } from './lineSource.ts';
 const MAX_LINES = 1_000;
 /** How many earlier lines are read for the date of the previous record, and how many at each end of the file for its hosts. */
 const CONTEXT_LINES = 50;
-const DAY_MS = 86_400_000;
 
 /**
  * Says how to draw some lines so that time, level and message are in view. Reads only nearby lines.

@@ -10,7 +10,7 @@ import {
   locationAt,
 } from '../../facts/recurring/comparedMessages.ts';
 import { findPrecursors, planComparison, type Precursor } from '../../facts/recurring/precursors.ts';
-import { commonPhase, DAY_MS, HOUR_MS } from '../../facts/recurring/rhythm.ts';
+import { commonPhase } from '../../facts/recurring/rhythm.ts';
 import { leaderDuring } from '../../facts/roles/leaders.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { instant } from '../../log/instant.ts';
@@ -20,6 +20,7 @@ import { isStopOrKill } from '../../protocol/causeTraits.ts';
 import type { CommonTrait, Incident } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { DAY_MS, HOUR_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';

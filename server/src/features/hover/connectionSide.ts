@@ -5,11 +5,11 @@ import type { ConnectionValues } from '../../log/connection.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
 import { formatTime } from '../../log/zone.ts';
 import { formatSpan } from '../../protocol/spans.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import type { PopupRow } from './popup.ts';
 
 /** The maximum number of increases or intervals listed. The others are only counted. */
 const MAX_SHOWN = 12;
-const SECOND = 1000;
 
 /** The time zone and the log names to display. */
 export interface DisplayOptions {
@@ -59,7 +59,7 @@ function measuredAt(values: string, measured: Instant, at: Instant, { zone }: Di
   const distanceMs = measured - at;
   const when = formatSecond(measured, zone);
   if (distanceMs > 0) return t('{0}, at {1} ({2} later)', values, when, formatSpan(distanceMs));
-  if (distanceMs <= -2 * SECOND)
+  if (distanceMs <= -2 * SECOND_MS)
     return t('{0}, sampled at {1} ({2} earlier)', values, when, formatSpan(distanceMs));
   return t('{0}, at {1}', values, when);
 }

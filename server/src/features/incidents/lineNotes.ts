@@ -7,7 +7,7 @@ import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerp
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { only } from '../../log/listsBy.ts';
-import { type LogRecord, weightOf } from '../../log/record.ts';
+import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';
@@ -57,8 +57,6 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<strin
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
   return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ text }) => text)];
 }
-
-const isWarning = ({ level }: LogRecord): boolean => weightOf(level) >= weightOf('WARN');
 
 /** Returns the records of a server. `lastPass.ts` explains those of other programs. */
 const recordsToExplain = ({ server, records }: Excerpt): readonly ExcerptRecord[] => (server ? records : []);

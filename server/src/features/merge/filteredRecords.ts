@@ -1,4 +1,5 @@
 import type { LogFile } from '../../files/logFile.ts';
+import { ESCAPE } from '../../log/ascii.ts';
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { boundToStamp } from '../../log/clock.ts';
@@ -128,8 +129,6 @@ async function candidateBlocks(
   }
   return found;
 }
-
-const ESCAPE = 0x1b;
 
 /**
  * Whether bytes have to be parsed to search them. A colour code may be in the middle of any text. The escapes of

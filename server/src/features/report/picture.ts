@@ -4,6 +4,7 @@ import { formatTime, offsetMinutes } from '../../log/zone.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import type { Report, ReportedLine, ReportedServer } from '../../protocol/report.ts';
 import { formatSpan } from '../../protocol/spans.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import { escapeHtml } from '../render/escapeHtml.ts';
 
 /** Sizes in SVG units, about a pixel each. */
@@ -142,13 +143,10 @@ function drawLane(
 const shortenName = (name: string): string =>
   name.length > 20 ? `${name.slice(0, 10)}…${name.slice(-9)}` : name;
 
-const SECOND = 1_000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
 const TICK_INTERVALS = [
-  ...[0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30].map((seconds) => seconds * SECOND),
-  ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE),
-  ...[1, 2, 3, 6, 12, 24, 48, 168].map((hours) => hours * HOUR),
+  ...[0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30].map((seconds) => seconds * SECOND_MS),
+  ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE_MS),
+  ...[1, 2, 3, 6, 12, 24, 48, 168].map((hours) => hours * HOUR_MS),
 ];
 const MAX_TICKS = 8;
 
@@ -156,13 +154,14 @@ function drawAxis({ from, to, zone }: Picture, scale: Scale, y: number): string 
   const step =
     TICK_INTERVALS.find((candidate) => (to - from) / candidate <= MAX_TICKS) ??
     Math.ceil((to - from) / MAX_TICKS);
-  const shift = offsetMinutes(zone, from) * MINUTE;
+  const shift = offsetMinutes(zone, from) * MINUTE_MS;
   const ticks: string[] = [];
   for (let at = Math.ceil((from + shift) / step) * step - shift; at <= to; at += step) {
     const x = scale(at).toFixed(1);
     const [time = ''] = formatTime(at as Instant, zone).split(' ');
-    const shortLabel = step >= 24 * HOUR ? new Date(at + shift).toISOString().slice(0, 10) : time.slice(0, 8);
-    const label = step < SECOND ? time : shortLabel;
+    const shortLabel =
+      step >= 24 * HOUR_MS ? new Date(at + shift).toISOString().slice(0, 10) : time.slice(0, 8);
+    const label = step < SECOND_MS ? time : shortLabel;
     const middle = Math.min(scale(at), WIDTH - (label.length * LETTER_WIDTH) / 2).toFixed(1);
     ticks.push(
       `<path d="M${x} ${HEADER_HEIGHT - 8}V${y + 4}" stroke="var(--line)"/><text x="${middle}" y="${y + 17}" text-anchor="middle" fill="var(--soft)">${label}</text>`,

@@ -11,12 +11,13 @@ import { instant, type Instant, stamp } from '../../log/instant.ts';
 import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
 import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
+import { formatCount } from '../../protocol/units.ts';
 import { readAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
 import { checkSlice, unusableReason } from './sliceOrigin.ts';
-import { formatCount, serverNameOf, sliceTitle } from './sliceTitle.ts';
+import { serverNameOf, sliceTitle } from './sliceTitle.ts';
 
 const MIN_BYTES = 64 * 1024;
 const DEFAULT_BYTES = 2 * 1024 * 1024;

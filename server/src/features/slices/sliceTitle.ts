@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Slice } from '../../protocol/documentUris.ts';
+import { formatCount } from '../../protocol/units.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { nodeNames } from '../../workspace/nodes/nodeNames.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -34,4 +35,3 @@ export function serverNameOf(log: LogFile, snapshot: Snapshot | undefined): stri
 }
 
 /** Formats a number as `1,200,001`. */
-export const formatCount = (count: number): string => count.toLocaleString('en-US');

@@ -19,6 +19,7 @@ import type {
   TimelineLine,
   TimelineLineParams,
 } from '../../protocol/timeline.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
@@ -152,15 +153,13 @@ const countEvents = ({ servers }: Cluster, span: Interval): Timeline['counted'] 
     return times.length === 0 ? [] : [{ is: kind, times: encodeTimes(times, span) }];
   });
 
-const DAY = 86_400_000;
-
 /** Lists the UTC offsets of a time zone in a span. At most one change per day is detected. */
 function offsetsInSpan(name: string, { from, to }: Interval): DisplayTimeZone {
   const offsets = [{ from: from as number, minutes: offsetMinutes(name, from) }];
-  for (let at = from + DAY; at < to + DAY; at += DAY) {
+  for (let at = from + DAY_MS; at < to + DAY_MS; at += DAY_MS) {
     const minutes = offsetMinutes(name, Math.min(at, to));
     if (minutes !== offsets.at(-1)?.minutes)
-      offsets.push({ from: findOffsetChange(name, at - DAY, Math.min(at, to)), minutes });
+      offsets.push({ from: findOffsetChange(name, at - DAY_MS, Math.min(at, to)), minutes });
   }
   return { name, offsets };
 }

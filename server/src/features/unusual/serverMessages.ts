@@ -1,7 +1,8 @@
 import type { LogMessages } from '../../facts/routine/logMessages.ts';
-import { announcesWork, isWarning } from '../../facts/routine/routine.ts';
+import { announcesWork } from '../../facts/routine/routine.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { hasMeasurements } from '../../log/format.ts';
+import { isWarning } from '../../log/record.ts';
 import type { Focus } from './focus.ts';
 import type { Observation } from './observations.ts';
 

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
+import { formatCount } from '../../protocol/units.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { Cell, OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
@@ -17,7 +18,7 @@ export function unusualScope(unusual: Unusual, style: OutputStyle): string {
   const [first] = unusual.rows;
   const [day, , ...zone] = first ? style.dateTime(first.instant).split(' ') : [];
   return [
-    t('{0} records compared', unusual.records.toLocaleString('en')),
+    t('{0} records compared', formatCount(unusual.records)),
     isOneDay(unusual, style) && day,
     unusual.until !== undefined && t('until {0}', style.time(unusual.until).slice(0, 'hh:mm:ss'.length)),
     first && t('times in {0}', zone.join(' ')),

@@ -7,9 +7,9 @@ import { maskSecrets } from '../../log/secrets.ts';
 import { formatMoment, offsetLabel } from '../../log/zone.ts';
 import { formatDataSize } from '../../protocol/dataSize.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
+import { formatCount } from '../../protocol/units.ts';
 import type { Subtree, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
 import { type Cell, type CodeCell, linkedText, type OutputBlock } from '../render/blocks.ts';
-import { formatCount } from '../slices/sliceTitle.ts';
 import { namesOf, sameCopies, type Verdict, verdictsOf } from './verdictTexts.ts';
 import { noDataText } from './znodes.ts';
 

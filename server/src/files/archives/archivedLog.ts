@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { basename } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { HEAD_BYTES } from '../../formats/detect.ts';
+import { LF } from '../../log/ascii.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { withPlainSpaces } from '../../log/copiedText.ts';
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
@@ -229,8 +230,6 @@ async function readFirstStamp(source: ByteSource, dialect: Dialect): Promise<Sta
     firstStamp(await bytesAt(source, 0, count), dialect.headerFinder());
   return (await within(FIRST_LINE_BYTES)) ?? within(HEAD_BYTES);
 }
-
-const LF = 0x0a;
 
 /** Finds the stamp of the first dated header among whole lines. */
 function firstStamp(bytes: Uint8Array, finder: HeaderFinder): Stamp | undefined {

@@ -7,6 +7,7 @@ import {
   isMessageName,
   messagesInJson,
 } from '../../formats/detect.ts';
+import { LF } from '../../log/ascii.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { jsonEntries, MAX_ENTRIES } from '../../decoders/unpack/jsonEntries.ts';
 import { Damaged } from '../../decoders/unpack/limits.ts';
@@ -20,7 +21,6 @@ interface ExportedMessages {
 
 /** How many characters or bytes are processed at a time. */
 const CHUNK_SIZE = 1 << 16;
-const LF = 0x0a;
 
 /**
  * Converts the messages of a JSON export to a log. If some are unreadable, it yields the others and then

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { HEAD_BYTES, headOf, kindOfLine, type LineKind, oldestFirstOrder } from '../../formats/detect.ts';
+import { LF } from '../../log/ascii.ts';
 import type { FileHead } from '../../log/format.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
@@ -7,7 +8,6 @@ import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 const MAX_LINES = 5_000_000;
 /** How many bytes of a line are needed to classify it. */
 const LINE_PREFIX_BYTES = 400;
-const LF = 0x0a;
 const LINE_END = Buffer.of(LF);
 
 /**

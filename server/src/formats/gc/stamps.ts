@@ -1,15 +1,5 @@
+import { COLON, COMMA, HASH, MINUS, NINE, PLUS, POINT, SPACE, UPPER_Z, ZERO } from '../../log/ascii.ts';
 import { isoDateAt, ISO_SECONDS, threeDigits, twoDigits } from '../isoDate.ts';
-
-const SPACE = 0x20;
-const HASH = 0x23;
-const PLUS = 0x2b;
-const COMMA = 0x2c;
-const MINUS = 0x2d;
-const POINT = 0x2e;
-const ZERO = 0x30;
-const NINE = 0x39;
-const COLON = 0x3a;
-const UPPER_Z = 0x5a;
 
 /**
  * Parses GC log timestamps from bytes. Results stay in its fields until the next call, so reading a file

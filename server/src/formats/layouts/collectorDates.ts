@@ -1,11 +1,10 @@
+import { DAY_MS, HOUR_MS } from '../../protocol/units.ts';
 import type { LogCollector } from './collector.ts';
 import { LEVEL } from './loggerTextStart.ts';
 
 const LEADING_TIME = /^\[?(\d\d:\d\d:\d\d)(?:[.,](\d{3})\d{0,6})?\]?/;
 /** A header line has its level within this many columns. */
 const LEVEL_COLUMNS = 120;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 
 /**
  * Adds a date to header lines that have no time, or only a time of day. It comes from the time at which the

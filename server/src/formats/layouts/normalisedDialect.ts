@@ -1,3 +1,4 @@
+import { LF } from '../../log/ascii.ts';
 import type { Colour } from '../../log/colour.ts';
 import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
@@ -6,7 +7,6 @@ import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './n
 
 /** Everything before the message of a line is within this many bytes. */
 const MAX_HEADER_BYTES = 600;
-const LF = 0x0a;
 
 /**
  * Adapts `dialect` to another log layout, by first rewriting each line to the layout that it expects.

@@ -1,12 +1,8 @@
+import { OPEN_BRACKET, POINT, SPACE, UPPER_T, UPPER_Z } from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
 
-const POINT = 0x2e;
-const SPACE = 0x20;
-const UPPER_T = 0x54;
-const UPPER_Z = 0x5a;
-const OPEN_BRACKET = 0x5b;
 const GREATER = 0x3e;
 /** Bytes of `2026-12-18T00:50:09.109123Z`. */
 const TIME_BYTES = ISO_SECONDS + 8;

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Fields, LogRecord } from '../../log/record.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 import { isUnconnected, parseAddress, formatAddress } from './address.ts';
 import type { SeriesChange } from './changeTracker.ts';
 import { ownerNames } from './process.ts';
@@ -11,8 +12,6 @@ export type ChangeDescription = Pick<
   LogRecord,
   'level' | 'kind' | 'message' | 'detail' | 'landmark' | 'explanation' | 'eventPeriod' | 'troubledEndpoints'
 > & { readonly extraFields?: Fields };
-
-const SECOND_MS = 1000;
 
 /** Describes a change. Undefined if it is not worth a record, like most counter resets. */
 export function describeChange(change: SeriesChange): ChangeDescription | undefined {

@@ -1,12 +1,12 @@
+import { SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import { toCurrentTag, toCurrentValue } from './currentNames.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { matchesAt, cachingTags, type TagReader, tagsInOrder } from './lineProtocol.ts';
+import { cachingTags, type TagReader, tagsInOrder } from './lineProtocol.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
-const SPACE = 32;
 const TYPE = ' type=';
 const MEASUREMENTS: readonly Measurement[] = ['tcp', 'nic', 'net'];
 const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE}${measurement},hostname=`));

@@ -1,3 +1,4 @@
+import { SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import { restoreUnderscoredAddress } from './address.ts';
@@ -5,10 +6,9 @@ import { toCurrentValue } from './currentNames.ts';
 import { shiftTags, openTsdbTags } from './dialectA.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
-import { matchesAt, cachingTags, type TagReader } from './lineProtocol.ts';
+import { cachingTags, type TagReader } from './lineProtocol.ts';
 import type { Measurement } from './sample.ts';
 
-const SPACE = 32;
 const TYPE = ' type=';
 const MEASUREMENTS: readonly Measurement[] = ['tcp', 'nic', 'net'];
 const TYPES = MEASUREMENTS.map((measurement) => new TextEncoder().encode(`${TYPE}${measurement} hostname=`));

@@ -1,7 +1,6 @@
+import { CR, ZERO } from '../../log/ascii.ts';
 import { type Stamp, NO_STAMP, stamp } from '../../log/instant.ts';
 
-const CR = 13;
-const ZERO = 48;
 const MS_DIGITS = 13;
 
 /**

@@ -1,12 +1,10 @@
+import { EQUALS, SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP, type Stamp } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, type Precision, precisionOf, textEnd } from './epoch.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
 // Parses InfluxDB line protocol, in which tcpmon exports its samples: `measurement,tags fields timestamp`.
-
-const SPACE = 32;
-const EQUALS = 61;
 
 /** How the line of each measurement starts in one dialect, including its first tag. */
 export type LinePrefixes = readonly (readonly [Measurement, string])[];
@@ -113,12 +111,6 @@ function hasLinePrefix(
     }
   }
   return false;
-}
-
-/** Whether `wanted` occurs at `bytes[at]`. */
-export function matchesAt(bytes: Uint8Array, at: number, wanted: Uint8Array): boolean {
-  for (let i = 0; i < wanted.length; i++) if (bytes[at + i] !== wanted[i]) return false;
-  return true;
 }
 
 /**

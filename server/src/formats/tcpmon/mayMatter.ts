@@ -1,8 +1,6 @@
+import { EQUALS, SPACE } from '../../log/ascii.ts';
 import { TRACKED_NAMES } from './series.ts';
 import { allNamesOf } from './currentNames.ts';
-
-const SPACE = 32;
-const EQUALS = 61;
 
 /**
  * Whether a line may hold a value whose changes are tracked from second to second. It has no false negatives

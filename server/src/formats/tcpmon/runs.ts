@@ -1,4 +1,5 @@
 import { type Stamp, stamp as stampOf } from '../../log/instant.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
 
 /** A counter, or a text value such as a TCP state. */
 export type ReadingValue = bigint | string;
@@ -26,8 +27,6 @@ export interface ReadingPair {
   readonly gap?: Gap;
 }
 
-/** tcpmon takes its samples once a second. */
-const SECOND_MS = 1000;
 /** The maximum number of runs kept per series. The least recently extended one is dropped. */
 const MAX_RUNS = 16;
 

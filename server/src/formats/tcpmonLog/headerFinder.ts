@@ -1,17 +1,20 @@
+import {
+  CLOSE_BRACKET,
+  COLON,
+  CR,
+  ESCAPE,
+  LOWER_M,
+  OPEN_BRACKET,
+  POINT,
+  SPACE,
+  UPPER_T,
+  matchesBefore,
+} from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, twoDigits } from '../isoDate.ts';
 
-const ESCAPE = 0x1b;
-const OPEN_BRACKET = 0x5b;
-const CLOSE_BRACKET = 0x5d;
-const COLON = 0x3a;
-const SPACE = 0x20;
 const BRACE = 0x7b;
-const POINT = 0x2e;
-const CR = 0x0d;
-const LOWER_M = 0x6d;
-const UPPER_T = 0x54;
 
 const ascii = (text: string): Uint8Array => new TextEncoder().encode(text);
 const LEVELS = ['TRC', 'DBG', 'INF', 'WRN', 'ERR', 'FTL', 'PNC', '???'].map(ascii);
@@ -33,9 +36,9 @@ export const headerFinder: HeaderFinder = {
 };
 
 function jsonStampAt(bytes: Uint8Array, start: number, end: number): Stamp {
-  if (!matchesAt(bytes, start, end, JSON_START)) return NO_STAMP;
+  if (!matchesBefore(bytes, start, end, JSON_START)) return NO_STAMP;
   for (let at = start + JSON_START.length; at < end; at++) {
-    if (matchesAt(bytes, at, end, JSON_TIME)) return dateAt(bytes, at + JSON_TIME.length, end);
+    if (matchesBefore(bytes, at, end, JSON_TIME)) return dateAt(bytes, at + JSON_TIME.length, end);
   }
   return NO_STAMP;
 }
@@ -48,7 +51,7 @@ function consoleStampAt(bytes: Uint8Array, start: number, end: number): Stamp {
   if (bytes[at] !== SPACE) return NO_STAMP;
   at = skipColours(bytes, at + 1, end);
   for (const level of LEVELS) {
-    if (!matchesAt(bytes, at, end, level)) continue;
+    if (!matchesBefore(bytes, at, end, level)) continue;
     const after = skipColours(bytes, at + level.length, end);
     return after === end || bytes[after] === SPACE ? time : NO_STAMP;
   }
@@ -115,12 +118,6 @@ function offsetAt(bytes: Uint8Array, at: number, end: number): number {
 }
 
 const isDigit = (byte: number | undefined): boolean => byte !== undefined && byte >= 0x30 && byte <= 0x39;
-
-function matchesAt(bytes: Uint8Array, at: number, end: number, wanted: Uint8Array): boolean {
-  if (at + wanted.length > end) return false;
-  for (let i = 0; i < wanted.length; i++) if (bytes[at + i] !== wanted[i]) return false;
-  return true;
-}
 
 /** Returns the timestamp of a header line given as text. NaN for other lines. */
 export function stampOf(line: string): Stamp {

@@ -1,5 +1,6 @@
 import type { StandIn } from '../../log/format.ts';
 import { formatOffset } from '../../log/zone.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import type { NormalisedLine, LineNormaliser } from '../layouts/normalise.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { parseHeaderLeniently } from '../zookeeper/header.ts';
@@ -8,7 +9,6 @@ import { readLine } from './readLine.ts';
 
 // Converts a paste (a few copied log lines, possibly incomplete or wrapped) to ZooKeeper's default layout.
 
-const DAY_MS = 86_400_000;
 /** The made-up day of records without a date. It is never shown. */
 const STAND_IN_DAY = Date.UTC(2000, 0, 2);
 

@@ -1,8 +1,8 @@
+import { POINT, matchesBefore } from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import { NO_STAMP, stamp, UNDATED } from '../../log/instant.ts';
 import { ISO_SECONDS, isoDateAt, threeDigits } from '../isoDate.ts';
 
-const POINT = 0x2e;
 const Z = 0x5a;
 const AFTER_TIME = new TextEncoder().encode(' session 0x');
 const TIME_END = ISO_SECONDS + 5;
@@ -11,7 +11,7 @@ const TIME_END = ISO_SECONDS + 5;
 export const transactionHeaderFinder: HeaderFinder = {
   stampAt(bytes, start, end) {
     if (bytes[start + ISO_SECONDS] !== POINT || bytes[start + TIME_END - 1] !== Z) return NO_STAMP;
-    if (!matchesAt(bytes, start + TIME_END, end, AFTER_TIME)) return NO_STAMP;
+    if (!matchesBefore(bytes, start + TIME_END, end, AFTER_TIME)) return NO_STAMP;
     return stamp(isoDateAt(bytes, start, end) + threeDigits(bytes, start + ISO_SECONDS + 1));
   },
 };
@@ -21,11 +21,7 @@ const SNAPSHOT_LINE_STARTS = ['snapshot', 'session 0x'].map((text) => new TextEn
 /** Finds the lines of a snapshot, none of which has a time. */
 export const snapshotHeaderFinder: HeaderFinder = {
   stampAt: (bytes, start, end) =>
-    SNAPSHOT_LINE_STARTS.some((lineStart) => matchesAt(bytes, start, end, lineStart)) ? UNDATED : NO_STAMP,
+    SNAPSHOT_LINE_STARTS.some((lineStart) => matchesBefore(bytes, start, end, lineStart))
+      ? UNDATED
+      : NO_STAMP,
 };
-
-function matchesAt(bytes: Uint8Array, at: number, end: number, wanted: Uint8Array): boolean {
-  if (at + wanted.length > end) return false;
-  for (let index = 0; index < wanted.length; index++) if (bytes[at + index] !== wanted[index]) return false;
-  return true;
-}

@@ -1,3 +1,4 @@
+import { SPACE } from '../../log/ascii.ts';
 import type { Dialect, FileHead, HeaderFinder, Section } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { FieldValue, LogRecord } from '../../log/record.ts';
@@ -49,8 +50,6 @@ export const auditDialect: Dialect = {
   colours: coloursOf,
   sessions: sessionIdReader,
 };
-
-const SPACE = 0x20;
 
 /** Finds the lines with a date and a level. Keeps no state. */
 const finder: HeaderFinder = {

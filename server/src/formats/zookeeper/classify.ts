@@ -1,3 +1,4 @@
+import { SPACE } from '../../log/ascii.ts';
 import { cached } from '../../log/cached.ts';
 import type { Level } from '../../log/record.ts';
 import { catalogue } from './catalogue/index.ts';
@@ -149,7 +150,6 @@ function mayStartWith(source: string, firstChar: number): boolean {
 }
 
 const BRACE = 0x7b;
-const SPACE = 0x20;
 
 /** The templates of rows that are recognised by their text alone. */
 const distinctiveTemplates = new Templates(catalogue.filter((row) => row.distinctive));

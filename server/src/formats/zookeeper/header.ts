@@ -1,3 +1,4 @@
+import { MINUS, SPACE, matchesAt } from '../../log/ascii.ts';
 import type { HeaderFinder, HeaderShape } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import type { Level } from '../../log/record.ts';
@@ -90,7 +91,7 @@ const encoder = new TextEncoder();
 
 /** Whether a decoded line starts a record, by the same test as {@link headerFinder}. */
 export function isHeaderLine(line: string): boolean {
-  if (line.charCodeAt(4) !== DASH) return false;
+  if (line.charCodeAt(4) !== MINUS) return false;
   const { written } = encoder.encodeInto(line.slice(0, MAX_CHECKED_LENGTH), scratch);
   return !Number.isNaN(finder.stampAt(scratch.subarray(0, written), 0, written));
 }
@@ -107,7 +108,7 @@ const finder: HeaderFinder = {
       while (at < limit && bytes[at] !== CLOSING_BRACKET) at++;
       if (at++ >= limit) return NO_STAMP;
     }
-    const hasDash = bytes[at] === SPACE && bytes[at + 1] === DASH && bytes[at + 2] === SPACE;
+    const hasDash = bytes[at] === SPACE && bytes[at + 1] === MINUS && bytes[at + 2] === SPACE;
     return hasDash && isUpper(bytes[at + 3]) && isUpper(bytes[at + 4]) ? date : NO_STAMP;
   },
 };
@@ -123,18 +124,11 @@ export const headerShape: HeaderShape = {
   capitals: 2,
 };
 
-const SPACE = 0x20;
-const DASH = 0x2d;
 const CLOSING_BRACKET = 0x5d;
 const MYID = encoder.encode(headerShape.bracket);
 const MAX_MYID_LENGTH = headerShape.bracketLimit;
 const MAX_CHECKED_LENGTH = STAMP_COLUMNS + MAX_MYID_LENGTH + ' - WARN'.length;
 const scratch = new Uint8Array(3 * MAX_CHECKED_LENGTH);
-
-function matchesAt(bytes: Uint8Array, at: number, word: Uint8Array): boolean {
-  for (let index = 0; index < word.length; index++) if (bytes[at + index] !== word[index]) return false;
-  return true;
-}
 
 /** Whether a byte is a capital letter. */
 export const isUpper = (byte: number | undefined): boolean =>

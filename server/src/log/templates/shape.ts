@@ -1,3 +1,4 @@
+import { COLON, EQUALS, PLUS, SLASH } from '../ascii.ts';
 import type { LogRecord } from '../record.ts';
 import { MIN_PAYLOAD_LENGTH, payloadEnd } from './payload.ts';
 
@@ -20,10 +21,6 @@ const JOINER = 4;
 const NON_ASCII = 5;
 /** A separator after which a number is an id, such as that of a process. */
 const BEFORE_ID = -1;
-const SLASH = 0x2f;
-const PLUS = 0x2b;
-const COLON = 0x3a;
-const EQUALS = 0x3d;
 /** The hash of a word that varies. */
 const VARIABLE = 0;
 

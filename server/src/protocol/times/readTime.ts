@@ -1,14 +1,6 @@
 // The grammar of a time in any text: typed, in notes, or in the output of a command.
-import {
-  DAY_MS,
-  HOUR_MS,
-  type Part,
-  readDate,
-  readOffset,
-  readTimeOfDay,
-  readZoneName,
-  type TimeOfDay,
-} from './timeParts.ts';
+import { DAY_MS, HOUR_MS } from '../units.ts';
+import { type Part, readDate, readOffset, readTimeOfDay, readZoneName, type TimeOfDay } from './timeParts.ts';
 import { possibleOffsetsOf, zoneNamed } from './zoneNames.ts';
 
 /** A time as it was written. The logs supply the parts that are missing. */

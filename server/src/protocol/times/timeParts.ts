@@ -1,11 +1,8 @@
 // The parts of a written time: its date, its time of day and its time zone.
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../units.ts';
 import { offsetText } from '../zoneTexts.ts';
 import { englishMonth, monthNamed } from './monthNames.ts';
 import { zoneNamed } from './zoneNames.ts';
-
-export const MINUTE_MS = 60_000;
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 86_400_000;
 
 /** What was read at the start of a text, and how many characters it took. */
 export type Part<Value> = Value & { readonly length: number };

@@ -1,3 +1,4 @@
+import { LF } from '../../log/ascii.ts';
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { stamp } from '../../log/instant.ts';
 import { MAX_DISORDER_MS } from '../../log/tolerances.ts';
@@ -231,8 +232,6 @@ function firstHeader(
   }
   return 'none yet';
 }
-
-const LF = 0x0a;
 
 /** Creates the time index of a single block that may hold any timestamp. */
 const oneBlock = (start: number, end: number): TimeIndex => ({

@@ -1,3 +1,4 @@
+import { ZERO } from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 
 /**
@@ -104,5 +105,3 @@ function secondsPerUnit(line: Buffer, at: number, stamp: number, finder: HeaderF
   modified[at + 1] = ZERO + other;
   return (finder.stampAt(modified, 0, modified.length) - stamp) / ((other - digit) * 1000);
 }
-
-const ZERO = 0x30;

@@ -1,3 +1,4 @@
+import { CR, LF } from '../../log/ascii.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { ByteSource } from '../source/byteSource.ts';
@@ -8,8 +9,6 @@ import { REPLACEMENT_CHARACTER, sectionOf } from './block.ts';
 const BATCH_BYTES = 256 * 1024;
 /** The maximum size of records with one timestamp that are kept in the same batch. */
 const MAX_SAME_STAMP_BYTES = 4 << 20;
-const LF = 0x0a;
-const CR = 0x0d;
 
 /**
  * Reads all records of a byte stream in file order, in batches, with constant memory. The stream starts at

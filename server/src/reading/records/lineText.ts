@@ -1,3 +1,4 @@
+import { LF } from '../../log/ascii.ts';
 import type { TimeIndex } from '../indexing/timeIndex.ts';
 import { MAX_FOUND_LINE_BYTES } from '../search/findText.ts';
 import type { ByteSource } from '../source/byteSource.ts';
@@ -6,7 +7,6 @@ import { blockOfLine } from './recordAt.ts';
 
 /** Most lines are shorter than this. */
 const TYPICAL_LINE_BYTES = 2048;
-const LF = 0x0a;
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 
 /**

@@ -1,3 +1,4 @@
+import { LF } from '../../log/ascii.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
@@ -49,7 +50,6 @@ export async function lineAfter(source: ByteSource, near: number): Promise<numbe
   return lineFeed < 0 ? near : near + lineFeed + 1;
 }
 
-const LF = 0x0a;
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 
 /** The initial search distance, which covers most records with their stack trace, and the maximum one. */

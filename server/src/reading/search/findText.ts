@@ -1,3 +1,4 @@
+import { LF } from '../../log/ascii.ts';
 import {
   AHEAD_BYTES,
   CHUNK_BYTES,
@@ -274,5 +275,3 @@ class LineCounter {
     return -1;
   }
 }
-
-const LF = 0x0a;

@@ -1,3 +1,4 @@
+import { CR, LF } from '../../log/ascii.ts';
 import {
   AHEAD_BYTES,
   CHUNK_BYTES,
@@ -30,8 +31,6 @@ export interface LineInChunk {
 /** The longest time that the search runs without yielding, in ms. */
 const MAX_SEARCHING_MS = 2;
 const LINES_PER_TIME_CHECK = 16;
-const LF = 0x0a;
-const CR = 0x0d;
 
 /**
  * Visits every line of the source that holds a wanted text, in order, each once. Lines longer than a chunk

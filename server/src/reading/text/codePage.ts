@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { analyse } from 'chardet';
+import { LF, SPACE } from '../../log/ascii.ts';
 
 /** How many bytes are examined. A few hundred characters are more than enough. */
 const MAX_BYTES = 4096;
@@ -78,9 +79,6 @@ function codePageOf(text: Uint8Array): string | undefined {
     return CODE_PAGES[best.name];
   return isSimplifiedChinese(sample) ? 'gb18030' : undefined;
 }
-
-const LF = 0x0a;
-const SPACE = 0x20;
 
 /** Collects each line that is not UTF-8, from its first non-ASCII word on. */
 function nonUtf8Text(text: Uint8Array): Uint8Array {

@@ -1,7 +1,5 @@
+import { CR, LF } from '../../log/ascii.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-
-const LF = 0x0a;
-const CR = 0x0d;
 
 /** Whether the first lines of a text end in carriage returns alone, as old Macs wrote them. */
 export const hasCrLineEnds = (head: Uint8Array): boolean => head.includes(CR) && !head.includes(LF);

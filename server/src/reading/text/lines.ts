@@ -1,8 +1,6 @@
+import { CR, LF } from '../../log/ascii.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import type { TaskControl } from '../yielder.ts';
-
-const LF = 0x0a;
-const CR = 0x0d;
 
 /**
  * Receives each line as `bytes[start, end)`, without the line end. `offset` is its position in the source.

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
 import { type Clock, type ClockError, localClock, type ZoneSource } from '../../log/clock.ts';
 import { instant } from '../../log/instant.ts';
@@ -32,7 +33,6 @@ const MAX_DISAGREEMENT_MS = 1_000;
  * restarted server logs old sessions again.
  */
 const MAX_UNCONFIRMED_MS = 60_000;
-const QUARTER_HOUR_MS = 15 * 60_000;
 const MAX_ZONE_MINUTES = 14 * 60;
 const MAX_SESSIONS = 50;
 /** A client and a server log the same trouble of a session within this time. */
@@ -82,7 +82,7 @@ export function alignClient(
     ? (from + to) / 2
     : Math.max(to - USUAL_DELAY_MS, Math.min(to, (from + to) / 2));
   const minutes = offsetMinutes(zoneName, best.at + measuredMs);
-  const zoneMs = Math.round(measuredMs / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
+  const zoneMs = Math.round(measuredMs / ZONE_STEP_MS) * ZONE_STEP_MS;
   // If the client's time zone is known and the servers' is only assumed, the assumption is at fault.
   const isServersZoneWrong =
     best.clock.zone.assumed &&
@@ -157,7 +157,7 @@ function seasonalZone(
   sessions: readonly { readonly at: number; readonly to: number }[],
   assumed: string,
 ): string | undefined {
-  const shiftOf = (ms: number): number => Math.round(ms / QUARTER_HOUR_MS) * 15;
+  const shiftOf = (ms: number): number => Math.round(ms / ZONE_STEP_MS) * 15;
   if (new Set(sessions.map(({ to }) => shiftOf(to))).size < 2) return undefined;
   const periods = sessions.map(({ at, to }) => [
     { from: at, to: at, minutes: offsetMinutes(assumed, at + to) + shiftOf(to) },

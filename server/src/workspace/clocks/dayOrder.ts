@@ -4,11 +4,11 @@ import { searchPart } from '../../files/passResults.ts';
 import { cached } from '../../log/cached.ts';
 import type { DayOrder } from '../../log/format.ts';
 import { NO_STAMP, type Span, type Stamp } from '../../log/instant.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { restampedLog } from './restampedLog.ts';
 import { spanOfTimes, stampedLineIn } from './sampledStamps.ts';
 
-const DAY_MS = 86_400_000;
 /** A log this close to a server log was collected with it. Another order moves a date by at least 27 days. */
 const NEAR_MS = 7 * DAY_MS;
 /** A wrong order turns days into months or years. */

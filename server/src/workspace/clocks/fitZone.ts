@@ -1,9 +1,9 @@
 import type { TimeDoubt } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
 import { formatOffset } from '../../log/zone.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 
-const MINUTE_MS = 60_000;
 /** A log this close to a server log belongs there: it may show why the server ended or started. */
 const NEAR_SERVER_LOG_MS = 5 * MINUTE_MS;
 /** The UTC offsets that hosts use, in minutes. */

@@ -5,12 +5,11 @@ import { type Clock, localClock } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
 import { offsetChanges, seasonalChange, seasonalChanges, seasonalZones } from '../../log/offsetChanges.ts';
 import { changesInName, type OffsetChange, offsetMinutes, zoneWithChanges } from '../../log/zone.ts';
+import { HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { sampledStamps, spanOfTimes } from './sampledStamps.ts';
 import { affordableIndex, type ReadControl } from './unfold.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 /** How close the records on both sides of a skipped hour must be to prove it. */
 const AROUND_SKIPPED_HOUR_MS = 5 * MINUTE_MS;
 /** With more server logs than this, their own timestamps are not searched for a change. */

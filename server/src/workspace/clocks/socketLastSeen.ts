@@ -1,4 +1,5 @@
 import type { LogFile } from '../../files/logFile.ts';
+import { LF } from '../../log/ascii.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { findText } from '../../reading/search/findText.ts';
@@ -100,6 +101,5 @@ async function logContinues(
   }
 }
 
-const LF = 0x0a;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

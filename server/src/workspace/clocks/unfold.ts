@@ -6,6 +6,7 @@ import { type Fold, foldsBetween, mayFold } from '../../log/folds.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { StepSearch } from '../../passes/clockSteps.ts';
+import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { eachLine } from '../../reading/text/lines.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -83,7 +84,7 @@ export async function unfoldedLog(
   if (!timeIndex?.range) return undefined;
   const [from, to] = [addYears(timeIndex.range.min, years), addYears(timeIndex.range.max, years)];
   // Logs that were collected together end at about the same time.
-  const offsetAtEnd = Math.round((to - (othersEnd ?? NaN)) / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;
+  const offsetAtEnd = Math.round((to - (othersEnd ?? NaN)) / ZONE_STEP_MS) * ZONE_STEP_MS;
   return unfoldedLogs(log, `${zone} ${years} ${offsetAtEnd}`, () => {
     const folds = foldsBetween(zone, from, to).map((fold) => ({
       ...fold,
@@ -92,8 +93,6 @@ export async function unfoldedLog(
     return unfoldAt(log, { zone, years }, timeIndex, folds, control);
   });
 }
-
-const QUARTER_HOUR_MS = 15 * 60_000;
 
 /** Returns the time index of a log, unless that would mean waiting for a large file. */
 export async function affordableIndex(

@@ -5,6 +5,7 @@ import type { Dialect } from '../../log/format.ts';
 import type { Span } from '../../log/instant.ts';
 import { seasonalChange, seasonalZones } from '../../log/offsetChanges.ts';
 import { type OffsetChange, offsetMinutes, parseZone, zoneWithChanges } from '../../log/zone.ts';
+import { HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { sectionOf } from '../../reading/records/block.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
@@ -26,8 +27,6 @@ export interface WrittenZone {
   readonly zoneSpan: Span;
 }
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 /** Between two lines with the same offset that are closer than this, no other offset is searched. */
 const MAX_UNSAMPLED_MS = 60 * 24 * HOUR_MS;
 const MAX_SAMPLES = 500;

@@ -4,9 +4,9 @@ import type { LogFile } from '../../files/logFile.ts';
 import { cached, cachedByKey } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { restampedLog } from './restampedLog.ts';
 
-const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 
 const yearOf = (at: number): number => new Date(at).getUTCFullYear();

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
+import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import { lastEvents, sharedEvents } from './sharedEvents.ts';
@@ -9,7 +10,6 @@ import { type OffsetPeriod, writtenZone } from './writtenOffsets.ts';
 
 type FoundZone = Pick<Clock, 'zone' | 'zoneSpan'>;
 
-const QUARTER_HOUR_MS = 15 * 60_000;
 /** The largest accepted difference between log time and transaction time, if only one event matches. */
 const MAX_TRANSACTION_DELAY_MS = 5_000;
 /** The largest accepted difference if several events match. */
@@ -76,8 +76,8 @@ async function zoneOf(
   });
   const groups = new Map<number, number[]>();
   for (const { ms } of differences) {
-    const quarters = Math.round(ms / QUARTER_HOUR_MS);
-    addTo(groups, quarters, ms - quarters * QUARTER_HOUR_MS);
+    const quarters = Math.round(ms / ZONE_STEP_MS);
+    addTo(groups, quarters, ms - quarters * ZONE_STEP_MS);
   }
   // A server that rejoins logs old transactions late, so the majority of events decides.
   const [best] = [...groups].sort(([, a], [, b]) => b.length - a.length);

@@ -3,6 +3,7 @@ import { readOnce } from '../../files/passResults.ts';
 import { instant, type Stamp } from '../../log/instant.ts';
 import { formatOffset, offsetMinutes } from '../../log/zone.ts';
 import type { NodeClock } from '../../protocol/clocks.ts';
+import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { NodeSkews } from './skew/measureSkews.ts';
@@ -66,7 +67,6 @@ function serverClock({ node }: Member, clocks: Ensemble['clocks']): ReturnType<E
   return log && clocks.get(log.uri);
 }
 
-const QUARTER_HOUR_MS = 15 * 60_000;
 /** A connection disappears from the export within this time of its end in the log. */
 const DISAPPEAR_MS = 60_000;
 /** The longest gap in an export that still counts as continuous. */
@@ -109,8 +109,8 @@ export async function zoneBySockets(
     });
     for (const [address, goneAt] of lastSeenAt) {
       const differenceMs = (endStamps.get(address) ?? NaN) - goneAt;
-      const quarters = Math.round(differenceMs / QUARTER_HOUR_MS);
-      if (Math.abs(differenceMs - quarters * QUARTER_HOUR_MS) <= DISAPPEAR_MS)
+      const quarters = Math.round(differenceMs / ZONE_STEP_MS);
+      if (Math.abs(differenceMs - quarters * ZONE_STEP_MS) <= DISAPPEAR_MS)
         offsets.set(quarters, (offsets.get(quarters) ?? 0) + 1);
     }
   }
@@ -119,7 +119,7 @@ export async function zoneBySockets(
   const [quarters, count] = only;
   const name = formatOffset(quarters * 15);
   const [end = 0 as Stamp] = endStamps.values();
-  const byMs = quarters * QUARTER_HOUR_MS - (end - clock.toInstant(end) - clock.offsetMs);
+  const byMs = quarters * ZONE_STEP_MS - (end - clock.toInstant(end) - clock.offsetMs);
   return { name, reason: socketsText(count, name, byMs === 0), byMs };
 }
 

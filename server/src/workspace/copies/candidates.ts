@@ -5,9 +5,9 @@ import { isNumbered } from '../../grouping/hostFolders.ts';
 import { CERTAIN_HOST, hostWords } from '../../grouping/hostWords.ts';
 import { cachedByText } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { assignmentOf, type Settings } from '../settings.ts';
-import { DAY_MS } from './lineKey.ts';
 import { type Sample, sampleOf } from './samples.ts';
 
 /** A log that may repeat another. */

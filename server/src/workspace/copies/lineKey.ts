@@ -1,4 +1,5 @@
 import { readSyslogLine, type SyslogLine } from '../../log/syslogHeader.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 
 /** What identifies a dated line, whatever a collector or `grep` put around it. */
 export interface LineKey {
@@ -22,7 +23,6 @@ const RUNTIME_PREFIX =
 const DOCKER_JSON = /^\{"log":("(?:[^"\\]|\\.){0,20000}")/;
 /** In a collected text, a logger's own time begins before this column. */
 const MAX_TIME_COLUMN = 24;
-export const DAY_MS = 86_400_000;
 
 /** Returns the text that a program printed. */
 export function printedText(line: string): string {

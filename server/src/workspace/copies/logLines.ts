@@ -1,16 +1,15 @@
 import type { LogFile } from '../../files/logFile.ts';
+import { LF } from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { DAY_MS, ZONE_STEP_MS } from '../../protocol/units.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
-import { DAY_MS, endOf, lastWordOf, type LineKey, lineKeyOf } from './lineKey.ts';
+import { endOf, lastWordOf, type LineKey, lineKeyOf } from './lineKey.ts';
 
-const LF = 0x0a;
 /** Longer lines are compared by their start. */
 const MAX_LINE_BYTES = 1 << 20;
-/** Time zones differ by multiples of this. */
-const ZONE_STEP_MS = 15 * 60_000;
 
 /** The lines that begin in a range of bytes. They are parsed on demand. */
 export class Block {

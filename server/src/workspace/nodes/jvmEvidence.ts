@@ -13,6 +13,7 @@ import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { seasonalChanges } from '../../log/offsetChanges.ts';
 import { offsetMinutes } from '../../log/zone.ts';
+import { DAY_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { writtenZoneOf } from '../clocks/writtenOffsets.ts';
 import { clocksOf } from '../clocks/zones.ts';
@@ -51,7 +52,6 @@ const MAX_TIDY_BYTES = 4 << 20;
 const MAX_LOOSE_BYTES = 256 << 20;
 /** The files of one JVM agree on its start to within this, in ms. */
 const SAME_JVM_MS = 3;
-const DAY_MS = 86_400_000;
 
 /**
  * Compares GC logs with the server logs, and returns the evidence by URI. It checks the owners that names,

@@ -5,6 +5,7 @@ import type { Clock } from '../../log/clock.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import type { RoleChange } from '../../log/server.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { HOUR_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { ROUNDING_MS } from '../dating/startFits.ts';
 import { DISTINCTIVE_PAUSE_MS, type JvmRun, lengthOf } from './jvmRuns.ts';
@@ -35,8 +36,6 @@ const SOON_MS = 1_000;
 const COLLECTOR_DELAY_MS = 250;
 /** This many short pauses with a line just after them, and none within, are no coincidence. */
 const MIN_NEAR_MISSES = 5;
-
-const HOUR_MS = 3_600_000;
 
 /** Whether the local times of a span are ambiguous, so that they prove nothing. */
 const isNearChange = ({ changes }: ComparedLog, { from, to }: Span): boolean =>

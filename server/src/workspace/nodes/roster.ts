@@ -3,7 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import type { Bundles } from '../../files/archives/bundles.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { recordingOf } from '../../files/captures/dataFilesAround.ts';
-import { isExcerptName } from '../../files/excerpts/excerptName.ts';
+import { isExcerptName } from '../../protocol/excerptName.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import { type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';

@@ -1,5 +1,6 @@
 // States what the collected files show about the contents of a full heap.
 import { t } from '@vscode/l10n';
+import { formatCount } from '../../../protocol/units.ts';
 import { WATCH_HEAP_BYTES } from '../../../zookeeper/znodes.ts';
 import { type HeapFiller, MIN_HEAP_SHARE } from '../../../advice/memory.ts';
 import { sentences } from '../../../advice/step.ts';
@@ -37,8 +38,6 @@ const LEAN_SHARE = 0.25;
 const LATE_MS = 60_000;
 /** Writes from longer before are not recent. */
 const MAX_AGE_MS = 3_600_000;
-
-const formatCount = (count: number): string => count.toLocaleString('en');
 
 /** Explains the heap of a server that was full at a moment. Snapshots are read only if the logs do not tell. */
 export async function explainHeap(

@@ -13,7 +13,7 @@ import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
 
 /** A running server logs a closed connection within this time of the other end closing it, in ms. */
-const AT_ONCE_MS = 500;
+const LOG_CLOSE_MS = 500;
 
 export const stalledDirection: Rule = {
   id: 'network/stalled-direction',
@@ -67,13 +67,13 @@ function stallOf(outage: ServerOutage, cluster: Cluster): Stall | undefined {
     category.startsWith('learner-'),
   );
   if (
-    periodAt(leader, shift(lost.at, -AT_ONCE_MS))?.role !== 'leading' ||
+    periodAt(leader, shift(lost.at, -LOG_CLOSE_MS))?.role !== 'leading' ||
     learnerErrors.some(({ learnerId }) => learnerId !== server.myid)
   )
     return undefined;
   const isAtOnce = (timeout: TroubleMessage, closed: TroubleMessage): boolean =>
     closed.category.endsWith('-hung-up') &&
-    timeout.at - closed.at <= AT_ONCE_MS &&
+    timeout.at - closed.at <= LOG_CLOSE_MS &&
     closed.at - timeout.at <= atOnceMs(server, lost.at);
   // A follower that leaves a write unacknowledged may only be waiting for its disk.
   if (leaderTimeout)

@@ -6,6 +6,7 @@ import { clientEvidence, expiryEvidence } from '../../../facts/sessions/disrupti
 import { chrootsOf } from '../../../facts/znodes/chroots.ts';
 import { findReplySource, type ReplySource } from '../../../facts/znodes/oversizedReply.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
+import { formatCount } from '../../../protocol/units.ts';
 import type { Rule } from '../../rule.ts';
 import { MAX_PLAUSIBLE_BYTES } from '../clients/frameLength.ts';
 
@@ -58,7 +59,7 @@ export const sessionResponseTooLarge: Rule = {
 
 function describeSource({ znode: { path, children, childListBytes }, match }: ReplySource): string {
   if (match === 'data') return t('That size matches the data of {0}.', quoteLog(path));
-  const values = [children.toLocaleString('en'), quoteLog(path)];
+  const values = [formatCount(children), quoteLog(path)];
   return match === 'children'
     ? t('That size matches the list of the {0} children of {1}.', ...values)
     : t(

@@ -1,8 +1,8 @@
+import { OPEN_BRACKET, SPACE } from '../../../log/ascii.ts';
 import type { Anchor } from '../../../log/format.ts';
 import { stamp } from '../../../log/instant.ts';
 import { StampReader } from '../stamps.ts';
 
-const SPACE = 0x20;
 const LETTER_T = 0x54;
 /** Length of `2016-08-30 20:35:29`. */
 const DATE_LENGTH = 19;
@@ -39,7 +39,6 @@ export function anchorAt(bytes: Uint8Array, start: number, end: number): Anchor 
  * `0.092: [GCHH : start time ms : 1698214219967 ]`.
  */
 const ZING_START = /^GCHH *: *start time ms *: *(\d{13}) *\]/;
-const OPEN_BRACKET = 0x5b;
 const LETTER_H = 0x48;
 
 function zingStartAnchor(bytes: Uint8Array, start: number, end: number): Anchor | undefined {

@@ -1,19 +1,20 @@
+import {
+  CLOSE_BRACKET,
+  CLOSE_PARENTHESIS,
+  COLON,
+  COMMA,
+  LOWER_A,
+  LOWER_F,
+  LOWER_X,
+  NINE,
+  OPEN_BRACKET,
+  SPACE,
+  ZERO,
+} from '../../../log/ascii.ts';
 import type { HeaderFinder } from '../../../log/format.ts';
 import { NO_STAMP, type Stamp, UNDATED } from '../../../log/instant.ts';
 import { StampReader } from '../stamps.ts';
 import type { LegacyClock } from './clock.ts';
-
-const SPACE = 0x20;
-const COLON = 0x3a;
-const COMMA = 0x2c;
-const CLOSE_PARENTHESIS = 0x29;
-const LOWER_A = 0x61;
-const LOWER_F = 0x66;
-const OPEN_BRACKET = 0x5b;
-const CLOSE_BRACKET = 0x5d;
-const ZERO = 0x30;
-const NINE = 0x39;
-const LOWER_X = 0x78;
 
 /** An event that is still open after this many lines is treated as truncated. */
 const MAX_OPEN_LINES = 200;

@@ -1,6 +1,5 @@
-const OPEN_BRACKET = 0x5b;
-const CLOSE_BRACKET = 0x5d;
-const COMMA = 0x2c;
+import { CLOSE_BRACKET, COMMA, OPEN_BRACKET } from '../../../log/ascii.ts';
+
 const EXIT_TAG = Uint8Array.from(',exit', (letter) => letter.charCodeAt(0));
 /** All decorators of a line end within this many columns. */
 const MAX_DECORATORS_LENGTH = 300;

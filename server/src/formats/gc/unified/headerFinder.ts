@@ -1,11 +1,9 @@
+import { CLOSE_BRACKET, OPEN_BRACKET, SPACE } from '../../../log/ascii.ts';
 import type { HeaderFinder } from '../../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp, UNDATED } from '../../../log/instant.ts';
 import { StampReader } from '../stamps.ts';
 import type { DecoratorLayout, StampForm } from './decorators.ts';
 
-const SPACE = 0x20;
-const OPEN_BRACKET = 0x5b;
-const CLOSE_BRACKET = 0x5d;
 const LETTER_M = 0x6d;
 const LETTER_N = 0x6e;
 const LETTER_S = 0x73;

@@ -1,3 +1,4 @@
+import { MINUS } from '../../../log/ascii.ts';
 import { formatSessionId, parseSessionId, parseZxid, readZxid } from '../../../zookeeper/ids.ts';
 import type { FieldValue } from '../../../log/record.ts';
 
@@ -50,7 +51,6 @@ const endOfAnyHex: FindEnd = (message, at) => {
   return end > at ? end : -1;
 };
 
-const MINUS = 0x2d;
 const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
 const isLowerHex = (code: number): boolean => isDigit(code) || (code >= 0x61 && code <= 0x66);
 const isAnyHex = (code: number): boolean => isLowerHex(code) || (code >= 0x41 && code <= 0x46);

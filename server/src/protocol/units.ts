@@ -1,0 +1,9 @@
+export const SECOND_MS = 1_000;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 86_400_000;
+/** Every UTC offset is a multiple of a quarter of an hour. */
+export const ZONE_STEP_MS = 900_000;
+
+/** Formats `83,498`. */
+export const formatCount = (count: number): string => count.toLocaleString('en');
