@@ -37,7 +37,7 @@ function section({
     ...ids.map(([text, , base]) => `**Session ids:** ${base}, on lines with ${codes([text])}`),
     hides && `**Hidden by default:** the logger ${codes([hides.logger])}, in ${codes([hides.file])}`,
     ...reactions.map((reaction) => `**${reaction.did(name)}** Shown by ${codes(reaction.texts)}`),
-    ...faults.map(({ label, explain, fix }) => `**${label()}:** ${explain('`…`')} ${fix().join(' ')}`),
+    ...faults.map(({ label, explain, fix }) => `**${label()}:** ${[...explain('`…`'), ...fix()].join(' ')}`),
   ];
   return [`## ${name}`, '', onLoss(), '', ...items.filter(Boolean).map((item) => `- ${item}`), ''].join('\n');
 }

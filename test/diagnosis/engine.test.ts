@@ -6,6 +6,7 @@ import { causesPage } from '../../scripts/causesPage.mjs';
 import { hedged } from '../../server/src/diagnosis/hedge.ts';
 import type { Diagnosed, Finding } from '../../server/src/diagnosis/rule.ts';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
+import { instant } from '../../server/src/log/instant.ts';
 import { diagnose, ensemble, follows } from '../support/diagnosis.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -61,11 +62,13 @@ describe('a finding that is not proven', () => {
     );
   });
 
-  it('leaves quoted log text unchanged, and ignores a "probably" inside it', () =>
-    assert.equal(
-      hedged({ ...finding, text: 'It logged “No. It probably closed”. More.' }).text,
-      'It logged “No. It probably closed” (probably). More.',
-    ));
+  it('hedges only the first sentence, and ignores a "probably" in quoted log text', () => {
+    const [from, sentences] = [instant(0), ['It logged “No. It probably closed”.', 'More.']];
+    assert.deepEqual(hedged({ ...finding, from, to: from, count: 1, sentences }).sentences, [
+      'It logged “No. It probably closed” (probably).',
+      'More.',
+    ]);
+  });
 });
 
 it('repeated warnings are grouped by template, those that are new in an incident first', async () => {

@@ -180,7 +180,7 @@ describe('the problems of several clients', () => {
     const [problem, ...more] = await problemsOf({ ...serversWithSessions(), ...allCutOff });
     assert.deepEqual(more, []);
     assert.match(problem?.words ?? '', /^mq1, mq2 and mq3 lost their sessions\. mq1 was cut off/);
-    assert.match(problem?.brief?.join(' ') ?? '', /^mq1, mq2 and mq3 lost their sessions\. Cause: .*cut off/);
+    assert.match(problem?.brief.join(' ') ?? '', /^mq1, mq2 and mq3 lost their sessions\. Cause: .*cut off/);
   });
 
   it('stay apart at different times, and for a client that paused', async () => {

@@ -176,7 +176,8 @@ describe('the commands about sessions', () => {
     const ask = (about: PageSubject): Promise<EditorPage> =>
       client.connection.sendRequest('logLens/page', { about });
     const { title, body } = await ask({ session: ids.falselyExpired });
-    assert.equal(title, `Session ${ids.falselyExpired} = 0x09 0078b320f9 0000`);
+    assert.equal(title, `Session ${ids.falselyExpired}`);
+    assert.match(body, / = 0x09 0078b320f9 0000/);
     assert.deepEqual(
       [...body.matchAll(/href="command:logLens\.openEvidence\?([^"]*)"><code>([^<]*)/g)].map(
         ([, query = '', position]): unknown => [position, JSON.parse(decodeURIComponent(query))],

@@ -1,4 +1,3 @@
-import { sentences } from '../advice/step.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../facts/cluster.ts';
 import { excerptsOf } from '../facts/excerpts/excerptRecords.ts';
 import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';

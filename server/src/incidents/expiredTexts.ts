@@ -1,13 +1,14 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../advice/step.ts';
 import { capitalised, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { titleFrom } from '../protocol/title.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
-import { effectFields, type IncidentTexts, joinSentences } from './incidentTexts.ts';
+import { effectFields, type IncidentTexts } from './incidentTexts.ts';
 import { titleWithServers } from './titles.ts';
 
 const texts = (...brief: string[]): Pick<IncidentTexts, 'words' | 'brief'> => ({
-  words: joinSentences(brief),
+  words: sentences(...brief),
   brief,
 });
 

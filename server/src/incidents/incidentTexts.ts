@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { presentSentences, type Sentences } from '../advice/step.ts';
+import { presentSentences, sentences, type Sentences } from '../advice/step.ts';
 import { lateStartText } from '../diagnosis/lateStarts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
@@ -7,10 +7,10 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
 import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
-import { periodsBegunIn, periodBegunBy } from '../facts/roles/periods.ts';
+import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
@@ -20,6 +20,15 @@ import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
 import { quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
+import {
+  causeSentence,
+  distinctServers,
+  otherServerSentences,
+  pluralPhraseOf,
+  stillOutText,
+  verbPhraseOf,
+  wasRestarted,
+} from './outageTexts.ts';
 import { titleOf, titleWithServers } from './titles.ts';
 
 /** The texts of an incident: its description, and its label and effect for a row of a list. */
@@ -78,7 +87,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       ...parts.flatMap(({ isUnknown, sentence }) => (isSparse && isUnknown ? [] : sentence)),
       ...(briefUnknown ? [briefUnknown] : []),
     ],
-    words: joinSentences([
+    words: sentences(
       ...opening,
       ...others,
       repair?.text,
@@ -87,7 +96,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       ...impact,
       busiestWriter && writerText(busiestWriter),
       unknownText(isCauseUnknown, isEndUnknown),
-    ]),
+    ),
     impact: [...effects, ...impact],
     ...titleOf(incident, similar),
     ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
@@ -194,28 +203,16 @@ function stuckForSameReason(
   };
 }
 
-function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
-  const findings = [cause, ...similar.map((other) => other.cause)];
-  return (similar.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase).replace(/\.$/, '');
-}
-
-const pluralPhraseOf = ({ verbPhrase, verbPhraseForAll }: Finding, findings: readonly Finding[]): string =>
-  verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
-
-/** States the cause of an outage as a sentence. */
-const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>
-  t('{0} {1}.', subjectText, verbPhraseOf(outage));
-
 /** Says why the primary outage's server could not rejoin, unless that is the main cause. */
 function joinFailureText(incident: DiagnosedIncident): string | undefined {
   const { primary } = incident;
   const { cause } = mainCauseOf(incident);
   if (cause === primary.joinFailure || (incident.kind === 'not-joined' && !cause.isSymptom)) return undefined;
   if (primary.joinFailure && !primary.joinFailure.isSymptom)
-    return joinSentences([
+    return sentences(
       t('Then {0} {1}.', serverName(primary.server), primary.joinFailure.verbPhrase),
       primary.joinFailure.repair?.text,
-    ]);
+    );
   if (incident.kind === 'not-joined' && cause.detail !== undefined) return undefined;
   // A symptom did not prolong an outage that ended soon after its only start.
   const start = only(periodsBegunIn(primary.server, 'starting', primary));
@@ -249,10 +246,10 @@ export function failedElection({
 const otherFaultSentences = (incident: DiagnosedIncident): string[] =>
   mainCauseOf(incident).otherFaults.flatMap(({ server, joinFailure }) =>
     joinFailure && server !== incident.primary.server
-      ? joinSentences([
+      ? sentences(
           t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
           joinFailure.repair?.text,
-        ])
+        )
       : [],
   );
 
@@ -276,21 +273,12 @@ function restartSeriesTexts(
   const brief = [...(incident.work ?? []), ...impact];
   return {
     brief,
-    words: joinSentences([
-      ...brief,
-      ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step }))),
-    ]),
+    words: sentences(...brief, ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step })))),
     impact,
     ...titleWithServers(label, fault?.servers ?? servers),
     ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
   };
 }
-
-const wasRestarted = (outage: DiagnosedOutage): boolean =>
-  periodsBegunIn(outage.server, 'starting', outage).length > 0;
-
-export const joinSentences = (sentences: readonly (string | undefined)[]): string =>
-  sentences.filter((sentence) => sentence !== undefined).reduce((all, next) => t('{0} {1}', all, next));
 
 export function effectFields(...all: Sentences): Pick<Incident, 'effect' | 'shortEffect'> {
   const parts = presentSentences(all);
@@ -328,72 +316,6 @@ const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): Diagno
         (cause.verbPhraseForAll && cause.verbPhraseForAll === primary.cause.verbPhraseForAll)),
   );
 
-/**
- * Describes the servers that the first sentence does not name. `causes` are sentences about their own faults,
- * and `effects` about how the incident affected them.
- */
-function otherServerSentences(
-  incident: DiagnosedIncident,
-  similar: readonly DiagnosedOutage[],
-): Record<'causes' | 'effects', string[]> {
-  const { primary, kind, outages } = incident;
-  const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== primary.server);
-  const differentFaults = faults.filter((outage) => !similar.includes(outage));
-  const atFault = new Set([primary, ...faults].map(({ server }) => server));
-  const deposed = outages.find(
-    ({ lostRole, server }) => kind === 'quorum-lost' && lostRole.role === 'leading' && !atFault.has(server),
-  )?.server;
-  const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
-  const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
-  const causes = [...repeats.values()].map(([outage = primary, ...later]) => {
-    const name = capitalised(serverName(outage.server));
-    return later.length === 0
-      ? causeSentence(name, outage)
-      : joinSentences([
-          t('{0} dropped out {1} times.', name, later.length + 1),
-          t('The first time, it {0}.', verbPhraseOf(outage)),
-        ]);
-  });
-  const stalled = incident.stalledServers?.filter((server) => !atFault.has(server)) ?? [];
-  if (stalled.length > 0) causes.push(t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)));
-  const effects = [
-    deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
-    affected.length === 0 || primary.lostConnections
-      ? undefined
-      : primary.lostRole.role === 'leading' || kind === 'quorum-lost'
-        ? t('{0} lost the leader.', capitalised(formatServerList(affected)))
-        : t('{0} also dropped out.', capitalised(formatServerList(affected))),
-    restartedText(
-      outages.filter(
-        ({ server, joinFailure }) => !atFault.has(server) && (!joinFailure || joinFailure.isSymptom),
-      ),
-    ),
-    stillOutText(incident),
-  ].filter((sentence) => sentence !== undefined);
-  return { causes, effects };
-}
-
-/** Names the servers whose process was replaced after they had lost their role. */
-function restartedText(outages: readonly DiagnosedOutage[]): string | undefined {
-  const servers = distinctServers(outages.filter(wasRestarted));
-  if (servers.length === 0) return undefined;
-  const names = capitalised(formatServerList(servers));
-  return servers.length === 1
-    ? t('{0} was restarted during the outage.', names)
-    : t('{0} were restarted during the outage.', names);
-}
-
-function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined {
-  const servers = distinctServers(stillOut);
-  if (servers.length === 0) return undefined;
-  const names = capitalised(formatServerList(servers));
-  if (servers.some((server) => !/down|starting/.test(periodBegunBy(server, from)?.role ?? '')))
-    return servers.length === 1
-      ? t('{0} was already outside the quorum.', names)
-      : t('{0} were already outside the quorum.', names);
-  return servers.length === 1 ? t('{0} was already down.', names) : t('{0} were already down.', names);
-}
-
 /** Formats the subject of a sentence: `Server 4 (leader) and servers 1 and 2`. */
 function formatSubject({ server, lostRole }: DiagnosedOutage, others: readonly Server[]): string {
   if (lostRole.role === 'leading') {
@@ -403,10 +325,6 @@ function formatSubject({ server, lostRole }: DiagnosedOutage, others: readonly S
   const names = capitalised(formatServerList([server, ...others]));
   return lostRole.role === 'observing' && others.length === 0 ? t('{0} (observer)', names) : names;
 }
-
-const distinctServers = (outages: readonly DiagnosedOutage[]): Server[] => [
-  ...new Set(outages.map(({ server }) => server)),
-];
 
 const uncapitalised = (names: string): string =>
   names.replace(/^(?:Servers?|A|The)(?= )/, (word) => word.toLowerCase());

@@ -2,7 +2,7 @@ import { cached } from '../log/cached.ts';
 import type { ScanMode, SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
-import { type LogRecord, weightOf, isWarning } from '../log/record.ts';
+import { isWarning, type LogRecord } from '../log/record.ts';
 import { findHeaderBefore, lineAfter } from '../reading/records/nearbyHeaders.ts';
 import { findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { IncidentCause, ServerName } from './cause.ts';
 import type { Change, Verdict } from './changes.ts';
 import type { IncidentLine } from './incidentLine.ts';
 import type { KnownBug } from './knownBug.ts';
@@ -8,6 +9,7 @@ import type { Title } from './title.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
+export type * from './cause.ts';
 export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
 /** Asks for the incidents of the cluster, optionally between two instants. */
@@ -228,11 +230,6 @@ export interface Incident extends Title {
   unusual?: UnusualRow[];
 }
 
-export interface ServerName {
-  node: string;
-  myid?: number;
-}
-
 export interface EnsembleName {
   name: string;
   servers: ServerName[];
@@ -287,98 +284,6 @@ export interface Pattern {
    */
   atLeast?: true;
 }
-
-/** How strongly the logs support a cause. */
-export type Certainty = 'proven' | 'likely' | 'possible';
-
-export type CauseCategory =
-  | 'jvm-pause'
-  | 'frozen'
-  | 'cpu-starved'
-  | 'ended'
-  | 'memory'
-  | 'disk'
-  | 'data-damaged'
-  | 'epoch'
-  | 'network'
-  | 'dns'
-  | 'unreachable-port'
-  | 'bind-address'
-  | 'config-mismatch'
-  | 'duplicate-id'
-  | 'sync-timeout'
-  | 'tls'
-  | 'auth'
-  | 'file-limit'
-  | 'connection-limit'
-  | 'packet-too-large'
-  | 'newer-zxid'
-  | 'overload'
-  | 'slow-ping'
-  | 'clock'
-  | 'probes'
-  | 'client-gc'
-  | 'client-frozen'
-  | 'client-link'
-  | 'client-ended'
-  | 'client-silent'
-  | 'client-request'
-  | 'server-paused'
-  | 'quorum-lost'
-  // The session was closed normally, and did not expire.
-  | 'closed-in-order'
-  | 'session-churn'
-  | 'internal-error'
-  | 'unknown';
-
-/**
- * The cause of an incident or problem. In any text of an incident, problem or cause, quoted log text is
- * enclosed in “ and ”.
- */
-export interface IncidentCause {
-  /** `category/detail`, stable: `dns/peer-unresolved`. docs/reference/causes.md lists them. */
-  id: string;
-  certainty: Certainty;
-  /** The servers on which the operator has to act. May be empty. */
-  servers: ServerName[];
-  /** What to do or check next: the text of all `steps`. Absent only if nothing is wrong. */
-  fix?: string;
-  /** The same advice as ordered steps, with commands and risks. */
-  steps?: Step[];
-  /** A coarser grouping than the category in `id`. `stood-still` is a freeze, and `ended` a stop or kill. */
-  kind: 'stood-still' | 'jvm-pause' | 'ended' | 'crashed' | 'disk' | 'network' | 'clients' | 'unknown';
-  /** A short description: `Full GC (Ergonomics) lasting 12.9 s`. */
-  words: string;
-  at?: LineLocation;
-  /** Present if the logs show that the fault was fixed by this time. `steps` then has no repair. */
-  fixedAt?: number;
-  /** A ZooKeeper bug that matches the logs and the version. */
-  knownBug?: KnownBug;
-}
-
-/** What a step puts at risk: data, availability or security. */
-export type Risk = 'data' | 'outage' | 'security';
-
-/** One step of the advice for a cause. */
-export interface Step {
-  words: string;
-  /**
-   * For a shell on the server's host, or for PowerShell if it runs Windows. Capitals such as `CLIENT_PORT` are
-   * placeholders.
-   */
-  command?: string;
-  risk?: Risk;
-  /** Set on the step whose script collects evidence of the next occurrence. It is shown once, at the end. */
-  forNextTime?: true;
-  /** For a step that asks for the unusual lines: its words without the command, to be shown as a link. */
-  linkToUnusual?: string;
-  /** The suspected cause that the step looks into. A recurrence that rules it out does not have the step. */
-  suspect?: Suspect;
-  /** The servers to do it on, in this order. */
-  servers?: ServerName[];
-}
-
-export type Suspect = 'gc' | 'disk';
 
 /** A period in which one server was unavailable. */
 export interface Outage extends ServerName {

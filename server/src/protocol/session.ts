@@ -56,7 +56,7 @@ export interface SessionDisruption extends Title {
   cause: IncidentCause;
   /** What happened, in a few sentences. */
   words: string;
-  /** The first two of them. */
+  /** Those for a summary. The first is the headline. */
   brief: string[];
   /** Sentences about the znodes that the expiry deleted, and which client took them over. */
   impact?: string[];

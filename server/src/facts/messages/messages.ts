@@ -4,7 +4,7 @@ import { readOnce } from '../../files/passResults.ts';
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
+import { isWarning, type LogRecord } from '../../log/record.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
 import { logsThatMayOverlap } from '../pauses/logSilences.ts';

@@ -3,7 +3,7 @@ import { ROUTINE_KINDS } from '../../formats/zookeeper/catalogue/kinds.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { hostActivity } from '../../log/hostActivity.ts';
-import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
+import { isWarning, type LogRecord, weightOf } from '../../log/record.ts';
 import { hostPrefix } from '../../log/syslogHeader.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';

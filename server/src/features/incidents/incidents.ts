@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
 import { type Cluster, countServers } from '../../facts/cluster.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
@@ -12,7 +13,7 @@ import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
-import { incidentTexts, joinSentences } from '../../incidents/incidentTexts.ts';
+import { incidentTexts } from '../../incidents/incidentTexts.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
@@ -282,7 +283,7 @@ async function describeIncident(
     sessionsExpired: countExpiredIn(found.restarts ?? [{ from: afterLastRecord, to }], cluster),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
     ...texts,
-    words: joinSentences([texts.words, await unassignedLogsText(found, cluster)]),
+    words: sentences(texts.words, await unassignedLogsText(found, cluster)),
     lines: await incidentEvidence(found, cluster, control),
   };
 }

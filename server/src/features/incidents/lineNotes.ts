@@ -7,7 +7,7 @@ import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerp
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { only } from '../../log/listsBy.ts';
-import { type LogRecord, weightOf, isWarning } from '../../log/record.ts';
+import { isWarning, type LogRecord } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { advise } from '../../advice/advise.ts';
-import { sentences as joinSentences } from '../../advice/step.ts';
+import { presentSentences, sentences as joinSentences } from '../../advice/step.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
@@ -180,7 +180,7 @@ export async function toProtocolDisruption(
     },
     ...titleFrom(plainLabel, client?.name, label),
     words: joinSentences(...all),
-    brief: all.slice(0, 2),
+    brief: presentSentences([all[0], extent]),
     ...(impact.length > 0 && {
       impact: impact.filter((text) => !isBrief || brief.includes(text)),
       ephemerals: [...ephemerals],

@@ -6,7 +6,6 @@ import {
   showClientLines,
 } from '../../../advice/clients.ts';
 import { nameSessionTimeout } from '../../../advice/sessionTimeout.ts';
-import { sentences } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
 import { formatSessionId, parseSessionId } from '../../../zookeeper/ids.ts';
 import type { ProgramFault } from '../../../zookeeper/programs/program.ts';
 import type { Cluster } from '../../../facts/cluster.ts';

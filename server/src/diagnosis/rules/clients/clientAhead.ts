@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { sentences } from '../../../advice/step.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { hasLostData, isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import {
   type ExceptionReading,

@@ -63,11 +63,8 @@ function lostThreadRule({ find, label, verbPhrase, ...rule }: LostThread): Rule 
           certainty: 'proven',
           label: label(),
           sentences: [
-            t(
-              '{0} {1}',
-              serverSentence(serverName(server), verbPhrase()),
-              t('Until a restart, it may fail to rejoin after an election.'),
-            ),
+            serverSentence(serverName(server), verbPhrase()),
+            t('Until a restart, it may fail to rejoin after an election.'),
           ],
           fix: restartUnlessRestarted(lines.last),
         });

@@ -48,11 +48,8 @@ export const followingError: Rule = {
         certainty: 'proven',
         label: t('Internal error'),
         sentences: [
-          t(
-            '{0} {1}',
-            t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
-            describeError(withReason(errors.first).reason),
-          ),
+          t('{0} {1}.', capitalised(formatServerList(errors.servers)), verbPhrase()),
+          describeError(withReason(errors.first).reason),
         ],
         fix: searchIssueTracker,
       },

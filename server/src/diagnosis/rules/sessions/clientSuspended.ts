@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
 import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { findCausingGcPauses } from '../../../facts/sessions/clientPauses.ts';
 import {

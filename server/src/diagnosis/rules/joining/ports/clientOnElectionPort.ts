@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../../advice/step.ts';
 import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { formatServerList } from '../../../../facts/names.ts';
 import { lastAddressIn } from '../../../../facts/peers/addresses.ts';

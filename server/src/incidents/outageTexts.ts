@@ -1,0 +1,96 @@
+// What each server did in an incident.
+import { t } from '@vscode/l10n';
+import { sentences } from '../advice/step.ts';
+import type { DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import type { Server } from '../facts/cluster.ts';
+import { capitalised, formatServerList, serverName } from '../facts/names.ts';
+import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
+import { listsBy } from '../log/listsBy.ts';
+import type { DiagnosedIncident } from './classify.ts';
+
+export function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
+  const findings = [cause, ...similar.map((other) => other.cause)];
+  return (similar.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase).replace(/\.$/, '');
+}
+
+export const pluralPhraseOf = (
+  { verbPhrase, verbPhraseForAll }: Finding,
+  findings: readonly Finding[],
+): string => verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
+
+/** States the cause of an outage as a sentence. */
+export const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>
+  t('{0} {1}.', subjectText, verbPhraseOf(outage));
+
+export const distinctServers = (outages: readonly DiagnosedOutage[]): Server[] => [
+  ...new Set(outages.map(({ server }) => server)),
+];
+
+export const wasRestarted = (outage: DiagnosedOutage): boolean =>
+  periodsBegunIn(outage.server, 'starting', outage).length > 0;
+
+/**
+ * Describes the servers that the first sentence does not name. `causes` are sentences about their own faults,
+ * and `effects` about how the incident affected them.
+ */
+export function otherServerSentences(
+  incident: DiagnosedIncident,
+  similar: readonly DiagnosedOutage[],
+): Record<'causes' | 'effects', string[]> {
+  const { primary, kind, outages } = incident;
+  const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== primary.server);
+  const differentFaults = faults.filter((outage) => !similar.includes(outage));
+  const atFault = new Set([primary, ...faults].map(({ server }) => server));
+  const deposed = outages.find(
+    ({ lostRole, server }) => kind === 'quorum-lost' && lostRole.role === 'leading' && !atFault.has(server),
+  )?.server;
+  const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
+  const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
+  const causes = [...repeats.values()].map(([outage = primary, ...later]) => {
+    const name = capitalised(serverName(outage.server));
+    return later.length === 0
+      ? causeSentence(name, outage)
+      : sentences(
+          t('{0} dropped out {1} times.', name, later.length + 1),
+          t('The first time, it {0}.', verbPhraseOf(outage)),
+        );
+  });
+  const stalled = incident.stalledServers?.filter((server) => !atFault.has(server)) ?? [];
+  if (stalled.length > 0) causes.push(t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)));
+  const effects = [
+    deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
+    affected.length === 0 || primary.lostConnections
+      ? undefined
+      : primary.lostRole.role === 'leading' || kind === 'quorum-lost'
+        ? t('{0} lost the leader.', capitalised(formatServerList(affected)))
+        : t('{0} also dropped out.', capitalised(formatServerList(affected))),
+    restartedText(
+      outages.filter(
+        ({ server, joinFailure }) => !atFault.has(server) && (!joinFailure || joinFailure.isSymptom),
+      ),
+    ),
+    stillOutText(incident),
+  ].filter((sentence) => sentence !== undefined);
+  return { causes, effects };
+}
+
+/** Names the servers whose process was replaced after they had lost their role. */
+function restartedText(outages: readonly DiagnosedOutage[]): string | undefined {
+  const servers = distinctServers(outages.filter(wasRestarted));
+  if (servers.length === 0) return undefined;
+  const names = capitalised(formatServerList(servers));
+  return servers.length === 1
+    ? t('{0} was restarted during the outage.', names)
+    : t('{0} were restarted during the outage.', names);
+}
+
+export function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined {
+  const servers = distinctServers(stillOut);
+  if (servers.length === 0) return undefined;
+  const names = capitalised(formatServerList(servers));
+  if (servers.some((server) => !/down|starting/.test(periodBegunBy(server, from)?.role ?? '')))
+    return servers.length === 1
+      ? t('{0} was already outside the quorum.', names)
+      : t('{0} were already outside the quorum.', names);
+  return servers.length === 1 ? t('{0} was already down.', names) : t('{0} were already down.', names);
+}
