@@ -108,7 +108,7 @@ function expectedExplanation(past: number, future: number): string {
     case 'starts-after':
       return `starts ${formatSpan(future)} later`;
     case 'silent':
-      return `nothing logged for ${formatSpan(future - past)}`;
+      return `nothing logged from ${formatSpan(-past)} before to ${formatSpan(future)} after`;
     case 'before':
       return `${formatSpan(-past)} before`;
     default:
@@ -120,7 +120,7 @@ function expectedExplanation(past: number, future: number): string {
 function formatSpan(ms: number): string {
   if (ms < 99.5) return `${ms} ms`;
   if (ms < 9999.5) return `${ms / 1000} s`;
-  if (ms < 59_950) return `${Math.round(ms / 100) / 10} s`;
+  if (ms < 59_950) return `${Number((ms / 1000).toFixed(1))} s`;
   const seconds = Math.round(ms / 1000);
   const [days, hours] = [Math.floor(seconds / 86_400), Math.floor((seconds % 86_400) / 3600)];
   const [minutes, rest] = [Math.floor((seconds % 3600) / 60), seconds % 60];

@@ -60,7 +60,7 @@ node9/metrics.txt exact: same second
   · −0.666 s :1 - RetransTotal 1 · 10.255.0.143:2888 → 10.255.0.141:41168 (java)
 node9/gc.log before: 1.3 s before, the last entry in this log
   · −1.300 s :1 WARN Full GC (Ergonomics) 1.188 s, 100 MB → 20 MB of 300 MB
-node7/zookeeper.log silent: nothing logged for 37.1 s: the previous entry is 19.2 s earlier, the next is 17.9 s later
+node7/zookeeper.log silent: nothing logged from 19.2 s before to 17.9 s after
 node8/log/gc.log ends-before: ends 32 min 32 s earlier (10:00:00 +08:00)
 node7/gc.log starts-after: starts 2 h 27 min later (13:00:00 +08:00)
 `,

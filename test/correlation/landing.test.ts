@@ -51,12 +51,9 @@ describe("the description of a log's nearest record", () => {
   it('is "silent" if the log has no record in the window', () => {
     checkLanding(
       { before: 19_170, after: 17_860 },
-      'silent: nothing logged for 37 s: the previous entry is 19.2 s earlier, the next is 17.9 s later',
+      'silent: nothing logged from 19.2 s before to 17.9 s after',
     );
-    checkLanding(
-      { before: 5001, after: HOUR },
-      'silent: nothing logged for 1 h: the previous entry is 5.001 s earlier, the next is 1 h later',
-    );
+    checkLanding({ before: 5001, after: HOUR }, 'silent: nothing logged from 5.001 s before to 1 h after');
   });
 
   it('is "ends-before" if the log ends before the window', () =>

@@ -131,16 +131,13 @@ describe('a correlation far from any incident', () => {
       "  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.",
     );
     const rows = sections.get('At this moment')?.split('\n') ?? [];
-    assert.match(
-      rows[6] ?? '',
-      /zk-7 +nothing logged for 2 min 53 s: the previous entry is 53 s earlier, the next is 2 min later .*zookeeper\.log:1\)$/,
-    );
+    assert.match(rows[6] ?? '', /zk-7 +nothing logged from 53 s before to 2 min after .*zookeeper\.log:1\)$/);
     assert.equal(rows.length, 7);
   });
 
   it('lists each silent log with --all', async () => {
     const titles = [...(await sectionsOf(...moment, '--all')).keys()];
-    assert.equal(titles.filter((title) => title.includes(' nothing logged for 2 min')).length, 7);
+    assert.equal(titles.filter((title) => / nothing logged from .* to 2 min.* after/.test(title)).length, 7);
   });
 });
 

@@ -106,7 +106,7 @@ node8/zookeeper.log starts-after: starts 5 min later (10:30:00 +08:00); this tim
     const explained = await explanations(copied, '2023-10-24T10:31:00+08:00');
     assert.equal(
       explained['node8/zookeeper.log'],
-      'silent: nothing logged for 10 min: the previous entry is 1 min earlier, the next is 9 min later; zookeeper.log.1 also covers this time (the files overlap by 1 min 30 s)',
+      'silent: nothing logged from 1 min before to 9 min after; zookeeper.log.1 also covers this time (the files overlap by 1 min 30 s)',
     );
     assert.match(
       explained['node8/zookeeper.log.1'] ?? '',

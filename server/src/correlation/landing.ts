@@ -83,12 +83,7 @@ function describeDistance({
   if (past > reach.before && future > reach.after) {
     return {
       landing: 'silent',
-      explanation: t(
-        'nothing logged for {0}: the previous entry is {1} earlier, the next is {2} later',
-        formatSpan(past + future),
-        formatSpan(past),
-        formatSpan(future),
-      ),
+      explanation: t('nothing logged from {0} before to {1} after', formatSpan(past), formatSpan(future)),
     };
   }
   return past <= future

@@ -21,13 +21,14 @@ export function summaryPage(
   charts: readonly OutputBlock[] = [],
 ): Page {
   const notes = otherNotes(answer).map((text) => ({ text }));
+  const overview = overviewBlocks(answer, style, charts);
   return {
     title: t('Summary'),
     blocks: [
       { text: answerHeading(answer, zone, commonPeriod(answer, style)) },
       ...omissionBlocks(answer),
-      ...overviewBlocks(answer, style, charts),
-      ...notes,
+      // Without a finding, the notes are the answer.
+      ...(answer.summary.length === 0 ? [...notes, ...overview] : [...overview, ...notes]),
     ],
   };
 }
