@@ -30,6 +30,6 @@ export function matchesAt(bytes: Uint8Array, at: number, wanted: Uint8Array): bo
   return true;
 }
 
-/** Whether it also ends by `end`. */
+/** Whether `wanted` begins at an offset, and ends no later than `end`. */
 export const matchesBefore = (bytes: Uint8Array, at: number, end: number, wanted: Uint8Array): boolean =>
   at + wanted.length <= end && matchesAt(bytes, at, wanted);

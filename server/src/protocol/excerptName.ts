@@ -13,6 +13,7 @@ export const excerptName = (writer: Writer, line: number | string): string =>
 /** Whether a name is only the placeholder for the writer of an excerpt. */
 export const isExcerptName = (name: string): boolean =>
   (['server', 'client', 'other'] as const).some((writer) => {
+    // A translation may put the number anywhere.
     const [before = '', after = ''] = excerptName(writer, '\0').split('\0');
     return (
       name.startsWith(before) &&

@@ -56,7 +56,7 @@ export interface SessionDisruption extends Title {
   cause: IncidentCause;
   /** What happened, in a few sentences. */
   words: string;
-  /** Those for a summary. The first is the headline. */
+  /** The sentences for a summary. The first is the headline. */
   brief: string[];
   /** Sentences about the znodes that the expiry deleted, and which client took them over. */
   impact?: string[];
@@ -170,7 +170,7 @@ export interface ClientLane {
     expiredAt?: number;
     /** A short label: `Client GC 56 s`. */
     label: string;
-    /** The same without a length, if it has one. */
+    /** `label` without its length, if it has one. */
     plainLabel?: string;
     /** The cause: `the client paused 56 s for GC`. */
     words: string;

@@ -10,6 +10,7 @@ export interface Title {
   subject?: string;
 }
 
+/** Joins a cause and whom it concerns into a title. */
 export const titleFrom = (label: string, subject?: string, fullLabel = label): Title => ({
   title: subject ? `${fullLabel} · ${subject}` : fullLabel,
   label,
@@ -17,7 +18,7 @@ export const titleFrom = (label: string, subject?: string, fullLabel = label): T
   ...(subject && { subject }),
 });
 
-/** Takes the title of a finding. */
+/** Copies the title and its parts out of a finding. */
 export const titleIn = ({ title, label, fullLabel, subject }: Title): Title => ({
   ...titleFrom(label, subject, fullLabel),
   title,

@@ -1,20 +1,13 @@
-import { t } from '@vscode/l10n';
+import { presentSentences, type Sentences, sentences } from '../../advice/step.ts';
 
 /** Returns sentences both as a list and as a paragraph, without duplicates. */
-export function sentenceFields(all: readonly (string | false | undefined)[]): {
-  words: string;
-  sentences: string[];
-} {
-  const sentences = [...new Set(all)].flatMap((sentence) => (sentence ? [sentence] : []));
-  return { words: paragraph(sentences), sentences };
-}
+export const sentenceFields = (all: Sentences): { words: string; sentences: string[] } => ({
+  words: paragraph(all),
+  sentences: presentSentences([...new Set(all)]),
+});
 
 /** Joins sentences as the display language requires, without duplicates. */
-export const paragraph = (sentences: readonly (string | false | undefined)[]): string =>
-  [...new Set(sentences)].reduce<string>(
-    (all, next) => (!next ? all : all === '' ? next : t('{0} {1}', all, next)),
-    '',
-  );
+export const paragraph = (all: Sentences): string => sentences(...new Set(all));
 
 /** Formats a duration in one unit, for rates and estimates: `80 s`, `4 min`, `2 h`, `11 d`. */
 export function formatRoughly(ms: number): string {

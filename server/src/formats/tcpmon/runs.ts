@@ -1,5 +1,7 @@
 import { type Stamp, stamp as stampOf } from '../../log/instant.ts';
-import { SECOND_MS } from '../../protocol/units.ts';
+
+/** tcpmon takes its samples once a second. */
+const SAMPLE_INTERVAL_MS = 1_000;
 
 /** A counter, or a text value such as a TCP state. */
 export type ReadingValue = bigint | string;
@@ -74,7 +76,7 @@ export class SeriesRuns {
       left !== undefined && right?.gap.state === 'reported' && isBetween(left.lastValue, value, right);
     const pairs: ReadingPair[] = [];
     let run = left;
-    if (left && stamp - left.last <= SECOND_MS) {
+    if (left && stamp - left.last <= SAMPLE_INTERVAL_MS) {
       pairs.push({ from: lastOf(left), to: now });
       left.secondLastValue = left.lastValue;
       left.last = stamp;
@@ -93,7 +95,7 @@ export class SeriesRuns {
     }
     if (run) run.lastExtended = this.#readingCount;
     if (run && right) {
-      const joined = right.first - stamp <= SECOND_MS;
+      const joined = right.first - stamp <= SAMPLE_INTERVAL_MS;
       pairs.push({ from: now, to: firstOf(right), ...(joined ? {} : { gap: right.gap }) });
       if (joined) this.#join(run, right);
     }
@@ -165,5 +167,5 @@ function addRepeatedSecond(run: SeriesRun, stamp: Stamp, value: ReadingValue): R
   if (!isCounter || secondLastValue === undefined) return [];
   const from = isHigher(secondLastValue, lastValue) ? secondLastValue : lastValue;
   if (!isHigher(value, from)) return [];
-  return [{ from: { stamp: stampOf(stamp - SECOND_MS), value: from }, to: { stamp, value } }];
+  return [{ from: { stamp: stampOf(stamp - SAMPLE_INTERVAL_MS), value: from }, to: { stamp, value } }];
 }
