@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { MAX_WITHOUT_TABLE } from '../../server/src/features/render/findingTable.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Case } from './caseFiles.ts';
 import { complaintCommand } from './checks/correlate.ts';
@@ -12,7 +13,6 @@ import type { Truth } from './truth.ts';
 const BUNDLE = 'l10n/bundle.l10n.zh-cn.json';
 const MARK = '§';
 const MAX_DIFFERENCES = 4;
-const MAX_WITHOUT_TABLE = 3;
 
 /** Keeps nothing of a text but its placeholders, in reverse order. */
 const reword = (text: string): string =>

@@ -38,7 +38,9 @@ describe('the Chinese texts', () => {
   });
 
   it('exist for the titles of formats', () =>
-    checkTranslated([...formats, genericLog].map(({ title }) => title)));
+    checkTranslated(
+      [...formats, genericLog].flatMap(({ title, shortTitle = [] }) => [title, shortTitle].flat()),
+    ));
 
   it('exist for the names of layouts and of messages between servers', () =>
     checkTranslated([...LAYOUTS, ...MESSAGES]));

@@ -53,7 +53,9 @@ export function withoutOtherEnsembles(
   const note = t('ensemble {0} only', logEnsemble.name);
   return {
     ...answer,
-    scope: scope.reason.endsWith(note) ? scope : { ...scope, reason: t('{0}, {1}', scope.reason, note) },
+    scope: scope.isOneEnsemble
+      ? scope
+      : { ...scope, reason: t('{0}, {1}', scope.reason, note), isOneEnsemble: true },
     logs: logs.filter(({ uri }) => isOwn(uri)),
     ...(gc && { gc: gc.filter((verdict) => verdict.logs.every(isOwn)) }),
     ...(overlappingPauses && { overlappingPauses: overlappingPauses.filter(({ uri }) => isOwn(uri)) }),

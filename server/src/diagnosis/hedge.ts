@@ -6,29 +6,28 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from './rule.ts';
 
-/** Adds "probably" or "possibly" to the texts of an unproven finding, unless they have it already. */
+/** Adds "probably" or "possibly" to the texts of an unproven finding, apart from its `hedgedTexts`. */
 export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
 ): Diagnosed<Result> {
-  const { certainty, label, plainLabel } = finding;
+  const { certainty, label, plainLabel, hedgedTexts = [] } = finding;
   // An unknown cause claims nothing, so it needs no adverb.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
   const adverb = certainty === 'likely' ? t('probably') : t('possibly');
-  const hedgedClause = (clause: string): string =>
-    isHedged(clause) ? clause : t('{0} ({1})', clause, adverb);
+  const hedgedClause = (clause: string): string => t('{0} ({1})', clause, adverb);
   const hedgedSentence = (sentence: string): string => sentence.replace(/^.*[^.。]/s, hedgedClause);
-  const texts: { -readonly [Key in keyof (Finding & ProblemFinding)]?: (Finding & ProblemFinding)[Key] } = {
-    label: hedgedClause(label),
-    ...(plainLabel && { plainLabel: hedgedClause(plainLabel) }),
-  };
+  const texts: { -readonly [Key in keyof (Finding & ProblemFinding)]?: (Finding & ProblemFinding)[Key] } = {};
+  if (!hedgedTexts.includes('label')) texts.label = hedgedClause(label);
+  if (plainLabel) texts.plainLabel = hedgedClause(plainLabel);
   if ('sentences' in finding) {
     const [first = '', ...others] = presentSentences(finding.sentences);
-    texts.sentences = [hedgedSentence(first), ...others];
-  } else if (finding.text !== undefined) texts.text = hedgedSentence(finding.text);
+    if (!hedgedTexts.includes('sentences')) texts.sentences = [hedgedSentence(first), ...others];
+  } else if (finding.text !== undefined && !hedgedTexts.includes('text'))
+    texts.text = hedgedSentence(finding.text);
   if ('verbPhrase' in finding) {
     const { verbPhrase, verbPhraseForAll } = finding;
-    texts.verbPhrase = hedgedVerb(verbPhrase, certainty);
-    if (verbPhraseForAll)
+    if (!hedgedTexts.includes('verbPhrase')) texts.verbPhrase = hedgedVerb(verbPhrase, certainty);
+    if (verbPhraseForAll && !hedgedTexts.includes('verbPhraseForAll'))
       texts.verbPhraseForAll = (findings) => hedgedVerb(verbPhraseForAll(findings), certainty);
   }
   return Object.assign({}, finding, texts);
@@ -49,17 +48,12 @@ export function withAssumption<Result extends Finding | ProblemFinding | Session
     'sentences' in finding
       ? { sentences: [...finding.sentences, assumption.text] }
       : { detail: sentences(finding.detail, assumption.text) };
-  return Object.assign({}, finding, texts, { certainty: 'possible' });
-}
-
-function isHedged(text: string): boolean {
-  const withoutQuotes = text.replaceAll(/“[^“”]*”/g, '');
-  return [t('probably'), t('possibly')].some((adverb) => withoutQuotes.includes(adverb));
+  const hedgedTexts = finding.certainty === 'proven' ? [] : finding.hedgedTexts;
+  return Object.assign({}, finding, texts, { certainty: 'possible', hedgedTexts });
 }
 
 /** Puts the adverb into a verb phrase: `probably froze`, `was probably cut off`. */
 function hedgedVerb(verbPhrase: string, certainty: Certainty): string {
-  if (isHedged(verbPhrase)) return verbPhrase;
   const [auxiliary = ''] = /^(?:was|were|is|are) /.exec(verbPhrase) ?? [];
   const rest = verbPhrase.slice(auxiliary.length);
   return auxiliary + (certainty === 'likely' ? t('probably {0}', rest) : t('possibly {0}', rest));

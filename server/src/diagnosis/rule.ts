@@ -82,6 +82,8 @@ type RuleResult<Result> = Promise<Result | undefined> | Result | undefined;
 interface BaseFinding {
   /** `proven` if a line states it, `likely` if it is the only reasonable inference, `possible` if others remain. */
   readonly certainty: Certainty;
+  /** The texts that say "probably" or "possibly" themselves. If it is unproven, the engine adds that to the others. */
+  readonly hedgedTexts?: readonly ('label' | 'text' | 'verbPhrase' | 'verbPhraseForAll' | 'sentences')[];
   /** Where the operator has to act. */
   readonly servers: readonly Server[];
   /** The cause in two or three words: `Disk full`. */

@@ -1,4 +1,3 @@
-import { isExcerptName } from '../protocol/excerptName.ts';
 import type { DataCopy } from '../files/znodes/dataCopy.ts';
 import { bisect } from '../log/bisect.ts';
 import type { Instant, Interval } from '../log/instant.ts';
@@ -36,6 +35,8 @@ export interface Server {
    * Without a myid, it is then called "the server".
    */
   readonly isUnnamed?: boolean;
+  /** True if `node` is only the place of its excerpt in the notes. */
+  readonly hasPlaceholderName?: boolean;
   /** Its name, derived from the folders of its logs. */
   readonly node: string;
   readonly myid: number | undefined;
@@ -198,8 +199,8 @@ export const shortestTimeoutOf = ({ isTimeoutAssumed, timeoutMs, pingMs }: Serve
   isTimeoutAssumed ? Math.min(timeoutMs, 4 * pingMs) : timeoutMs;
 
 /** Whether a server is only the writer of an excerpt that names none. It may be any of the other servers. */
-export const isAnonymous = ({ node, myid }: Pick<Server, 'node' | 'myid'>): boolean =>
-  myid === undefined && isExcerptName(node);
+export const isAnonymous = ({ myid, hasPlaceholderName = false }: Server): boolean =>
+  myid === undefined && hasPlaceholderName;
 
 /** Counts the servers that are known to have logs. */
 export const countServers = ({ servers, coverage }: Cluster): number =>

@@ -1,4 +1,4 @@
-import { isExcerptName } from '../protocol/excerptName.ts';
+import { isPlaceholder } from '../files/logFile.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -90,8 +90,9 @@ export async function readCluster(
         .filter(({ log }) => coverage.of(log.uri) === 'complete')
         .map((dated) => (dated.log.whole ? { ...dated, log: dated.log.whole } : dated)),
       isObserver: isObserver(member),
+      hasPlaceholderName: isPlaceholder(node.name, node.logs),
       isUnnamed:
-        isExcerptName(node.name) ||
+        isPlaceholder(node.name, node.logs) ||
         (realMembers.length === 1 && serverLogs.length > 0 && !HOST_LIKE.test(node.name)),
       coverage: hasGaps(member) ? coverageOf(member) : 'complete',
       gcLogs: splitGcLogsByProcess(logs).own,
@@ -146,6 +147,7 @@ const withoutLogs = (member: Member): Server => ({
   ...WITHOUT_LOGS,
   node: member.node.name,
   myid: member.node.myid,
+  hasPlaceholderName: isPlaceholder(member.node.name, member.node.logs),
   isObserver: isObserver(member),
 });
 

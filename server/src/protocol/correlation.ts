@@ -49,11 +49,13 @@ export interface Correlation {
   pivot: PivotHit;
   window: CorrelationWindow;
   /** Which logs were queried, and why. */
-  scope: { name: 'open' | 'workspace' | 'paths'; reason: string };
+  scope: { name: 'open' | 'workspace' | 'paths'; reason: string; isOneEnsemble?: true };
   /**
    * Every other log in scope, nearest first. The logs of {@link overlappingPauses} come before all others.
    */
   logs: LogHits[];
+  /** The names that stand for the writers of excerpts which show no host or myid: `server at line 12`. */
+  placeholderNames?: string[];
   /** URIs of logs that cannot be read yet. Their results follow later. */
   pending: string[];
   /** Files that look like logs, archives or supported data but were not read. */

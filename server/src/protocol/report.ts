@@ -102,6 +102,8 @@ export interface ReportedServer extends ServerName {
   /** Present if there are several ensembles. */
   ensemble?: string | undefined;
   address?: string;
+  /** Present for the writer of an excerpt that names no server. It may be any of the others. */
+  anonymous?: true;
   /** Its roles in time order, clipped to the period. */
   roles: RoleSpan[];
   /** Its pauses and freezes. */

@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
 import type { Correlation, LogHits } from './correlation.ts';
-import { isExcerptName } from './excerptName.ts';
 import type { LogWriter, MemberAt } from './member.ts';
 
 /** The logs of one server in a correlation. */
@@ -20,7 +19,8 @@ export interface ServerLogs {
 type NameOf = (writer: LogWriter & Pick<LogHits, 'program'>) => string;
 
 /** Names the writers of logs: `server 4`, with its folder if another folder has the same myid. '' if unknown. */
-export function writerNames({ pivot, logs }: Correlation): NameOf {
+export function writerNames(answer: Correlation): NameOf {
+  const { pivot, logs } = answer;
   const folders = new Map<number | undefined, Set<string>>();
   const byHost = new Map<string | undefined, MemberAt>();
   for (const { member, node } of [pivot, ...logs]) {
@@ -32,27 +32,25 @@ export function writerNames({ pivot, logs }: Correlation): NameOf {
     const member = own ?? (client === undefined && program === undefined ? byHost.get(node) : undefined);
     // A standalone server logs the id 0.
     if (member?.myid === undefined || (member.myid === 0 && member.role === 'standalone'))
-      return unlessPlaceholder(member?.name ?? client ?? node ?? '');
+      return unlessPlaceholder(member?.name ?? client ?? node ?? '', answer);
     const server = t('server {0}', member.myid);
     const isShared = (folders.get(member.myid)?.size ?? 0) > 1;
-    return isShared && hostOf(member) ? t('{0} ({1})', server, member.name) : server;
+    return isShared && hostOf(member, answer) ? t('{0} ({1})', server, member.name) : server;
   };
 }
 
-const hostOf = ({ name, myid }: MemberAt): string =>
-  [`myid-${myid}`, t('server {0}', myid ?? '')].includes(name) ? '' : unlessPlaceholder(name);
+const hostOf = ({ name, myid }: MemberAt, answer: Correlation): string =>
+  [`myid-${myid}`, `server ${myid}`].includes(name) ? '' : unlessPlaceholder(name, answer);
 
 /** A row has its line in the notes, so a name that only repeats it adds nothing. */
-const unlessPlaceholder = (name: string): string => (isExcerptName(name) ? '' : name);
+const unlessPlaceholder = (name: string, { placeholderNames }: Correlation): string =>
+  placeholderNames?.includes(name) ? '' : name;
 
 const isServerLog = ({ format, client }: LogHits): boolean => format === 'zookeeper' && client === undefined;
 
 /** Groups logs by their server, in their order. Until the servers are identified, their folders stand for them. */
-export function groupByServer(
-  { pivot, incident }: Correlation,
-  ranked: readonly LogHits[],
-  nameOf: NameOf,
-): ServerLogs[] {
+export function groupByServer(answer: Correlation, ranked: readonly LogHits[], nameOf: NameOf): ServerLogs[] {
+  const { pivot, incident } = answer;
   const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
   const hosts = new Set([pivot, ...ranked].flatMap(({ member, node }) => (member && node) || []));
   for (const log of ranked) {
@@ -70,7 +68,7 @@ export function groupByServer(
       (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),
     );
     const main = covering ?? (isOwn ? undefined : (logs.find(isServerLog) ?? logs[0]));
-    const host = member && !name.includes(member.name) ? hostOf(member) : '';
+    const host = member && !name.includes(member.name) ? hostOf(member, answer) : '';
     return { name, host, member, isOwn, main, logs };
   });
 }

@@ -50,6 +50,7 @@ function snapshotOf(log: LogFile, { text, recognition }: StandIn, context: Snaps
     ...file,
     uri: log.uri,
     path: log.path,
+    ...(log.placeholderName && { placeholderName: log.placeholderName }),
     recognition,
     timeIndex,
     timeIndexIfBuilt: timeIndex.done,

@@ -72,7 +72,7 @@ export class IncidentPage implements vscode.Disposable {
       },
     );
     panel.onDidDispose(() => {
-      this.#panel = undefined;
+      this.#panel = this.#drawn = undefined;
       this.#cancellation?.cancel();
     });
     return panel;
@@ -101,6 +101,7 @@ export class IncidentPage implements vscode.Disposable {
       zoneAssumed: answer?.zoneAssumed === true,
     };
     const isNewPage = target !== this.#drawn;
+    const isDrawn = JSON.stringify(target) === JSON.stringify(this.#drawn);
     const draw = (page: EditorPage): EditorPage => {
       if (token.isCancellationRequested) return page;
       this.#draw(page, pageBar(target, answer));
@@ -111,7 +112,7 @@ export class IncidentPage implements vscode.Disposable {
       await sendOpenTabs(this.#server);
       const readsMuch = 'unusual' in about || 'znodes' in about;
       const complete = readsMuch ? this.#requestLongPage(params, token) : this.#requestPage(params, token);
-      if ('session' in about && !this.#panel?.title.includes(about.session) && (await isSlow(complete)))
+      if ('session' in about && !isDrawn && (await isSlow(complete)))
         draw(await this.#requestPage({ ...params, about: { ...about, decodeOnly: true } }, token));
       if (isNewPage && ('began' in target || readsMuch) && (await isSlow(complete)))
         draw(await this.#requestPage({ ...params, isDraft: true }, token));

@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
-import { isExcerptName } from '../../protocol/excerptName.ts';
-import { readingProblem } from '../../files/logFile.ts';
+import { isPlaceholder, readingProblem } from '../../files/logFile.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import type { GcVerdict, Pause } from '../../protocol/correlation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -65,8 +64,12 @@ export async function gcVerdicts(
  * Whether these are excerpts in notes that identify no server. They are listed only for the pauses that they
  * show.
  */
-const isUnattributedExcerpt = ({ node = '', logs, serverLogs }: GcNode): boolean =>
-  isExcerptName(node) || (serverLogs.length === 0 && logs.length > 0 && logs.every(({ log }) => log.quoted));
+const isUnattributedExcerpt = ({ node = '', logs, others, serverLogs }: GcNode): boolean =>
+  isPlaceholder(
+    node,
+    [...logs, ...others, ...serverLogs].map(({ log }) => log),
+  ) ||
+  (serverLogs.length === 0 && logs.length > 0 && logs.every(({ log }) => log.quoted));
 
 const namesOf = (logs: readonly DatedLog[]): string => logs.map(({ log }) => nameOf(log)).join(t(', '));
 

@@ -1,5 +1,4 @@
 import { type Thrown, thrownIn } from '../../zookeeper/exceptions/readException.ts';
-import { isExcerptName } from '../../protocol/excerptName.ts';
 import { cached } from '../../log/cached.ts';
 import type { ClientLog, ClientNotice } from '../../workspace/clients/clientLog.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
@@ -15,7 +14,7 @@ export const hasServerLogs = ({ servers, coverage }: Cluster): boolean =>
 
 /** Whether neither a file nor a host gives a client's log a name. */
 export const isUnnamedClient = ({ name, log }: ClientLog): boolean =>
-  isExcerptName(name) || name === nameOfText(log.uri);
+  name === log.placeholderName || name === nameOfText(log.uri);
 
 export const clientsOf = ({ ensemble }: Cluster): readonly ClientLog[] => ensemble.clients ?? [];
 

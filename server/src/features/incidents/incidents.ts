@@ -174,7 +174,7 @@ async function incidentsOfEnsemble(
     ...(omissions.length > 0 && { omissions }),
     notes: [
       ...omissions,
-      ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []),
+      ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []).map(({ text }) => text),
       ...notes,
       ...recurring.notes,
       ...(skipsWarnings

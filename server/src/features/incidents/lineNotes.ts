@@ -26,11 +26,17 @@ const NOTABLE_KINDS: ReadonlySet<string | undefined> = new Set<MessageKind>([
   'election-waiting',
 ]);
 
+export interface LineNote {
+  readonly text: string;
+  /** The log text that it quotes, if it is about one line. */
+  readonly quote?: string;
+}
+
 /**
  * Explains the lines of a short excerpt, and says which are harmless. Used if no incident or problem was
  * found. `isAlone` is false beside whole logs, where an unknown warning is not what the user asks about.
  */
-export async function lineNotes(cluster: Cluster, isAlone = true): Promise<string[]> {
+export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineNote[]> {
   const excerpts = await excerptsOf(cluster);
   const records = excerpts.flatMap(recordsToExplain);
   const warnings = records.filter(isWarning);
@@ -39,7 +45,7 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<strin
       !warnings.includes(record) && (NOTABLE_KINDS.has(record.kind) || whyHarmless(record) !== undefined),
   );
   const chosen = [...warnings, ...others, ...(records.length <= FEW_RECORDS ? records : [])];
-  const notes = new Map<string, { readonly text: string; readonly isHarmless: boolean }>();
+  const notes = new Map<string, LineNote & { readonly isHarmless: boolean }>();
   for (const record of chosen) {
     const reason = sentences(whyHarmless(record), whoSentHttp(record, records)) || undefined;
     const meaning =
@@ -52,10 +58,10 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<strin
     if (meaning === undefined || notes.has(meaning)) continue;
     const quote = quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));
     const text = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
-    notes.set(meaning, { text, isHarmless: reason !== undefined });
+    notes.set(meaning, { text, quote, isHarmless: reason !== undefined });
   }
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
-  return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ text }) => text)];
+  return [...clientPortNotes(records).map((text) => ({ text })), ...explained.slice(0, MAX_NOTES)];
 }
 
 /** Returns the records of a server. `lastPass.ts` explains those of other programs. */

@@ -10,7 +10,7 @@ import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../pro
 import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
-import { lineNotes } from './lineNotes.ts';
+import { type LineNote, lineNotes } from './lineNotes.ts';
 
 /**
  * Adds the problems that lines without a date show. Such lines are analysed in a stand-in, a copy of the log
@@ -31,7 +31,7 @@ export async function withUndated(
   const dated = answer.problems.filter((problem) => !isDatedByFile(problem));
   const knownCauseIds = new Set([...answer.incidents, ...dated].map(({ cause }) => cause.id));
   const undated: Problem[] = [];
-  const lineExplanations: string[] = [];
+  const notesOnLines: LineNote[] = [];
   let clientNotes: readonly string[] | undefined;
   const superseded = new Set<Incident>();
   const isAlone = [...snapshot.logs, ...snapshot.otherLogs].every(
@@ -54,7 +54,7 @@ export async function withUndated(
       ...standInAnswer.problems,
     ];
     if (all.length === 0)
-      lineExplanations.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster, isAlone)));
+      notesOnLines.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster, isAlone)));
     const isNewUndatedCause = ({ cause, lines }: Problem): boolean =>
       standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated === true && !knownCauseIds.has(cause.id);
     const firstOfEach = all
@@ -79,9 +79,8 @@ export async function withUndated(
   const hasNoTimes = answer.span === undefined && answer.servers === 0 && servers > 0 && !hasDates;
   // If a note of the stand-in and one of the original quote the same line, keep the stand-in's. It has more
   // context, because it contains both the dated and the undated lines.
-  const quoteOf = (note: string): string => note.slice(0, note.indexOf('”') + 1);
-  const isNew = (note: string): boolean =>
-    quoteOf(note) === '' || !lineExplanations.map(quoteOf).includes(quoteOf(note));
+  const isNew = (note: string): boolean => !notesOnLines.some(({ quote }) => quote && note.includes(quote));
+  const lineExplanations = notesOnLines.map(({ text }) => text);
   return withoutFileTimes({
     ...answer,
     incidents: answer.incidents.filter((incident) => !superseded.has(incident)),

@@ -23,7 +23,7 @@ import { columnTime, countTable, withEnsemble } from './overviewColumns.ts';
 
 type Finding = Incident | Problem;
 
-const MAX_WITHOUT_TABLE = 3;
+export const MAX_WITHOUT_TABLE = 3;
 const MAX_NAMES = 3;
 
 /** Whether an answer has so many findings that a table describes them better than sentences. */

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import type { ServerPause, Cluster, Server } from '../../facts/cluster.ts';
+import { type Cluster, isAnonymous, type Server, type ServerPause } from '../../facts/cluster.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { Omissions } from '../../facts/omissions.ts';
@@ -297,6 +297,7 @@ function toReportedServer(
     node,
     ...(myid === undefined ? {} : { myid }),
     ...(address === undefined ? {} : { address }),
+    ...(isAnonymous(server) && { anonymous: true }),
     roles: rolesIn(server, span, history),
     still: nodePauses.map(toProtocolPause),
     lines: toReportedLines([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),

@@ -3,11 +3,10 @@ import type { Cluster } from '../../facts/cluster.ts';
 import { type History, historyOf, outagesIn } from '../../facts/history/history.ts';
 import { serverName } from '../../facts/names.ts';
 import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts';
-import { isAnonymous } from '../../facts/cluster.ts';
 import { clusterOfRoles } from '../../facts/readCluster.ts';
 import { isGap, lastPeriod, periodBegunBy } from '../../facts/roles/periods.ts';
 import { isAlwaysStandalone } from '../../facts/roles/quietStandalone.ts';
-import type { LogFile } from '../../files/logFile.ts';
+import { isPlaceholder, type LogFile } from '../../files/logFile.ts';
 import { valuesOf } from '../../grouping/groups.ts';
 import { findHistory } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
@@ -42,7 +41,10 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
   );
   const all = parts.flatMap((part) => part.nodes);
   // An excerpt that names no server may come from any of the others.
-  const anonymous = all.length > 1 ? all.filter(({ name, myid }) => isAnonymous({ node: name, myid })) : [];
+  const logs = roster.nodes.flatMap((node) => node.logs);
+  const anonymous = all.filter(
+    ({ name, myid }) => all.length > 1 && myid === undefined && isPlaceholder(name, logs),
+  );
   return {
     cluster: parts[0]?.cluster ?? clusterHistory(historyOf(clusterOfRoles(ensemble))),
     ...(parts.length > 1 && { ensembles: parts.map(({ name = '', cluster }) => ({ name, cluster })) }),
@@ -50,7 +52,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
     others: [
       ...roster.nodes
         .filter(({ name }) => anonymous.some((node) => node.name === name))
-        .flatMap(({ logs }) => logs),
+        .flatMap((node) => node.logs),
       ...roster.unassignedLogs,
     ].map(({ uri }) => uri),
     notes: [

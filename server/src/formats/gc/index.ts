@@ -13,6 +13,7 @@ export const gc: LogFormat = {
   id: 'gc',
   languageId: 'gc-log',
   title: 'JVM GC log',
+  shortTitle: 'GC log',
   marks: ['] GC(', '[GC ', '[Full GC'],
   ownFiles: /gc/i,
   recognise(head) {

@@ -17,6 +17,7 @@ export const transactionLog: LogFormat = {
   id: 'transaction-log',
   languageId: 'transaction-log',
   title: 'ZooKeeper transaction log',
+  shortTitle: 'transaction log',
   isBinary: true,
   recognise,
 };

@@ -36,6 +36,7 @@ export const zookeeper: LogFormat = {
   id: 'zookeeper',
   languageId: 'zookeeper-log',
   title: 'ZooKeeper server log',
+  shortTitle: 'server log',
   marks: MARKS,
   ownFiles: /^zookeeper(?:-[^.]{0,80}-server-.{1,200})?\.log/,
   recognise(head: FileHead): Recognition {

@@ -311,13 +311,13 @@ type SourcedZone = WrittenZone & { readonly source: LogFile | undefined };
 function zoneFromNearby(zone: SourcedZone | undefined): FoundZone | undefined {
   if (!zone) return undefined;
   const { name, zoneSpan, source } = zone;
-  const title = titleOf(source);
+  const [title, shortTitle] = [titleOf(source), source?.recognition.format.shortTitle];
   return {
     name,
     zoneSpan,
     reason: t('from the nearby {0} ({1})', title, basename(source?.path ?? '')),
     assumed: false,
-    brief: t('from {0}', title.replace(/^(?:JVM|ZooKeeper) /, '')),
+    brief: t('from {0}', shortTitle ? t(shortTitle) : title),
   };
 }
 

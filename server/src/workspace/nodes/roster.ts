@@ -3,9 +3,8 @@ import { basename, dirname, join, sep } from 'node:path';
 import type { Bundles } from '../../files/archives/bundles.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { recordingOf } from '../../files/captures/dataFilesAround.ts';
-import { isExcerptName } from '../../protocol/excerptName.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
-import { type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
+import { isPlaceholder, type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';
 import { groupByServer, type GroupingInput, type GroupingResult } from '../../grouping/groupByServer.ts';
 import { type CollectedFile, type Group, idOf, type Reason } from '../../grouping/groups.ts';
@@ -276,7 +275,7 @@ function isAnonymousExcerpt(group: Group, index: FactIndex): boolean {
   return (
     idOf(group) === undefined &&
     !logs.some(({ dialect }) => dialect.catalogue) &&
-    (group.names.every(isExcerptName) || logs.every(({ dialect }) => dialect.hasPauses))
+    (group.names.every((name) => isPlaceholder(name, logs)) || logs.every(({ dialect }) => dialect.hasPauses))
   );
 }
 

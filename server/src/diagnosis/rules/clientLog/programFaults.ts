@@ -56,7 +56,10 @@ async function findFaults(
         },
       );
       const certainty = fault.isInferred ? 'likely' : 'proven';
-      if (problem) problems.push(withReactions({ ...problem, certainty }, client, 'connection'));
+      if (problem)
+        problems.push(
+          withReactions({ ...problem, certainty, hedgedTexts: ['sentences'] }, client, 'connection'),
+        );
     }
   return problems;
 }

@@ -63,6 +63,7 @@ export const overload: Rule = {
             certainty: mayBeDisk ? 'possible' : 'likely',
             servers: [server],
             label: t('Overload'),
+            hedgedTexts: ['sentences'],
             sentences: [
               text,
               client &&

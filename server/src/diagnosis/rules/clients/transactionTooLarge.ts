@@ -35,6 +35,7 @@ export const transactionTooLarge: Rule = {
       verbPhrase: isFromLeader
         ? t('could not sync with the leader, because a record of {0} bytes exceeds jute.maxbuffer', bytes)
         : t('could not load its data, probably because a record of {0} bytes exceeds jute.maxbuffer', bytes),
+      hedgedTexts: ['verbPhrase'],
       fix: (deployment) => [
         changeSetting(deployment, 'all', 'jute.maxbuffer', suggestedMaxBuffer(bytes), {
           note: t('Do not delete the data.'),

@@ -27,6 +27,7 @@ export const writeBurst: Rule = {
       servers: [outage.server],
       label: t('Write burst'),
       verbPhrase: t('{0}, possibly because of a write burst', verbPhrase),
+      hedgedTexts: ['verbPhrase'],
       fix: () => t('Limit the write rate or the request size of session {0}.', clientText(writer)),
       evidence,
       ...(isEffect && { isEffect }),

@@ -65,6 +65,7 @@ export const lostWrites: Rule = {
         count: Math.max(1, ownRollbacks.length),
         servers,
         label: t('Data lost'),
+        hedgedTexts: changes.flat().length > 0 ? ['sentences'] : [],
         sentences: [
           await explainLoss(main, changes.flat()[0]),
           rollbackText(main),
@@ -231,6 +232,7 @@ async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefine
         ),
         isTemporary(dataDir) && t('Its dataDir is in /tmp, which the system clears.'),
       ],
+      hedgedTexts: ['sentences'],
       fix: (deployment) => recover(deployment, 0n, [], true),
       evidence: [
         asEvidence(start, t('{0} found no data', serverName(start.server))),
@@ -262,6 +264,7 @@ async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {
           serverName(replaced),
         ),
       ],
+      hedgedTexts: ['sentences'],
       fix: () => [
         t(
           'Copy version-2 on {0} to another disk now. Its transaction logs may still have those writes.',

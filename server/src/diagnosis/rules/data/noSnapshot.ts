@@ -39,6 +39,7 @@ export const noSnapshot = errorRule({
           verbPhrase: t(
             'found no valid snapshot and could not start, probably because the snapshots are missing or damaged',
           ),
+          hedgedTexts: ['verbPhrase'],
         }),
       fix: noSnapshotFix(!fault.error || (await mayBeUpgrade(fault.error, fault.cluster))),
     };

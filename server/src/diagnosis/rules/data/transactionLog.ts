@@ -41,6 +41,7 @@ export const damagedTransactionLog = errorRule({
       verbPhrase: isProven
         ? t('could not load the database because {0}', why)
         : t('could not load the database, probably because {0}', why),
+      hedgedTexts: ['verbPhrase'],
       fix: (deployment, servers) =>
         tryFirst(
           isTruncated ? emptyLogStep(deployment, servers) : zeroedLogStep(reason, servers),

@@ -27,6 +27,7 @@ export const dataWiped = errorRule({
       verbPhrase: t('lost its myid file, possibly because its data directory was emptied or is not mounted'),
       verbPhraseForAll: () =>
         t('lost their myid files, possibly because their data directories were emptied or are not mounted'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       fix: (deployment, servers) =>
         ifStillOut(deployment, servers, (out, opening) =>
           dataProcedure(

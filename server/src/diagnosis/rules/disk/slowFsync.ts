@@ -43,7 +43,10 @@ export const slowFsync: ExcerptRule = {
       verbPhraseForAll: (findings) =>
         findings.every((other) => other.verbPhrase === verbPhrase)
           ? verbPhrase
-          : t('stalled in fsync, {0} for {1}', serverName(outage.server), duration),
+          : isDoubtful
+            ? t('stalled in fsync, possibly because their disks are slow')
+            : t('stalled in fsync, {0} for {1}', serverName(outage.server), duration),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       text: t('fsync took {0}', duration),
       fix: slowDiskFix,
       evidence: [troubleEvidence(fsync, cluster)],
@@ -101,6 +104,7 @@ export const slowFsync: ExcerptRule = {
                   t('The disk of {0} is probably slow.', name),
                   t('{0} fsyncs took 1 s or more, the longest {1}.', count, formatDuration(ms)),
                 ],
+        hedgedTexts: ['sentences'],
         fix: isDoubtful ? diskOrCpuFix : slowDiskFix,
         evidence: [asEvidence(longest, t('fsync on {0} took {1}', name, formatDuration(ms)), count)],
       });
@@ -131,6 +135,7 @@ export const slowFsync: ExcerptRule = {
         t('It acknowledged no write meanwhile.'),
         t('A pause of the process would look the same.'),
       ],
+      hedgedTexts: ['sentences'],
       fix: (deployment, servers) => [
         !isLikely &&
           t(

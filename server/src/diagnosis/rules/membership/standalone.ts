@@ -83,6 +83,7 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
           formatServerList(servers),
         ),
       ],
+      hedgedTexts: ['sentences'],
       fix: formEnsemble,
       evidence: await Promise.all(lines),
     },

@@ -138,6 +138,7 @@ async function leaderOutOfThreads(outage: ServerOutage, cluster: Cluster): Promi
       servers: [leader],
       label: t('Leader out of threads'),
       verbPhrase: t('could not join, probably because {0} (leader) could not create a thread', name),
+      hedgedTexts: ['verbPhrase'],
       detail: describeError(errorOf(first) ?? ''),
       fix: raiseThreadLimit,
       evidence: [

@@ -55,6 +55,7 @@ export const idleElectionLink: Rule = {
       ),
       verbPhraseForAll: () =>
         t('could not exchange votes, probably because a firewall had dropped their idle election connection'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       fix: (deployment, servers) => [
         changeSetting(deployment, 'all', 'tcpKeepAlive', true, {
           note: t('On their hosts, set net.ipv4.tcp_keepalive_time below the idle timeout of the firewall.'),

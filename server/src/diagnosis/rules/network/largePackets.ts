@@ -32,6 +32,7 @@ export const largePackets: Rule = {
       verbPhrase: t('could not sync with {0}, probably because large packets are lost (MTU)', leaderName),
       verbPhraseForAll: () =>
         t('could not sync with the leader, probably because large packets are lost (MTU)'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: t('Votes and the handshake got through {0} times, but the data never did.', stalled.length),
       fix: (deployment) => [pingLargePackets(leader, server, cluster), checkServing(deployment, [server])],
       evidence: [

@@ -85,6 +85,7 @@ export const leaderCutOff: Rule = {
       certainty: provenCause ? 'proven' : mayAllHaveFrozen ? 'possible' : 'likely',
       servers: [leader.server],
       label: leader.cause.kind === 'network' ? leader.cause.label : t('Network timeout'),
+      hedgedTexts: leader.cause.kind === 'network' && leader.cause.certainty !== 'proven' ? ['label'] : [],
       verbPhrase: mayAllHaveFrozen
         ? t('was cut off from its followers, or all servers froze (none logged anything)')
         : t('was cut off from its followers (both sides timed out)'),

@@ -68,6 +68,7 @@ export const connectionReset: Rule = {
       ),
       verbPhraseForAll: () =>
         t('lost their connections to the leader, probably because a firewall, NAT or proxy reset them'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: t('Both kept running, and neither closed the connection.'),
       fix: (deployment) => [
         abortingHost !== undefined

@@ -39,6 +39,7 @@ export const stalledDirection: Rule = {
         from,
         to,
       ),
+      hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: cutOffFromLeader,
       detail: t('Both were running: {0} timed out, and {1} noticed that at once.', to, from),
       fix: (deployment) => [

@@ -61,6 +61,7 @@ function findPauses(client: ClientLog): ProblemFinding[] {
         ? t('The JVM of {0} paused for {1} (GC).', who, duration)
         : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
     ],
+    hedgedTexts: ['sentences'],
     fix: (deployment) => [
       t("Check the application's GC log, and whether its host swaps or is short of CPU."),
       nameSessionTimeout(client.knownProgram, deployment),

@@ -48,6 +48,7 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
           formatDuration(totalMs(pauses)),
         ),
       ],
+      hedgedTexts: ['sentences'],
       fix: () => [
         {
           text: t(

@@ -43,6 +43,7 @@ export const stillSilent: Rule = {
       verbPhrase: t('stopped responding and logging, possibly because it froze or its host went down'),
       verbPhraseForAll: () =>
         t('stopped responding and logging, possibly because they froze or their hosts went down'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       fix: (_, servers) => [
         checkKernelLog(
           t(

@@ -47,6 +47,7 @@ export const serverPaused: Rule = {
       label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
       ...(cause === 'gc' && { plainLabel: t('Server GC') }),
       text,
+      hedgedTexts: cause === 'gc' ? [] : ['text'],
       fix: () =>
         sentences(
           t('Fix the pause of {0}: check its GC log and its host.', name),

@@ -49,6 +49,7 @@ export const slowStart: Rule = {
                 ),
                 t('The application had no connection meanwhile.'),
               ],
+          hedgedTexts: ['sentences'],
           fix: () => [
             lookUpHosts(
               t("On the client's host, check how long a lookup of the server's address takes."),

@@ -41,6 +41,7 @@ export const myidMissing: Rule = {
             'could not start without a myid file, probably because it was never created or the data directory was lost',
           )
         : t('could not start, because the myid file held no number'),
+      hedgedTexts: ['verbPhrase'],
       fix: (deployment, servers) => [
         t(
           'Check that dataDir in zoo.cfg is the right directory and is mounted. If the server had data before, start it empty only while the other servers have a quorum.',

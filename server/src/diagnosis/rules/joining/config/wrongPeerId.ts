@@ -36,6 +36,7 @@ export const wrongPeerId: Rule = {
       servers: [owner],
       label: t('Wrong myid'),
       verbPhrase: t('could not join, probably because myid and the server.N lines disagree'),
+      hedgedTexts: ['verbPhrase'],
       detail: t('{0} is listed as {1}, but votes as server {2}.', ip, serverName(owner), votedId),
       fix: (deployment) => [
         t('Compare myid on {0} with the server.N lines of all servers, and correct whichever is wrong.', ip),

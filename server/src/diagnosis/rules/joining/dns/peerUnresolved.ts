@@ -46,6 +46,7 @@ export const peerUnresolved: Rule = {
             ? t('could not resolve the host names of {0} (DNS)', formatServerList(peers))
             : t('could not resolve the host name of {0} (DNS)', formatServerList(peers))
           : t('could not resolve the host names of its peers, {0} because of a DNS fault', t('possibly')),
+      hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: () => t('could not resolve the host names of their peers (DNS)'),
       ...(!werePeersUp && {
         detail: t('The peers may also have been down: a stopped pod has no DNS record.'),
@@ -74,6 +75,7 @@ export const peerUnresolved: Rule = {
           ),
           t('That peer may also have been down: a stopped pod has no DNS record.'),
         ],
+        hedgedTexts: ['sentences'],
         fix: fixFor([host], false),
       },
     ];

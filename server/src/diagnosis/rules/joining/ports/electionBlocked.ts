@@ -55,6 +55,7 @@ export const electionBlocked: Rule = {
           ? t('could not be reached on its election port {0}, {1}', port, reason)
           : t('could not reach the election port {0} of {1}, {2}', port, formatServerList(peers), reason),
       verbPhraseForAll: () => t('could not reach their peers on the election port {0}, {1}', port, reason),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: werePeersRunning ? t('Both ends were running.') : t('The hosts may also have been down.'),
       fix: openPortsFix(last.server, last.address),
       evidence: [dialEvidence(dials), listenerEvidence(listener)],
@@ -78,6 +79,7 @@ export const electionBlocked: Rule = {
           ),
           t('That host may also have been down, or have a new address.'),
         ],
+        hedgedTexts: ['sentences'],
         fix: openPortsFix(server, address),
       },
     ];

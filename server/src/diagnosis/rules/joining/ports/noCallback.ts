@@ -41,6 +41,7 @@ export const noCallback: Rule = {
           'listened on {0}, but its peers were refused there, probably by a firewall',
           showAddress(refusal.address),
         ),
+        hedgedTexts: ['verbPhrase'],
         fix: openPortsFix(refusal.server, refusal.address),
         evidence: [dialEvidence(callbacks), listenerEvidence(listener)],
       };
@@ -54,6 +55,7 @@ export const noCallback: Rule = {
       ),
       verbPhraseForAll: () =>
         t('got no connection back from their peers, possibly because their election ports are unreachable'),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       fix: (deployment, servers) => [
         t(
           'Check that the other servers can reach the election port of {0}, and that its myid, address and TLS settings match their zoo.cfg. Their logs show why they do not connect.',

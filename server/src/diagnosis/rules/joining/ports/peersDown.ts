@@ -54,6 +54,7 @@ export const peersDown: Rule = {
         'found no quorum, probably because ZooKeeper was not running on {0} (connection refused)',
         names,
       ),
+      hedgedTexts: ['verbPhrase'],
       fix: (deployment) => {
         const down = unavailableAmong(deployment, peers);
         return (

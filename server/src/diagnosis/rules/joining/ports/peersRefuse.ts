@@ -59,6 +59,7 @@ export const peersRefuse: ExcerptRule = {
         t(
           'could not reach their peers (connection refused), possibly because nothing listened on those addresses',
         ),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       fix: (deployment) => [
         findListener(
           t(
@@ -101,6 +102,7 @@ export const peersRefuse: ExcerptRule = {
         ),
         t('While servers start one after the other, this is normal.'),
       ],
+      hedgedTexts: ['sentences'],
       fix: () => [
         findListener(
           t(

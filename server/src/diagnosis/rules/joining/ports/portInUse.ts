@@ -48,6 +48,7 @@ export const portInUse: Rule = {
           : isAdmin
             ? t('could not start its AdminServer, because {0} was in use', portText)
             : t('could not listen on {0}, which was in use', portText),
+      hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: () => t('could not listen on a port that was in use'),
       fix: (deployment, servers) => [
         isAdmin

@@ -106,6 +106,7 @@ export const quorumBlocked: Rule = {
               address.port,
               leader,
             ),
+      hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: () => t('could not reach the quorum port {0} of the leader', address.port),
       detail: t('Votes still passed on the election port.'),
       fix: (deployment, servers) => [

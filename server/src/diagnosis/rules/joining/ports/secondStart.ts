@@ -46,6 +46,7 @@ export const secondStart: Rule = {
           ),
           t('That does not interrupt the first process.'),
         ],
+        hedgedTexts: ['sentences'],
         fix: (deployment, servers) =>
           sendSrvr(
             deployment,

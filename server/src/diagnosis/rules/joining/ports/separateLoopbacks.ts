@@ -33,6 +33,7 @@ export const separateLoopbacks: Rule = {
       verbPhrase: t(
         'could not reach the other servers on localhost, probably because each runs in its own container or on its own host',
       ),
+      hedgedTexts: ['verbPhrase'],
       fix: (deployment) => [
         editServerLines(
           deployment,

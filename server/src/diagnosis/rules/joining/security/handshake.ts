@@ -44,6 +44,7 @@ export const handshakeFailed: Rule = {
           : t(
               'failed their TLS handshakes, possibly because their TLS settings differ or a proxy closes the connections',
             ),
+      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: errorSentence(last),
       fix: (deployment, servers) => [
         !isMismatch &&

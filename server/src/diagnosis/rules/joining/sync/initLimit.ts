@@ -127,6 +127,7 @@ export const initLimitExceeded: ExcerptRule = {
           capitalised(name),
         ),
       ],
+      hedgedTexts: ['sentences'],
       fix: (deployment) => [
         t(
           'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',
