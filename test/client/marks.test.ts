@@ -47,7 +47,7 @@ it('a cause with evidence in zoo.cfg gets a second mark there', async () => {
   );
 });
 
-it('a mark underlines the level, else a separator, else the first word of the message', () => {
+it('a mark underlines the level, else an exception, else a separator, else the first word of the message', () => {
   assert.deepEqual(
     underlineRange({ uri: '', line: 0, level: 'WARN', text: 'Slow' }, '10:00 WARN Slow'),
     [6, 10],
@@ -57,6 +57,7 @@ it('a mark underlines the level, else a separator, else the first word of the me
     [5, 7],
   );
   assert.deepEqual(underlineRange({ uri: '', line: 0 }, 'db1 app[1]: WARNING: Dropped'), [12, 19]);
+  assert.deepEqual(underlineRange({ uri: '', line: 0, level: 'ERROR' }, 'a.b.CartException: Lost'), [4, 17]);
   // The compact view hides the separator before the uptime.
   assert.deepEqual(underlineRange({ uri: '', line: 0 }, '10:00: 1.000: [Full GC'), [12, 15]);
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'initLimit=1' }, ' initLimit=1'), [1, 12]);

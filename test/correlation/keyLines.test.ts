@@ -156,6 +156,11 @@ describe('the message in a row of the quick pick', () => {
     );
   });
 
+  it('keeps the case of a name from the log', () => {
+    const line = { text: 'Slow call', brief: 'waitTime 6 → 900' };
+    assert.equal(shortMessage({ ...line, isUnusual: true }), 'waitTime 6 → 900 · Slow call');
+  });
+
   it("replaces a packet's addresses with server names, and leaves host names alone", () => {
     const named = '10.0.0.5:2888 (server 5) > 10.0.0.4:35690 (server 4) [F.] length 0';
     assert.equal(shortMessage({ text: '', named }), 'server 5 > server 4 [F.] length 0');
@@ -210,6 +215,18 @@ describe('the ranking of correlated lines', () => {
       'zk-4  only routine',
       'zk-5  +3.0 s  zookeeper.log:1',
     ]);
+    const { uri, nearest } = answer.logs.find((log) => log.uri.includes('zk-3')) ?? assert.fail();
+    const keyLine = {
+      uri,
+      line: 0,
+      instant: nearest?.instant ?? 0,
+      deltaMs: 2,
+      title: '',
+      text: 'ruok',
+      count: 1,
+    };
+    const rows = pickLayout({ ...answer, keyLines: [keyLine] }).servers.map(logText);
+    assert.ok(rows.includes('zk-3  listed above'), 'A log with a key line is not called routine.');
   });
 
   it('keeps sub-second pauses out of the key lines, and below other logs', async () => {

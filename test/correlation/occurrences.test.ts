@@ -229,3 +229,31 @@ describe('a request that failed with NoNode', () => {
     );
   });
 });
+
+describe('a request that is too large', () => {
+  const lenError = (time: string, session: string): string =>
+    `${time} WARN NIOServerCnxn: Close of session ${session}\njava.io.IOException: Len error. A message from /10.0.5.5:40100 with advertised length of 3000000 is too large`;
+  const site = (...lines: string[]): AnyFiles => ({
+    ...serversWithSessions({ 1: [lenError('10:01:59.990', FIRST_SESSION), ...lines] }),
+    'shop/app.log': kafkaLog(
+      javaConnects('10:01:00'),
+      `10:02:00 Unable to read additional data from server sessionid ${FIRST_SESSION}, likely server has closed socket`,
+      `10:02:01 Session establishment complete on server zk2/10.0.0.2:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
+    ),
+  });
+
+  it("has its client's name in the list, and the client's line leads to that row", async () => {
+    const { problems } = await diagnose(site());
+    assert.deepEqual(
+      problems.map(({ title }) => title),
+      ['Request too large · shop'],
+    );
+    assert.match(problems[0]?.words ?? '', /disconnected shop \(10\.0\.5\.5\), because/);
+    assert.deepEqual((await findingAt(site(), 'shop/app.log:5'))?.listedAs, problems.map(pageTargetOf)[0]);
+  });
+
+  it('keeps the address if another session from that host sent one too', async () => {
+    const { problems } = await diagnose(site(lenError('10:02:30', '0x100007a1b2c0007')));
+    assert.equal(problems[0]?.title, 'Request too large · 10.0.5.5');
+  });
+});

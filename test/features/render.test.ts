@@ -336,6 +336,11 @@ describe('a report', () => {
     assert.deepEqual(html.match(/(?<=<h3 id=")[^"]+/g), targets);
   });
 
+  it('leaves the mark of a problem to plain text', () => {
+    const entry = { prefix: '! 10:00:05', title: 'Disk full', text: '', fields: [] };
+    assert.match(asHtml({ title: 'Report', blocks: [{ entry }] }), /<h3>10:00:05 · Disk full/);
+  });
+
   it('has a row for each affected client, with the incidents of that time', () => {
     const during = { from: AT + MINUTE, to: AT + 2 * MINUTE, label: 'Server paused', words: '' };
     const disruptions = [

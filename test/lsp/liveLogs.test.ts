@@ -101,6 +101,16 @@ describe('requests about logs that are being written', () => {
     client.dispose();
   });
 
+  it('do not take wrapped lines that were joined for a change on disk', async () => {
+    const { client, ask: correlatedText } = await openWithNeighbour([
+      '[2023-10-24 10:00:01,000] INFO Opening socket connection to server zk1/10.0.0.1:2181. (org.apache.zookeeper.ClientCnxn)\n',
+      '[2023-10-24 10:00:02,000] ERROR Fatal error during KafkaServer startup. Prepare to shutdown (kafka.server.KafkaServer)\n',
+      "kafka.common.InconsistentClusterIdException: The Cluster ID abc doesn't match stored clusterId Some(def) in meta.properties.\n",
+    ]);
+    assert.match(await correlatedText(1), /^Fatal error during KafkaServer startup/);
+    client.dispose();
+  });
+
   it('find the displayed line after it has moved in the file', async () => {
     const { client, folder, ask: correlatedText } = await openWithNeighbour([1, 2, 3, 4].map(line));
     writeFileSync(folder.at('node8/zookeeper.log'), line(3) + line(4) + line(5) + line(6));

@@ -111,6 +111,8 @@ export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expe
   assert.equal(cause.certainty, expected.certainty);
   assert.match(words, expected.words);
   if (cause.certainty !== 'proven') assert.match(words, /probably|possibly|Cause.* unknown/i);
+  for (const text of [finding.title, finding.brief?.[0] ?? ''])
+    assert.doesNotMatch(text, /(?:probably|possibly).*(?:probably|possibly)/, 'Add the text to hedgedTexts.');
   assert.match(lines.map(({ text }) => text).join('\n'), expected.evidence);
   assert.match(cause.fix ?? '', expected.fix ?? /\w/);
   const { command } = expected;

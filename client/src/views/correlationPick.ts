@@ -16,6 +16,7 @@ import {
   FOLDS,
   isSelectable,
   latePartOf,
+  pageOf,
   type PickRow,
   rowsOf,
   uncomparedRows,
@@ -38,11 +39,8 @@ const ALL_LOGS: vscode.QuickInputButton = {
   },
 };
 
-const buttonsOf = ({ incident }: Correlation): vscode.QuickInputButton[] =>
-  // The expiry of one session has no page, unless the list has it.
-  incident && (incident.kind !== 'session-disrupted' || 'listedAs' in incident || incident.first.node)
-    ? [ALL_LOGS, SHOW_INCIDENT]
-    : [ALL_LOGS];
+const buttonsOf = (answer: Correlation): vscode.QuickInputButton[] =>
+  pageOf(answer) ? [ALL_LOGS, SHOW_INCIDENT] : [ALL_LOGS];
 
 /** The delay before a row is previewed, so that holding an arrow key does not open every log. */
 const PREVIEW_DELAY_MS = 80;
@@ -230,7 +228,8 @@ function titleOf(answer: Correlation): string {
 }
 
 /**
- * Returns the row to select first: the cause or first key line, but never the starting line.
+ * Returns the row to select first: the cause or first key line, but never the starting line. If that is
+ * the cause, and no other log has a notable line, it is the row that leads to the explanation.
  *
  * If only open tabs were searched, the row is in one of them. Until the key lines are known, it is the first
  * row with a remark, such as a pause at that time.
@@ -247,7 +246,8 @@ function initialRow(
       (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
   );
   const remarked = highlights ? undefined : targets.find(({ remark }) => remark !== undefined);
-  return remarked ?? targets.find(({ isQuiet }) => !isQuiet) ?? targets[0];
+  const explanation = rows.find(({ key, command }) => key === 'incident' && command);
+  return remarked ?? targets.find(({ isQuiet }) => !isQuiet) ?? explanation ?? targets[0];
 }
 
 export const noOtherLogText = (): string => t('No other log found. Open the folder with all logs.');

@@ -4,8 +4,8 @@ import {
   type CorrelationLayout,
   displayText,
   formatSpan,
-  type KeyLine,
   layOutCorrelation,
+  type ListedLine,
   type LogRow,
   writerNames,
 } from '#protocol';
@@ -17,7 +17,10 @@ const ROOM = 9;
 /** Lays out a correlation so that it fits the quick pick. */
 export const pickLayout = (answer: Correlation, isLate = false): CorrelationLayout =>
   layOutCorrelation(answer, {
-    room: ROOM - causeLinesOf(answer).length - Number(!answer.incident && !!answer.nearestFinding),
+    room:
+      ROOM -
+      causeLinesOf(answer).length -
+      Number(!!(answer.incident ? answer.incident.dataLoss : answer.nearestFinding)),
     isLate,
   });
 
@@ -86,7 +89,11 @@ const MAX_BEFORE_EXCEPTION = 36;
  * Shortens a line's message for a narrow row. It puts the explanation (`brief`) first, drops Java packages,
  * and replaces socket addresses with server names.
  */
-export function shortMessage({ brief, ...line }: Pick<KeyLine, 'text' | 'named' | 'brief'>): string {
+export function shortMessage({
+  brief,
+  isUnusual,
+  ...line
+}: Pick<ListedLine, 'text' | 'named' | 'brief' | 'isUnusual'>): string {
   const parts = displayText(line)
     .replace(PACKET_ENDPOINTS, '$1 > $2')
     .replaceAll(EXCEPTION_PACKAGE, '')
@@ -97,7 +104,9 @@ export function shortMessage({ brief, ...line }: Pick<KeyLine, 'text' | 'named' 
   const message = (isExceptionCutOff ? [exception, first.replace(/:$/, ''), ...rest] : parts)
     .join(' · ')
     .replace(': · ', ': ');
-  return brief === undefined ? message : `${brief.charAt(0).toUpperCase()}${brief.slice(1)} · ${message}`;
+  if (brief === undefined) return message;
+  // The label of an unusual line may begin with a name from the log.
+  return `${isUnusual ? brief : brief.charAt(0).toUpperCase() + brief.slice(1)} · ${message}`;
 }
 
 /** A row that names the cause. */

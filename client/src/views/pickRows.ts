@@ -2,15 +2,19 @@ import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
   type Correlation,
+  type FindingTarget,
   isAboutPeriod,
   isDebug,
   isError,
+  isInPivot,
   type LineLocation,
   type ListedLine,
   type LogRow,
   moreLinesText,
   otherLogsText,
+  pageTargetOf,
   type ServerRow,
+  zoneLabel,
 } from '#protocol';
 import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
 import { SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
@@ -127,7 +131,7 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
     return [row, ...others.map((log) => logRow(log, answer))];
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
-  const answerRows = [...causeLinesOf(answer).map(causeRow), ...stateRows(answer)];
+  const answerRows = [...causeLinesOf(answer).map((line) => causeRow(line, answer)), ...stateRows(answer)];
   // Its time is unknown when its place is reserved, so it is above the list.
   const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
   const inTimeOrder = section(t('in time order'), listed);
@@ -170,18 +174,23 @@ const foldRow = (key: string, text: string): PickRow => ({
 const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
   rows.length === 0 ? [] : [{ ...plainRow(label, label), kind: vscode.QuickPickItemKind.Separator }, ...rows];
 
-const causeRow = ({ key, title, effect, at }: CauseLine): PickRow => ({
-  key,
-  label: `$(warning)  ${escapeLabel(title)}`,
-  description: escapeLabel(effect),
-  location: at && locationOfLine(at),
-  uri: at?.uri ?? '',
-  remark: effect,
-});
+/** Returns the page of a correlation's finding. The expiry of one session has none, unless the list has it. */
+export const pageOf = ({ incident }: Correlation): FindingTarget | undefined =>
+  incident && (incident.kind !== 'session-disrupted' || 'listedAs' in incident || incident.first.node)
+    ? pageTargetOf(incident)
+    : undefined;
+
+function causeRow({ key, title, effect, at }: CauseLine, answer: Correlation): PickRow {
+  const row = { ...plainRow(key, `$(warning)  ${escapeLabel(title)}`), description: escapeLabel(effect) };
+  const page = pageOf(answer);
+  // The user is already at that line, so the row leads to the explanation.
+  if (page && at && isInPivot(at, answer.pivot)) return { ...row, command: SHOW_PAGE, argument: page };
+  return { ...row, location: at && locationOfLine(at), uri: at?.uri ?? '', remark: effect };
+}
 
 const STATE_ICONS = { yes: 'pass', no: 'error', unknown: 'question' };
 
-/** Builds the row of ZooKeeper's state and, without a cause, the link to the nearest finding. */
+/** Builds the row of ZooKeeper's state, with a link to lost data or, without a cause, to the nearest finding. */
 function stateRows({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
   if (!state) return [];
   const row: PickRow = {
@@ -192,14 +201,17 @@ function stateRows({ state, incident, nearestFinding, pivot }: Correlation): Pic
     uri: state.at?.uri ?? '',
     isContext: true,
   };
+  const { dataLoss } = incident ?? {};
+  // A quorum alone would read as an all-clear.
+  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error'), row];
   if (incident || !nearestFinding) return [row];
   const { from, title, page } = nearestFinding;
   return [row, pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
 }
 
-const pageRow = (label: string, description: string, argument: object): PickRow => ({
+const pageRow = (label: string, description: string, argument: object, icon = 'book'): PickRow => ({
   key: label,
-  label: `$(book)  ${label}`,
+  label: `$(${icon})  ${label}`,
   description: escapeLabel(description),
   location: undefined,
   uri: '',
@@ -266,7 +278,7 @@ function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
       ' · ',
       ...parts,
       isServer && file,
-      zone?.assumed && t('time zone {0} assumed', zone.name),
+      zone?.assumed && t('time zone {0} assumed', zoneLabel(zone.name)),
       provisional && t('still being read'),
     ),
     location: line && locationOfHit(uri, line),

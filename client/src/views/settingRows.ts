@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Correlation, IncidentsWithUnassigned } from '#protocol';
+import { type Correlation, type IncidentsWithUnassigned, zoneLabel } from '#protocol';
 import { ASSIGN_SERVER, SET_CLOCK, SHOW_FILES } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine } from './labels.ts';
 import type { PickRow } from './pickRows.ts';
@@ -37,7 +37,7 @@ function assumedZoneRow({ logs, pivot }: Correlation): PickRow[] {
   const [first] = logsWithAssumedZone;
   if (!first) return [];
   const name = [first.node, fileAndLine(first.uri, undefined)].filter(Boolean).join('/');
-  const zone = first.zone.name;
+  const zone = zoneLabel(first.zone.name);
   const description =
     logsWithAssumedZone.length === 1
       ? t('No time zone found for {0}. Assuming {1}.', name, zone)

@@ -1,6 +1,6 @@
 // The rows of a correlation, which the pick, the terminal and assistants share.
 import { t } from '@vscode/l10n';
-import type { Correlation, Hit, KeyLine, LogHits } from './correlation.ts';
+import type { Correlation, Hit, KeyLine, LogHits, PivotHit } from './correlation.ts';
 import type { LineLocation } from './incidents.ts';
 import type { LogWriter } from './member.ts';
 import { isError, rankLogs } from './rankLogs.ts';
@@ -55,6 +55,10 @@ const MAX_OPEN_LOGS = 3;
 /** Identifies a line by its number, or all that have one text. */
 const lineKey = (uri: string, line: number | string | undefined): string => `${uri} ${line}`;
 
+/** Whether a line is in the record that a correlation starts from. */
+export const isInPivot = ({ uri, line }: LineLocation, pivot: PivotHit): boolean =>
+  uri === pivot.uri && (pivot.line ?? NaN) <= line && line <= (pivot.endLine ?? pivot.line ?? NaN);
+
 /** Lays out a correlation as one list of lines, and one row for each server. No line is in both. */
 export function layOutCorrelation(
   answer: Correlation,
@@ -68,8 +72,7 @@ export function layOutCorrelation(
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const known = new Set<string>();
   const isNew = ({ uri, line }: LineLocation): boolean =>
-    !(uri === pivot.uri && (pivot.line ?? NaN) <= line && line <= (pivot.endLine ?? pivot.line ?? NaN)) &&
-    known.size < known.add(lineKey(uri, line)).size;
+    !isInPivot({ uri, line }, pivot) && known.size < known.add(lineKey(uri, line)).size;
   const keyLines = rankKeyLines(answer, nameOf).filter(isNew);
   const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
     rows
@@ -218,8 +221,8 @@ function serverRow(
   if (best) return best;
   if (!main) return { ...row, status: t('the starting line') };
   if (main.hits.length === 0) return { ...row, status: main.explanation };
-  if (isNotable(main)) return { ...row, status: t('listed above') };
-  return { ...row, status: routineText(main) };
+  const isListed = isNotable(main) || main.hits.some(({ line }) => shown.has(lineKey(uri, line)));
+  return { ...row, status: isListed ? t('listed above') : routineText(main) };
 }
 
 export const moreLinesText = (count: number): string =>

@@ -212,9 +212,9 @@ export interface Incident extends Title {
   /** The applications whose own logs show that it cost them their connection, or their session too. */
   affectedClients?: { name: string; lostSession: boolean }[];
   /** In a correlation: the row of the list that this is one occurrence or one effect of. */
-  listedAs?:
-    | { is: 'incident'; began: number; ensemble: string }
-    | { is: 'problem'; began: number; title: string };
+  listedAs?: ListRow;
+  /** In a correlation: another finding of that time, by which ZooKeeper lost data. */
+  dataLoss?: { title: string; page: ListRow };
   /** For a restart that is recorded in notes: the line that records it. */
   planned?: LineLocation;
   /** How long it lasted, if that is known: `about 8 s`. */
@@ -229,6 +229,11 @@ export interface Incident extends Title {
   /** In a report, for the findings of its summary: up to three unusual rows around it. */
   unusual?: UnusualRow[];
 }
+
+/** Identifies a finding in the list of incidents. */
+export type ListRow =
+  | { is: 'incident'; began: number; ensemble: string }
+  | { is: 'problem'; began: number; title: string };
 
 export interface EnsembleName {
   name: string;

@@ -18,7 +18,9 @@ const HEADERS = [
   // `main | Class | `.
   String.raw`(?:[^\s|]{1,120} {1,40}\| {1,3}){2,3}`,
 ];
-const HEADER = new RegExp(`^(?:${HEADERS.join('|')})(?=.)`);
+/** Logback's default layout has the level between the thread and the logger. */
+const UP_TO_LEVEL = String.raw`\[.{0,200}?\] (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) {1,3}`;
+const HEADER = new RegExp(`^(?:${UP_TO_LEVEL})?(?:${HEADERS.join('|')})(?=.)`);
 
 /** Returns the length of the thread and logger with which a message of another program begins, or 0. */
 export const headerLength = (message: string): number => HEADER.exec(message)?.[0].length ?? 0;

@@ -1,4 +1,4 @@
-import type { Incident, IncidentsAnswer, Problem } from './incidents.ts';
+import type { Incident, IncidentsAnswer, ListRow, Problem } from './incidents.ts';
 
 /** Asks for the diagnosis of some log lines, without other logs. */
 export interface ExplainParams {
@@ -46,7 +46,7 @@ export interface UnusualSubject {
   readonly findings: readonly (Incident | Problem)[];
 }
 
-export const pageTargetOf = (subject: Incident | Problem): FindingTarget =>
+export const pageTargetOf = (subject: Incident | Problem): ListRow =>
   'listedAs' in subject
     ? subject.listedAs
     : 'kind' in subject && subject.kind !== 'problem'

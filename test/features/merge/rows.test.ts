@@ -44,6 +44,7 @@ describe("the row of another program's record", () => {
     ['[pool-1-thread-2] com.shop.Cart - Saved', 'Saved'],
     ['[main-SendThread(zk-1:2181)] zookeeper.ClientCnxn: Saved', 'Saved'],
     ['[main:Cart@12] - Saved', 'Saved'],
+    ['[main] WARN  com.shop.Cart - [user=7] Saved', '[user=7] Saved'],
     ['4711 --- [           main] c.s.Cart              : Saved', 'Saved'],
     ['(qtp-17) [   x:books] o.a.s.Cart Saved it', 'Saved it'],
     ['com.shop.Cart      [] - Saved', 'Saved'],
@@ -58,6 +59,7 @@ describe("the row of another program's record", () => {
   for (const message of [
     '[Controller id=1] Starting up',
     '[main] java.io.IOException: Disk gone',
+    '[job 7] ERROR in step 2',
     '10.0.9.1 - - GET /cart',
     'backup.timer: Succeeded.',
     'db.example.org: no route',

@@ -79,7 +79,13 @@ export function underlineRange(
   line: string,
 ): readonly [start: number, end: number] {
   const written = level ?? /\b(?:INFO|WARN(?:ING)?|ERROR|FATAL)\b/.exec(line)?.[0];
-  for (const word of [written, /[:\]] (?![\d.,]{1,20}: )\[?/.exec(line)?.[0], text.split(' ', 1)[0]]) {
+  const exception = /\b[A-Z]\w{1,80}(?:Exception|Error)\b/.exec(line)?.[0];
+  for (const word of [
+    written,
+    exception,
+    /[:\]] (?![\d.,]{1,20}: )\[?/.exec(line)?.[0],
+    text.split(' ', 1)[0],
+  ]) {
     const start = word ? line.indexOf(word) : -1;
     if (word && start >= 0 && line[start + word.length] !== '=') return [start, start + word.length];
   }

@@ -1,5 +1,5 @@
 import { formatSessionId } from '../../zookeeper/ids.ts';
-import { categoryOf, isOfClients, isOrdinaryForClients } from '../../diagnosis/traits.ts';
+import { categoryOf, isOfClients, isOrdinaryForClients, losesData } from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
@@ -10,8 +10,10 @@ import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
 import type { Incident } from '../../protocol/incidents.ts';
+import { pageTargetOf } from '../../protocol/page.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
@@ -218,7 +220,7 @@ function rowOf(
         .get(row)
         ?.flat()
         .some((member) => isSameDisruption(member, disruption)) ??
-      (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from),
+      (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from - SAME_EVENT_MS),
   );
   if (problem) return listedAs(problem);
   const causes = findCausingOutages(disruption, cluster);
@@ -257,5 +259,10 @@ const MAX_OTHERS = 5;
 function withOthers(main: Incident, others: readonly Incident[]): Incident {
   const byTitle = new Map(others.map(({ title, cause }) => [title, { ...cause, words: title, servers: [] }]));
   byTitle.delete(main.title);
-  return { ...main, alsoSeen: [...main.alsoSeen, ...[...byTitle.values()].slice(0, MAX_OTHERS)] };
+  const loss = losesData(main.cause) ? undefined : others.find(({ cause }) => losesData(cause));
+  return {
+    ...main,
+    alsoSeen: [...main.alsoSeen, ...[...byTitle.values()].slice(0, MAX_OTHERS)],
+    ...(loss && { dataLoss: { title: loss.title, page: pageTargetOf(loss) } }),
+  };
 }

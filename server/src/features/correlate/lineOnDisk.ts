@@ -33,7 +33,8 @@ export async function withLineOnDisk<Params>(
   const [lineInEditor] = source?.lines(lineNumber, lineNumber + 1) ?? [];
   if (!source || lineInEditor === undefined) return params;
   const log = snapshot.findAny(uri);
-  if (!log || !isLog(log) || log.decoded || log.quoted) return params;
+  // These logs are not read as they are on disk.
+  if (!log || !isLog(log) || log.decoded || log.quoted || log.recognition.repaired) return params;
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, lineNumber));
   // Editors show an empty line after the final line break.

@@ -9,6 +9,7 @@ import {
 } from '../../protocol/correlationLayout.ts';
 import { displayText, type MemberAt, roleLabel } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { markedReason } from '../render/assistant.ts';
 import { type Cell, cellText, isCodeCell, type OutputBlock } from '../render/blocks.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
@@ -88,7 +89,7 @@ export function serverBlocks(
       notesCell(
         log?.remark,
         !status && log?.clockNote,
-        log?.zone.assumed && line && t('time zone {0} assumed', log.zone.name),
+        log?.zone.assumed && line && t('time zone {0} assumed', zoneLabel(log.zone.name)),
         !status && isDecodedFormat(log?.format ?? '') && t('decoded'),
         line?.line === undefined ? style.nameOf(uri) : locationText({ uri, line: line.line }, style),
       ),

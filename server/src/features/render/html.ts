@@ -122,9 +122,9 @@ function renderOverview(
 function renderEntry(entry: Entry, links: Links | undefined): string {
   const { prefix, title, text, fields, target } = entry.prefix === '' ? entry : withSentenceAsTitle(entry);
   const id = target && !links ? ` id="${anchorOf(target)}"` : '';
-  // A problem's prefix is just `!`, which is left out because no time follows it here.
-  const heading =
-    prefix === '' ? '' : `<h3${id}>${sentence(prefix === '!' ? title : `${prefix} · ${title}`)}</h3>`;
+  // Only plain text needs the `!` that marks the start of a problem.
+  const parts = [prefix.replace(/^! ?/, ''), title].filter(Boolean);
+  const heading = prefix === '' ? '' : `<h3${id}>${sentence(parts.join(' · '))}</h3>`;
   return `${heading}${text && `<p>${sentence(text)}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 

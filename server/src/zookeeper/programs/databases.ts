@@ -169,8 +169,8 @@ export const DATABASES: readonly Program[] = [
         did: (who) => t('{0} marked the local replicas as down.', who),
       },
       {
-        texts: [' am no longer a leader'],
-        pattern: /According to ZK/,
+        texts: ['According to ZK I '],
+        pattern: / am no longer a leader/,
         after: 'session',
         did: (who) => t('{0} gave up the role {1}.', who, 'Overseer'),
       },

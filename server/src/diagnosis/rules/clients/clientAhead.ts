@@ -3,10 +3,17 @@ import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
+import { type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { hasLostData, isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
+import {
+  collectMessages,
+  problemFields,
+  type MessageGroup,
+  messageGroupOf,
+  valuesByFrequency,
+} from '../../repeats.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
 
@@ -36,7 +43,9 @@ export const clientAhead: ExcerptRule = {
       stuck.sort((a, b) => a.at - b.at),
       allRefusals?.isSample === true,
     );
-    return refusals ? [describe(refusals, await hasLostData(cluster), await isDataBack(stuck))] : [];
+    return refusals
+      ? [describe(refusals, await hasLostData(cluster), await isDataBack(stuck), clientsOf(cluster))]
+      : [];
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
@@ -45,12 +54,19 @@ export const clientAhead: ExcerptRule = {
   },
 };
 
-function describe(refusals: MessageGroup, isDataLost: boolean, isBack = false): ProblemFinding {
-  const { names, ...subject } = describeClients(refusals.all);
+function describe(
+  refusals: MessageGroup,
+  isDataLost: boolean,
+  isBack = false,
+  clients: readonly ClientLog[] = [],
+): ProblemFinding {
+  const { names, ...subject } = describeClients(refusals.all, clients);
+  const hostCount = valuesByFrequency(refusals.all, clientAddressOf).length;
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {
     ...problemFields(refusals, t('a client that is ahead of the server was refused')),
     ...subject,
+    ...(hostCount > 1 && { subject: t('{0} hosts', hostCount) }),
     certainty: 'proven',
     label: t('Client ahead of the server'),
     sentences: [

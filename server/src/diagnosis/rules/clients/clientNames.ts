@@ -1,5 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Message } from '../../../facts/messages/messages.ts';
+import { type ClientLog, isUnnamedClient } from '../../../facts/sessions/clientLogs.ts';
+import { parseSessionId } from '../../../zookeeper/ids.ts';
 import { valuesByFrequency } from '../../repeats.ts';
 
 /** The address of the client that a message is about, without the port. */
@@ -11,13 +13,26 @@ export function clientAddressOf({ fields, exceptions, text }: Message): string |
   return addressInException ?? (host !== '' && text.includes(host) ? host : undefined);
 }
 
-/** Names the clients of some messages: `10.4.1.7 and 2 other hosts`. `subject` is the most frequent one. */
-export function describeClients(messages: readonly Message[]): {
+/**
+ * Names the clients of some messages: `10.4.1.7 and 2 other hosts`. `subject` is the most frequent one, or the one
+ * of `clients` that has all their sessions.
+ */
+export function describeClients(
+  messages: readonly Message[],
+  clients: readonly ClientLog[] = [],
+): {
   readonly names: string;
   readonly subject?: string;
 } {
   const [subject, ...others] = valuesByFrequency(messages, clientAddressOf);
   if (subject === undefined) return { names: t('a client') };
   if (others.length > 1) return { names: t('{0} and {1} other hosts', subject, others.length), subject };
-  return { names: others[0] === undefined ? subject : t('{0} and {1}', subject, others[0]), subject };
+  if (others[0] !== undefined) return { names: t('{0} and {1}', subject, others[0]), subject };
+  const ids = [...new Set(messages.map(({ fields }) => parseSessionId(String(fields['sessionId']))))];
+  const client = clients.find(({ sessions }) =>
+    ids.every((id) => id && sessions.some((own) => own.id === id)),
+  );
+  return client && !isUnnamedClient(client)
+    ? { names: t('{0} ({1})', client.name, subject), subject: client.name }
+    : { names: subject, subject };
 }

@@ -6,6 +6,7 @@ import { jvmOptionsName, suggestedMaxBuffer } from '../../../advice/settings.ts'
 import type { Advice } from '../../../advice/step.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
+import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
@@ -28,7 +29,7 @@ export const requestTooLarge: Rule = {
       isFromRealSession,
     );
     if (!refusals) return [];
-    const { names, ...subject } = describeClients(refusals.all);
+    const { names, ...subject } = describeClients(refusals.all, clientsOf(cluster));
     const bytes = refusals.all.reduce((max, refusal) => Math.max(max, frameLength(refusal)), 0);
     return [
       {
