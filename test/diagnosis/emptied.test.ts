@@ -76,12 +76,12 @@ describe('an emptied ZooKeeper without its earlier logs', () => {
       });
   });
 
-  it('counts the refused hosts in the title, and names a single one', async () => {
+  it('counts the refused addresses in the title, and names a single one', async () => {
     const titleWith = async (...lines: string[]): Promise<string | undefined> =>
       (await diagnose(restarted('0x0', [...refusals('10:00'), ...lines]))).problems[1]?.title;
     assert.equal(await titleWith(), 'Client ahead of the server · 10.4.1.7');
     const ofOtherHost = refusals('10:01').map((line) => line.replace('10.4.1.7', '10.4.1.8'));
-    assert.equal(await titleWith(...ofOtherHost), 'Client ahead of the server · 2 hosts');
+    assert.equal(await titleWith(...ofOtherHost), 'Client ahead of the server · 2 addresses');
   });
 
   it('is not one empty follower', () => checkNoDiagnosis(LOST, restarted('0x400000020', refusals('10:00'))));

@@ -41,6 +41,15 @@ async function withBundle(test: (context: TestContext) => Promise<void>): Promis
 }
 
 describe('an archive opened in an editor', () => {
+  it('counts the logs of other programs', () =>
+    withBundle(async ({ folder, ask }) => {
+      const log = [1, 2, 3, 4, 5]
+        .map((second) => `2026-03-02 10:00:0${second},000 INFO Saved cart\n`)
+        .join('');
+      folder.write('shop.tar.gz', await tarGz({ 'shop-1/app.log': log, 'shop-1/readme.txt': 'Our shop' }));
+      assert.equal((await ask<OpenedBundle>(bundleRequests.open, folder.uri('shop.tar.gz'))).logs, 1);
+    }));
+
   it('lists its contents folder by folder', () =>
     withBundle(async ({ folder, ask }) => {
       const opened = await ask<OpenedBundle>(bundleRequests.open, folder.uri('zk-1.tar.gz'));

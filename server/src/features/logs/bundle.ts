@@ -37,7 +37,8 @@ export async function openBundle(
     const { bundles } = workspace.catalogue;
     const { files } = await bundles.list({ file, inside: [] }, control);
     const inside = await findLogsInArchives(bundles, { named: [file] }, control);
-    const { logs } = await workspace.catalogue.findAll(inside.uris);
+    const { logs, unusable } = await workspace.catalogue.findAll(inside.uris);
+    const otherLogs = unusable.filter(({ genericLog }) => genericLog && workspace.settings.otherLogs);
     control.signal?.throwIfAborted();
     workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];
     const note = (uri: string, words: string): string => t('{0}: {1}.', workspace.shownPath(uri), words);
@@ -45,7 +46,7 @@ export async function openBundle(
       uri: bundleUri({ file, inside: [''] }),
       name: workspace.shownPath(file),
       files: files.size,
-      logs: withoutReplaced(logs).length,
+      logs: withoutReplaced(logs).length + otherLogs.length,
       notes: [
         ...inside.notes.map(({ uri, reason }) => note(uri, reason)),
         ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),

@@ -61,12 +61,12 @@ function describe(
   clients: readonly ClientLog[] = [],
 ): ProblemFinding {
   const { names, ...subject } = describeClients(refusals.all, clients);
-  const hostCount = valuesByFrequency(refusals.all, clientAddressOf).length;
+  const addressCount = valuesByFrequency(refusals.all, clientAddressOf).length;
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
   return {
     ...problemFields(refusals, t('a client that is ahead of the server was refused')),
     ...subject,
-    ...(hostCount > 1 && { subject: t('{0} hosts', hostCount) }),
+    ...(addressCount > 1 && { subject: t('{0} addresses', addressCount) }),
     certainty: 'proven',
     label: t('Client ahead of the server'),
     sentences: [
