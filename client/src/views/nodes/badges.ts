@@ -9,13 +9,14 @@ import {
   visibleText,
 } from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';
+import type { IncidentsView } from '../incidents/view.ts';
 import { badgeOf } from './badgeText.ts';
 
 /**
  * Marks logs with their server's id, in the explorer and on tabs. It never causes logs to be read: badges
  * appear once the servers have been identified for another reason.
  */
-export function badgeLogs(server: ServerProcess): vscode.Disposable {
+export function badgeLogs(server: ServerProcess, incidents: IncidentsView): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>();
   let owners: ReadonlyMap<string, LogOwner> = new Map();
   const refresh = async (): Promise<void> => {
@@ -30,6 +31,10 @@ export function badgeLogs(server: ServerProcess): vscode.Disposable {
     changed,
     server.onDidLearnMore(({ members }) => {
       if (members && isOn()) refresh().catch(() => undefined);
+    }),
+    // The server announces nothing if a request for the incidents identified the servers.
+    incidents.onDidAnswer(() => {
+      if (isOn() && incidents.answer) refresh().catch(() => undefined);
     }),
     vscode.workspace.onDidChangeConfiguration((change) => {
       if (!change.affectsConfiguration(SETTING)) return;
