@@ -56,8 +56,11 @@ const MAX_OPEN_LOGS = 3;
 const lineKey = (uri: string, line: number | string | undefined): string => `${uri} ${line}`;
 
 /** Whether a line is in the record that a correlation starts from. */
-export const isInPivot = ({ uri, line }: LineLocation, pivot: PivotHit): boolean =>
-  uri === pivot.uri && (pivot.line ?? NaN) <= line && line <= (pivot.endLine ?? pivot.line ?? NaN);
+export const isInPivot = (
+  location: LineLocation | undefined,
+  { uri, line = -1, endLine = line }: PivotHit,
+): boolean =>
+  location !== undefined && location.uri === uri && line <= location.line && location.line <= endLine;
 
 /** Lays out a correlation as one list of lines, and one row for each server. No line is in both. */
 export function layOutCorrelation(

@@ -12,6 +12,7 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
+import { isInPivot } from '../../protocol/correlationLayout.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { pageTargetOf } from '../../protocol/page.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -19,7 +20,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
-import { distanceTo, isPivot, listedAs, type Occurrence, occurrencesAt } from '../incidents/occurrences.ts';
+import { distanceTo, listedAs, type Occurrence, occurrencesAt } from '../incidents/occurrences.ts';
 import { type FoundProblems, problemsAround } from '../incidents/problems.ts';
 import { isInconclusive } from '../sessions/expiredSessions.ts';
 import {
@@ -82,7 +83,7 @@ export async function findingAt(
     // Evidence such as a setting may be logged long before.
     serverIncidents.find(({ outages }) =>
       outages.some(({ cause, joinFailure }) =>
-        [...cause.evidence, ...(joinFailure?.evidence ?? [])].some((line) => isPivot(line, pivot)),
+        [...cause.evidence, ...(joinFailure?.evidence ?? [])].some((line) => isInPivot(line, pivot)),
       ),
     ),
   ]);
@@ -132,7 +133,7 @@ export async function findingAt(
   // An outage or a burst may cite an expiry that it did not cause.
   const hasOwnReason =
     disruption &&
-    isPivot(disruption.end, pivot) &&
+    isInPivot(disruption.end, pivot) &&
     !isInconclusive(disruption) &&
     findCausingOutages(disruption, cluster).length === 0 &&
     !citing.some(({ cause }) => categoryOf(cause) === categoryOf(disruption.cause));
@@ -239,7 +240,7 @@ const startOf = (found: IncidentOrBurst): number =>
 
 /** Whether the evidence of a finding has the pivot's record. */
 const cites = ({ cause, lines }: Incident, pivot: PivotHit): boolean =>
-  [cause.at, ...lines].some((line) => isPivot(line, pivot));
+  [cause.at, ...lines].some((line) => isInPivot(line, pivot));
 
 /** Whether the pivot is one of the similar lines that a line of evidence stands for. */
 const isRepeatOf = ({ from, to, lines }: Incident, pivot: PivotHit): boolean =>

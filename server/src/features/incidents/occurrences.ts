@@ -8,7 +8,8 @@ import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
 import { lossOf } from '../../facts/sessions/witnesses.ts';
 import type { Span } from '../../log/instant.ts';
 import type { PivotHit } from '../../protocol/correlation.ts';
-import type { Incident, LineLocation, Problem } from '../../protocol/incidents.ts';
+import { isInPivot } from '../../protocol/correlationLayout.ts';
+import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { titleIn } from '../../protocol/title.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -34,12 +35,6 @@ export interface Occurrence {
 /** What happened this often in the hour before is routine. */
 const MIN_ROUTINE_COUNT = 3;
 const ROUTINE_MS = 3_600_000;
-
-export const isPivot = (
-  location: LineLocation | undefined,
-  { uri, line = -1, endLine = line }: PivotHit,
-): boolean =>
-  location !== undefined && location.uri === uri && line <= location.line && location.line <= endLine;
 
 const moment = (at: number): Span => ({ from: at, to: at });
 
@@ -97,7 +92,7 @@ async function nearestDisruption(
   const found =
     occasions
       .flatMap((members) => (isShared(members) ? members : members[0]))
-      .find(({ cause }) => cause.evidence.some((line) => isPivot(line, pivot))) ??
+      .find(({ cause }) => cause.evidence.some((line) => isInPivot(line, pivot))) ??
     (await costliest(simultaneous, cluster));
   if (!found) return undefined;
   const start = isRoutine(group, found) ? [] : [found.events[0]?.at ?? found.from];
@@ -121,7 +116,7 @@ async function nearestRun(
 ): Promise<Occurrence | undefined> {
   const { occurrences: all = [] } = finding;
   const moments = all.map(({ at }) => moment(at));
-  const own = all.findIndex((line) => isPivot(line, pivot));
+  const own = all.findIndex((line) => isInPivot(line, pivot));
   const index = own < 0 ? indexOfNearest(moments, pivot) : own;
   const starts = all.flatMap(({ at }, position) =>
     at - (all[position - 1]?.at ?? -Infinity) > MAX_FAILURE_GAP_MS ? position : [],
