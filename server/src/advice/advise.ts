@@ -23,7 +23,17 @@ export async function advise(
 }
 
 function toProtocolStep(
-  { text, command, powershell, risk, forNextTime, linkToUnusual, suspect, servers = [] }: AdviceStep,
+  {
+    text,
+    command,
+    powershell,
+    risk,
+    forNextTime,
+    linkToUnusual,
+    asksWhatRan,
+    suspect,
+    servers = [],
+  }: AdviceStep,
   { members }: Deployment,
 ): ShownStep {
   const platformCommand = members.some(({ isWindows }) => isWindows) ? powershell : command;
@@ -33,6 +43,7 @@ function toProtocolStep(
     ...(risk && { risk }),
     ...(forNextTime && { forNextTime }),
     ...(linkToUnusual && { linkToUnusual }),
+    ...(asksWhatRan && { asksWhatRan }),
     ...(suspect && { suspect }),
     ...(servers.length > 0 && {
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),

@@ -27,6 +27,8 @@ export interface AdviceStep {
   readonly isAboutSessionTimeout?: true;
   /** For a step that asks for the unusual lines: its text without the command. */
   readonly linkToUnusual?: string;
+  /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
+  readonly asksWhatRan?: true;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

@@ -90,6 +90,8 @@ export interface Step {
   forNextTime?: true;
   /** For a step that asks for the unusual lines: its words without the command, to be shown as a link. */
   linkToUnusual?: string;
+  /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
+  asksWhatRan?: true;
   /** The suspected cause that the step looks into. A recurrence that rules it out does not have the step. */
   suspect?: Suspect;
   /** The servers to do it on, in this order. */

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { IncidentCause, ServerName } from './cause.ts';
 import type { Change, Verdict } from './changes.ts';
+import type { WithVerdict } from './findingVerdict.ts';
 import type { IncidentLine } from './incidentLine.ts';
 import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
@@ -10,6 +11,7 @@ import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
 export type * from './cause.ts';
+export type * from './findingVerdict.ts';
 export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
 /** Asks for the incidents of the cluster, optionally between two instants. */
@@ -145,7 +147,7 @@ export interface CommonTrait {
 }
 
 /** A period in which servers of the cluster were unavailable, or many sessions were lost. */
-export interface Incident extends Title {
+export interface Incident extends Title, WithVerdict {
   from: number;
   to: number;
   /** Present if it is still ongoing when the logs end. */
@@ -241,10 +243,12 @@ export interface EnsembleName {
 }
 
 /** A fault that caused no outage. All its repeats count as one problem. */
-export interface Problem extends Title {
+export interface Problem extends Title, WithVerdict {
   ensemble: string;
   from: number;
   to: number;
+  /** When the occurrence that its texts and lines describe began. Absent if that is the first. */
+  occurrenceFrom?: number;
   count: number;
   /** Present if `count` counts log lines. Otherwise it counts how often the fault occurred. */
   unit?: 'lines';

@@ -7,12 +7,8 @@ import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
 import { enclosingSpan, type Omission, omissionText } from '../../facts/omissions.ts';
 import { type ClientLog, clientLogsOf, type ClientSession } from '../../facts/sessions/clientLogs.ts';
 import { negotiatedTimeout, type SessionRecords } from '../../facts/sessions/findDisruptions.ts';
-import {
-  type DiagnosedDisruption,
-  disruptionsOf,
-  describeDisruption,
-  withCauses,
-} from '../../incidents/disruptions.ts';
+import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
+import { describeDisruption } from '../../incidents/disruptionTexts.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';

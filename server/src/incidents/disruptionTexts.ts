@@ -1,0 +1,238 @@
+import { t } from '@vscode/l10n';
+import { showClientLines } from '../advice/clients.ts';
+import { restart } from '../advice/restart.ts';
+import { nameSessionTimeout, sessionTimeoutCap } from '../advice/sessionTimeout.ts';
+import { changeSetting } from '../advice/settings.ts';
+import { type Advice, flatSteps, sentences as joinSentences } from '../advice/step.ts';
+import { isClientPause, isFaultLogged, isOrderlyClose } from '../diagnosis/traits.ts';
+import type { Cluster } from '../facts/cluster.ts';
+import { type Evidence, asEvidence, withRole } from '../facts/evidence.ts';
+import { capitalised } from '../facts/names.ts';
+import { type ClientEvent, hasServerLogs, isUnnamedClient } from '../facts/sessions/clientLogs.ts';
+import { clientEvidence, type Disruption, refusalOf } from '../facts/sessions/disruption.ts';
+import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
+import { FAILURES } from '../facts/sessions/episodes.ts';
+import { reactionsTo } from '../facts/sessions/reactions.ts';
+import { quoteLog } from '../protocol/quoteLog.ts';
+import { formatDuration } from '../protocol/spans.ts';
+import type { DiagnosedDisruption } from './disruptions.ts';
+import { overlapText } from './ephemeralOverlap.ts';
+
+/** The texts, advice and evidence for a disruption. */
+export interface DisruptionDescription {
+  /** The outcome with its cause, then the details. */
+  readonly sentences: readonly string[];
+  /** What the application did, what the expiry deleted, and which session took over. */
+  readonly impact: readonly string[];
+  /** The same in fewer sentences. The first names the client and what it lost. */
+  readonly brief: readonly string[];
+  readonly fix: Advice;
+  readonly ephemerals: readonly string[];
+  readonly evidence: readonly (Evidence | undefined)[];
+}
+
+/** Describes a disruption: its outcome, cause, impact and advice. */
+export async function describeDisruption(
+  disruption: DiagnosedDisruption,
+  cluster: Cluster,
+): Promise<DisruptionDescription> {
+  const { cause, events, outcome, timeoutMs = 0, requestedMs = 0 } = disruption;
+  const deleted = outcome === 'expired' ? await deletedZnodes(disruption, cluster) : undefined;
+  const program = disruption.client?.knownProgram;
+  const reactions = reactionsTo(disruption);
+  const listedPath = events.find(({ kind }) => kind === 'read-timeout')?.path;
+  const leadershipLoss =
+    outcome === 'survived' && reactions.length === 0
+      ? events.find(({ kind }) => kind === 'leadership-lost')
+      : undefined;
+  const clientSideExpiry =
+    outcome === 'expired' ? events.find(({ kind }) => kind === 'expiry-injected') : undefined;
+  const expired = events.find(({ kind }) => kind === 'expired');
+  // No timeout is long enough for a process that has ended.
+  const wasRunning = events.length > 0 || refusalOf(disruption) !== undefined;
+  const wasTimeoutCapped = outcome === 'expired' && wasRunning && timeoutMs > 0 && requestedMs > timeoutMs;
+  // The disruption lasts from the client's last contact to its return. Any timeout longer than that would
+  // have kept the session alive.
+  const wouldHaveSurvived =
+    wasTimeoutCapped &&
+    expired !== undefined &&
+    !clientSideExpiry &&
+    disruption.to - disruption.from + disruption.tickMs < requestedMs;
+  const sentences = [
+    outcomeSentence(disruption, cluster),
+    cause.detail,
+    listedPath && t('The client was waiting for the children of {0}.', quoteLog(listedPath)),
+    wasTimeoutCapped &&
+      t(
+        'The client asked for a timeout of {0}, but the servers granted only {1}.',
+        formatDuration(requestedMs),
+        formatDuration(timeoutMs),
+      ),
+    wouldHaveSurvived && t('The requested timeout would have been long enough.'),
+    clientSideExpiry && givingUpSentence(clientSideExpiry, disruption),
+    leadershipLoss && t('The application gave up leadership, although its session lived.'),
+  ];
+  const ownAdvice = outcome === 'expired' ? [] : reactions.flatMap(({ advice }) => advice?.() ?? []);
+  const isTimeoutInvolved =
+    events.length > 0 &&
+    (outcome === 'expired' || isClientPause(cause) || events[0]?.kind === 'read-timeout');
+  const timeoutStep: Advice = (deployment, servers) => {
+    if (flatSteps(cause.fix(deployment, servers)).some((step) => step.isAboutSessionTimeout))
+      return ownAdvice;
+    return isTimeoutInvolved
+      ? [ownAdvice, nameSessionTimeout(program, deployment, disruption)]
+      : ownAdvice.map((text) => joinSentences(text, sessionTimeoutCap(deployment)));
+  };
+  const fix: Advice = (deployment, servers) => [
+    listedPath &&
+      cause.isSymptom &&
+      t(
+        'Count the children of {0} with stat in zkCli.sh (numChildren). A very long list takes long to send.',
+        quoteLog(listedPath),
+      ),
+    cause.fix(deployment, servers),
+    cause.isSymptom && disruption.client && showClientLines(disruption.client),
+    timeoutStep(deployment, servers),
+    wouldHaveSurvived && [
+      changeSetting(deployment, 'all', 'maxSessionTimeout', requestedMs),
+      restart(deployment, 'all', t('It worked if the client logs the timeout that it asked for.')),
+    ],
+    leadershipLoss &&
+      !program &&
+      t(
+        "To keep leadership while the connection is suspended, use Curator's SessionConnectionStateErrorPolicy.",
+      ),
+  ];
+  const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
+  const done = reactions.map(({ sentence }) => sentence);
+  const impact = [...done, ...losses];
+  const headline = namedOutcome(disruption, deleted);
+  return {
+    sentences: sentences.filter(isText),
+    impact,
+    brief: (headline
+      ? [
+          headline,
+          ...done,
+          ...sentences.slice(deleted && !cause.isEffect && cause.certainty !== 'possible' ? 2 : 1),
+          losses[1],
+          overlapText(deleted?.successor, disruption),
+        ]
+      : [...sentences, ...impact]
+    ).filter(isText),
+    fix,
+    // The znode that was taken over comes first.
+    ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
+    evidence: [
+      withRole(isFaultLogged(cause) ? 'cause' : undefined, cause.evidence[0]),
+      ...cause.evidence.slice(1),
+      ...[
+        ...reactions.map(({ evidence }) => evidence),
+        clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
+        clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
+        asEvidence(deleted?.successor, t('the znode was created again')),
+        clientEvidence(expired, disruption, t('the client learned of the expiry')) ??
+          asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
+      ].map((line) => withRole('effect', line)),
+    ],
+  };
+}
+
+const isText = (text: string | false | undefined): text is string => typeof text === 'string' && text !== '';
+
+function givingUpSentence({ library, reason, ms }: ClientEvent, { client }: Disruption): string {
+  if (client?.knownProgram?.endsSessionAtAnyError)
+    return reason
+      ? t('{0} ended its session by itself, with the reason {1}.', client.knownProgram.name, quoteLog(reason))
+      : t('{0} ends its session by itself at any error.', client.knownProgram.name);
+  return library === 'Java' && ms
+    ? t('The client gave the session up by itself after {0} without an answer.', formatDuration(ms))
+    : t('The client gave the session up by itself after one timeout without a connection.');
+}
+
+const isFirstConnection = ({ id, events: [loss] }: Disruption): boolean =>
+  !loss?.wasConnected && (id === undefined || loss?.isSessionless === true);
+
+/** Says in one sentence which client lost what, and why. Undefined if the client has no name. */
+function namedOutcome(
+  disruption: DiagnosedDisruption,
+  deleted: DeletedZnodes | undefined,
+): string | undefined {
+  const { client, cause, outcome } = disruption;
+  if (!client || isUnnamedClient(client) || client.log.quoted || outcome === 'closed') return undefined;
+  const loss = lossPhrase(disruption, deleted);
+  const subject = `${t('the client')} `;
+  return cause.text.startsWith(subject)
+    ? t('{0} {1}, and {2}.', client.name, cause.text.slice(subject.length), loss)
+    : t('{0} {1}: {2}.', client.name, loss, cause.text);
+}
+
+function lossPhrase(disruption: Disruption, deleted: DeletedZnodes | undefined): string {
+  const { outcome } = disruption;
+  if (deleted) {
+    const path = quoteLog(deleted.successor?.path ?? deleted.paths[0] ?? '');
+    return deleted.count === 1
+      ? t('lost its session, which held {0}', path)
+      : t('lost its session, which held {0} and {1} more', path, deleted.count - 1);
+  }
+  if (outcome === 'expired') return t('lost its session');
+  if (isFirstConnection(disruption))
+    return outcome === 'survived' ? t('connected only after failed attempts') : t('could not connect');
+  return outcome === 'survived' ? t('lost its connection, but kept its session') : t('lost its connection');
+}
+
+function outcomeSentence(disruption: DiagnosedDisruption, cluster: Cluster): string {
+  const { outcome, cause, events, from, to, end, client } = disruption;
+  const [loss] = events;
+  const isFirstAttempt = isFirstConnection(disruption);
+  if (outcome === 'expired') {
+    // The output shows this sentence after the start time of the disruption, so the expiry is given relative
+    // to that.
+    const afterMs = (end?.at ?? from) - from;
+    return afterMs < 1_000
+      ? t('The session expired: {0}.', cause.text)
+      : t('The session expired {0} into the disruption: {1}.', formatDuration(afterMs), cause.text);
+  }
+  if (outcome === 'survived' && isFirstAttempt && loss)
+    return t('The client connected only after failed attempts: {0}.', cause.text);
+  if (outcome === 'survived') return t('The session survived a lost connection: {0}.', cause.text);
+  if (isOrderlyClose(cause)) return capitalised(t('{0}.', cause.text));
+  // At level WARN, the library logs no success. The application may have connected if its log goes on.
+  const mayHaveConnected =
+    client && client.span.to > to && client.events.every(({ kind }) => FAILURES.has(kind));
+  if (isFirstAttempt && mayHaveConnected)
+    return t('Attempts of the client to connect failed: {0}.', cause.text);
+  if (isFirstAttempt) return t('The client could not connect: {0}.', cause.text);
+  // A client's log may end before the client reconnects.
+  return hasServerLogs(cluster) && !cause.isSymptom && !mayHaveConnected
+    ? t('The client lost its connection and did not get it back: {0}.', cause.text)
+    : t('The client lost its connection: {0}.', cause.text);
+}
+
+const MAX_PATHS_LISTED = 3;
+
+function lossSentences(
+  { paths, count, successor }: DeletedZnodes,
+  disruption: Disruption,
+  { ensemble }: Cluster,
+): string[] {
+  const pathList = paths
+    .slice(0, MAX_PATHS_LISTED)
+    .map((path) => quoteLog(path))
+    .join(t(', '));
+  const deleted =
+    count === 1
+      ? t('The expiry deleted the ephemeral znode {0}.', pathList)
+      : count <= MAX_PATHS_LISTED
+        ? t('The expiry deleted the ephemeral znodes {0}.', pathList)
+        : t('The expiry deleted {0} ephemeral znodes, among them {1}.', count, pathList);
+  if (!successor || !disruption.end) return [deleted];
+  const { session, at, path } = successor;
+  const created = t(
+    'Session {0} created {1} again {2} later.',
+    ensemble.addresses.withClientNames(session),
+    quoteLog(path),
+    formatDuration(Math.max(0, at - disruption.end.at)),
+  );
+  return [deleted, created, overlapText(successor, disruption)].filter(isText);
+}

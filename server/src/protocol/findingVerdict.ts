@@ -1,0 +1,29 @@
+import type { IncidentLine } from './incidentLine.ts';
+
+/** The one action on a host that came just before a finding. It is a fact in time, and never a cause. */
+export interface PrecedingAction {
+  /** `first-start`: a process failed at its first start since one of its configuration files was edited. */
+  form: 'just-before' | 'first-start';
+  /** One sentence: `It began 0.5 s after cron ran “vm-snapshot” on rs1.` */
+  words: string;
+  hosts: string[];
+  /** The line that logs it, for each host. */
+  lines: IncidentLine[];
+}
+
+/** The answer in at most three statements: ZooKeeper's state, what happened, and what came just before. */
+export interface FindingVerdict {
+  /** Whether ZooKeeper was serving while the finding lasted. Absent if the logs do not show that. */
+  state?: { writes: 'yes' | 'no'; words: string };
+  /** What happened to whom: `HBase on rs1 froze for 58 s, and lost its session.` */
+  headline: string;
+  /** All statements, in that order. */
+  words: string;
+}
+
+/** What incidents and problems add to their diagnosis. */
+export interface WithVerdict {
+  verdict?: FindingVerdict;
+  /** Present if exactly one action came just before it. If several servers failed, each may have one. */
+  precededBy?: PrecedingAction[];
+}
