@@ -48,7 +48,7 @@ describe("advice for a client's pause", () => {
   });
 
   it('says that a GC was requested', async () =>
-    assert.match(await afterGc('Heap Inspection Initiated GC', 890, 40), /^(?!.*leak).*runs jmap or jcmd/));
+    assert.match(await afterGc('Heap Inspection Initiated GC', 890, 40), /^(?!.*leak).*ran jmap or jcmd/));
 
   it('points to the host if the GC got no CPU', async () =>
     assert.match(await afterGc('Allocation Failure', 90, 1), /^(?!.*Shorten).*only 1 s of CPU time in 20 s/));

@@ -6,7 +6,7 @@ import { commonValue, isUp, membersIn, formatTargets, type Deployment } from './
 import { allows, queryServer } from './inspect.ts';
 import { checkServing, restart, sendSrvr } from './restart.ts';
 import { heapName, rolloutNote } from './settings.ts';
-import { type Advice, flatSteps, sentences, type Steps } from './step.ts';
+import { type Advice, askWhatRan, flatSteps, sentences, type Steps } from './step.ts';
 import { lookForLeak } from './unusual.ts';
 
 /** Znodes or watches explain a full heap only if they take at least this share of it. */
@@ -145,4 +145,10 @@ export const raiseThreadLimit: Advice = (deployment, servers) => [
     formatTargets(deployment, servers),
   ),
   restart(deployment, servers),
+];
+
+/** Builds the steps for a GC that a program requested. */
+export const stopRequestedGc = (name: string): Steps => [
+  askWhatRan(t('Find what ran jmap or jcmd against {0}.', name)),
+  t('This GC was requested, by jmap, jcmd or a call of System.gc() on {0}. Stop what requests it.', name),
 ];

@@ -43,6 +43,9 @@ export type Steps = AdviceStep | string | false | undefined | readonly Steps[];
  */
 export type Advice = (deployment: Deployment, servers: readonly Server[]) => Steps;
 
+/** Builds a step that only asks what ran just before. */
+export const askWhatRan = (text: string): AdviceStep => ({ text, asksWhatRan: true });
+
 export function flatSteps(steps: Steps): AdviceStep[] {
   if (!steps) return [];
   if (typeof steps === 'string') return [{ text: steps }];

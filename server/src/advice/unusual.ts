@@ -8,8 +8,10 @@ const lookAtUnusual = (say: (what: string) => string): AdviceStep => ({
 });
 
 /** The step before advice to buy a faster disk. What started the trouble may be cheaper to stop. */
-export const lookForWriter = (): AdviceStep =>
-  lookAtUnusual((what) => t('Look at {0}, such as a job that began to write to that disk.', what));
+export const lookForWriter = (): AdviceStep => ({
+  ...lookAtUnusual((what) => t('Look at {0}, such as a job that began to write to that disk.', what)),
+  asksWhatRan: true,
+});
 
 /** The step before advice to raise the heap. */
 export const lookForLeak = (): AdviceStep =>

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { type AdviceStep, askWhatRan } from '../../../advice/step.ts';
 import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { consoleOutputs } from '../../../facts/ends/consoleOutput.ts';
@@ -134,9 +135,11 @@ export async function collectedFilesOf(
 }
 
 /** Builds the step for an end that the collected syslog may explain. */
-export const readSyslogStep = (syslog: string, { server }: ServerOutage): string =>
-  t(
-    'If this was not planned, look for the command or job that ended {0}, just before this time in {1}.',
-    serverName(server),
-    syslog,
+export const readSyslogStep = (syslog: string, { server }: ServerOutage): AdviceStep =>
+  askWhatRan(
+    t(
+      'If this was not planned, look for the command or job that ended {0}, just before this time in {1}.',
+      serverName(server),
+      syslog,
+    ),
   );

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restartIfStillOut, startUnlessStopIntended } from '../../../advice/restart.ts';
-import { sentences } from '../../../advice/step.ts';
+import { askWhatRan } from '../../../advice/step.ts';
 import { formatNameList, serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { collectedFilesOf, endEvidence, findExitWithoutError } from './exitWithoutError.ts';
@@ -28,16 +28,13 @@ export const killed: Rule = {
       !end.signal && 'hs_err_pid*.log',
       !hasKernelLog && t('dmesg (or kubectl describe pod)'),
     ].filter((file) => file !== false);
-    const text = sentences(
-      end.signal && t('Find out who killed {0}.', name),
-      missing.length > 0
-        ? t(
-            'Collect {0} from {1}, to see whether it ran out of memory.',
-            formatNameList(missing, missing.length),
-            name,
-          )
-        : undefined,
-    );
+    const text =
+      missing.length > 0 &&
+      t(
+        'Collect {0} from {1}, to see whether it ran out of memory.',
+        formatNameList(missing, missing.length),
+        name,
+      );
     const isSlowStop = end.signal?.stop === 'timed-out';
     const finding: Finding = {
       // A missing line proves nothing: the GC log may be cut off, or come from a JVM that words it differently.
@@ -53,9 +50,10 @@ export const killed: Rule = {
               'If {0} is slow to stop again, take a thread dump with jstack while systemd waits for it.',
               name,
             )
-          : hasKernelLog
-            ? text
-            : checkKernelLog(text, servers),
+          : [
+              end.signal && askWhatRan(t('Find out who killed {0}.', name)),
+              text && (hasKernelLog ? text : checkKernelLog(text, servers)),
+            ],
         (isSlowStop ? startUnlessStopIntended : restartIfStillOut)(deployment, servers),
       ],
       plannedRestart: 'no',

@@ -38,14 +38,17 @@ export const stopped: Rule = {
       fix: (deployment, servers) => [
         syslog !== undefined
           ? readSyslogStep(syslog, outage)
-          : checkLauncherLog(
-              deployment,
-              servers,
-              t(
-                'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
-                serverName(outage.server),
+          : {
+              ...checkLauncherLog(
+                deployment,
+                servers,
+                t(
+                  'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
+                  serverName(outage.server),
+                ),
               ),
-            ),
+              asksWhatRan: true,
+            },
         startUnlessStopIntended(deployment, servers),
       ],
       plannedRestart: 'yes',

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { enableGcLog } from '../../../advice/collect.ts';
 import { commonValue, type Deployment } from '../../../advice/deployment.ts';
-import { growHeap } from '../../../advice/memory.ts';
+import { growHeap, stopRequestedGc } from '../../../advice/memory.ts';
 import { restart } from '../../../advice/restart.ts';
 import { heapName } from '../../../advice/settings.ts';
 import { type Advice, type AdviceStep, sentences, type Steps } from '../../../advice/step.ts';
@@ -80,14 +80,7 @@ export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advic
       ];
     if (cpuStep) return [cpuStep, checkPauses()];
     if (isTooLongForHeap(profile, pause)) return [smallHeapStep(server), checkPauses()];
-    if (isRequestedGc(title))
-      return [
-        t(
-          'This GC was requested. Find what calls System.gc() on {0}, or runs jmap or jcmd against it, and stop that.',
-          name,
-        ),
-        checkPauses(),
-      ];
+    if (isRequestedGc(title)) return [stopRequestedGc(name), checkPauses()];
     return changeCollector(deployment, server, title);
   };
 }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
+import { askWhatRan, type Steps } from '../../../advice/step.ts';
 import { clientEndEvidence, clientEndSentence } from '../../../facts/ends/clientEndTexts.ts';
 import {
   CLEANUP_MS,
@@ -87,12 +87,10 @@ export const clientEnded: Rule = {
           t(
             "Check whether the client's process kept running. If it did, check what lies between it and the servers.",
           ),
-        sentences(
-          syslog
-            ? t('Look for what ended the client around this time in {0}.', syslog.label)
-            : t('Find out why the client process ended (OOM killer, kill -9, crash).'),
-          closeAtShutdown(),
-        ),
+        syslog
+          ? askWhatRan(t('Look for what ended the client around this time in {0}.', syslog.label))
+          : t('Find out why the client process ended (OOM killer, kill -9, crash).'),
+        closeAtShutdown(),
       ],
       evidence,
     };
@@ -102,7 +100,7 @@ export const clientEnded: Rule = {
 const closeAtShutdown = (): string =>
   t('Close the ZooKeeper client at shutdown, so that its ephemeral znodes are deleted at once.');
 
-function describeEnd({ how, stop, line }: ClientEnd): [text: string, fix: string] {
+function describeEnd({ how, stop, line }: ClientEnd): [text: string, fix: Steps] {
   if (stop === 'timed-out')
     return [
       t('the client was killed by systemd after a slow stop'),
@@ -127,7 +125,10 @@ function describeEnd({ how, stop, line }: ClientEnd): [text: string, fix: string
     case 'sigkill':
       return [
         t('the client was killed with SIGKILL'),
-        t('Find out who killed the client: a user, a script, the OOM killer or -XX:OnOutOfMemoryError.'),
+        [
+          askWhatRan(t('Find out which user or script killed the client.')),
+          t('SIGKILL can also come from the OOM killer or from -XX:OnOutOfMemoryError. Rule these out.'),
+        ],
       ];
     case 'error':
     case 'failed':

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { stopRequestedGc } from '../../../advice/memory.ts';
 import type { Steps } from '../../../advice/step.ts';
 import {
   type GcProfile,
@@ -84,14 +85,7 @@ function stepsFor(title: string, profile: GcProfile | undefined): Steps {
         t(
           "Check whether the client's host swapped or was short of CPU then. If so, a larger heap does not help.",
         );
-  if (isRequestedGc(title))
-    return [
-      t(
-        'This GC was requested. Find what calls System.gc() on {0}, or runs jmap or jcmd against it, and stop that.',
-        t('the client'),
-      ),
-      hostStep,
-    ];
+  if (isRequestedGc(title)) return [stopRequestedGc(t('the client')), hostStep];
   const mayBeFull = !heap || heap.usedMb >= NEARLY_FULL_SHARE * heap.capacityMb;
   return [
     hostStep,
