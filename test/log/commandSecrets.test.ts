@@ -16,6 +16,7 @@ const WRITERS = [
   (command: string): string => `CRON[7]: (root) CMD (${command})`,
   (command: string): string => `CRON: ${command}`,
   (command: string): string => `ansible-command: Invoked with _raw_params=${command} _uses_shell=False`,
+  (command: string): string => `Ansible: command ${command}`,
   (command: string): string => `salt-minion: Executing command '${command}' in directory '/root'`,
 ];
 

@@ -7,7 +7,7 @@ const BEFORE_COMMAND = [
   String.raw`(?<=; )ENV=|\bCOMMAND=|\(command continued\) |\bsudo \S{1,80}: |\bran command `,
   String.raw`\bCMD(?:END)? \(|\b(?:CROND?|crond?): `,
   // Ansible, Puppet, Chef and Salt.
-  String.raw`\bInvoked with(?= )|\b(?:Exec|execute)\[|\bExecuting(?: command|:)? (?=['[])`,
+  String.raw`\bInvoked with(?= )|\bAnsible: [\w.]{1,80}(?= )|\b(?:Exec|execute)\[|\bExecuting(?: command|:)? (?=['[])`,
   // systemd-run names a unit after its command, and auditd logs one in hexadecimal.
   String.raw`\b(?:Started|Stopp(?:ed|ing)) (?:run-\S{1,60} - )?(?=/)|\bproctitle(?==)|\bargc=\d{1,4}(?= a0=)|\bcwd=\S{1,200} cmd(?==)`,
 ].join('|');

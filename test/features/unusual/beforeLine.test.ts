@@ -157,7 +157,7 @@ describe('the rows before a time', () => {
       ...every(300, () => 'CRON[8]: (root) CMD (/opt/dump)'),
       ...every(60, () => 'CRON[9]: (root) CMD (/opt/poll)'),
     ];
-    assert.deepEqual(await rowsAt(3_002, jobs), ['CRON: /opt/dump']);
+    assert.deepEqual(await rowsAt(3_002, jobs), ['cron: /opt/dump']);
     assert.deepEqual(await rowsAt(3_100, jobs), []);
   });
 

@@ -1,4 +1,4 @@
-import { commandIn } from '../../log/hostActivity.ts';
+import { commandIn, puppetChange, readAction } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { withoutHeader } from '../../protocol/messageHeader.ts';
 
@@ -10,9 +10,20 @@ const BRACKETED_NUMBER = /^\[ {0,8}[\d.]{1,20}\] (?=.)/;
 
 /**
  * Shortens another program's message for a row that shows its time and host: `patroni: demoting self`, or
- * `sudo ops: systemctl stop zookeeper`.
+ * `sudo ops: systemctl stop zookeeper`. The masking of commands knows each of these prefixes.
  */
 export function shortMessage(message: string): string {
+  const action = readAction(message);
+  // The line of a package has nothing but its versions besides.
+  if (!action || action.kind === 'package') return bareMessage(message);
+  const { program, text } = splitSyslogMessage(message);
+  if (program === 'sudo') return `sudo ${action.by}: ${action.what}`;
+  if (action.by === 'systemd') return `systemd: ${text.slice(0, text.indexOf(' '))} ${action.what}`;
+  return `${action.by}: ${action.by === 'Puppet' ? puppetChange(text) : action.what}`;
+}
+
+/** Removes only the host and the headers. Stored filters have templates of this text, so it must not change. */
+export function bareMessage(message: string): string {
   const { program, text } = splitSyslogMessage(message);
   const { user, command } = commandIn(program, text);
   const short = command ?? withoutHeader(text.replace(OWN_HEADER, '')).replace(BRACKETED_NUMBER, '');

@@ -1,6 +1,6 @@
 // The templates of `log/templates/` as text, which a filter can show and store.
 import { cachedByText } from '../../log/cached.ts';
-import { shortMessage } from './shortMessage.ts';
+import { bareMessage } from './shortMessage.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { maskNamedSecrets } from '../../log/secrets.ts';
 import {
@@ -47,7 +47,7 @@ const coarseTemplate = (line: string): string => maskedWords(line.slice(0, MAX_L
 export function messageTemplate(record: Message): string {
   const line = messageLine(record).slice(0, MAX_COMMAND_LENGTH);
   if (record.kind !== undefined) return coarseTemplate(withoutPayloads(line));
-  const text = shortMessage(line);
+  const text = bareMessage(line);
   // The names of transient units have ids.
   if (!text.startsWith('systemd: ') && isDistinctAction(line)) return maskNamedSecrets(text);
   return withoutValues(text);
@@ -58,7 +58,7 @@ const withoutValues = (text: string): string =>
 
 /** Stored filters may have a task of Ansible as a plain message, and its line of sudo as a command. */
 const ansibleTemplates = (line: string): string[] =>
-  /ansible-|BECOME-/.test(line) ? [withoutValues(line), maskNamedSecrets(shortMessage(line))] : [];
+  /ansible-|BECOME-/.test(line) ? [withoutValues(line), maskNamedSecrets(bareMessage(line))] : [];
 
 const shape = new Shape();
 const shapeOf = (template: string): Shape =>

@@ -1,7 +1,7 @@
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
 import { hasDefaultPriority, reportsTrouble } from '../../facts/routine/routine.ts';
 import { cached } from '../../log/cached.ts';
-import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { bareMessage } from '../../facts/routine/shortMessage.ts';
 import { type HostActivity, hostActivity } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { reportsChange } from '../../log/templates/families.ts';
@@ -77,7 +77,7 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
   const sort = sortOf();
   const isChange = sort === 'change' || sort === 'command';
   const isAction = isChange || sort === 'job' || sort === 'action';
-  const isSetting = isChange && SETTING.test(shortMessage(template.text));
+  const isSetting = isChange && SETTING.test(bareMessage(template.text));
   return {
     program,
     text,
