@@ -3,7 +3,7 @@ import { withWhatHappenedAround } from '../../server/src/features/correlate/corr
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { allDatedLogs, hasDates, originalLogs } from '../../server/src/features/merge/sources.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
-import { clientLanes } from '../../server/src/features/sessions/expiredSessions.ts';
+import { clientLanes } from '../../server/src/features/sessions/clientLanes.ts';
 import { eachRecordOfLog } from '../../server/src/files/eachRecordOfLog.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { findingPage } from '../../server/src/features/page/findingPage.ts';
 import { htmlBody } from '../../server/src/features/render/html.ts';
-import { incidentEntry, outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
+import { findingEntry, outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
 import { storyOf } from '../../server/src/features/render/story.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
 import type { Report } from '../../server/src/protocol/report.ts';
@@ -96,7 +96,7 @@ describe('the story of a finding', () => {
   });
 
   it('comes before the advice on a page, and below all of its draft', async () => {
-    const entry = incidentEntry(await sampleIncident(0), outputStyleFor('UTC', String));
+    const entry = findingEntry(await sampleIncident(0), outputStyleFor('UTC', String));
     const page = htmlBody(findingPage(entry, 'today', []));
     const draft = htmlBody(findingPage(entry, 'today', [], true));
     assert.match(page, /Impact[^]*class="story"[^]*What to do/);

@@ -5,9 +5,9 @@ import { fileOf } from '../correlation/correlations.ts';
 import { openAt } from '../navigation/openAt.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 import type { Services } from '../services.ts';
-import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { correlateAndPick, correlateAroundThisLine } from './correlate.ts';
+import { type FindingRow, reportSubjectOf } from './saveReport.ts';
 
 /** Shows the Incidents view, also in a window where it is hidden because no log was found yet. */
 export async function showIncidents({ server }: Services): Promise<void> {
@@ -16,11 +16,10 @@ export async function showIncidents({ server }: Services): Promise<void> {
 }
 
 /** Correlates around the cause of an incident or problem, or its first line of evidence. */
-export async function correlateIncident(
-  services: Services,
-  branch: IncidentBranch | undefined,
-): Promise<void> {
+export async function correlateIncident(services: Services, branch: FindingRow | undefined): Promise<void> {
   if (branch?.kind !== 'incident' && branch?.kind !== 'problem') return;
+  if (branch.kind === 'problem' && branch.at !== undefined && branch.at !== branch.problem.occurrenceFrom)
+    return void (await correlateAndPick(services, { time: new Date(branch.at).toISOString() }, undefined));
   const { cause, lines, from } = branch.kind === 'incident' ? branch.incident : branch.problem;
   const location = cause.at ?? lines[0];
   if (location) return correlateLine(services, location);
@@ -36,10 +35,11 @@ async function correlateLine(
   await correlateAroundThisLine(services, { uri, line });
 }
 
-/** Copies an incident with its evidence, for a ticket or a chat. */
-export async function copyIncident({ server }: Services, branch: IncidentBranch | undefined): Promise<void> {
-  if (branch?.kind !== 'incident') return;
-  const params: ReportParams = { about: { began: branch.incident.from }, format: 'ticket' };
+/** Copies an incident or problem with its evidence, for a ticket or a chat. */
+export async function copyIncident({ server }: Services, row: FindingRow | undefined): Promise<void> {
+  const about = reportSubjectOf(row);
+  if (!about) return;
+  const params: ReportParams = { about, format: 'ticket' };
   const client = await server.client();
   await vscode.env.clipboard.writeText(await client.sendRequest<string>(requests.report, params));
   vscode.window.setStatusBarMessage(`$(check) ${t('Incident copied')}`, 4_000);

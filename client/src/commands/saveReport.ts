@@ -6,13 +6,22 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { isMarkdown, reportViewer } from './reportViewer.ts';
 
-/** Saves a report on one incident, or on all of them. */
+/** A row of the Incidents view. For a link on a page, `at` is the start of the occurrence that it shows. */
+export type FindingRow = IncidentBranch & { readonly at?: number | undefined };
+
+/** Returns the incident or problem of a row, if it has one. */
+export function reportSubjectOf(row: FindingRow | undefined): ReportSubject | undefined {
+  if (row?.kind === 'problem')
+    return { began: row.problem.from, problem: { title: row.problem.title, at: row.at } };
+  return row?.kind === 'incident' ? { began: row.incident.from } : undefined;
+}
+
+/** Saves a report on one incident or problem, or on all of them. */
 export const saveReport = (
   services: Services,
-  branch: IncidentBranch | undefined,
+  row: FindingRow | undefined,
   target: vscode.Uri | undefined,
-): Promise<void> =>
-  saveReportAbout(services, branch?.kind === 'incident' ? { began: branch.incident.from } : {}, target);
+): Promise<void> => saveReportAbout(services, reportSubjectOf(row) ?? {}, target);
 
 /** Writes a report. Asks where to save it unless `target` is given. */
 export async function saveReportAbout(

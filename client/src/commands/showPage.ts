@@ -5,6 +5,7 @@ import type { Services } from '../services.ts';
 import { type IncidentBranch, timeFormatOf } from '../views/incidents/branches.ts';
 import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { findingsOf, indexOfTarget, SUMMARY } from '../views/page/subjects.ts';
+import type { FindingRow } from './saveReport.ts';
 
 /**
  * Shows the summary page, or the page that `target` names. With `isFromList`, the clicked row keeps the
@@ -39,7 +40,7 @@ export async function openEvidence(
 export function toIncidentRow(
   { incidents: { answer } }: Services,
   argument: IncidentBranch | PageTarget | undefined,
-): IncidentBranch | undefined {
+): FindingRow | undefined {
   if (!argument || 'kind' in argument) return argument;
   const index = answer ? indexOfTarget(argument, answer) : -1;
   const finding = answer && findingsOf(answer)[index];
@@ -47,5 +48,11 @@ export function toIncidentRow(
   const timeFormat = timeFormatOf(answer);
   return 'kind' in finding
     ? { kind: 'incident', incident: finding, number: index + 1, timeFormat }
-    : { kind: 'problem', problem: finding, timeFormat, harmsData: false };
+    : {
+        kind: 'problem',
+        problem: finding,
+        timeFormat,
+        harmsData: false,
+        at: 'at' in argument ? argument.at : undefined,
+      };
 }

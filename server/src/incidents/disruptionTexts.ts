@@ -4,7 +4,7 @@ import { restart } from '../advice/restart.ts';
 import { nameSessionTimeout, sessionTimeoutCap } from '../advice/sessionTimeout.ts';
 import { changeSetting } from '../advice/settings.ts';
 import { type Advice, flatSteps, sentences as joinSentences } from '../advice/step.ts';
-import { isClientPause, isFaultLogged, isOrderlyClose } from '../diagnosis/traits.ts';
+import { isClientPause, isFaultLogged, isOfClients, isOrderlyClose } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { type Evidence, asEvidence, withRole } from '../facts/evidence.ts';
 import { capitalised } from '../facts/names.ts';
@@ -13,6 +13,7 @@ import { clientEvidence, type Disruption, refusalOf } from '../facts/sessions/di
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
 import { FAILURES } from '../facts/sessions/episodes.ts';
 import { reactionsTo } from '../facts/sessions/reactions.ts';
+import type { Instant } from '../log/instant.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedDisruption } from './disruptions.ts';
@@ -24,8 +25,8 @@ export interface DisruptionDescription {
   readonly sentences: readonly string[];
   /** What the application did, what the expiry deleted, and which session took over. */
   readonly impact: readonly string[];
-  /** The same in fewer sentences. The first names the client and what it lost. */
-  readonly brief: readonly string[];
+  /** The outcome and its cause in a sentence that names the client. Undefined if that has no name. */
+  readonly headline: string | undefined;
   readonly fix: Advice;
   readonly ephemerals: readonly string[];
   readonly evidence: readonly (Evidence | undefined)[];
@@ -104,27 +105,15 @@ export async function describeDisruption(
       ),
   ];
   const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
-  const done = reactions.map(({ sentence }) => sentence);
-  const impact = [...done, ...losses];
-  const headline = namedOutcome(disruption, deleted);
   return {
     sentences: sentences.filter(isText),
-    impact,
-    brief: (headline
-      ? [
-          headline,
-          ...done,
-          ...sentences.slice(deleted && !cause.isEffect && cause.certainty !== 'possible' ? 2 : 1),
-          losses[1],
-          overlapText(deleted?.successor, disruption),
-        ]
-      : [...sentences, ...impact]
-    ).filter(isText),
+    impact: [...reactions.map(({ sentence }) => sentence), ...losses],
+    headline: namedOutcome(disruption),
     fix,
     // The znode that was taken over comes first.
     ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
     evidence: [
-      withRole(isFaultLogged(cause) ? 'cause' : undefined, cause.evidence[0]),
+      causeEvidence(cause),
       ...cause.evidence.slice(1),
       ...[
         ...reactions.map(({ evidence }) => evidence),
@@ -137,6 +126,21 @@ export async function describeDisruption(
     ],
   };
 }
+
+/** Marks the deciding line as the cause if it shows the fault itself, as a client's own report of a pause does. */
+function causeEvidence(cause: DiagnosedDisruption['cause']): Evidence | undefined {
+  const [line] = cause.evidence;
+  if (isFaultLogged(cause)) return withRole('cause', line);
+  if (!line || line.role || !isOfClients(cause) || cause.isSymptom || cause.isEffect) return line;
+  const quote = line.quote && isOnsetLogged(cause) ? { ...line.quote, instant: cause.since } : line.quote;
+  return { ...line, role: 'cause', title: cause.text, ...(quote && { quote }) };
+}
+
+/** Whether a line shows when a fault began. Otherwise, only the last contact before it is known. */
+export const isOnsetLogged = <Cause extends DiagnosedDisruption['cause']>(
+  cause: Cause,
+): cause is Cause & { readonly since: Instant } =>
+  cause.since !== undefined && (cause.certainty === 'proven' || isFaultLogged(cause));
 
 const isText = (text: string | false | undefined): text is string => typeof text === 'string' && text !== '';
 
@@ -153,28 +157,18 @@ function givingUpSentence({ library, reason, ms }: ClientEvent, { client }: Disr
 const isFirstConnection = ({ id, events: [loss] }: Disruption): boolean =>
   !loss?.wasConnected && (id === undefined || loss?.isSessionless === true);
 
-/** Says in one sentence which client lost what, and why. Undefined if the client has no name. */
-function namedOutcome(
-  disruption: DiagnosedDisruption,
-  deleted: DeletedZnodes | undefined,
-): string | undefined {
+function namedOutcome(disruption: DiagnosedDisruption): string | undefined {
   const { client, cause, outcome } = disruption;
   if (!client || isUnnamedClient(client) || client.log.quoted || outcome === 'closed') return undefined;
-  const loss = lossPhrase(disruption, deleted);
+  const loss = lossPhrase(disruption);
   const subject = `${t('the client')} `;
   return cause.text.startsWith(subject)
     ? t('{0} {1}, and {2}.', client.name, cause.text.slice(subject.length), loss)
     : t('{0} {1}: {2}.', client.name, loss, cause.text);
 }
 
-function lossPhrase(disruption: Disruption, deleted: DeletedZnodes | undefined): string {
+function lossPhrase(disruption: Disruption): string {
   const { outcome } = disruption;
-  if (deleted) {
-    const path = quoteLog(deleted.successor?.path ?? deleted.paths[0] ?? '');
-    return deleted.count === 1
-      ? t('lost its session, which held {0}', path)
-      : t('lost its session, which held {0} and {1} more', path, deleted.count - 1);
-  }
   if (outcome === 'expired') return t('lost its session');
   if (isFirstConnection(disruption))
     return outcome === 'survived' ? t('connected only after failed attempts') : t('could not connect');

@@ -24,6 +24,12 @@ export interface FindingVerdict {
 /** What incidents and problems add to their diagnosis. */
 export interface WithVerdict {
   verdict?: FindingVerdict;
+  /** For a client: the latest time at which the fault can have begun, if its start is only the last sign of health. */
+  beganBy?: number;
   /** Present if exactly one action came just before it. If several servers failed, each may have one. */
   precededBy?: PrecedingAction[];
 }
+
+/** Returns when the occurrence that a finding describes began. */
+export const startOf = ({ from, occurrenceFrom = from }: { from: number; occurrenceFrom?: number }): number =>
+  occurrenceFrom;

@@ -235,7 +235,8 @@ export interface Incident extends Title, WithVerdict {
 /** Identifies a finding in the list of incidents. */
 export type ListRow =
   | { is: 'incident'; began: number; ensemble: string }
-  | { is: 'problem'; began: number; title: string };
+  /** `at` is the start of one of its occurrences. */
+  | { is: 'problem'; began: number; title: string; at?: number };
 
 export interface EnsembleName {
   name: string;
@@ -249,6 +250,8 @@ export interface Problem extends Title, WithVerdict {
   to: number;
   /** When the occurrence that its texts and lines describe began. Absent if that is the first. */
   occurrenceFrom?: number;
+  /** When the latest ten occurrences began, if each is a lost session or connection. Absent for a single one. */
+  occurrenceStarts?: number[];
   count: number;
   /** Present if `count` counts log lines. Otherwise it counts how often the fault occurred. */
   unit?: 'lines';
@@ -261,6 +264,8 @@ export interface Problem extends Title, WithVerdict {
   words: string;
   /** The sentences for a summary. The first is the headline. */
   brief: string[];
+  /** The sentences of `words` that state what a lost session or connection did. */
+  impact?: string[];
   /** Present if a server stalled often, and for long enough to explain timeouts. */
   chronic?: true;
   /** The sentences of `words` that state the harm to clients, beyond a lost session. */

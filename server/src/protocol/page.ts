@@ -24,7 +24,8 @@ export type PageTarget =
 export type FindingTarget =
   /** A recurrence is named by its first incident. */
   | { readonly is: 'incident' | 'recurrence'; readonly began: number; readonly ensemble: string }
-  | { readonly is: 'problem'; readonly began: number; readonly title: string };
+  /** With `at`, the page is about the occurrence that began then. */
+  | { readonly is: 'problem'; readonly began: number; readonly title: string; readonly at?: number };
 
 /** What is unusual before one finding, or before all. */
 export interface UnusualTarget {
@@ -61,7 +62,7 @@ export type PageSubject =
   /** `recurrence` is an index into `recurrences`. */
   | { answer: IncidentsAnswer; recurrence: number }
   | { incident: Incident }
-  | { problem: Problem }
+  | { problem: Problem; at?: number }
   | { unusual: UnusualSubject }
   | { znodes: ZnodesTarget }
   /** `notes` are the caveats of the incidents, such as a missing log. */

@@ -18,13 +18,15 @@ import type { UnreadFile } from './unread.ts';
 import type { Unusual } from './unusual.ts';
 
 /**
- * The subject of a report: one incident, or the time between two instants. If empty, it covers everything.
+ * The subject of a report: one incident or problem, or the time between two instants. If empty, it covers everything.
  */
 export interface ReportSubject {
-  /** Its 1-based number. */
+  /** Its 1-based number. Problems are numbered after the incidents. */
   incident?: number;
   /** The instant at which the incident began. */
   began?: number;
+  /** With `began`: the title of a problem, and the start of the occurrence to describe. */
+  problem?: { title: string; at?: number | undefined };
   from?: number;
   to?: number;
 }
@@ -32,7 +34,7 @@ export interface ReportSubject {
 /** Asks for a report as the text of a file. */
 export interface ReportParams extends NotesParams {
   about: ReportSubject;
-  /** A `ticket` is Markdown with only the incident. */
+  /** A `ticket` is Markdown with only that incident or problem. */
   format: 'html' | 'markdown' | 'ticket';
 }
 

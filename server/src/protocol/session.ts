@@ -50,6 +50,8 @@ export type SessionOutcome = 'survived' | 'expired' | 'closed' | 'refused';
 /** A period in which a session had no working connection, or the end of the session. */
 export interface SessionDisruption extends Title {
   from: number;
+  /** The latest time at which the fault can have begun, if `from` is only the last sign of health. */
+  beganBy?: number;
   to: number;
   outcome: SessionOutcome;
   /** The cause, described in one clause: `the client paused 56 s for GC`. */

@@ -75,7 +75,7 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
     ),
     target.is === 'summary' && link(t('Files'), SHOW_PAGE, { is: 'files' }),
     finding && !('undated' in finding) && link(t('Correlate'), CORRELATE_INCIDENT, target),
-    finding && 'kind' in finding && link(t('Copy'), COPY_INCIDENT, target),
+    finding && link(t('Copy'), COPY_INCIDENT, target),
   ];
   return `<nav aria-label="${t('Incidents')}">${parts.filter(Boolean).join('')}</nav>`;
 }

@@ -79,5 +79,6 @@ export function subjectOf(
     return recurrence < 0 ? undefined : { answer, recurrence };
   }
   const finding = findingsOf(answer)[index];
-  return finding && ('kind' in finding ? { incident: finding } : { problem: finding });
+  if (!finding || 'kind' in finding) return finding && { incident: finding };
+  return { problem: finding, ...('at' in target && { at: target.at }) };
 }

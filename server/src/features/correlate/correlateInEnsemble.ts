@@ -82,7 +82,15 @@ export async function withWhatHappenedAround(
       result.state = { ...state, title: withEnsembleName(ensembleSnapshot.ensembleName, state.title) };
     if (incident) {
       const words = withEnsembleName(ensembleSnapshot.ensembleName, incident.words);
-      withIncident = { ...result, scope: answer.scope, incident: { ...incident, words } };
+      const verdict = incident.verdict && {
+        ...incident.verdict,
+        words: withEnsembleName(ensembleSnapshot.ensembleName, incident.verdict.words),
+      };
+      withIncident = {
+        ...result,
+        scope: answer.scope,
+        incident: { ...incident, words, ...(verdict && { verdict }) },
+      };
     }
     answers.push(result);
   }

@@ -9,7 +9,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
+import { burstToIncident, toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 
 /** The problem of a client on another host that is further away than this says nothing about a line. */

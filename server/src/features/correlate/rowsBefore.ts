@@ -8,7 +8,7 @@ import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
-import { relatedPartFor } from '../unusual/relatedness.ts';
+import { isOtherAction, relatedPartFor } from '../unusual/relatedness.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
@@ -34,11 +34,13 @@ export async function rowsBefore(
     at: { from: instant, to: instant + resolutionMs - 1, uri, line, text },
     findings: incident ? [incident] : [],
     isChosen: true,
-    except: keyLines,
+    except: [...keyLines, ...(incident?.precededBy ?? []).flatMap(({ lines }) => lines)],
     scope: 'near' as const,
     maxRows: MAX_ROWS,
     choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
-      open = chooseOpen(events, focus.starts[0] ?? instant, incident && relatedPartFor([incident], snapshot));
+      const candidates = events.filter((event) => !incident?.precededBy || !isOtherAction(event, incident));
+      const partInFinding = incident && relatedPartFor([incident], snapshot);
+      open = chooseOpen(candidates, focus.starts[0] ?? instant, partInFinding);
       return [...new Set([...open, ...nearMoment(events)])];
     },
   };

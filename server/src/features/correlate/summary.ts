@@ -10,7 +10,7 @@ import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import {
   adviceFields,
-  incidentEntry,
+  findingEntry,
   type OutputStyle,
   recordingScriptBlocks,
 } from '../render/incidentBlocks.ts';
@@ -55,7 +55,7 @@ export function whatHappenedBlocks(answer: Correlation, style: OutputStyle): Out
   return [
     { heading: t('What happened') },
     ...(pauses.length > 0 ? [{ list: pauses }] : []),
-    ...(incident ? [{ entry: incidentEntry({ ...incident, lines: [] }, style, '', false) }] : []),
+    ...(incident ? [{ entry: findingEntry({ ...incident, lines: [] }, style, '', false) }] : []),
     ...(state.length > 0 ? [{ list: state }] : []),
   ];
 }
@@ -66,14 +66,17 @@ export function stateRows(
   style: OutputStyle,
 ): string[] {
   return [
-    state && sentences(state.title, state.details),
+    state && sentences(state.title !== incident?.verdict?.state?.words && state.title, state.details),
     !incident && omissions && t('The analysis is incomplete.'),
     !incident && nearest && t('Nearest finding: {0}, from {1}.', nearest.title, style.dateTime(nearest.from)),
-  ].filter((row) => typeof row === 'string');
+  ].flatMap((row) => row || []);
 }
 
 export function adviceBlocks({ incident }: Correlation): OutputBlock[] {
-  const fields = incident ? adviceFields(incident) : [];
+  if (!incident) return [];
+  // The answer has the unusual rows itself.
+  const steps = incident.cause.steps?.filter(({ linkToUnusual }) => linkToUnusual === undefined);
+  const fields = adviceFields({ ...incident, cause: { ...incident.cause, ...(steps && { steps }) } });
   return fields.length > 0 ? [{ fields }] : [];
 }
 

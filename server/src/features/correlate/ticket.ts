@@ -6,7 +6,7 @@ import type { IncidentLine } from '../../protocol/incidents.ts';
 import type { Page } from '../render/blocks.ts';
 import {
   evidenceQuote,
-  incidentEntry,
+  findingEntry,
   recordingScriptBlocks,
   type OutputStyle,
 } from '../render/incidentBlocks.ts';
@@ -47,7 +47,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
       : t('Around {0}', style.dateTime(pivot.instant)),
     blocks: [
       incident
-        ? { entry: incidentEntry({ ...incident, lines }, style) }
+        ? { entry: findingEntry({ ...incident, lines }, style) }
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
       ...lineBlocks({ lines: unusual, foldedLines: [] }, answer, style, '', t('Unusual')),

@@ -9,11 +9,12 @@ import { withClientAddresses, writersIn } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
-import type { PauseOrFreeze } from '../../protocol/incidents.ts';
+import type { Incident, PauseOrFreeze } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
+import { withVerdicts } from '../verdict/verdict.ts';
 import { ensembleStateAt } from './ensembleState.ts';
 import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
 import { pauseTitle } from './highlights.ts';
@@ -42,7 +43,13 @@ export async function withWhatHappened(
   const at = pivot.instant;
   const to = at + (pivot.resolutionMs ?? 0);
   const nearbyIncidents = await incidents.within({ from: at, to });
-  const incident = await findingAt(pivot, incidents, snapshot, control);
+  const found = await findingAt(pivot, incidents, snapshot, control);
+  const [incident] = await withVerdicts(
+    found ? [withOccurrenceLink(found)] : [],
+    nearbyIncidents,
+    snapshot,
+    control,
+  );
   // The first and last occurrence of a problem say nothing about this one.
   const isProblem = incident?.kind === 'problem';
   const extent = isProblem ? undefined : incident;
@@ -83,6 +90,12 @@ export async function withWhatHappened(
     omissionNotes(nearbyIncidents, span),
   );
 }
+
+/** Makes an occurrence of a problem lead to its own page, and not to that of the last one. */
+const withOccurrenceLink = (incident: Incident): Incident =>
+  incident.listedAs?.is === 'problem'
+    ? { ...incident, listedAs: { ...incident.listedAs, at: incident.from } }
+    : incident;
 
 /** Returns the servers whose own logs have no lines in the window. */
 function quietNodes(logs: readonly LogHits[], { servers }: Cluster): Set<string> {

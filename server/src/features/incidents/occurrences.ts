@@ -169,6 +169,7 @@ const asIncident = ({
   atLeast,
   cause,
   words,
+  brief,
   lines,
   ...problem
 }: Problem): Incident => ({
@@ -177,6 +178,7 @@ const asIncident = ({
   to,
   cause,
   words,
+  brief,
   ...titleIn(problem),
   lines,
   kind: 'problem',

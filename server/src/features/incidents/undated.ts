@@ -148,8 +148,16 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     line: lines[at.line]?.line ?? 0,
   });
   const { at, knownBug } = problem.cause;
+  // These would come from made-up times.
+  const {
+    verdict: _verdict,
+    beganBy: _by,
+    occurrenceFrom: _from,
+    occurrenceStarts: _starts,
+    ...rest
+  } = problem;
   return {
-    ...problem,
+    ...rest,
     from: 0,
     to: 0,
     undated: true,

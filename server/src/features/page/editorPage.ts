@@ -1,3 +1,4 @@
+import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import {
   type EditorPage,
@@ -16,16 +17,16 @@ import type { Page } from '../render/blocks.ts';
 import { recurrenceTarget } from '../render/findingBlocks.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
-  incidentEntry,
+  findingEntry,
   outputStyleFor,
   recordingScriptBlocks,
-  problemEntry,
   withAssumedMark,
   withoutZoneInTimes,
 } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
+import { occurrenceOf } from '../verdict/occurrence.ts';
 import { filesPage } from './filesPage.ts';
 import { findingPage } from './findingPage.ts';
 import { withLinkedSteps } from './linkedSteps.ts';
@@ -73,7 +74,11 @@ export async function editorPage(
   const zone = offsetText(zoneOffsetMinutes);
   const style = withoutZoneInTimes(outputStyleFor(zone, nameOf));
   if ('unusual' in about) return renderPage(await unusualPage(about.unusual, snapshot, style, control), uris);
-  const { shown, notes } = await prepareForDisplay(withLinkedSteps(about), snapshot);
+  const subject =
+    'problem' in about
+      ? { problem: await occurrenceOf(about.problem, about.at, snapshot, { signal }) }
+      : about;
+  const { shown, notes } = await prepareForDisplay(withLinkedSteps(subject), snapshot);
   const unusualFor = async (
     finding: Incident | Problem,
     target: FindingTarget = pageTargetOf(finding),
@@ -97,19 +102,15 @@ export async function editorPage(
     const { unusual, more } = first ? await unusualFor(first, recurrenceTarget(first)) : NOTHING_UNUSUAL;
     const incidents = answer.incidents.map((other) => (other === first ? { ...other, unusual } : other));
     page = recurrencePage({ ...answer, incidents }, recurrence, style, more, isDraft);
-  } else if ('problem' in shown) {
-    const { problem } = shown;
-    const { unusual, more } = await unusualFor(problem);
-    const start = problem.undated ? '' : startText(problem.from);
-    page = findingPage(problemEntry({ ...problem, unusual }, style, ''), start, more, isDraft);
   } else {
-    const { incident } = shown;
-    const strip = isDraft ? [] : await roleCharts([incident], zone, snapshot, { signal });
-    const { unusual, more } = await unusualFor(incident);
+    const finding = 'problem' in shown ? shown.problem : shown.incident;
+    const isDated = !('undated' in finding);
+    const strip = isDraft || !isDated ? [] : await roleCharts([finding], zone, snapshot, { signal });
+    const { unusual, more } = await unusualFor(finding);
     page = findingPage(
-      incidentEntry({ ...incident, unusual }, style),
-      startText(incident.from),
-      [...strip, ...more, ...recordingScriptBlocks([incident])],
+      findingEntry({ ...finding, unusual }, style),
+      isDated ? startText(startOf(finding)) : '',
+      [...strip, ...more, ...recordingScriptBlocks([finding])],
       isDraft,
     );
   }

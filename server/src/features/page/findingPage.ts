@@ -18,7 +18,7 @@ export function findingPage(
   details: readonly OutputBlock[],
   isDraft = false,
 ): Page {
-  const { title, text } = withSentenceAsTitle(finding);
+  const { title, text } = withSentenceAsTitle(finding, true);
   const { leading, rest } = splitAtStory(finding);
   return {
     title,

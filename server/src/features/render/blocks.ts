@@ -77,7 +77,7 @@ export type LabelledField = { readonly label: string } &
         readonly text: string;
         readonly steps?: readonly Step[] | undefined;
         readonly list?: readonly string[];
-        /** Numbers in `text`, each with the page that its first occurrence links to in an editor. */
+        /** Numbers or times in `text`, each with the page that its first occurrence links to in an editor. */
         readonly pages?: ReadonlyMap<string, PageTarget>;
       }
     | {
@@ -100,8 +100,9 @@ export interface Entry {
   readonly title: string;
   /** What happened, and why. Empty if the summary above says it. */
   readonly text: string;
-  /** The sentence with which `text` begins. */
+  /** The sentence or, with `hasVerdict`, the verdict with which `text` begins. */
   readonly headline?: string | undefined;
+  readonly hasVerdict?: boolean;
   readonly fields: readonly LabelledField[];
   /** Identifies the entry for links from the overview. */
   readonly target?: PageTarget;
@@ -161,11 +162,14 @@ export interface Page {
 }
 
 const MAX_HEADING_WIDTH = 80;
+/** The title of a page may take three lines. */
+const MAX_VERDICT_WIDTH = 240;
 
-/** Makes a short first sentence the title, so that heading and text do not say the same. */
-export function withSentenceAsTitle(entry: Entry): Entry {
+/** Makes a short first sentence or a page's verdict the title, so that heading and text do not say the same. */
+export function withSentenceAsTitle(entry: Entry, isPage = false): Entry {
   const first = entry.headline;
-  if (!first || !entry.text.startsWith(first) || textWidth(first) > MAX_HEADING_WIDTH) return entry;
+  const maxWidth = isPage && entry.hasVerdict ? MAX_VERDICT_WIDTH : MAX_HEADING_WIDTH;
+  if (!first || !entry.text.startsWith(first) || textWidth(first) > maxWidth) return entry;
   return { ...entry, title: first.replace(/[.。]$/, ''), text: entry.text.slice(first.length).trim() };
 }
 

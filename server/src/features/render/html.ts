@@ -154,7 +154,10 @@ function linkedNumbers(text: string, pages: ReadonlyMap<string, PageTarget>, lin
     unlinked.delete(part);
     return target ? `<a href="${escapeHtml(links.toPage(target))}">${part}</a>` : escapeHtml(part);
   };
-  return text.split(/(\d+)/).map(linked).join('');
+  return text
+    .split(/(\d\d:\d\d:\d\d|\d+)/)
+    .map(linked)
+    .join('');
 }
 
 function renderStep(step: LinkedStep, links: Links | undefined): string {

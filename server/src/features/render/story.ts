@@ -1,7 +1,10 @@
 import { t } from '@vscode/l10n';
+import { isSameLine } from '../../facts/evidence.ts';
+import { formatNameList } from '../../facts/names.ts';
 import type { Certainty, Incident, IncidentLine, Problem } from '../../protocol/incidents.ts';
+import { startOf } from '../../protocol/findingVerdict.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
-import type { UnusualRow } from '../../protocol/unusual.ts';
+import { neededLabelOf } from '../../protocol/unusual.ts';
 
 export type StorySubject = Incident | Problem | SessionDisruption;
 
@@ -13,32 +16,42 @@ export interface StoryRow {
   /** Absent if it has no time. */
   readonly at?: number;
   readonly line: IncidentLine;
-  /** Set if the line is no evidence, but only unusual. */
-  readonly unusual?: UnusualRow;
+  /** Set if the line is no evidence, but only came before or is unusual: where it was logged. */
+  readonly source?: string;
 }
 
-/** Orders the evidence and the unusual rows of a finding, and names the role of each. */
+const MAX_HOSTS = 3;
+
+/** Orders the evidence of a finding, the action before it and its unusual rows, and names the role of each. */
 export function storyOf(finding: StorySubject): StoryRow[] {
-  const { from, lines } = finding;
+  const [{ lines }, from] = [finding, startOf(finding)];
   // Some outputs leave the evidence out.
   if (lines.length === 0) return [];
   const unusualRows = ('unusual' in finding && finding.unusual) || [];
+  const actions = ('precededBy' in finding && finding.precededBy) || [];
   const timeOf = ({ at }: StoryRow): number => at ?? Number.MAX_VALUE;
-  const rows = [
-    ...unusualRows.flatMap((unusual) =>
-      unusual.lines.slice(0, 1).map((line): StoryRow => ({ ...rowOf(line, finding), unusual })),
+  const rows: StoryRow[] = [
+    ...actions.flatMap(({ hosts, lines: [line] }) =>
+      line ? { ...rowOf(line, finding), role: t('before'), source: formatNameList(hosts, MAX_HOSTS) } : [],
     ),
-    ...lines.map((line) => rowOf(line, finding)),
+    ...unusualRows.flatMap((row) => {
+      const source = [row.source, t('unusual'), neededLabelOf(row)].filter(Boolean).join(' · ');
+      return row.lines.slice(0, 1).map((line): StoryRow => ({ ...rowOf(line, finding), source }));
+    }),
+    ...lines
+      .filter((line) => !actions.some((action) => isSameLine(line, action.lines[0])))
+      .map((line) => rowOf(line, finding)),
   ].sort((a, b) => timeOf(a) - timeOf(b));
   const causeRow = rows.find(({ isCause }) => isCause);
   if (!causeRow || causeRow.at !== undefined) return rows;
   // A cause without a time goes where the trouble starts.
   const others = rows.filter((row) => row !== causeRow);
-  const start = others.findIndex((row) => !row.unusual && (timeOf(row) > from || row.line.role));
+  const start = others.findIndex((row) => row.source === undefined && (timeOf(row) > from || row.line.role));
   return others.toSpliced(start < 0 ? others.length : start, 0, causeRow);
 }
 
-function rowOf(line: IncidentLine, { from, cause }: StorySubject): StoryRow {
+function rowOf(line: IncidentLine, finding: StorySubject): StoryRow {
+  const [{ cause }, from] = [finding, startOf(finding)];
   const row = { line, ...(!line.undated && { at: line.instant }) };
   if (line.role === 'cause') return { role: causeWord(cause.certainty), isCause: true, ...row };
   if (line.role) return { role: line.role === 'end' ? t('end') : t('effect'), ...row };

@@ -2,7 +2,8 @@ import { t } from '@vscode/l10n';
 import type { Instant } from '../../log/instant.ts';
 import { formatTime, offsetMinutes } from '../../log/zone.ts';
 import { roleLabel } from '../../protocol/member.ts';
-import type { Report, ReportedLine, ReportedServer } from '../../protocol/report.ts';
+import type { Report, ReportedIncident, ReportedLine, ReportedServer } from '../../protocol/report.ts';
+import type { ClientLane } from '../../protocol/session.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import { escapeHtml } from '../render/escapeHtml.ts';
@@ -19,6 +20,11 @@ const MIN_WIDTH = 2;
 /** The estimated width of one letter, to decide whether a label fits. */
 const LETTER_WIDTH = 7;
 
+/** More clients than this are left to the table of affected clients. */
+const MAX_CLIENTS = 6;
+const DISRUPTION_FILL = 'fill="var(--mark)" fill-opacity=".35"';
+const EXPIRY_FILL = 'fill="var(--text)" stroke="var(--text)"';
+
 /** As in the timeline, an incident is orange, and red only while writes were impossible. */
 const INCIDENT_FILL = 'fill="#d18616"';
 const NO_WRITES_FILL = 'fill="var(--still)"';
@@ -27,7 +33,8 @@ type PictureLane = Pick<ReportedServer, 'node' | 'myid' | 'roles' | 'still'> & {
   readonly lines: readonly Pick<ReportedLine, 'instant' | 'title' | 'text'>[];
 };
 
-type Picture = Pick<Report, 'from' | 'to' | 'zone' | 'incidents' | 'noWrites'> & {
+type Picture = Pick<Report, 'from' | 'to' | 'zone' | 'noWrites' | 'clients'> & {
+  readonly incidents: readonly Pick<ReportedIncident, 'from' | 'to' | 'number' | 'words'>[];
   readonly servers: readonly PictureLane[];
 };
 
@@ -44,7 +51,15 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
   const scale: Scale = (at) =>
     NAMES_WIDTH +
     ((Math.min(to, Math.max(from, at)) - from) / Math.max(1, to - from)) * (WIDTH - NAMES_WIDTH);
-  const height = HEADER_HEIGHT + servers.length * laneHeight + 26;
+  const affected = report.clients
+    .map(({ name, disruptions }) => ({
+      name,
+      disruptions: disruptions.filter((span) => span.from <= to && span.to >= from),
+    }))
+    .filter(({ disruptions }) => disruptions.length > 0);
+  const clients = affected.length <= MAX_CLIENTS ? affected : [];
+  const clientsY = HEADER_HEIGHT + servers.length * laneHeight;
+  const height = clientsY + clients.length * LANE_HEIGHTS.compact + 26;
   let nextFreeX = 0;
   const bands = incidents.map((incident) => {
     const x = scale(incident.from);
@@ -66,6 +81,9 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
   }
   const lanes = servers
     .map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact'))
+    .concat(
+      clients.map((client, index) => drawClient(client, scale, clientsY + index * LANE_HEIGHTS.compact)),
+    )
     .join('\n');
   return `<svg viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${t('Server roles over time')}" font-size="12" fill="var(--text)">
 <defs><pattern id="away" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="2" height="6" fill="var(--away)"/></pattern>
@@ -87,24 +105,38 @@ const FILLS: Readonly<Record<string, string>> = {
   observing: 'var(--follower)',
 };
 
+const boxesOn =
+  (scale: Scale) =>
+  (from: number, to: number, top: number, height: number, style: string, tooltip: string): string => {
+    const x = scale(from);
+    const width = Math.max(MIN_WIDTH, scale(to) - x);
+    return `<rect x="${x.toFixed(1)}" y="${top}" width="${width.toFixed(1)}" height="${height}" ${style}><title>${escapeHtml(tooltip)}</title></rect>`;
+  };
+
+/** Draws the times in which a client had no connection, and a bar where its session expired. */
+function drawClient({ name, disruptions }: ClientLane, scale: Scale, y: number): string {
+  const box = boxesOn(scale);
+  const bars = disruptions.map(({ from, to, label, words, expiredAt }) => {
+    const [x, end] = [scale(from), scale(expiredAt ?? to)];
+    const fits = end - x > label.length * LETTER_WIDTH + 8;
+    return [
+      box(from, to, y, BAND_HEIGHT, DISRUPTION_FILL, words),
+      expiredAt === undefined
+        ? ''
+        : box(expiredAt, expiredAt, y, BAND_HEIGHT, EXPIRY_FILL, t('session expired')),
+      fits ? `<text x="${(x + 5).toFixed(1)}" y="${y + 13}">${escapeHtml(label)}</text>` : '',
+    ].join('');
+  });
+  return `<text y="${y + 13}">${escapeHtml(shortenName(name))}</text>${bars.join('')}`;
+}
+
 function drawLane(
   { node, myid, roles, still: pauses, lines }: PictureLane,
   scale: Scale,
   y: number,
   isCompact: boolean,
 ): string {
-  const box = (
-    from: number,
-    to: number,
-    top: number,
-    height: number,
-    style: string,
-    tooltip: string,
-  ): string => {
-    const x = scale(from);
-    const width = Math.max(MIN_WIDTH, scale(to) - x);
-    return `<rect x="${x.toFixed(1)}" y="${top}" width="${width.toFixed(1)}" height="${height}" ${style}><title>${escapeHtml(tooltip)}</title></rect>`;
-  };
+  const box = boxesOn(scale);
   const bands = roles
     .filter(({ role }) => role !== 'unknown')
     .map(({ from, to, role, serving }) => {
@@ -177,16 +209,25 @@ const LEGEND_ENTRIES = [
   ['down', 'fill="url(#down)"'],
   ['pause or freeze', 'fill="var(--page)" stroke="var(--still)" stroke-width="2"'],
   ['no writes', NO_WRITES_FILL],
+  ['no connection', DISRUPTION_FILL],
+  ['session expired', EXPIRY_FILL],
   ['key line', 'fill="var(--mark)"'],
 ] as const;
 
 const LEGEND_ENTRY_WIDTH = 122;
 
 /** Explains the styles that the lanes use. */
-const legend = (lanes: string, hasObserver: boolean): string =>
-  LEGEND_ENTRIES.filter(([, style]) => lanes.includes(style))
-    .map(
-      ([label, style], index) =>
-        `<rect x="${NAMES_WIDTH + index * LEGEND_ENTRY_WIDTH}" y="6" width="14" height="12" ${style}/><text x="${NAMES_WIDTH + 20 + index * LEGEND_ENTRY_WIDTH}" y="16" fill="var(--soft)">${hasObserver && label === 'follower' ? t('follower/observer') : t(label)}</text>`,
-    )
+function legend(lanes: string, hasObserver: boolean): string {
+  const used = LEGEND_ENTRIES.filter(
+    ([, style]) => lanes.includes(`${style}>`) || lanes.includes(`${style}/>`),
+  );
+  const step = Math.min(LEGEND_ENTRY_WIDTH, WIDTH / used.length);
+  const left = Math.min(NAMES_WIDTH, WIDTH - step * used.length);
+  return used
+    .map(([label, style], index) => {
+      const x = Math.round(left + index * step);
+      const text = hasObserver && label === 'follower' ? t('follower/observer') : t(label);
+      return `<rect x="${x}" y="6" width="14" height="12" ${style}/><text x="${x + 20}" y="16" fill="var(--soft)">${text}</text>`;
+    })
     .join('');
+}

@@ -11,7 +11,8 @@ import { hasCommand } from '../../log/commandSecrets.ts';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
-import type { IncidentLine, IncidentsAnswer } from '../../protocol/incidents.ts';
+import { startOf } from '../../protocol/findingVerdict.ts';
+import type { IncidentLine, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type {
   Report,
   ReportedClock,
@@ -35,10 +36,11 @@ import { findNotesLead } from '../notes/notesLead.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn, writeStops } from '../servers/serverRoles.ts';
-import { clientLanes } from '../sessions/expiredSessions.ts';
+import { clientLanes } from '../sessions/clientLanes.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
 import { findMainStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
+import { occurrenceOf } from '../verdict/occurrence.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
 
@@ -72,12 +74,14 @@ export async function buildReport(
   const all =
     latest.totalOutages === undefined ? latest : await incidentsIn(snapshot, requestedSpan, control);
   const numbered = all.incidents.map((incident, index) => ({ ...incident, number: index + 1 }));
-  const requested = requestedIncident(about, numbered);
+  const chosen = requestedFinding(about, numbered, all.problems);
+  const requested =
+    chosen && 'count' in chosen ? await occurrenceOf(chosen, about.problem?.at, snapshot, control) : chosen;
   const reports: Report[] = [];
   const ensembleSnapshots = await snapshot.ensembles(control.signal);
   for (const ensembleSnapshot of ensembleSnapshots) {
     const { cluster } = await findIncidents(ensembleSnapshot, control);
-    const isOwn = ({ ensemble }: ReportedIncident): boolean => ensemble === cluster.ensemble.name;
+    const isOwn = ({ ensemble }: Requested): boolean => ensemble === cluster.ensemble.name;
     const isRequested = requested
       ? isOwn(requested)
       : ensembleSnapshots.length === 1 || covers(cluster, about);
@@ -93,8 +97,8 @@ export async function buildReport(
     const reportOfEnsemble = await ensembleReport(
       ensembleSnapshot,
       span,
-      requested ? [requested] : ownIncidents,
-      ownAnswer,
+      requested ? [requested].filter((finding) => 'kind' in finding) : ownIncidents,
+      requested && 'count' in requested ? { ...ownAnswer, problems: [requested] } : ownAnswer,
       control,
     );
     const patterns = reportOfEnsemble.patterns.map((pattern) => {
@@ -128,7 +132,7 @@ const MAX_UNUSUAL_ROWS = 15;
 
 async function withUnusual(
   report: Report,
-  requested: ReportedIncident | undefined,
+  requested: Requested | undefined,
   { to }: ReportSubject,
   snapshot: Snapshot,
   { signal }: TaskControl,
@@ -240,13 +244,19 @@ async function ensembleReport(
   return { ...shown, notes: [...shown.notes, ...notes] };
 }
 
-/** Returns the requested incident, or undefined if a time range was requested. */
-function requestedIncident(
-  { incident, began }: ReportSubject,
+type Requested = ReportedIncident | Problem;
+
+/** Returns the requested incident or problem, or undefined if a time range was requested. */
+function requestedFinding(
+  { incident, began, problem }: ReportSubject,
   all: readonly ReportedIncident[],
-): ReportedIncident | undefined {
+  problems: readonly Problem[],
+): Requested | undefined {
   if (incident === undefined && began === undefined) return undefined;
-  const match = all.find(({ number, from }) => number === incident || from === began);
+  const match = problem
+    ? problems.find(({ from, title }) => from === began && title === problem.title)
+    : (all.find(({ number, from }) => number === incident || from === began) ??
+      problems[(incident ?? 0) - all.length - 1]);
   if (match) return match;
   if (all.length === 0) throw new CannotAnswer(t('No incident found in these logs.'));
   throw new CannotAnswer(
@@ -256,7 +266,9 @@ function requestedIncident(
   );
 }
 
-function spanAround({ from, to }: ReportedIncident): Interval {
+function spanAround(finding: Requested): Interval {
+  if ('undated' in finding) return { from: instant(0), to: instant(0) };
+  const [from, to] = [startOf(finding), finding.to];
   const marginMs = Math.max(MIN_PICTURE_MARGIN_MS, PICTURE_MARGIN_SHARE * (to - from));
   return { from: instant(from - marginMs), to: instant(to + marginMs) };
 }

@@ -8,7 +8,7 @@ import { enclosingSpan, type Omission, omissionText } from '../../facts/omission
 import { type ClientLog, clientLogsOf, type ClientSession } from '../../facts/sessions/clientLogs.ts';
 import { negotiatedTimeout, type SessionRecords } from '../../facts/sessions/findDisruptions.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
-import { describeDisruption } from '../../incidents/disruptionTexts.ts';
+import { describeDisruption, isOnsetLogged } from '../../incidents/disruptionTexts.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
@@ -20,6 +20,9 @@ import { sessionActivity } from './sessionActivity.ts';
 
 /** The maximum size of the logs that are analysed for an editor's request about a session. */
 export const MAX_ANALYSED_BYTES = 64 << 20;
+
+/** The most that servers grant with the usual tickTime. */
+const USUAL_SESSION_TIMEOUT_MS = 40_000;
 
 /** Only this many of a session's latest disruptions are described. */
 const MAX_DISRUPTIONS = 50;
@@ -146,22 +149,33 @@ function clientAndTimeout(records: SessionRecords): Pick<SessionAnswer, 'client'
   };
 }
 
-/** Converts a disruption to its protocol form, with texts and evidence. `extent` becomes the second sentence. */
+/** Converts a disruption to its protocol form. As a finding, it begins with its client, and `extent` follows. */
 export async function toProtocolDisruption(
   disruption: DiagnosedDisruption,
   cluster: Cluster,
-  { extent, isBrief }: { readonly extent?: string | undefined; readonly isBrief?: boolean } = {},
+  asFinding?: { readonly extent?: (isNamed: boolean) => string | undefined },
 ): Promise<SessionDisruption> {
-  const { from, to, outcome, cause, client } = disruption;
+  const { from, to, outcome, cause, client, timeoutMs = USUAL_SESSION_TIMEOUT_MS } = disruption;
   const { id, kind, certainty, text, label, plainLabel = label, servers, knownBug, since = from } = cause;
-  const { sentences, brief, impact, fix, ephemerals, evidence } = await describeDisruption(
+  const { sentences, headline, impact, fix, ephemerals, evidence } = await describeDisruption(
     disruption,
     cluster,
   );
-  const all = isBrief ? brief : [...(extent ? sentences.toSpliced(1, 0, extent) : sentences), ...impact];
+  const [outcomeText, ...details] = sentences;
+  const brief = presentSentences([
+    (asFinding && headline) ?? outcomeText,
+    asFinding?.extent?.(headline !== undefined),
+  ]);
+  const lines = await readEvidence(evidence, cluster, {});
+  // A client sends a ping every third of its timeout.
+  const beganBy = Math.min(
+    since + timeoutMs / 3,
+    ...lines.flatMap(({ instant }) => (instant > since ? instant : [])),
+  );
   const decidingLine = cause.evidence.find((line) => line !== undefined);
   return {
     from: Math.round(since),
+    ...(!isOnsetLogged(cause) && { beganBy: Math.round(beganBy) }),
     to,
     outcome,
     cause: {
@@ -175,12 +189,9 @@ export async function toProtocolDisruption(
       ...(knownBug && { knownBug }),
     },
     ...titleFrom(plainLabel, client?.name, label),
-    words: joinSentences(...all),
-    brief: presentSentences([all[0], extent]),
-    ...(impact.length > 0 && {
-      impact: impact.filter((text) => !isBrief || brief.includes(text)),
-      ephemerals: [...ephemerals],
-    }),
-    lines: await readEvidence(evidence, cluster, {}),
+    words: joinSentences(...brief, ...details, ...impact),
+    brief,
+    ...(impact.length > 0 && { impact: [...impact], ephemerals: [...ephemerals] }),
+    lines,
   };
 }

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
+import { presentSentences, sentences } from '../../advice/step.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
 import type { ExplainedSpan } from '../../diagnosis/diagnoseExcerpts.ts';
 import { categoryOf, explainsErrors, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
@@ -20,7 +20,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
-import type { ClientLane, SessionDisruption } from '../../protocol/session.ts';
+import type { SessionDisruption } from '../../protocol/session.ts';
 import { type Title, titleFrom, titleIn } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -43,8 +43,8 @@ import {
 
 /** The maximum number of expiries that are diagnosed, over all clients. The latest are kept. */
 const MAX_EXPIRIES = 5_000;
-/** The maximum number of disruptions that are diagnosed for one client's lane. The latest are kept. */
-const MAX_DIAGNOSED_IN_LANE = 200;
+
+const MAX_LISTED_STARTS = 10;
 
 const disruptionCache = new WeakMap<ClusterIncidents, readonly Disruption[]>();
 
@@ -156,6 +156,8 @@ export async function disruptionProblems(
       cause,
       lines,
       brief,
+      beganBy,
+      impact = [],
       ...described
     } = await describeLast(occasions, isTruncated, cluster);
     const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
@@ -170,10 +172,19 @@ export async function disruptionProblems(
       .filter((sentence) => !done.includes(sentence))
       .map((sentence) => t('On an earlier occasion, {0}', sentence));
     const clientImpact = [...done, ...doneEarlier, ...(heldTwice ? [heldTwice] : [])];
+    const furtherImpact = presentSentences([
+      ...done.slice(sentencesOf([last]).length),
+      !overlaps[0] && heldTwice,
+      ...doneEarlier,
+    ]);
+    const starts = occasions.map(([main]) => Math.round(main.cause.since ?? main.from));
     return {
       ensemble: cluster.ensemble.name,
       from: group.length > 1 ? Math.min(lastFrom, enclosingSpan(group).from) : lastFrom,
       to: enclosingSpan(occasion).to,
+      ...(group.length > 1 && { occurrenceFrom: lastFrom }),
+      ...(count > 1 && { occurrenceStarts: starts.slice(-MAX_LISTED_STARTS) }),
+      ...(beganBy !== undefined && { beganBy }),
       count,
       ...(isTruncated && { atLeast: true as const }),
       cause,
@@ -183,12 +194,8 @@ export async function disruptionProblems(
         : group.every(mayBeEffect)
           ? 'other'
           : harmToClient(cause, count, clientImpact.length > 0 || group.some(isLasting)),
-      words: sentences(
-        words,
-        ...done.slice(sentencesOf([last]).length),
-        !overlaps[0] && heldTwice,
-        ...doneEarlier,
-      ),
+      words: sentences(words, ...furtherImpact),
+      ...(impact.length + furtherImpact.length > 0 && { impact: [...impact, ...furtherImpact] }),
       brief,
       ...(last.outcome === 'expired' && !last.cause.namesExpiry ? withExpiry(described) : titleIn(described)),
       lines,
@@ -232,7 +239,8 @@ async function describeLast(
     ? witnessSentences(witnesses)
     : [];
   if (!isShared(occasion)) {
-    const extent = countSentence(last, occasions, isTruncated, cluster);
+    const extent = (isNamed: boolean): string | undefined =>
+      countSentence(last, occasions, { isTruncated, isNamed }, cluster);
     const own = await toProtocolDisruption(last, cluster, { extent });
     // A pause needs no witness.
     return isClientPause(last.cause)
@@ -240,7 +248,7 @@ async function describeLast(
       : { ...own, words: sentences(own.words, ...seen), brief: [...own.brief, ...seen].slice(0, 2) };
   }
   const shared = await withOtherClients(
-    await toProtocolDisruption(last, cluster, { isBrief: true }),
+    await toProtocolDisruption(last, cluster, {}),
     last,
     occasion,
     cluster,
@@ -316,17 +324,17 @@ const withExpiry = ({ title, label, fullLabel = label, subject }: Title): Title 
 const isSamePause = (cause: ExplainedSpan, disruption: DiagnosedDisruption): boolean =>
   isApplicationPause(cause) && disruption.outcome !== 'expired' && isClientPause(disruption.cause);
 
-/** Says who was affected and how often. */
+/** Says how often it happened, and to whom unless the headline `isNamed` after the client. */
 function countSentence(
   { client, id, outcome }: Disruption,
   occasions: readonly Occasion[],
-  isTruncated: boolean,
+  { isTruncated, isNamed }: { readonly isTruncated: boolean; readonly isNamed: boolean },
   cluster: Cluster,
 ): string | undefined {
   const count = occasions.length;
   const name = client && !isUnnamedClient(client) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired') {
-    const which = whichClientText(client, cluster);
+    const which = isNamed ? undefined : whichClientText(client, cluster);
     if (count === 1) return which;
     if (alikeOccasions(occasions).length > 1)
       return which
@@ -334,6 +342,8 @@ function countSentence(
         : t('This was the last of {0} similar failures.', count);
     return which ? t('This happened {1} times to {0}.', name, count) : t('This happened {0} times.', count);
   }
+  if (count === 1 && isNamed)
+    return id === undefined ? undefined : t('Session {0} expired.', formatSessionId(id));
   if (count === 1)
     return id === undefined
       ? t('{0} lost its session.', name)
@@ -341,50 +351,4 @@ function countSentence(
   return isTruncated
     ? t('{0} lost at least {1} sessions for this reason, and this was the last.', name, count)
     : t('{0} lost {1} sessions for this reason, and this was the last.', name, count);
-}
-
-/**
- * Builds a timeline lane for each client with a disruption. It shows all disruptions, and the causes of the
- * latest.
- */
-export async function clientLanes(
-  snapshot: Snapshot,
-  incidents: ClusterIncidents,
-  control: TaskControl,
-): Promise<ClientLane[]> {
-  const disruptions = await disruptionsOfClients(snapshot, incidents, control);
-  return mapConcurrently(
-    [...listsBy(disruptions, ({ client }) => client)],
-    1,
-    async ([client, clientDisruptions]) => ({
-      name: client?.name ?? '',
-      disruptions: [
-        ...clientDisruptions.slice(0, -MAX_DIAGNOSED_IN_LANE),
-        ...(await withCauses(clientDisruptions.slice(-MAX_DIAGNOSED_IN_LANE), incidents.cluster)),
-      ].map(toLaneEntry),
-    }),
-  );
-}
-
-function toLaneEntry({
-  id,
-  from,
-  to,
-  outcome,
-  end,
-  cause,
-}: Disruption & Partial<Pick<DiagnosedDisruption, 'cause'>>): ClientLane['disruptions'][number] {
-  const decidingLine = cause?.evidence.find((line) => line !== undefined);
-  return {
-    from: cause?.since ?? from,
-    to,
-    outcome,
-    ...(id !== undefined && { session: formatSessionId(id) }),
-    ...(outcome === 'expired' && end && { expiredAt: end.at }),
-    label: cause?.label ?? t('Not analysed'),
-    ...(cause?.plainLabel && { plainLabel: cause.plainLabel }),
-    words:
-      cause?.text ?? t('only the last {0} disruptions of a client are analysed here', MAX_DIAGNOSED_IN_LANE),
-    ...(decidingLine && { at: { uri: decidingLine.uri, line: decidingLine.line } }),
-  };
 }

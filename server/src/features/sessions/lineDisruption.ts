@@ -176,9 +176,8 @@ export async function disruptionToIncident(
   const {
     outcome,
     ephemerals: [znode] = [],
-    brief: _,
     ...disruption
-  } = await toProtocolDisruption(diagnosed, cluster, { isBrief: true });
+  } = await toProtocolDisruption(diagnosed, cluster, {});
   return {
     ...disruption,
     kind: DISRUPTION_KIND,

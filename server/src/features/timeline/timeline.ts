@@ -27,7 +27,7 @@ import { incidents as incidentsIn } from '../incidents/incidents.ts';
 import { withLaterOmissions } from '../incidents/omissions.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { addressOf, rolesIn, serversToDraw, writeStops } from '../servers/serverRoles.ts';
-import { clientLanes } from '../sessions/expiredSessions.ts';
+import { clientLanes } from '../sessions/clientLanes.ts';
 import { chosenEnsemble } from './chosenEnsemble.ts';
 
 /**

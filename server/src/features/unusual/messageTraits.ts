@@ -1,8 +1,9 @@
+import { onlyReads } from '../../facts/actions/action.ts';
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
 import { hasDefaultPriority, reportsTrouble } from '../../facts/routine/routine.ts';
 import { cached } from '../../log/cached.ts';
 import { bareMessage } from '../../facts/routine/shortMessage.ts';
-import { type HostActivity, hostActivity } from '../../log/hostActivity.ts';
+import { type HostActivity, hostActivity, readAction } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { reportsChange } from '../../log/templates/families.ts';
 import { isDebug, isError } from '../../protocol/rankLogs.ts';
@@ -41,8 +42,6 @@ const FACTORS = {
   bookkeeping: 0,
 };
 
-const INSPECTION =
-  /COMMAND=(?:\S*\/)?(?:cat|less|more|head|tail|grep|ls|df|du|free|ps|journalctl|dmesg|\w+ status)(?: |$)| (?:list|show|status)$/;
 /** A message or command that names a new value, or a command that edits the configuration. */
 const SETTING = /\w=|[-=]>|→| to | is now |\b(?:sed|tee|cp|mv|vim?|nano|sudoedit) .{0,200}\/etc\//;
 const SHUTDOWN = /\b(?:shut(?:ting)? ?down|terminating|halting|exiting|aborting|SIGTERM)\b/i;
@@ -65,7 +64,8 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
   const { program, text } = splitSyslogMessage(template.text);
   const activity = hostActivity(template.text);
   const sortOf = (): keyof typeof FACTORS => {
-    if (activity) return activity === 'command' && INSPECTION.test(text) ? 'inspection' : activity;
+    const command = activity === 'command' && readAction(template.text);
+    if (activity) return command && onlyReads(command) ? 'inspection' : activity;
     if (program !== '' && program !== 'sudo' && STACK_FRAME.test(text)) return 'bookkeeping';
     if (template.kind === 'transaction' && OVERWRITE.test(text)) return 'action';
     if (EXCEPTION.test(text)) return 'exception';

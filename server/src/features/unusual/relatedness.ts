@@ -1,5 +1,6 @@
 import { mayBeNetworkFault } from '../../diagnosis/traits.ts';
 import type { LoggedMessage } from '../../facts/routine/logMessages.ts';
+import { readAction } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { type Origin, originOf } from '../../workspace/origin.ts';
@@ -95,4 +96,15 @@ export function relatedPartFor(
     const all = cited.all.filter(isRelated);
     return all[0] && { ...event, members: [{ ...all[0], all }] };
   };
+}
+
+/** Whether an event is a host's action that would only distract from the one that a finding names. A failed server's stop is not. */
+export function isOtherAction(
+  { members: [{ message, origin }] }: UnusualEvent,
+  finding: Incident | Problem,
+): boolean {
+  const { kind, what = '' } = readAction(message.template.text) ?? {};
+  const failed = [...finding.cause.servers, ...('outages' in finding ? finding.outages : [])];
+  const isStop = kind === 'stop' && ZOOKEEPER.test(what) && failed.some(({ node }) => node === origin.host);
+  return !isStop && (kind ?? traitsOf(message).activity) !== undefined;
 }

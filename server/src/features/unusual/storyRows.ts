@@ -1,3 +1,4 @@
+import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -7,7 +8,7 @@ import { isQuickToFind } from './countLogs.ts';
 import type { UnusualEvent } from './events.ts';
 import type { Focus } from './focus.ts';
 import { isOrdinaryInfo, traitsOf } from './messageTraits.ts';
-import { relatedPartFor } from './relatedness.ts';
+import { isOtherAction, relatedPartFor } from './relatedness.ts';
 import { findUnusual } from './unusual.ts';
 import { relatedRows } from './unusualBlocks.ts';
 import { nearTrouble } from './worthListing.ts';
@@ -43,13 +44,20 @@ export async function findStoryRows(
     const related = near
       .filter(({ weight }, rank) => rank < MAX_STORY_ROWS || weight >= minWeight)
       .filter((event) => event === near[0] || mayStillAct(event, focus))
-      .flatMap((event) => relatedPart(event) ?? []);
+      .filter((event) => !finding.precededBy || !isOtherAction(event, finding))
+      .flatMap((event) => relatedPart(event) ?? [])
+      .slice(0, MAX_STORY_ROWS)
+      .filter(({ members: [{ message }] }) => !isOrdinaryInfo(message));
+    // Of several actions, a reader would take the first for the cause.
+    const action = related.find((event) => isOtherAction(event, finding));
     return [
-      ...related.slice(0, MAX_STORY_ROWS).filter(({ members: [{ message }] }) => !isOrdinaryInfo(message)),
+      ...related.filter((event) => event === action || !isOtherAction(event, finding)),
       ...near.slice(0, MAX_STORY_ROWS).filter((event) => !relatedPart(event)),
     ];
   };
-  const question = { findings: [finding], isChosen: true, storyOf: finding, except: finding.lines, choose };
+  const occurrence = { ...finding, from: startOf(finding) };
+  const except = [finding, ...(finding.precededBy ?? [])].flatMap(({ lines }) => lines);
+  const question = { findings: [occurrence], isChosen: true, storyOf: occurrence, except, choose };
   return prepareForDisplay(await findUnusual(snapshot, { ...question, scope }, control), snapshot);
 }
 

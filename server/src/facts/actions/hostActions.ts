@@ -1,0 +1,175 @@
+// What users, cron, systemd and configuration management did on each host, from the hosts' own logs.
+import { blockAt } from '../../files/blockCache.ts';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
+import { cached } from '../../log/cached.ts';
+import type { SearchText } from '../../log/catalogue.ts';
+import { type HostAction, readAction } from '../../log/hostActivity.ts';
+import type { Span, Stamp } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { splitSyslogMessage } from '../../log/syslogHeader.ts';
+import { offsetMinutes } from '../../log/zone.ts';
+import type { LineLocation } from '../../protocol/incidents.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { originOf, stemOf, withoutDomain } from '../../workspace/origin.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { type IndexedLog, partBefore } from '../routine/tablePart.ts';
+import { type Action, withEchoes } from './action.ts';
+
+/** The actions of all hosts, and what is known about the times without any. */
+export interface HostActions {
+  /** By the host of the log's origin. Each list is in time order. */
+  readonly byHost: ReadonlyMap<string, readonly Action[]>;
+  /** The time that the logs of each host cover. */
+  readonly covered: ReadonlyMap<string, Span>;
+  /** How far back from each instant in question everything was read. Infinite if nothing was left out. */
+  readonly readMs: number;
+}
+
+/** How much of the hosts' logs an answer waits for. Of more, the parts before the instants in question are read. */
+const MAX_BYTES = 16 << 20;
+/** A larger compressed log is extracted only if it may hold the last instant in question. */
+const MAX_COMPRESSED_BYTES = 1 << 20;
+/** Logs of the whole host that are named after the program that writes them. */
+const ACTION_LOG = /^(?:cron|sudo|dpkg|yum|dnf(?:\.rpm)?)$/;
+
+/** An excerpt does not show what else ran, or what is usual. */
+const isHostLog = (log: LogFile, snapshot: Snapshot): boolean =>
+  !isFromExcerpts(log) &&
+  (originOf(log.uri, snapshot).program === undefined ||
+    ACTION_LOG.test(stemOf(log)) ||
+    snapshot.ensembleIfBuilt?.roster.statedHosts.has(log.uri) === true);
+
+/**
+ * Reads the actions in the hosts' logs, at least those that lead up to some instants. A log that cannot be read is
+ * reported elsewhere. Rejects with the signal's reason.
+ */
+export async function hostActionsBefore(
+  instants: readonly number[],
+  snapshot: Snapshot,
+  control: TaskControl = {},
+): Promise<HostActions> {
+  const ends = instants.toSorted((a, b) => a - b);
+  const logs = await indexHostLogs(ends.at(-1) ?? Infinity, snapshot, control);
+  // What ran later shows what is usual, and is read if there is room.
+  const { blocks, cutMs } = partBefore(logs, [...ends, Number.MAX_SAFE_INTEGER], [Infinity], MAX_BYTES);
+  const seriesStarts = startsOfSeries(logs, snapshot);
+  const yielder = new Yielder(control);
+  const found: Action[] = [];
+  const covered = new Map<string, Span>();
+  const cover = (host: string, { from, to }: Span): void => {
+    const known = covered.get(host) ?? { from, to };
+    covered.set(host, { from: Math.min(from, known.from), to: Math.max(to, known.to) });
+  };
+  for (const [indexed, ofLog] of listsBy(blocks, ({ log }) => log)) {
+    const { log, clock } = indexed.dated;
+    const origin = originOf(log.uri, snapshot);
+    for (const index of ofLog.map((block) => block.index).sort((a, b) => a - b)) {
+      await yielder.yieldIfDue();
+      for (const { stamp, statedHost, ...action } of await actionsInBlock(log, index)) {
+        const at = clock.toInstant(stamp);
+        const host = origin.isCentral || origin.host === '' ? statedHost : origin.host;
+        found.push({
+          ...action,
+          host,
+          hostName: origin.isOnlyHost ? statedHost || host : host,
+          at,
+          localAt: at + offsetMinutes(clock.zone.name, at) * MINUTE_MS,
+          loggedSince: seriesStarts.get(indexed) ?? at,
+        });
+        cover(host, spanOf(indexed));
+      }
+    }
+  }
+  const byHost = listsBy(
+    found.sort((a, b) => a.at - b.at),
+    ({ host }) => host,
+  );
+  return {
+    byHost: new Map([...byHost].map(([host, actions]) => [host, withEchoes(actions)])),
+    covered,
+    readMs: cutMs,
+  };
+}
+
+async function indexHostLogs(
+  end: number,
+  snapshot: Snapshot,
+  { signal }: TaskControl,
+): Promise<IndexedLog[]> {
+  if (!snapshot.otherLogs.some((log) => isHostLog(log, snapshot))) return [];
+  const all = (await snapshot.dateOtherLogs()).filter(
+    ({ log, clock }) => clock.undated === undefined && isHostLog(log, snapshot),
+  );
+  const startOf = ({ log, clock }: DatedLog): number =>
+    log.compressed?.firstStamp === undefined ? -Infinity : clock.toInstant(log.compressed.firstStamp);
+  const wanted = [...listsBy(all, (dated) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
+    const [latest] = files
+      .filter((file) => file.log.compressed && startOf(file) <= end)
+      .sort((a, b) => startOf(b) - startOf(a) || 0);
+    return files.filter(
+      (file) =>
+        file === latest ||
+        file.log.size <= MAX_COMPRESSED_BYTES ||
+        (file.log.compressed?.isUnpacked() ?? true),
+    );
+  });
+  const indexed = await mapConcurrently(wanted, 1, async (dated) => {
+    const timeIndex = await dated.log.timeIndex({ signal }).catch(() => undefined);
+    signal?.throwIfAborted();
+    return timeIndex?.range ? { dated, timeIndex } : [];
+  });
+  return indexed.flat();
+}
+
+/** Is equal for the rotated files of one log. */
+const seriesOf = ({ log }: DatedLog, snapshot: Snapshot): string =>
+  `${originOf(log.uri, snapshot).host}/${stemOf(log)}`;
+
+const spanOf = ({ dated: { clock }, timeIndex: { range } }: IndexedLog): Span =>
+  range ? { from: clock.toInstant(range.min), to: clock.toInstant(range.max) } : { from: NaN, to: NaN };
+
+const startsOfSeries = (logs: readonly IndexedLog[], snapshot: Snapshot): Map<IndexedLog, number> =>
+  new Map(
+    [...listsBy(logs, ({ dated }) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
+      const start = Math.min(...files.map((file) => spanOf(file).from));
+      return files.map((file) => [file, start] as const);
+    }),
+  );
+
+interface LoggedAction extends HostAction, LineLocation {
+  readonly stamp: Stamp;
+  readonly message: string;
+  readonly statedHost: string;
+}
+
+/** Every line that `readAction` reads has one of these, in any form of syslog. Other lines are not parsed. */
+const ACTION_TEXTS = [
+  ...['COMMAND=', ' CMD (', 'Invoked with ', '/Stage[', 'Start', 'Stopp', 'Reload'],
+  ...['install ', 'upgrade ', 'remove ', 'purge ', 'Installed: ', 'Updated: ', 'Upgraded: ', 'Erased: '],
+].map((text): SearchText => ({ text, names: [], mode: true }));
+
+const actionsByBlock = cached((_log: LogFile) => new Map<number, Promise<LoggedAction[]>>());
+
+function actionsInBlock(log: LogFile, index: number): Promise<LoggedAction[]> {
+  const known = actionsByBlock(log);
+  const actions = known.get(index) ?? readActions(log, index).catch(() => []);
+  known.set(index, actions);
+  return actions;
+}
+
+async function readActions(log: LogFile, index: number): Promise<LoggedAction[]> {
+  const block = await blockAt(log, index);
+  return (await block.headersWith(ACTION_TEXTS))
+    .flatMap((header) => block.recordsAt(header))
+    .flatMap(({ stamp, line, message: inBlock }) => {
+      if (!Number.isFinite(stamp) || !readAction(inBlock)) return [];
+      // A copy, because a part of a string keeps the text of its whole block in memory.
+      const message = Buffer.from(inBlock.trim()).toString();
+      const statedHost = withoutDomain(splitSyslogMessage(message).host);
+      const action = readAction(message);
+      return action ? { ...action, uri: log.uri, line, stamp, message, statedHost } : [];
+    });
+}

@@ -1,0 +1,73 @@
+// The rule for a sudden fault. It is narrow on purpose: with a window of 60 s, it named three times as many actions
+// that had nothing to do with the fault, and of two actions it often named the wrong one.
+import type { Span } from '../../log/instant.ts';
+import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
+import { type Action, keyOf, onlyReads, SAME_ACTION_MS } from './action.ts';
+import type { HostActions } from './hostActions.ts';
+
+/** When a fault began, as far as the logs bound that, and where. */
+export interface Onset extends Span {
+  readonly hosts: readonly string[];
+  /** Set if only an action on all of the hosts can have this effect. */
+  readonly needsAllHosts?: true;
+}
+
+const LEAD_MS = 10 * SECOND_MS;
+/** Clocks differ, and some logs have whole seconds. */
+export const SLACK_MS = SECOND_MS;
+/** An action ran with trouble if that began on its host this soon afterwards, or this shortly before. */
+const TROUBLE = { afterMs: MINUTE_MS, beforeMs: 2 * MINUTE_MS };
+
+/** Lists all that ran on the hosts of a fault just before it began. */
+export const actionsAt = ({ hosts, from, to }: Onset, { byHost }: HostActions): Action[] =>
+  [...new Set(hosts)].flatMap(
+    (host) => byHost.get(host)?.filter(({ at }) => from - LEAD_MS <= at && at <= to + SLACK_MS) ?? [],
+  );
+
+/** Whether the logs of all hosts of a fault were read for that time. */
+export const wasObserved = ({ hosts, from, to }: Onset, { covered, readMs }: HostActions): boolean =>
+  readMs > to - from + LEAD_MS + SLACK_MS &&
+  hosts.some((host) => {
+    const span = covered.get(host);
+    return span !== undefined && span.from <= from - LEAD_MS && to <= span.to;
+  });
+
+/**
+ * Finds the one unusual action just before a fault, once for each host that it ran on. Empty if there is none, or
+ * more than one. `troubles` has the times at which something went wrong on each host.
+ */
+export function actionJustBefore(
+  onset: Onset,
+  actions: HostActions,
+  troubles: ReadonlyMap<string, readonly number[]>,
+  isOwnUnit: (action: Action) => boolean,
+): Action[] {
+  // A unit is stopped for something else, and the failed process is started again because it failed.
+  const onTime = actionsAt(onset, actions).filter(
+    (action) => !action.isEcho && action.kind !== 'stop' && !onlyReads(action) && !isOwnUnit(action),
+  );
+  const hadTrouble = (action: Action): boolean =>
+    onTime.includes(action) ||
+    (troubles.get(action.host) ?? []).some(
+      (began) => action.at - TROUBLE.beforeMs <= began && began <= action.at + TROUBLE.afterMs,
+    );
+  const ranHarmlessly = (key: string): boolean =>
+    [...actions.byHost.values()].some((ofHost) =>
+      ofHost.some((other) => !other.isRepeat && keyOf(other) === key && !hadTrouble(other)),
+    );
+  const isOnAllHosts = (key: string): boolean =>
+    onset.hosts.every((host) => onTime.some((other) => other.host === host && keyOf(other) === key));
+  const [key, rival] = [...new Set(onTime.map(keyOf))].filter(
+    (candidate) => (!onset.needsAllHosts || isOnAllHosts(candidate)) && !ranHarmlessly(candidate),
+  );
+  const found = onTime.filter((action) => keyOf(action) === key);
+  // An action that may be routine is not named, but it is still a rival.
+  if (rival !== undefined || found.some((action) => mayBeRoutine(action, actions))) return [];
+  return found.filter((action) => found.find(({ host }) => host === action.host) === action);
+}
+
+/** What runs on a quarter hour may run every 15, 30 or 60 minutes. Its log must be long enough to show that. */
+function mayBeRoutine({ at, localAt, loggedSince }: Action, { readMs }: HostActions): boolean {
+  const minutes = [60, 30, 15].find((period) => localAt % (period * MINUTE_MS) < SAME_ACTION_MS);
+  return minutes !== undefined && Math.min(at - loggedSince, readMs) < minutes * MINUTE_MS;
+}

@@ -1,0 +1,178 @@
+// Names the action that came just before a fault. The words state only an order, because a job may coincide.
+import { t } from '@vscode/l10n';
+import type { SuddenFault } from '../../diagnosis/onsets.ts';
+import { type Action, keyOf, SAME_ACTION_MS } from '../../facts/actions/action.ts';
+import { type Edit, editBeforeStart, isUnitOf } from '../../facts/actions/firstStart.ts';
+import type { HostActions } from '../../facts/actions/hostActions.ts';
+import { actionJustBefore, type Onset, SLACK_MS } from '../../facts/actions/justBefore.ts';
+import { formatNameList, serverName } from '../../facts/names.ts';
+import { readAction } from '../../log/hostActivity.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { maskSecrets } from '../../log/secrets.ts';
+import type { IncidentLine, PrecedingAction, ServerName } from '../../protocol/incidents.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+import { SECOND_MS } from '../../protocol/units.ts';
+import { shortened } from '../text/shortened.ts';
+import type { Fault } from './faults.ts';
+
+/** An action with the step that checks it. */
+export interface NamedAction {
+  readonly action: PrecedingAction;
+  readonly check: string;
+}
+
+const MAX_COMMAND_LENGTH = 100;
+const MAX_TEXT_LENGTH = 400;
+const MAX_NAMED_HOSTS = 4;
+/** A shorter time would read as `0 s`. */
+const MIN_LEAD_MS = 50;
+
+/** Finds what came just before some faults. An action that ran on several hosts at once is named once. */
+export function nameActions(
+  faults: readonly Fault[],
+  actions: HostActions,
+  troubles: ReadonlyMap<string, readonly number[]>,
+  masksSecrets: boolean,
+): NamedAction[] {
+  const quote = (action: Action): string => {
+    const { what } = (masksSecrets && readAction(maskSecrets(action.message))) || action;
+    return quoteLog(shortened(what, MAX_COMMAND_LENGTH));
+  };
+  const found = faults.flatMap((fault) =>
+    'onset' in fault
+      ? actionJustBefore(fault.onset, actions, troubles, (unit) => isUnitOf(unit, fault.names)).map(
+          (action) => ({
+            action,
+            fault,
+          }),
+        )
+      : [],
+  );
+  const groups = listsBy(found, ({ action }) =>
+    found.find(
+      ({ action: other }) =>
+        keyOf(other) === keyOf(action) && Math.abs(other.at - action.at) < SAME_ACTION_MS,
+    ),
+  );
+  const justBefore = [...groups].flatMap(([first, group]): NamedAction[] => {
+    if (!first) return [];
+    const all = [...new Set(group.map(({ action }) => action))];
+    const hosts = [...new Set(all.map(({ hostName }) => hostName))].sort();
+    const [what, where] = [quote(first.action), formatNameList(hosts, MAX_NAMED_HOSTS)];
+    const { onset, sudden, otherServer } = first.fault;
+    const words = orderText(
+      subjectText(otherServer),
+      onset,
+      first.action,
+      deedText(first.action, what, where),
+    );
+    return [
+      {
+        action: { form: 'just-before', words, hosts, lines: all.map(lineOf) },
+        check: checkText(sudden, first.action, what, where, hosts.length),
+      },
+    ];
+  });
+  const edits = faults.flatMap((fault) => {
+    const edit = 'process' in fault && editBeforeStart(fault.process, actions);
+    return edit ? nameEdit(edit, fault.otherServer) : [];
+  });
+  return [...justBefore, ...edits];
+}
+
+const lineOf = ({ uri, line, at, hostName, message }: Action): IncidentLine => ({
+  uri,
+  line,
+  instant: at,
+  node: hostName,
+  text: message.slice(0, MAX_TEXT_LENGTH),
+});
+
+const subjectText = (server: ServerName | undefined): string =>
+  server ? t('The outage of {0}', serverName({ node: server.node, myid: server.myid })) : t('It');
+
+function deedText({ kind, by }: Action, what: string, where: string): string {
+  if (kind === 'start') return t('{0} started {1} on {2}', by, what, where);
+  if (kind === 'reload') return t('{0} reloaded {1} on {2}', by, what, where);
+  if (kind === 'package') return t('{0} changed the package {1} on {2}', by, what, where);
+  return by === 'Puppet'
+    ? t('{0} applied {1} on {2}', by, what, where)
+    : t('{0} ran {1} on {2}', by, what, where);
+}
+
+/** Says "after" only if both times are known closely enough to show that order. */
+function orderText(subject: string, { from, to }: Onset, { at }: Action, deed: string): string {
+  const latest = at % SECOND_MS === 0 ? at + SECOND_MS : at;
+  if (from === to && latest === at && from - at >= MIN_LEAD_MS)
+    return t('{0} began {1} after {2}.', subject, formatDuration(from - at), deed);
+  const boundMs = Math.max(to - at, latest - from, SLACK_MS);
+  return t(
+    '{0} began within {1} of when {2}.',
+    subject,
+    formatDuration(Math.ceil(boundMs / 100) * 100),
+    deed,
+  );
+}
+
+function checkText(fault: SuddenFault, action: Action, what: string, where: string, hosts: number): string {
+  switch (fault) {
+    case 'pause':
+      return t(
+        'Check whether {0} on {1} runs jmap or jcmd, or takes memory or CPU from the JVM.',
+        what,
+        where,
+      );
+    case 'freeze':
+      return t(
+        'Check whether {0} on {1} suspends the process or its host, or starves it of CPU or memory.',
+        what,
+        where,
+      );
+    case 'link':
+      return t(
+        'Check whether {0} on {1} blocks the connection, and whether it is still in force.',
+        what,
+        where,
+      );
+    case 'disk':
+      return hosts > 1
+        ? t('Check whether {0} loads the disk on {1}. If so, run it on one server at a time.', what, where)
+        : t(
+            'Check whether {0} loads the disk on {1}. If so, throttle it or move it to another disk.',
+            what,
+            where,
+          );
+    case 'stop':
+      return /zookeeper|zkServer/i.test(action.what)
+        ? t('Check whether {0} on {1} was planned. Stop a server only while all others are up.', what, where)
+        : t(
+            'Check whether {0} on {1} stops ZooKeeper. If so, make it wait until all other servers are up.',
+            what,
+            where,
+          );
+    case 'kill':
+      return t('Check whether {0} on {1} stops or kills the process.', what, where);
+    default:
+      return t('Check whether {0} on {1} affects the process, its disk or its network.', what, where);
+  }
+}
+
+function nameEdit({ action, path, start }: Edit, server: ServerName | undefined): NamedAction {
+  const { by, hostName, at } = action;
+  const [file, lead] = [quoteLog(path), formatDuration(start.at - at)];
+  const words = server
+    ? t(
+        'This was the first start of {4} since {0} edited {1} on {2}, {3} earlier.',
+        by,
+        file,
+        hostName,
+        lead,
+        serverName({ node: server.node, myid: server.myid }),
+      )
+    : t('This was its first start since {0} edited {1} on {2}, {3} earlier.', by, file, hostName, lead);
+  return {
+    action: { form: 'first-start', words, hosts: [hostName], lines: [lineOf(action)] },
+    check: t('Compare {0} on {1} with its earlier version.', file, hostName),
+  };
+}

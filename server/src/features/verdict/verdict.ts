@@ -1,0 +1,158 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
+import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
+import { isOfClients, losesData } from '../../diagnosis/traits.ts';
+import { type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
+import { onlyReads } from '../../facts/actions/action.ts';
+import { actionsAt, SLACK_MS, wasObserved } from '../../facts/actions/justBefore.ts';
+import type { History } from '../../facts/history/history.ts';
+import { isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
+import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import type { Span } from '../../log/instant.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { startOf } from '../../protocol/findingVerdict.ts';
+import type { FindingVerdict, Incident, IncidentCause, Step } from '../../protocol/incidents.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { prepareProblems } from '../incidents/problems.ts';
+import { toProtocolIncident } from '../incidents/protocolIncident.ts';
+import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
+import { type NamedAction, nameActions } from './precedingActions.ts';
+
+/**
+ * Gives each finding of an ensemble its verdict and what came just before it, whose check becomes the first step.
+ * Rejects with the signal's reason.
+ */
+export async function withVerdicts<Found extends Finding>(
+  findings: readonly Found[],
+  incidents: ClusterIncidents,
+  snapshot: Snapshot,
+  control: TaskControl = {},
+): Promise<Found[]> {
+  if (findings.length === 0) return [];
+  const context = { snapshot, cluster: incidents.cluster };
+  const questions = await mapConcurrently(findings, 1, async (finding) => {
+    const behind = await incidentsBehind(finding, incidents, control);
+    const faults = snapshot.otherLogs.length > 0 ? faultsOf(finding, behind, context) : [];
+    return { finding, behind, faults };
+  });
+  const ends = questions.flatMap(({ faults }) => faults.map(endOf));
+  const actions = ends.length > 0 ? await hostActionsBefore(ends, snapshot, control) : undefined;
+  const listed = actions?.byHost.size ? await prepareProblems(incidents, snapshot) : undefined;
+  const troubles = listed && troublesOf(incidents, listed, context);
+  return questions.map(({ finding, behind, faults }) => {
+    const named =
+      actions && troubles ? nameActions(faults, actions, troubles, snapshot.settings.masksSecrets) : [];
+    const state = stateOf(finding, behind, incidents);
+    const headline = headlineOf(finding, incidents);
+    const words = sentences(state?.words, headline, named[0]?.action.words);
+    return {
+      ...finding,
+      cause: withChecks(finding.cause, named, actions !== undefined && wasQuietBefore(faults, actions)),
+      verdict: { ...(state && { state }), headline, words },
+      ...(named.length > 0 && { precededBy: named.map(({ action }) => action) }),
+    };
+  });
+}
+
+const endOf = (fault: Fault): number => ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;
+
+/** Finds the incidents of the servers that a client suffered from, in the order of its cause's servers. */
+async function incidentsBehind(
+  finding: Finding,
+  { serverIncidents, cluster }: ClusterIncidents,
+  control: TaskControl,
+): Promise<Incident[]> {
+  if (!isOfVictim(finding.cause)) return [];
+  const found = finding.cause.servers.flatMap(
+    ({ node }) =>
+      serverIncidents.find(({ outages }) =>
+        outages.some(
+          ({ server, isOwnFault, from, to }) =>
+            isOwnFault &&
+            server.node === node &&
+            from <= finding.to &&
+            startOf(finding) <= to + SAME_EVENT_MS,
+        ),
+      ) ?? [],
+  );
+  return mapConcurrently([...new Set(found)], 1, (incident) =>
+    toProtocolIncident(incident, cluster, control),
+  );
+}
+
+/** Returns the first sentence of a finding, with its client if that does not name it. */
+function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
+  const first = finding.brief?.[0] ?? finding.words;
+  const client = clientIn(finding, cluster);
+  const isNameWanted = client && !isUnnamedClient(client) && finding.subject === client.name;
+  return isNameWanted && cluster.servers.length > 0 && !first.includes(client.name)
+    ? t('{0}: {1}', client.name, first)
+    : first;
+}
+
+/** An outage states its own effect on writes. For a fault that is set up wrongly or lost data, a quorum is no answer. */
+function stateOf(
+  finding: Finding,
+  [behind]: readonly Incident[],
+  { history, cluster }: ClusterIncidents,
+): FindingVerdict['state'] {
+  const { cause, to } = finding;
+  if ('undated' in finding || losesData(cause) || 'dataLoss' in finding) return undefined;
+  if ('outages' in finding && finding.outages.length > 0)
+    return finding.alsoSeen.some(losesData) ? undefined : finding.verdict?.state;
+  if (behind?.verdict?.state?.writes === 'no') return behind.verdict.state;
+  const isOfClient = clientIn(finding, cluster) !== undefined;
+  if (!isOfClient && !isOfClients(cause) && !suddenFaultOf(cause)) return undefined;
+  const from = startOf(finding);
+  const state = stateDuring({ from, to: Math.max(to, from + 1) }, history);
+  // What goes on for weeks has little to do with the outages of that time.
+  return state?.writes === 'yes' || (isOfClient && !('count' in finding && finding.unit)) ? state : undefined;
+}
+
+/** Says whether ZooKeeper accepted writes during a span. Undefined unless that is known for all of it. */
+function stateDuring(span: Span, history: History): FindingVerdict['state'] {
+  const phases = history.phasesIn(span);
+  const isKnown =
+    phases[0]?.from === span.from &&
+    phases.at(-1)?.to === span.to &&
+    phases.every(({ writes }) => writes !== 'unknown');
+  if (!isKnown) return undefined;
+  const stopped = phases.filter(({ writes }) => writes === 'no');
+  if (stopped.length === phases.length)
+    return { writes: 'no', words: t('ZooKeeper accepted no writes at this time.') };
+  if (stopped.length > 0) {
+    const stoppedMs = stopped.reduce((sum, { from, to }) => sum + to - from, 0);
+    const lengths = [Math.max(100, stoppedMs), span.to - span.from].map(formatDuration);
+    return { writes: 'no', words: t('ZooKeeper accepted no writes for {0} of these {1}.', ...lengths) };
+  }
+  return phases[0]?.witness?.period?.role === 'standalone'
+    ? { writes: 'yes', words: t('The standalone ZooKeeper server was running.') }
+    : { writes: 'yes', words: t('ZooKeeper kept its quorum.') };
+}
+
+/** Whether the hosts' logs were read for the time before the main fault, and show nothing that could have acted. */
+const wasQuietBefore = ([fault]: readonly Fault[], actions: HostActions): boolean =>
+  fault !== undefined &&
+  'onset' in fault &&
+  wasObserved(fault.onset, actions) &&
+  actionsAt(fault.onset, actions).every(
+    (action) => action.isEcho === true || action.kind === 'stop' || onlyReads(action),
+  );
+
+/** Puts the check of what came before in place of the steps that ask for it. A finding without advice gets none. */
+function withChecks(cause: IncidentCause, named: readonly NamedAction[], wasQuiet: boolean): IncidentCause {
+  const { steps: all = [], fixedAt } = cause;
+  const asks = ({ asksWhatRan, linkToUnusual }: Step): boolean =>
+    asksWhatRan === true && (named.length > 0 || linkToUnusual === undefined);
+  if (all.length === 0 || fixedAt !== undefined || (named.length === 0 && !(wasQuiet && all.some(asks))))
+    return cause;
+  const answers =
+    named.length > 0
+      ? [...new Set(named.map(({ check }) => check))]
+      : [t('The collected logs show no command or job just before it.')];
+  const steps = [...answers.map((words) => ({ words })), ...all.filter((step) => !asks(step))];
+  return { ...cause, fix: sentences(...steps.map(({ words }) => words)), steps };
+}
