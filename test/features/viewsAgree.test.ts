@@ -82,7 +82,7 @@ it("the status bar has the name and the clock of an application's log", async ()
   const params = { uri: folder.uri('web1/shop.log'), line: 0 };
   const { origin, zone } = await client.connection.sendRequest<CursorAnswer>(requests.cursor, params);
   client.dispose();
-  assert.deepEqual([origin, zone?.offset], ['web1 shop', '+05:30']);
+  assert.deepEqual([origin, zone?.offset], ['shop on web1', '+05:30']);
 });
 
 describe('a hover', () => {

@@ -115,6 +115,8 @@ describe('an action', () => {
       '_raw_params=purge dry_run=False _uses_shell=True stdin_add_newline=True argv=None',
       'shell purge dry_run=False',
     ],
+    ['apt', 'name=jq deb=None upgr', 'apt name=jq'],
+    ['apt', 'name=jq deb=None upgrade=No', 'apt name=jq'],
     ['acme.pool', 'size=4 state=present drain=False', 'pool size=4 state=present'],
   ] as const)
     it(`keeps what the playbook set in ${module} ${args}`, () =>

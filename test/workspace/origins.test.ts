@@ -137,7 +137,7 @@ describe('the name of a client', () => {
         'zk-2/server.log': kafkaLog(connects(5)),
         'apps/checkout-1/app.log': kafkaLog(connects(4)),
       },
-      ['checkout-1', 'mq1 kafka', 'mq2 kafka', 'zk-1 mirror', 'zk-2/server.log'],
+      ['Kafka on mq1', 'Kafka on mq2', 'checkout-1', 'mirror on zk-1', 'zk-2/server.log'],
     ));
 
   it('is only its program if all logs have one host', async () => {
@@ -151,13 +151,13 @@ describe('the name of a client', () => {
   it('has its file if two share a program', () =>
     checkClients(
       { 'h1/hbase/master.log': kafkaLog(connects(1)), 'h1/hbase/region.log': kafkaLog(connects(2)) },
-      ['h1 master', 'h1 region'],
+      ['master on h1', 'region on h1'],
     ));
 
   it('is that of its log of errors too', () =>
     checkClients(
       { 'h1/store/store.log': kafkaLog(connects(1)), 'h1/store/store.err.log': kafkaLog(connects(2)) },
-      ['h1 store'],
+      ['store on h1'],
     ));
 
   it('has its tag in a syslog, unless several programs are clients', () =>
@@ -166,12 +166,12 @@ describe('the name of a client', () => {
         'sql1/syslog': syslog('sql1 cron') + syslog('sql1 keeper', connects(6)),
         'sql2/syslog': syslog('sql2 keeper', connects(1)) + syslog('sql2 mirror', connects(2)),
       },
-      ['sql1 keeper', 'sql2'],
+      ['keeper on sql1', 'sql2'],
     ));
 
   it('has the host of its own lines in a central syslog', () =>
     checkClients({ 'logger/all.log': syslog('www1 cron') + syslog('sql1 keeper', connects(6)) }, [
-      'sql1 keeper',
+      'keeper on sql1',
     ]));
 
   it('is on its GC log, which does not become that of a server on its host', async () => {

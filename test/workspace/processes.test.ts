@@ -44,11 +44,11 @@ const folderOf = (files: Files): LogFolder => new LogFolder({ ...serversWithSess
 const open = (files: Files): Promise<Snapshot> =>
   createWorkspace(folderOf(files), { zones: [{ pattern: '*', value: 'UTC' }] }).snapshot('');
 
-/** Checks each client's name, and how many events each of its sessions has. */
+/** Checks each client's id, and how many events each of its sessions has. */
 async function checkClients(files: Files, ...expected: string[]): Promise<void> {
   const { clients = [] } = await (await open(files)).ensemble();
   const found = clients.map(
-    ({ name, sessions }) => `${name}: ${sessions.map(({ events }) => events.length).join(' ')}`,
+    ({ id, sessions }) => `${id}: ${sessions.map(({ events }) => events.length).join(' ')}`,
   );
   assert.deepEqual(found.sort(), expected);
 }
@@ -140,8 +140,11 @@ describe("a broker's GC log on a server's host", () => {
     })) as Correlation;
     const cursor = await editor.connection.sendRequest<CursorAnswer>(requests.cursor, params);
     editor.dispose();
-    for (const { client, member } of [pivot, cursor])
-      assert.deepEqual([client, member], ['zk-1 kafka', undefined]);
+    assert.deepEqual(
+      [pivot.client, pivot.writerName, pivot.member],
+      ['zk-1 kafka', 'Kafka on zk-1', undefined],
+    );
+    assert.deepEqual([cursor.client, cursor.member], ['Kafka on zk-1', undefined]);
   });
 
   it("is still found by the server's names", async () => {
@@ -149,9 +152,61 @@ describe("a broker's GC log on a server's host", () => {
   });
 });
 
+describe('the name that the user reads', () => {
+  const namesIn = async (files: Files): Promise<string[]> =>
+    ((await (await open(files)).ensemble()).clients ?? []).map(({ name }) => name).sort();
+  const ROUTINE = [1, 2, 3, 4].map((second) => `10:00:0${second} Selected source 10.0.0.9`);
+  const SYSLOG = { 'mq1/syslog': syslog('mq1 chronyd')(...ROUTINE) };
+  const HBASE_START = '10:00:30 org.apache.hadoop.hbase.regionserver.HRegionServer: Starting';
+
+  it('has the proper name of a known program, and any other as it is spelled', async () => {
+    assert.deepEqual(await namesIn(BROKER), ['Kafka on mq1']);
+    assert.deepEqual(await namesIn({ ...SYSLOG, 'mq1/ingest.log': kafkaLog(START) }), ['ingest on mq1']);
+    assert.deepEqual(await namesIn({ ...SYSLOG, 'mq1/rs.log': hbaseLog(HBASE_START, START) }), [
+      'HBase on mq1',
+    ]);
+  });
+
+  it('tells two processes of one program on one host apart', async () => {
+    const files = {
+      'mq1/master.log': hbaseLog(HBASE_START, START),
+      'mq1/region.log': hbaseLog(HBASE_START, OTHER_START),
+    };
+    assert.deepEqual(await namesIn({ ...SYSLOG, ...files }), ['master on mq1', 'region on mq1']);
+  });
+
+  it('is in the texts, while `node` keeps the id', async () => {
+    const text = await run(BROKER, 'incidents');
+    assert.match(text, /Kafka on mq1/);
+    assert.doesNotMatch(text, /mq1 kafka/);
+    const json = await run(BROKER, 'incidents', '--json');
+    assert.match(json, /"node": ?"mq1 kafka"/);
+    assert.doesNotMatch(json, /"node": ?"Kafka/);
+  });
+
+  it('is found in the rows of a search, and so is the id', async () => {
+    for (const name of ['Kafka on mq1', 'mq1 kafka'])
+      assert.match(await run(BROKER, 'merge', '--grep', `(${name})`), /has expired/, name);
+  });
+
+  it("is the host's for a command, which a search finds as it is shown and as it was", async () => {
+    const task = '10:01:58 Invoked with chain=INPUT protocol=tcp jump=DROP table=filter wait=None';
+    const files = {
+      ...BROKER,
+      'zk-1/syslog': syslog('zk-1 chronyd')(...ROUTINE) + syslog('zk-1 ansible-iptables')(task),
+    };
+    assert.match(
+      await run(files, 'correlate', '--at', '2026-03-02 10:01:59', '--all'),
+      / zk-1 +Ansible: iptables chain=INPUT jump=DROP protocol=tcp /,
+    );
+    for (const text of ['Ansible: iptables chain=INPUT jump=DROP', 'ansible-iptables: Invoked with'])
+      assert.match(await run(files, 'merge', '--grep', text), /DROP/, text);
+  });
+});
+
 describe('the names of single logs', () => {
   it("work in --server, as does the client's", async () => {
-    for (const name of ['mq1 server', 'mq1 kafkaServer', 'mq1 kafka', 'kafka'])
+    for (const name of ['mq1 server', 'mq1 kafkaServer', 'mq1 kafka', 'Kafka on mq1', 'kafka'])
       assert.match(await run(BROKER, 'merge', '--server', name), /Full GC/, name);
   });
 

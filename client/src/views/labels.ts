@@ -73,8 +73,8 @@ export function memberText(member: MemberAt): string {
 
 /** Formats the file's name and 1-based line: `zookeeper.log:48211`. */
 export function fileAndLine(uri: string, hit: Pick<Hit, 'line'> | undefined): string {
-  // The uri of a log that is quoted in Markdown has its first line as a fragment.
-  const file = uri.slice(uri.lastIndexOf('/') + 1).replace(/#L[\d.]+$/, '');
+  // A fragment only says which part of the file the log is.
+  const file = uri.slice(uri.lastIndexOf('/') + 1).replace(/#.*/, '');
   const name = visibleText(decodeURIComponent(file));
   return hit?.line === undefined ? name : `${name}:${hit.line + 1}`;
 }

@@ -27,7 +27,7 @@ export const emptyAnswer = (landing: LogHits['landing'], explanation: string): L
  * Adds a log's URI, format and clock to its answer. The fields are copied one by one, because spreading
  * objects of many shapes is slow here.
  */
-export function toLogHits({ log, clock, node, program }: DatedLog, result: LogAnswer): LogHits {
+export function toLogHits({ log, clock, node, program, writerName }: DatedLog, result: LogAnswer): LogHits {
   const { landing, explanation, remark, nearest, hits, more, provisional } = result;
   const answer: LogHits = {
     uri: log.uri,
@@ -41,6 +41,7 @@ export function toLogHits({ log, clock, node, program }: DatedLog, result: LogAn
   };
   if (node !== undefined) answer.node = node;
   if (program !== undefined) answer.program = program;
+  if (writerName !== undefined) answer.writerName = writerName;
   if (remark !== undefined) answer.remark = remark;
   if (nearest) answer.nearest = nearest;
   if (provisional) answer.provisional = provisional;

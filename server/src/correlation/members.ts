@@ -90,9 +90,11 @@ async function withRoles(answer: Correlation, ensemble: Ensemble, history?: Hist
     const turns = roleChangesIn(member, answer.window, at, history);
     return { ...memberAt(member, at, history), ...(turns.length > 0 && { turns }) };
   });
-  const withMember = <Log extends Pick<PivotHit, 'uri' | 'node' | 'member' | 'client'>>(log: Log): Log => {
+  const withMember = <Log extends Pick<PivotHit, 'uri' | 'node' | 'member' | 'client' | 'writerName'>>(
+    log: Log,
+  ): Log => {
     const client = clientOfLog(log.uri, ensemble.clients);
-    if (client) return merged(log, { client: client.name });
+    if (client) return merged(log, { client: client.id, writerName: client.name });
     const member = log.uri === undefined ? undefined : ensemble.memberOf(log.uri);
     if (!member) return log;
     const described = describe(member);

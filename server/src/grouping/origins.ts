@@ -11,6 +11,8 @@ import {
 export interface Origin {
   /** The same for all logs of one machine. Empty if neither the lines nor the path show it. */
   readonly host: string;
+  /** The host on its lines, if `host` only repeats a server's id. */
+  readonly statedHost?: string;
   /** Absent for a log of the whole host, such as a syslog. */
   readonly program?: string;
   /** Set for a syslog whose lines name several hosts. */
@@ -19,8 +21,8 @@ export interface Origin {
   readonly isOnlyHost?: true;
 }
 
-/** Formats an origin as `db1 postgresql`, or as `postgresql` if there is no other host. */
-export const originLabel = ({ host, program, isOnlyHost }: Origin): string =>
+/** Returns the id of an origin: `db1 postgresql`, or `postgresql` if there is no other host. */
+export const originId = ({ host, program, isOnlyHost }: Origin): string =>
   isOnlyHost ? (program ?? host) : [host, program].filter(Boolean).join(' ');
 
 /** Logs that all programs of a host write to. */

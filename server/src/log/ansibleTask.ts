@@ -40,6 +40,8 @@ const MODULES: readonly (readonly [modules: RegExp, deciding: string, defaults: 
 ];
 
 const NEXT_ARGUMENT = / (?=[a-z_]\w{0,60}=)/;
+/** Where a long line was cut off among the empty values, which come last. */
+const CUT_END = /(?<==(?:None|False|\[\])) \w{0,60}(?:=(?:N|Non?|F|Fa|Fals?|\[)?)?…?$/;
 const EMPTY = /^\w+=(?:None|\[\]|\{\}|NOT_LOGGING_(?:PARAMETER|PASSWORD))$/;
 /** Without a value, these leave things as they are. So `False` was asked for. */
 const SWITCH = /^(?:enabled?|masked|value|validate_certs|install_recommends)$/;
@@ -70,7 +72,9 @@ export function ansibleTask(module: string, logged: string): string {
     if (argument === `${name}=False`) return !SWITCH.test(name) && !defaults.includes(`${name}=True`);
     return EMPTY.test(argument) || defaults.includes(argument);
   };
-  const given = splitArguments(logged.trim()).filter((found) => !isDefault(found) && !TRANSFER.test(found));
+  const given = splitArguments(logged.trim().replace(CUT_END, '')).filter(
+    (found) => !isDefault(found) && !TRANSFER.test(found),
+  );
   const first = deciding.split(' ').flatMap((name) => given.find((found) => nameOf(found) === name) ?? []);
   // The shell module runs as the command module.
   const isShell = module === 'command' && given.includes('_uses_shell=True');

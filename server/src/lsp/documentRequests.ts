@@ -34,7 +34,7 @@ import {
 } from '../protocol/index.ts';
 import { clientOfLog } from '../workspace/clients/clientLog.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
-import { originLabel, originOf } from '../workspace/origin.ts';
+import { processName, originOf } from '../workspace/origin.ts';
 import type { Context } from './context.ts';
 import { documentInLog, notesIn, withClock } from './documents.ts';
 
@@ -176,7 +176,7 @@ export async function cursorAt(
   const member = client ? undefined : servers?.memberOf(uri);
   const owner = client ? undefined : servers?.roster.owners.get(uri);
   const origin =
-    !client && !member && isFromOtherProgram(documentWithClock.log) && originLabel(originOf(uri, snapshot));
+    !client && !member && isFromOtherProgram(documentWithClock.log) && processName(originOf(uri, snapshot));
   return {
     ...cursor({ ...documentWithClock, member, history, addresses: servers?.addresses }, params),
     ...(client && { client }),

@@ -49,11 +49,13 @@ export interface LogWriter {
   member?: MemberAt;
   /** In place of `member`: the ZooKeeper client whose process wrote it. */
   client?: string;
+  /** For the user, unless a server wrote it: `Kafka on kafka2`, or `kafka2` for a log of that whole host. */
+  writerName?: string;
 }
 
 /** Returns the label of a log's server or client, or else the name from its folders. Undefined if it has none. */
-export const nodeLabel = ({ member, client, node }: LogWriter): string | undefined =>
-  member ? memberLabel(member) : (client ?? node);
+export const nodeLabel = ({ member, client, writerName, node }: LogWriter): string | undefined =>
+  member ? memberLabel(member) : client === undefined ? node : (writerName ?? client);
 
 /**
  * Returns a record's text with server names after their addresses: `GOODBYE /10.255.0.141:41168 (server 8)`.

@@ -18,7 +18,10 @@ export interface ServerLogs {
 
 type NameOf = (writer: LogWriter & Pick<LogHits, 'program'>) => string;
 
-/** Names the writers of logs: `server 4`, with its folder if another folder has the same myid. '' if unknown. */
+/**
+ * Names the writers of logs: a process, a host, or `server 4`, with its folder if another folder has the same myid.
+ * '' if unknown.
+ */
 export function writerNames(answer: Correlation): NameOf {
   const { pivot, logs } = answer;
   const folders = new Map<number | undefined, Set<string>>();
@@ -27,8 +30,9 @@ export function writerNames(answer: Correlation): NameOf {
     if (member) folders.set(member.myid, (folders.get(member.myid) ?? new Set<string>()).add(member.name));
     if (member && node) byHost.set(node, member);
   }
-  return ({ member: own, client, node, program }) => {
-    // A log of a whole host has no `member`, and is named after the server there.
+  return ({ member: own, client, node, program, writerName }) => {
+    if (writerName !== undefined) return unlessPlaceholder(writerName, answer);
+    // A log of a host without a name has no `member`, and is named after the server there.
     const member = own ?? (client === undefined && program === undefined ? byHost.get(node) : undefined);
     // A standalone server logs the id 0.
     if (member?.myid === undefined || (member.myid === 0 && member.role === 'standalone'))
@@ -49,7 +53,13 @@ const unlessPlaceholder = (name: string, { placeholderNames }: Correlation): str
 const isServerLog = ({ format, client }: LogHits): boolean => format === 'zookeeper' && client === undefined;
 
 /** Groups logs by their server, in their order. Until the servers are identified, their folders stand for them. */
-export function groupByServer(answer: Correlation, ranked: readonly LogHits[], nameOf: NameOf): ServerLogs[] {
+export function groupByServer(
+  answer: Correlation,
+  ranked: readonly LogHits[],
+  writerOf: NameOf,
+): ServerLogs[] {
+  // The logs of a host belong to the server there.
+  const nameOf: NameOf = ({ writerName: _, ...writer }) => writerOf(writer);
   const { pivot, incident } = answer;
   const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
   const hosts = new Set([pivot, ...ranked].flatMap(({ member, node }) => (member && node) || []));

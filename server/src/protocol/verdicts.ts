@@ -31,6 +31,8 @@ export interface PacketLine extends LineLocation {
 export interface GcVerdict {
   /** As in `LogHits`. Absent for a GC log whose server is unknown. */
   node?: string;
+  /** Shown in place of `node` for a client: `Kafka on kafka2`. */
+  writerName?: string;
   /** `unknown` if no readable GC log covers the window. */
   verdict: 'paused' | 'none' | 'unknown';
   /** The text shown after the server's name: `no pause over 50 ms in the 10 s before`. */

@@ -12,9 +12,10 @@ import type { DatedLog } from './clocks/datedLogs.ts';
 import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';
 import { otherProgramsIn, rotationStem } from './nodes/nodeNames.ts';
+import { isOnlyServerId, processName } from './processName.ts';
 
 export { withoutDomain };
-export { type Origin, originLabel } from '../grouping/origins.ts';
+export { type Origin, processName };
 
 /** The part of a snapshot that origins are found from. */
 interface Snapshot {
@@ -60,6 +61,8 @@ const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemb
         ? { ...found, ...(isOnlyHost && { isOnlyHost }) }
         : { host: server ?? statedHost ?? '' };
       if (isCentral) return [log.uri, { ...origin, isCentral }];
+      if (isFromOtherProgram(log) && statedHost && isOnlyServerId(origin.host))
+        return [log.uri, { ...origin, statedHost }];
       if (isFromOtherProgram(log) || (ensemble && server === undefined)) return [log.uri, origin];
       const { program: _fromPath, ...ofHost } = origin;
       return [log.uri, { ...ofHost, ...(isFromZooKeeper(log) && { program: 'zookeeper' }) }];
@@ -84,19 +87,30 @@ function serverNameOf({ uri }: LogFile, ensemble: Ensemble): string | undefined 
 export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): readonly DatedLog[] {
   const ensemble = snapshot.ensembleIfBuilt;
   const clientsByGcLog = new Map(
-    ensemble?.clients?.flatMap(({ name, gcLogs }) => gcLogs.map(({ log }) => [log.uri, name] as const)),
+    ensemble?.clients?.flatMap((client) => client.gcLogs.map(({ log }) => [log.uri, client] as const)),
   );
   return withOwnerNames(logs, ensemble).map((dated) => {
     const { log, node } = dated;
     const client = clientsByGcLog.get(log.uri);
     if (log.quoted || (client === undefined && !isFromOtherProgram(log))) return dated;
-    const { host, program } = originOf(log.uri, snapshot);
+    const { host, statedHost, program } = originOf(log.uri, snapshot);
     const keepsName = host === '' || host === node || (ensemble && serverNameOf(log, ensemble) !== undefined);
     // Pauses are grouped by `node`, so a client's GC log must not get the name of a server on its host.
     if (client !== undefined)
-      return host === '' || program === 'zookeeper' ? dated : { ...dated, node: client, folderName: node };
+      return host === '' || program === 'zookeeper'
+        ? dated
+        : { ...dated, node: client.id, writerName: client.name, folderName: node };
     // With several ensembles, a server's name may begin with that of its ensemble.
-    return { ...dated, program, ...(!keepsName && { node: basename(host), folderName: node }) };
+    const shownHost = keepsName ? (node ?? '') : basename(host);
+    const isNamed = host !== '' && (program !== undefined || !isOnlyServerId(statedHost ?? host));
+    return {
+      ...dated,
+      program,
+      ...(!keepsName && { node: shownHost, folderName: node }),
+      ...(isNamed && {
+        writerName: processName({ host: statedHost ?? shownHost, ...(program && { program }) }),
+      }),
+    };
   });
 }
 

@@ -74,7 +74,7 @@ function evidenceOf({ bug, signature }: BugMatch): Evidence {
   const { uri, line, at, text } = signature;
   const title = t('signature of {0}', bug.id);
   return 'client' in signature
-    ? { uri, line, title, quote: { text, instant: at, node: signature.client.name } }
+    ? { uri, line, title, quote: { text, instant: at, node: signature.client.id } }
     : { uri, line, title };
 }
 

@@ -132,10 +132,10 @@ export const systemLogOfClient = async (
 
 /** Lists the reports that may be about a client, in time order. Each word of a unit must be in its name or path. */
 const endsOnHostOf = cached(async (client: ClientLog, cluster: Cluster): Promise<DatedEnd[]> => {
-  const { log, clock, name, knownProgram, library } = client;
+  const { log, clock, id, knownProgram, library } = client;
   const host = withoutDomain(client.host ?? '');
   const path = log.uri.split('/').slice(-3).join(' ');
-  const names = `${name} ${path}`.replaceAll(host || '\n', ' ');
+  const names = `${id} ${path}`.replaceAll(host || '\n', ' ');
   // A client's log may be in a folder or file that is named after ZooKeeper.
   const words = new Set(wordsOf(`${names} ${knownProgram?.name ?? ''}`.replaceAll(/zookeeper/gi, ' ')));
   const isOwn = (unit: string): boolean =>

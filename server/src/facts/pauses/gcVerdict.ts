@@ -49,7 +49,11 @@ export async function gcVerdicts(
     const gcLogVerdict = await verdictOf(node, logs, question, budget, control);
     const pauses =
       gcLogVerdict.verdict === 'paused' ? [] : await monitorPauses(serverLogs, question, control);
-    const verdict = decidePause(gcLogVerdict, { monitor: { pauses, question } });
+    const writerName = logs[0]?.writerName;
+    const verdict = {
+      ...decidePause(gcLogVerdict, { monitor: { pauses, question } }),
+      ...(writerName && { writerName }),
+    };
     if (others.length === 0) return verdict;
     const verdictText = logs.length > 0 ? t('{0} ({1})', verdict.words, namesOf(logs)) : verdict.words;
     const otherProcesses = await otherProcessText(others, question, budget, control);

@@ -88,7 +88,7 @@ export const clientEvidence = (
     uri: event.uri,
     line: event.line,
     title,
-    quote: { text: event.text, instant: event.at, ...(client && { node: client.name }) },
+    quote: { text: event.text, instant: event.at, ...(client && { node: client.id }) },
   };
 
 /** The line on which the client first noticed the disruption. */

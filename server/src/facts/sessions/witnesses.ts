@@ -94,7 +94,7 @@ export function isSharedByHosts(disruption: Disruption, cluster: Cluster): boole
 const witnessesIn = cached((cluster: Cluster) =>
   clientsOf(cluster)
     .filter(canWitness)
-    .sort((a, b) => compareNames(a.name, b.name)),
+    .sort((a, b) => compareNames(a.id, b.id)),
 );
 
 const momentOf = ({ at }: { readonly at: number }): Span => ({ from: at, to: at });

@@ -79,7 +79,10 @@ function correlationPage(
   ];
   if (!listsLogs) return { title, blocks: headerBlocks };
   const shownServers = new Set<string>();
-  const pauses = gc.map(({ node, logs, words }) => [node ?? style.nameOf(logs[0] ?? ''), words]);
+  const pauses = gc.map(({ node, writerName = node, logs, words }) => [
+    writerName ?? style.nameOf(logs[0] ?? ''),
+    words,
+  ]);
   const blocks = [
     ...headerBlocks,
     ...(pauses.length === 0

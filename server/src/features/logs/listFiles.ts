@@ -12,7 +12,7 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { timeDoubts } from '../../workspace/clocks/timeDoubts.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
-import { originLabel, originOf } from '../../workspace/origin.ts';
+import { processName, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { hasDates } from '../merge/sources.ts';
 import { listUnreadFiles } from './unread.ts';
@@ -37,7 +37,7 @@ export async function listFiles(
     signal?.throwIfAborted();
     add(dated.log.uri, await describeTimes(dated));
     const origin = isFromOtherProgram(dated.log) ? originOf(dated.log.uri, snapshot) : undefined;
-    if (origin?.host) add(dated.log.uri, { origin: originLabel(origin) });
+    if (origin?.host) add(dated.log.uri, { origin: processName(origin) });
   });
   for (const { uri } of [...ensemble.roster.files, ...ensemble.roster.attachments])
     if (!files.has(uri)) add(uri, { use: 'evidence' });

@@ -203,12 +203,16 @@ export function asWrittenNotes({ searchedAsWritten }: RecordFilter, { nameOf }: 
     : [t('Too large to search the text as shown, so only the original lines were searched: {0}.', names)];
 }
 
-/** A row has `program: ` or `sudo user: ` next to its message, and the log does not. This keeps the longest part. */
+/**
+ * A row has `program: ` or `sudo user: ` next to its message, and the log does not. This keeps the longest part.
+ * The rows of Ansible and Puppet differ more, so their lines always pass.
+ */
 const withoutRowPrefix = ({ source, flags }: RegExp): RegExp =>
   new RegExp(
     source
       .split('|')
       .map((text) => longestMatch(text.replaceAll(/: |(?<=sudo) /gi, '\n'), /.+/g))
+      .concat('Invoked with ', String.raw`/Stage\[`)
       .join('|'),
     flags,
   );
@@ -218,16 +222,22 @@ const ROW_SYNTAX = /(?<!\[)\^|\\[|()]/;
 
 /** Whether a search may match a row of a quoted log but not its lines, as the name of a client does. */
 function isOnlyInRows(patterns: readonly TextPattern[], { mark }: TextMatcher, snapshot: Snapshot): boolean {
-  const clients = snapshot.knownEnsembles.flatMap((part) => part.ensembleIfBuilt?.clients ?? []);
-  if (mark) return clients.some(({ name }) => mark.test(name));
-  return patterns.some(
-    ({ text }) => ROW_SYNTAX.test(text) || clients.some(({ name }) => text.includes(name)),
-  );
+  const names = snapshot.knownEnsembles
+    .flatMap((part) => part.ensembleIfBuilt?.clients ?? [])
+    .flatMap(({ id, name }) => [id, name]);
+  if (mark) return names.some((name) => mark.test(name));
+  return patterns.some(({ text }) => ROW_SYNTAX.test(text) || names.some((name) => text.includes(name)));
 }
 
 /** A pattern is tried on the lines of a record, and on its row. */
-const searchedText = (source: MergeSource, item: RecordLines): string =>
-  `${plainText(item.lines.join('\n'))}\n${rowText(source, item)}`;
+function searchedText(source: MergeSource, item: RecordLines): string {
+  const row = rowText(source, item);
+  const text = `${plainText(item.lines.join('\n'))}\n${row}`;
+  return MAY_HAVE_CHANGED.test(row) ? `${text}\n${rowText(source, item, true)}` : text;
+}
+
+/** A row that names a client or shows an action. Stored filters may have its former text. */
+const MAY_HAVE_CHANGED = /0x[\da-f]{12,16} \(|\b(?:sudo \S{1,80}|cron|systemd|Ansible|Puppet): /;
 
 const WORD = /[a-z]+/gi;
 const WORDS = /[a-z]+(?: [a-z]+)*/gi;

@@ -1,7 +1,7 @@
 import { messageLine } from '../../facts/routine/template.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { plainText } from '../../log/copiedText.ts';
-import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { bareMessage, shortMessage } from '../../facts/routine/shortMessage.ts';
 import { hostPrefix } from '../../log/syslogHeader.ts';
 import { asciiPunctuation } from '../../protocol/asciiPunctuation.ts';
 import type { MergeSource } from './sources.ts';
@@ -19,23 +19,25 @@ const EXCEPTION_LINE =
 export const namesException = (line: string): boolean => EXCEPTION_LINE.test(line);
 
 /** Shortens a message of another program. Its host stays, unless the row names that already. */
-export function withoutPrefixes({ log, host }: MergeSource, message: string): string {
+export function withoutPrefixes({ log, host }: MergeSource, message: string, shorten = shortMessage): string {
   if (!isFromOtherProgram(log)) return message;
-  if (host !== undefined && message.startsWith(`${host} `))
-    return shortMessage(message.slice(host.length + 1));
-  return hostPrefix(message) + shortMessage(message);
+  if (host !== undefined && message.startsWith(`${host} `)) return shorten(message.slice(host.length + 1));
+  return hostPrefix(message) + shorten(message);
 }
 
-/** Returns a record as All Logs shows it: the message first, and then its exception. */
-export function rowText(source: MergeSource, { record, lines, chain }: TracedRecord): string {
+/**
+ * Returns a record as All Logs shows it: the message first, and then its exception. Stored filters may have
+ * the `former` text, with a client's id and a whole action.
+ */
+export function rowText(source: MergeSource, { record, lines, chain }: TracedRecord, former = false): string {
   const { log, addresses } = source;
-  let text = withoutPrefixes(source, plainText(messageLine(record)));
+  let text = withoutPrefixes(source, plainText(messageLine(record)), former ? bareMessage : shortMessage);
   if (log.dialect.connections?.segment) text = text.replace(PACKET, '$2 | $1');
   const exception = lines.length > 1 && !record.fields['exception'] && lines.slice(1).find(namesException);
   if (exception && !text.includes(exception)) text += ` | ${exception}`;
   text = text.replace(EXCEPTION, ' | $2 ($1)');
   if (chain) text += plainText(` | ${chain.join(' | ')}`);
-  return shownText(addresses?.withClientNames(text) ?? text);
+  return shownText(addresses?.withClientNames(text, former ? 'id' : 'name') ?? text);
 }
 
 /** Shortens a text to the length of a row. */

@@ -17,7 +17,7 @@ import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import { type Copies, copiesAmong, distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { syslogHostOf } from '../../workspace/nodes/syslogHost.ts';
-import { originOf } from '../../workspace/origin.ts';
+import { originOf, processName } from '../../workspace/origin.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -161,6 +161,7 @@ export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: 
     const programs = dated.program
       ? withCopies(dated.log, snapshot).map(({ uri }) => originOf(uri, snapshot).program)
       : [];
+    const client = clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients);
     const hosts = [
       dated.node,
       ...(myid === undefined ? [] : [t('server {0}', myid)]),
@@ -174,7 +175,11 @@ export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: 
       ...programs.flatMap((program) => hosts.map((host) => host && program && `${host} ${program}`)),
       ...foldersOf(dated, snapshot),
       folderLabel(dated, snapshot),
-      clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients)?.name,
+      ...programs.flatMap((program) =>
+        hosts.map((host) => host && processName({ host, ...(program && { program }) })),
+      ),
+      client?.id,
+      client?.name,
       ...gcAliasesOf(dated, snapshot),
     ].some((known) => known?.toLowerCase() === name.toLowerCase());
   });

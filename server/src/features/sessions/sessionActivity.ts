@@ -4,7 +4,7 @@ import { znodesOfSession } from '../../facts/znodes/sessionZnodes.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import { only } from '../../log/listsBy.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
-import { originLabel, originOf } from '../../workspace/origin.ts';
+import { processName, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /** The maximum size of the other programs' logs that are searched for an id. */
@@ -38,7 +38,7 @@ async function programThatNames(id: string, snapshot: Snapshot): Promise<string 
   const names = new Set<string>();
   for (const log of logs)
     await searchLog(log, [Buffer.from(id)], (lines) => {
-      if (lines.length > 0) names.add(originLabel(originOf(log.uri, snapshot)));
+      if (lines.length > 0) names.add(processName(originOf(log.uri, snapshot)));
     });
   return only([...names]);
 }

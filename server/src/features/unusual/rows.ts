@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { formatNameList, formatServerList } from '../../facts/names.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
+import { isFromOtherProgram } from '../../files/logFile.ts';
 import { only } from '../../log/listsBy.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
@@ -9,7 +10,7 @@ import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { clientOfLog } from '../../workspace/clients/clientLog.ts';
-import { originLabel } from '../../workspace/origin.ts';
+import { isOnlyServerId, processName } from '../../workspace/processName.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { serverOf } from '../merge/sources.ts';
@@ -20,7 +21,7 @@ import { shortText } from './unusualBlocks.ts';
 
 const MAX_TEXT_LENGTH = 400;
 const MAX_NAMED_SERVERS = 5;
-const MAX_NAMED_HOSTS = 2;
+const MAX_NAMED_HOSTS = 3;
 const MAX_LINES = 3;
 
 /** Reads the lines of an event, and words it. */
@@ -64,7 +65,9 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
 /** Words a warning from an excerpt, which has nothing to be compared with. */
 export function rowOfQuote(line: IncidentLine, snapshot: Snapshot): UnusualRow {
   const { node, myid, uri, instant, text } = line;
-  const source = node === undefined ? snapshot.nameOf(uri) : formatServerList([{ node, myid }]);
+  const client = snapshot.ensembleIfBuilt?.clients?.find(({ id }) => id === node);
+  const source =
+    node === undefined ? snapshot.nameOf(uri) : (client?.name ?? formatServerList([{ node, myid }]));
   const label = t('quoted');
   const words = `${source} · ${label} · ${quoteLog(text)}`;
   return {
@@ -124,7 +127,7 @@ function labelOf({ kind, number }: SharedObservation, text: string, masksSecrets
   return kind === 'new' ? t('new') : t('rare');
 }
 
-/** Names the servers on whose hosts something was logged, and other logs by their host and program. */
+/** Names ZooKeeper's logs after their servers, a host's own after that host, and others after their process. */
 function sourceOf(all: readonly LocatedObservation[], snapshot: Snapshot): string {
   const logs = all.map(({ citations }) => citations[0].dated);
   // Every server has each transaction, whichever copy was collected.
@@ -143,11 +146,14 @@ function sourceOf(all: readonly LocatedObservation[], snapshot: Snapshot): strin
   const others = all.flatMap(({ origin, citations: [{ dated }] }) => {
     const client = clientOfLog(dated.log.uri, snapshot.ensembleIfBuilt?.clients);
     if (client) return client.name;
-    const isOfServer = serverOf(dated, snapshot) && (origin.program ?? 'zookeeper') === 'zookeeper';
-    return isOfServer ? [] : originLabel(origin) || nameOf(dated.log);
+    const isOfHost = origin.program === undefined && isFromOtherProgram(dated.log) && origin.host !== '';
+    const isOfServer = isOfHost
+      ? isOnlyServerId(processName(origin))
+      : (origin.program ?? 'zookeeper') === 'zookeeper';
+    return isOfServer && serverOf(dated, snapshot) ? [] : processName(origin) || nameOf(dated.log);
   });
   const names = [...(others.length < all.length ? [serverList] : []), ...new Set(others)];
-  const hosts = [...new Set(all.map(({ origin }) => origin.host))].sort();
+  const hosts = [...new Set(all.map(({ origin }) => origin.statedHost ?? origin.host))].sort();
   if (names.length === 1 || hosts.includes('')) return only(names) ?? t('{0} logs', logs.length);
   return hosts.length > MAX_NAMED_HOSTS ? t('{0} hosts', hosts.length) : formatNameList(hosts);
 }

@@ -7,8 +7,10 @@ import type { ClientEvent, ClientSession } from './clientSessions.ts';
 
 /** A process that is a ZooKeeper client. `log` is the newest part of its main log. */
 export interface ClientLog extends DatedLog {
-  /** Its host and program, such as `db1 patroni`, or its own folder: `broker-1`. */
+  /** For the user: `Patroni on db1`, or its own folder: `broker-1`. */
   readonly name: string;
+  /** The same in no language, for `node` fields and for input: `db1 patroni`. */
+  readonly id: string;
   /** The names of its single logs, which filters accept too. */
   readonly aliases: readonly string[];
   readonly host: string | undefined;

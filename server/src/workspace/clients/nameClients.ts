@@ -2,21 +2,31 @@ import { basename } from 'node:path';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
-import { isGenericProgram, type Origin, originLabel } from '../../grouping/origins.ts';
+import { isGenericProgram, type Origin, originId } from '../../grouping/origins.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import { programAmong } from '../../zookeeper/programs/index.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 import { stemOf } from '../origin.ts';
+import { processName } from '../processName.ts';
 import type { ClientLog } from './clientLog.ts';
 import type { ApplicationFiles } from './findApplications.ts';
 import { logOf, type ProcessFiles } from './findProcesses.ts';
 
-export type NamedProcess = ProcessFiles & Pick<ClientLog, 'name' | 'aliases' | 'host' | 'ownUris'>;
+export type NamedProcess = ProcessFiles & Pick<ClientLog, 'id' | 'name' | 'aliases' | 'host' | 'ownUris'>;
+
+interface Choices {
+  readonly host?: string;
+  /** The ids that it may get, the best first. */
+  readonly names: readonly string[];
+  /** What those of them stand for that have a program. */
+  readonly origins?: readonly Origin[];
+}
 
 /** The end of a start script's name, which a syslog has in place of the program's. */
 const SCRIPT_SUFFIX = /(?<=.)(?:-server)?(?:-start|-daemon)?\.sh$/;
 
 /**
- * Names each process by its host and program: `db1 patroni`. Clients that would share a name get their file's
+ * Names each process by its program and host: `Patroni on db1`. Clients that would share a name get their file's
  * name, or else its path. Without a known host, a client keeps the name of its main log.
  */
 export function nameClients(
@@ -30,7 +40,7 @@ export function nameClients(
     (byShortName.get(shortHost(host)) ?? []).every((other) => other === host || other === shortHost(host))
       ? shortHost(host)
       : host;
-  const choicesOf = (process: ProcessFiles): { host?: string; names: string[] } => {
+  const choicesOf = (process: ProcessFiles): Choices => {
     const { sources } = process;
     const main = sources[0] as ApplicationFiles;
     const [{ name, parts }, log] = [main, logOf(main)];
@@ -53,12 +63,13 @@ export function nameClients(
         : isAlone && name.startsWith(`${origin.host}/`) && sources.length > 1);
     if (!isNamedByFolder && name === `${origin.host}/${program}` && isGenericProgram(program))
       return { host, names: [name, nameOf(log.uri)] };
-    const label = originLabel({
+    const ofProgram = {
       ...(program !== tag && origin),
       host,
       ...(program && { program: program.replace(SCRIPT_SUFFIX, '') }),
-    });
-    return { host, names: [isNamedByFolder ? host : label, `${host} ${stemOf(log)}`, nameOf(log.uri)] };
+    };
+    const candidates = [isNamedByFolder ? { host } : ofProgram, { host, program: stemOf(log) }];
+    return { host, names: [...candidates.map(originId), nameOf(log.uri)], origins: candidates };
   };
   const aliasesOf = (log: LogFile): string[] => {
     const origin = origins.get(log.uri) ?? { host: '' };
@@ -67,7 +78,7 @@ export function nameClients(
       nameOf(log.uri),
       inFolder,
       `${origin.host} ${stemOf(log)}`,
-      ...(origin.program ? [originLabel(origin)] : []),
+      ...(origin.program ? [originId(origin)] : []),
     ];
   };
   const isShared = (log: LogFile): boolean => {
@@ -80,13 +91,32 @@ export function nameClients(
     (name) => name,
   );
   const byFileName = listsBy(choices, ({ names }) => names[1]);
-  return choices.map(({ process, host, names }) => ({
+  const chosen = choices.map(({ process, host, names, origins: candidates }) => {
+    // Of `store/store.log` and `store/backup.log`, the first keeps the program's name.
+    const at = names.findIndex(
+      (name) => only(uses.get(name)) ?? only(byFileName.get(name))?.process === process,
+    );
+    const id = names[at] ?? (process.sources[0] as ApplicationFiles).name;
+    const origin = candidates?.[at];
+    const known = origin?.program && knownProgramOf(process);
+    const spelled = origin ? processName(origin) : id;
+    return {
+      process,
+      host,
+      id,
+      options: [known ? processName({ ...origin, program: known }) : spelled, spelled],
+    };
+  });
+  const nameUses = listsBy(
+    chosen.flatMap(({ options }) => [...new Set(options)]),
+    (name) => name,
+  );
+  return chosen.map(({ process, host, id, options }) => ({
     ...process,
     host,
-    // Of `store/store.log` and `store/backup.log`, the first keeps the program's name.
-    name:
-      names.find((name) => only(uses.get(name)) ?? only(byFileName.get(name))?.process === process) ??
-      (process.sources[0] as ApplicationFiles).name,
+    id,
+    // A master and a region server on one host must not both be `HBase on db1`.
+    name: options.find((name) => only(nameUses.get(name))) ?? id,
     aliases: [
       ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
     ],
@@ -94,6 +124,18 @@ export function nameClients(
       .filter((log) => !isShared(log))
       .map(({ uri }) => uri),
   }));
+}
+
+/** Names the program that a process's lines show. */
+function knownProgramOf({ sources }: ProcessFiles): string | undefined {
+  const parts = sources.flatMap((source) => source.parts);
+  const isJvm = parts.some(({ lines }) =>
+    lines.some(({ library }) => library === 'Java' || library === 'Curator'),
+  );
+  return programAmong(
+    parts.flatMap(({ programs = [] }) => programs),
+    isJvm,
+  )?.name;
 }
 
 const filesOf = ({ sources, otherLogs }: ProcessFiles): LogFile[] => [

@@ -18,6 +18,8 @@ export interface DatedLog {
   readonly node: string | undefined;
   /** Present for the log of one other program. */
   readonly program?: string | undefined;
+  /** For a log of another program, or of a host that has a name: `Kafka on kafka2`, or `kafka2`. */
+  readonly writerName?: string;
   /** The name from its nearest folder, if `node` is another. Filters may use either. */
   readonly folderName?: string | undefined;
 }

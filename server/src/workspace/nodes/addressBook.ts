@@ -14,12 +14,12 @@ export class AddressBook {
   /** Servers by `host:port`, and by host alone. */
   readonly #endpoints = new Map<string, Set<number>>();
   readonly #hosts = new Map<string, Set<number>>();
-  readonly #clients: ReadonlyMap<string, string>;
+  readonly #clients: ReadonlyMap<string, ClientNames>;
 
   /** `clients` has the names of applications by session id, as ZooKeeper prints it: `0x2001776d0d90000`. */
   constructor(
     { nodes, factsByLog }: Pick<Roster, 'nodes' | 'factsByLog'>,
-    clients: ReadonlyMap<string, string> = new Map(),
+    clients: ReadonlyMap<string, ClientNames> = new Map(),
   ) {
     this.#clients = clients;
     for (const { myid, addresses, facts } of nodes) {
@@ -60,14 +60,14 @@ export class AddressBook {
 
   /** Returns the name of the application whose log has this session. */
   clientOf(session: string): string | undefined {
-    return this.#clients.get(session);
+    return this.#clients.get(session)?.name;
   }
 
   /** Inserts the names of clients after their session ids in a text: `0x2001776d0d90000 (broker-1)`. */
-  withClientNames(text: string): string {
+  withClientNames(text: string, form: keyof ClientNames = 'name'): string {
     if (this.#clients.size === 0) return text;
     return text.replace(SESSION_ID, (id: string, start: number) => {
-      const name = this.#clients.get(id);
+      const name = this.#clients.get(id)?.[form];
       return name === undefined || text.startsWith(` (${name})`, start + id.length) ? id : `${id} (${name})`;
     });
   }
@@ -94,6 +94,8 @@ export class AddressBook {
     return this.withClientNames(named + text.slice(from));
   }
 }
+
+type ClientNames = Readonly<Record<'id' | 'name', string>>;
 
 const SESSION_ID = /\b0x[0-9a-f]{12,16}\b/g;
 

@@ -1,5 +1,6 @@
 import { basename, dirname } from 'node:path';
 import type { LogFile } from '../../files/logFile.ts';
+import { fileOf } from '../../files/partAt.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 
 /**
@@ -35,7 +36,7 @@ export function byRotation<T>(set: readonly T[], logOf: (item: T) => LogFile): T
 }
 
 /** A log's name without its folder. */
-export const nameOf = ({ path, uri }: LogFile): string => basename(path ?? uri);
+export const nameOf = ({ path, uri }: LogFile): string => basename(path ?? fileOf(uri));
 
 /**
  * Counts the rotations between two files of one log: 1 for `zookeeper.log.1` and `zookeeper.log`, and for the

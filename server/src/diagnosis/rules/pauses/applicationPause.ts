@@ -42,7 +42,7 @@ function findPauses(client: ClientLog): ProblemFinding[] {
     uri,
     line,
     title,
-    quote: { text, node: name, instant: at },
+    quote: { text, node: client.id, instant: at },
   });
   const from = shift(first.at, -(first.ms ?? 0));
   const timeout = events.find(

@@ -60,7 +60,7 @@ export const clientGc: Rule = {
           line,
           role: 'cause' as const,
           title: t('the client paused {0} for GC', formatDuration(to - from)),
-          quote: { text, instant: at, node: client.name },
+          quote: { text, instant: at, node: client.id },
         })),
         lossEvidence(disruption),
         expiryEvidence(disruption),
