@@ -3,10 +3,9 @@ import { describe, it } from 'node:test';
 import { children, type IncidentBranch, timeFormatOf } from '../../client/src/views/incidents/branches.ts';
 import {
   changeLabel,
+  findingLabel,
   headingText,
-  incidentLabel,
   periodText,
-  startText,
   statusText,
 } from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
@@ -83,9 +82,10 @@ function rowsOf(incidentsAnswer: IncidentsAnswer, branch?: IncidentBranch, inden
 function labelOf(row: IncidentBranch): string {
   switch (row.kind) {
     case 'incident':
-      return `${incidentLabel(row.incident, row.number)} | ${startText(row.incident.from, row.timeFormat)}`;
+      return `${findingLabel(row)} #${row.number}`;
+    case 'problem':
     case 'recurrence':
-      return row.recurrence.title;
+      return findingLabel(row);
     case 'change':
       return changeLabel(row.change);
     default:
@@ -96,7 +96,7 @@ function labelOf(row: IncidentBranch): string {
 describe('the rows of the Incidents view', () => {
   it('begin with a single incident, without its evidence, and end with the tools and the files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
-      '#1 Full GC 12.9 s · server 8 | 14:17:38',
+      '14:17:38 Full GC 12.9 s · server 8 #1',
       'reading',
       'allLogs',
       'timeline',
@@ -145,10 +145,10 @@ describe('the rows of the Incidents view', () => {
       children(undefined, { ...answer, incidents, recurrences: [recurrence], summary: [entry] })
         .slice(1, -4)
         .map(labelOf);
-    assert.deepEqual(groupsOf(series), [series.words]);
+    assert.deepEqual(groupsOf(series), [`14:17:38 ${series.words}`]);
     assert.deepEqual(groupsOf({ ...series, incidents: [0, 2, 3] }), [
-      recurrence.title,
-      '#2 Full GC 12.9 s · server 8 | 14:18:38',
+      `14:17:38 ${recurrence.title}`,
+      '14:18:38 Full GC 12.9 s · server 8 #2',
     ]);
     assert.deepEqual(
       rowsOf({
@@ -161,11 +161,11 @@ describe('the rows of the Incidents view', () => {
       }),
       [
         'summary',
-        'Full GC · server 8 · 3×',
-        '  #1 Full GC 12.9 s · server 8 | 14:17:38',
-        '  #3 Full GC 12.9 s · server 8 | 14:19:38',
-        '  #4 Full GC 12.9 s · server 8 | 14:20:38',
-        '#2 Full GC 12.9 s · server 8 | 14:18:38',
+        '14:17:38 Full GC · server 8 · 3×',
+        '  14:17:38 Full GC 12.9 s · server 8 #1',
+        '  14:19:38 Full GC 12.9 s · server 8 #3',
+        '  14:20:38 Full GC 12.9 s · server 8 #4',
+        '14:18:38 Full GC 12.9 s · server 8 #2',
         'Heap doubled: did not end it',
         'restart',
         'allLogs',
@@ -174,6 +174,32 @@ describe('the rows of the Incidents view', () => {
         'files',
       ],
     );
+  });
+
+  it('list incidents and problems in time order, each at the occurrence that it describes', () => {
+    const problem = (title: string, more: Partial<Problem>): Problem =>
+      ({ title, from: at('14:01:00'), ...more }) as Problem;
+    const problems = [
+      problem('Pasted', { undated: true }),
+      problem('Client GC', { occurrenceFrom: at('14:30:00') }),
+      problem('Quota exceeded', {}),
+    ];
+    assert.deepEqual(rowsOf({ ...answer, problems }).slice(1, 5), [
+      '14:01:00 Quota exceeded',
+      '14:17:38 Full GC 12.9 s · server 8 #1',
+      '14:30:00 Client GC',
+      'Pasted',
+    ]);
+  });
+
+  it('say that writes stopped, unless an election ended that at once or it is not proven', () => {
+    const labelWith = (atLeastMs: number): string | undefined =>
+      rowsOf({
+        ...answer,
+        incidents: [{ ...pause, noWritesMs: 9_000, noWrites: { atLeastMs, atMostMs: 9_000 } }],
+      })[0];
+    assert.equal(labelWith(9_000), '14:17:38 No writes · Full GC 12.9 s · server 8 #1');
+    assert.equal(labelWith(300), '14:17:38 Full GC 12.9 s · server 8 #1');
   });
 
   it('have one row for all omissions, and the other notes with the files', () => {
@@ -217,16 +243,16 @@ describe('the rows of the Incidents view', () => {
 
   it('show the date if incidents span several days', () => {
     const later = { ...pause, from: pause.from + 86_400_000 };
-    const rows = rowsOf({ ...answer, incidents: [pause, later] }).filter((row) => row.startsWith('#'));
+    const rows = rowsOf({ ...answer, incidents: [pause, later] }).filter((row) => row.includes('#'));
     assert.deepEqual(rows, [
-      '#1 Full GC 12.9 s · server 8 | 10-25 14:17:38',
-      '#2 Full GC 12.9 s · server 8 | 10-26 14:17:38',
+      '10-25 14:17 Full GC 12.9 s · server 8 #1',
+      '10-26 14:17 Full GC 12.9 s · server 8 #2',
     ]);
   });
 
   it('show the date if the logs span several days', () => {
     const span = { from: pause.from - 86_400_000, to: pause.to };
-    assert.equal(rowsOf({ ...answer, span })[0], '#1 Full GC 12.9 s · server 8 | 10-25 14:17:38');
+    assert.equal(rowsOf({ ...answer, span })[0], '10-25 14:17 Full GC 12.9 s · server 8 #1');
   });
 
   it('give no duration if the end is unknown', () => {

@@ -28,6 +28,16 @@ describe('the summary page', () => {
     );
   });
 
+  it('begins a long answer with a sentence, also if that finding gets no advice there', async () => {
+    const answer = await diagnose(logsWith([...[400, 1_100].map(dropsOut), ...RESTART], 3_600));
+    const stop = answer.summary.find(({ incidents }) => incidents.includes(2)) ?? assert.fail();
+    const long = { ...answer, incidents: [...answer.incidents, ...answer.incidents], summary: [stop] };
+    const [, first] = summaryPage(long, 'UTC', outputStyleFor('UTC', String)).blocks;
+    const [row] = first && 'overview' in first ? first.overview : [];
+    assert.match(`${row?.title} ${row?.text}`, /Server \d (?:was|stopped|restarted)/);
+    assert.deepEqual(row?.fields, []);
+  });
+
   it('names a change that did not help below the recurrence', async () =>
     assert.match(
       await pageFor([400, 800, 1_200, 1_600, 2_100, 2_400, 2_700, 3_000, 3_300].map(dropsOut)),

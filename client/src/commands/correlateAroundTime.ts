@@ -1,42 +1,44 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { invalidTimeText, offsetText, parseEnteredSpan, requests, type LogTimeZone } from '#protocol';
+import {
+  invalidTimeText,
+  offsetText,
+  parseEnteredSpan,
+  requests,
+  type DefaultZone,
+  type TypedTime,
+  zoneLabel,
+} from '#protocol';
+import { activeFile, sendOpenTabs } from '../connection/openTabs.ts';
+import { locationInLog } from '../documents/slices.ts';
 import type { Services } from '../services.ts';
 import { chooseDay } from './chooseDay.ts';
 import { correlateAndPick } from './correlate.ts';
 
 /** Runs "Correlate Around a Time…", for a time from a ticket, a colleague or a packet. */
 export async function correlateAroundTime(services: Services): Promise<void> {
-  const typed = await askForTime(services);
-  const time = typed && (await chooseDay(services, { time: typed }, t('Correlate Around a Time')));
-  if (time) await correlateAndPick(services, { time }, undefined);
+  const file = activeFile();
+  const place = file ? { beside: locationInLog(file, 0).uri.toString() } : {};
+  const typed = await askForTime(services, place);
+  const time = typed && (await chooseDay(services, { ...place, time: typed }, t('Correlate Around a Time')));
+  if (time) await correlateAndPick(services, { ...place, time }, undefined);
 }
 
-/**
- * Asks for a time. Once the language server has reported the logs' time zone, the prompt names it as the
- * default.
- */
-async function askForTime({ server, incidents }: Services): Promise<string | undefined> {
+/** Asks for a time. The prompt names the default time zone once the language server has reported it. */
+async function askForTime(
+  { server, incidents }: Services,
+  place: Pick<TypedTime, 'beside'>,
+): Promise<string | undefined> {
   const box = vscode.window.createInputBox();
   box.title = t('Correlate Around a Time');
-  const { zoneOffsetMinutes } = incidents.answer ?? {};
-  box.prompt =
-    zoneOffsetMinutes === undefined
-      ? t('Enter a time.')
-      : t(
-          'Enter a time. The default time zone is {0}, as in the Incidents view.',
-          offsetText(zoneOffsetMinutes),
-        );
+  box.prompt = t('Enter a time.');
   box.placeholder = t('{0} or {1}', '10:32', '2023-10-24 10:32:31.666');
   box.ignoreFocusOut = true;
-  void server
-    .client()
-    .then((client) => client.sendRequest<LogTimeZone | null>(requests.zone, {}))
+  void sendOpenTabs(server)
+    .then(() => server.client())
+    .then((client) => client.sendRequest<DefaultZone | null>(requests.zone, place))
     .then(
-      (answer) => {
-        if (!answer) return;
-        box.prompt = promptForZone(answer);
-      },
+      (zone) => (box.prompt = promptFor(zone, incidents.answer?.zoneOffsetMinutes)),
       () => undefined,
     );
   try {
@@ -54,7 +56,13 @@ async function askForTime({ server, incidents }: Services): Promise<string | und
   }
 }
 
-const promptForZone = ({ name, assumed }: LogTimeZone): string =>
-  assumed
-    ? t('Enter a time. The default time zone is {0}, which is also assumed for the logs.', name)
-    : t('Enter a time. The default time zone is {0}, which all logs use.', name);
+function promptFor(zone: DefaultZone | null, offsetMinutes: number | undefined): string {
+  if (!zone)
+    return offsetMinutes === undefined
+      ? t('Enter a time.')
+      : t('Enter a time. The default time zone is {0}, as in the Incidents view.', offsetText(offsetMinutes));
+  const name = zone.assumed ? t('{0} (assumed)', zoneLabel(zone.name)) : zoneLabel(zone.name);
+  return zone.isOfOpenLog
+    ? t('Enter a time. The default time zone is that of the open log: {0}.', name)
+    : t('Enter a time. The default time zone is {0}.', name);
+}

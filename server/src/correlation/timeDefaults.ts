@@ -36,6 +36,19 @@ export function timeDefaults(snapshot: Snapshot, zone?: ZoneSource): TimeDefault
   };
 }
 
+/** Returns the time zone of an open file, if it is a log with times. Notes have none of their own. */
+export async function zoneOfOpenLog(
+  snapshot: Snapshot,
+  uri: string | undefined,
+): Promise<ZoneSource | undefined> {
+  const dated = uri === undefined ? undefined : await snapshot.datedLog(uri);
+  return dated && !dated.log.quoted && dated.log.dialect.timeBase !== 'none' ? dated.clock.zone : undefined;
+}
+
+/** Takes the time zone from the log that a time was typed beside, and the days from all logs. */
+export const defaultsBeside = async (snapshot: Snapshot, uri: string | undefined): Promise<TimeDefaults> =>
+  timeDefaults(snapshot, await zoneOfOpenLog(snapshot, uri));
+
 /** Takes the time zone and the days from one log. */
 export const defaultsOfLog = (log: Pick<DatedLog, 'log' | 'clock'>): TimeDefaults => ({
   zone: () => Promise.resolve(log.clock.zone),

@@ -44,7 +44,6 @@ import {
   correlateWithPartialResults,
   countLogs,
   explainSession,
-  findCommonZone,
   findSymbols,
   listLogs,
   listNodes,
@@ -59,7 +58,7 @@ import {
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 import { describeLine, listNotes, mergeLogs, readRecordText, writeNote } from './mergeRequests.ts';
 import { shareReporter } from './shareRead.ts';
-import { listDays, withNotesText } from './timeRequests.ts';
+import { findDefaultZone, listDays, withNotesText } from './timeRequests.ts';
 
 /**
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
@@ -109,7 +108,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.owners]: request(listServersOfLogs, null),
   [customRequests.members]: request(addServers, null),
   [customRequests.before]: request(listRowsBefore),
-  [customRequests.zone]: request(findCommonZone, null),
+  [customRequests.zone]: request(findDefaultZone, null),
   [customRequests.days]: request(listDays),
   [customRequests.logs]: request(listLogs),
   [customRequests.ask]: request(answerAssistant),

@@ -11,8 +11,13 @@ export type * from './verdicts.ts';
  * Asks what all logs recorded around a line or a time. `text` is the content of a document that is neither on
  * disk nor synchronised, such as lines pasted into a plain text editor.
  */
-export type CorrelateParams = CorrelateOptions &
-  ({ uri: string; line: number; text?: string } | { time: string });
+export type CorrelateParams = CorrelateOptions & ({ uri: string; line: number; text?: string } | TypedTime);
+
+export interface TypedTime {
+  time: string;
+  /** The file that was open when it was typed. If that is a log, the time is read in its time zone. */
+  beside?: string;
+}
 
 /**
  * Asks for partial results, which are sent as `$/progress` with this token. They hold the `logs` of a long

@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
+import { rowsAndTroubles } from '../../../server/src/features/unusual/unusualBlocks.ts';
 import { PERIOD_BUDGET, TableBuilder, type TemplateTable } from '../../../server/src/log/templates/table.ts';
 import { templateTable } from '../../../server/src/passes/templateTable.ts';
 import { chunksOf, eachRecord } from '../../../server/src/reading/records/eachRecord.ts';
 import { type AskAnswer, requests } from '../../../server/src/protocol/index.ts';
-import type { Unusual } from '../../../server/src/protocol/unusual.ts';
+import type { Unusual, UnusualRow } from '../../../server/src/protocol/unusual.ts';
 import { snapshotIn } from '../merge/support.ts';
 import {
   FIRST_SESSION,
@@ -291,6 +292,23 @@ describe('a log in which every line is different', () => {
     );
     assert.ok(rows.length <= 30);
   });
+});
+
+it('every finding is marked, and very many share the marks between the rows', () => {
+  const marksOf = (count: number): string[] => {
+    const troubles = Array.from({ length: count }, (_, from) => ({
+      from,
+      to: from,
+      title: `F${from}`,
+      nodes: [],
+    }));
+    const rows = [{ instant: 0.5, text: 'row', lines: [] } as unknown as UnusualRow];
+    return rowsAndTroubles({ rows, troubles, omitted: 0, records: 1, notes: [] }).map((entry) =>
+      'lines' in entry ? entry.text : entry.title,
+    );
+  };
+  assert.deepEqual(marksOf(5), ['F0', 'row', 'F1', 'F2', 'F3', 'F4']);
+  assert.deepEqual(marksOf(3_000), ['F0', 'row', 'F1 and 2998 more']);
 });
 
 describe('log-lens unusual', () => {

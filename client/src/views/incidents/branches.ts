@@ -1,6 +1,7 @@
 import {
   type Change,
   dayText,
+  findingsInTimeOrder,
   type Incident,
   type IncidentsAnswer,
   type IncidentsWithUnassigned,
@@ -47,7 +48,7 @@ export type IncidentBranch =
       readonly recurrence: IncidentGroup;
       readonly target: PageTarget;
       readonly first: Incident;
-      readonly last: Incident;
+      readonly incidents: readonly Incident[];
       readonly timeFormat: TimeFormat;
     }
   | { readonly kind: 'change'; readonly change: Change; readonly timeFormat: TimeFormat }
@@ -60,6 +61,8 @@ export type IncidentBranch =
   /** A log whose server is unknown, and the note that says why. */
   | { readonly kind: 'unassigned'; readonly uri: string; readonly note: string }
   | { readonly kind: 'error'; readonly text: string };
+
+export type FindingBranch = Extract<IncidentBranch, { kind: 'incident' | 'problem' | 'recurrence' }>;
 
 /** Returns the children of a row, or the top-level rows. */
 export function children(branch: IncidentBranch | undefined, answer: IncidentsAnswer): IncidentBranch[] {
@@ -87,24 +90,28 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return data;
   const timeFormat = timeFormatOf(answer);
   const groups = groupRows(answer, timeFormat);
+  const places = new Map(findingsInTimeOrder(answer).map((finding, place) => [finding, place]));
+  const placeOf = (row: FindingBranch): number =>
+    places.get(row.kind === 'recurrence' ? row.first : row.kind === 'problem' ? row.problem : row.incident) ??
+    0;
   const recurringIndexes = new Set(groups.flatMap(({ recurrence }) => recurrence.incidents));
   const ensemble = ensembles.length > 1 && ({ showsEnsemble: true } as const);
   const tools = answer.span
     ? ([{ kind: 'allLogs' }, { kind: 'timeline' }, { kind: 'unusual' }] as const)
     : [];
-  const findings: IncidentBranch[] = [
+  const findings = [
     ...groups,
     ...incidents.flatMap((_, index) =>
       recurringIndexes.has(index) ? [] : incidentRow(index, answer, timeFormat),
     ),
-    ...problems.map((problem, index): IncidentBranch => ({
+    ...problems.map((problem, index): FindingBranch => ({
       kind: 'problem',
       problem,
       timeFormat,
       harmsData: answer.summary.some((entry) => entry.problem === index && entry.harm === 'data'),
       ...ensemble,
     })),
-  ];
+  ].sort((a, b) => placeOf(a) - placeOf(b));
   const { unassigned = [], timeNotes = [] } = answer;
   const notes = otherNotes(answer).filter((text) => !unassigned.some(({ note }) => note === text));
   const caveats = notes.filter((text) => !timeNotes.includes(text));
@@ -146,13 +153,14 @@ function groupRows(
     (recurrence) => !recurrence.incidents.some((index) => covered.has(index)),
   );
   return [...entries, ...others].flatMap((group) => {
-    const [first, last] = [incidents[group.incidents[0] ?? -1], incidents[group.incidents.at(-1) ?? -1]];
-    if (!first || !last) return [];
+    const all = group.incidents.flatMap((index) => incidents[index] ?? []);
+    const [first] = all;
+    if (!first) return [];
     const target: PageTarget =
       'example' in group
         ? { is: 'recurrence', began: first.from, ensemble: first.ensemble }
         : { is: 'summary' };
-    return { kind: 'recurrence', recurrence: group, target, first, last, timeFormat };
+    return { kind: 'recurrence', recurrence: group, target, first, incidents: all, timeFormat };
   });
 }
 
@@ -178,7 +186,7 @@ function incidentRow(
   index: number,
   { incidents, ensembles }: IncidentsAnswer,
   timeFormat: TimeFormat,
-): IncidentBranch[] {
+): FindingBranch[] {
   const incident = incidents[index];
   if (!incident) return [];
   return [

@@ -7,7 +7,7 @@ import { WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
 import { createRow, sentenceRow, withAssignCommand, withFilesCommand } from '../rows.ts';
 import type { IncidentBranch } from './branches.ts';
-import { changeLabel, incidentLabel, occurrencesText, periodText, startText } from './labels.ts';
+import { changeLabel, findingLabel, occurrencesText, periodText, startText, withTime } from './labels.ts';
 
 const { Collapsed } = vscode.TreeItemCollapsibleState;
 
@@ -25,12 +25,12 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     case 'timeline':
       return commandRow(t('Timeline'), 'pulse', SHOW_TIMELINE);
     case 'recurrence': {
-      const { recurrence, target, first, last, timeFormat } = branch;
-      const item = createRow(recurrence.title, {
+      const { recurrence, target, first, incidents, timeFormat } = branch;
+      const item = createRow(findingLabel(branch), {
         icon: colouredIcon('arrow-swap', 'list.warningForeground'),
         state: Collapsed,
       });
-      item.description = t('{0} to {1}', startText(first.from, timeFormat), startText(last.from, timeFormat));
+      item.description = t('until {0}', startText((incidents.at(-1) ?? first).from, timeFormat));
       item.tooltip = visibleText(recurrence.words);
       return withPageCommand(item, target);
     }
@@ -46,8 +46,9 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     }
     case 'change': {
       const { instant, words, verdictWords } = branch.change;
-      const item = createRow(changeLabel(branch.change), { icon: CHANGE_ICON });
-      item.description = startText(instant, branch.timeFormat);
+      const item = createRow(withTime(instant, changeLabel(branch.change), branch.timeFormat), {
+        icon: CHANGE_ICON,
+      });
       item.tooltip = [words, verdictWords]
         .filter(Boolean)
         .map((text) => visibleText(text))
@@ -141,15 +142,11 @@ function incidentIcon({ kind, planned, noWritesMs, writesStopped }: Incident): v
   return colouredIcon(ICONS[kind] ?? 'warning', colour);
 }
 
-function incidentItem({
-  incident,
-  number,
-  timeFormat,
-  showsEnsemble,
-}: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
-  const { from, words, ensemble } = incident;
-  const item = createRow(incidentLabel(incident, number), { icon: incidentIcon(incident) });
-  item.description = joinParts(showsEnsemble && ensemble, startText(from, timeFormat));
+function incidentItem(branch: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
+  const { incident, number, timeFormat, showsEnsemble } = branch;
+  const { words, ensemble } = incident;
+  const item = createRow(findingLabel(branch), { icon: incidentIcon(incident) });
+  item.description = joinParts(`#${number}`, showsEnsemble && ensemble);
   item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
   item.contextValue = 'incident';
   return withPageCommand(item, pageTargetOf(incident));
@@ -158,19 +155,11 @@ function incidentItem({
 const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
   visibleText(parts.filter(Boolean).join(' · '));
 
-function problemItem({
-  problem,
-  timeFormat,
-  harmsData,
-  showsEnsemble,
-}: Extract<IncidentBranch, { kind: 'problem' }>): vscode.TreeItem {
-  const { title, words, from, count, ensemble } = problem;
-  const item = createRow(title, { icon: harmsData ? ERROR_ICON : WARNING });
-  item.description = joinParts(
-    showsEnsemble && ensemble,
-    !problem.undated && startText(from, timeFormat),
-    count > 1 && occurrencesText(problem),
-  );
+function problemItem(branch: Extract<IncidentBranch, { kind: 'problem' }>): vscode.TreeItem {
+  const { problem, timeFormat, harmsData, showsEnsemble } = branch;
+  const { words, count, ensemble } = problem;
+  const item = createRow(findingLabel(branch), { icon: harmsData ? ERROR_ICON : WARNING });
+  item.description = joinParts(count > 1 && occurrencesText(problem), showsEnsemble && ensemble);
   item.tooltip = [visibleText(words), problem.undated ? [] : periodText(problem, timeFormat)]
     .flat()
     .join('\n');

@@ -8,9 +8,10 @@ import {
   dayText,
   offsetText,
   serverCountText,
+  timeOfFinding,
 } from '#protocol';
 import { countText, timeText } from '../labels.ts';
-import { type TimeFormat, timeFormatOf } from './branches.ts';
+import { type FindingBranch, type TimeFormat, timeFormatOf } from './branches.ts';
 
 /** Formats `2 incidents · 5 servers · 2023-10-25 14:00 to 15:00 +08:00`. Undefined if nothing was found. */
 export function headingText(answer: IncidentsAnswer): string | undefined {
@@ -82,6 +83,10 @@ export function startText(instant: number, { offsetMinutes, isOneDay }: TimeForm
   return `${day}${timeWithSecondsText(instant, offsetMinutes)}`;
 }
 
+/** Puts the time before a row's text, where a narrow side bar cannot cut it off. A date leaves no room for seconds. */
+export const withTime = (instant: number | undefined, text: string, timeFormat: TimeFormat): string =>
+  instant === undefined ? text : `${startText(instant, timeFormat).slice(0, 'mm-dd hh:mm'.length)} ${text}`;
+
 /** Formats `14:17:38 to 14:17:51 · 13.1 s`, or `14:17:38, end unknown`. */
 export function periodText(
   { from, to, endUnknown }: Pick<Outage, 'from' | 'to' | 'endUnknown'>,
@@ -92,9 +97,20 @@ export function periodText(
   return `${t('{0} to {1}', start, timeWithSecondsText(to, offsetMinutes))} · ${formatSpan(to - from)}`;
 }
 
-/** Formats `#1 Full GC 15.7 s · server 4`, or `#5: 101 sessions expired`. */
-export const incidentLabel = ({ title }: Incident, number: number): string =>
-  `#${number}${/^\d/.test(title) ? ':' : ''} ${title}`;
+/** An election that is over within this time does not count as an outage of writes. */
+const MIN_NO_WRITES_MS = 1_000;
+
+const stoppedWrites = ({ writesStopped, noWrites, noWritesMs }: Incident): boolean =>
+  writesStopped === true || (noWrites?.atLeastMs ?? noWritesMs) >= MIN_NO_WRITES_MS;
+
+/** Formats `14:17:38 Full GC 15.7 s · server 4`, or `13:03:52 No writes · Restart · server 2`. */
+export function findingLabel(row: FindingBranch): string {
+  if (row.kind === 'problem') return withTime(timeOfFinding(row.problem), row.problem.title, row.timeFormat);
+  const [{ title }, incidents] =
+    row.kind === 'incident' ? [row.incident, [row.incident]] : [row.recurrence, row.incidents];
+  const text = incidents.some(stoppedWrites) ? `${t('No writes')} · ${title}` : title;
+  return withTime(incidents[0]?.from, text, row.timeFormat);
+}
 
 /** Formats `Heap doubled: did not end it`. */
 export function changeLabel({ words, title: subject = words, verdict }: Change): string {

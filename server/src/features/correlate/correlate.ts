@@ -2,7 +2,9 @@ import { t } from '@vscode/l10n';
 import type { CorrelationScope, CorrelationStart } from '../../correlation/correlateLogs.ts';
 import { withMembers } from '../../correlation/members.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { resolveTime } from '../../correlation/resolveTime.ts';
 import { startAtLine } from '../../correlation/startAtLine.ts';
+import { defaultsBeside } from '../../correlation/timeDefaults.ts';
 import type { GetEnsemble } from '../../correlation/window/pivotWindow.ts';
 import { isNote, MAX_FILES } from '../../files/discover.ts';
 import { isLog, type LogFile, type Unusable } from '../../files/logFile.ts';
@@ -59,7 +61,8 @@ export async function resolveStart(
   params: CorrelateParams,
   control: TaskControl,
 ): Promise<CorrelationStart> {
-  if ('time' in params) return { time: params.time };
+  if ('time' in params)
+    return { time: await resolveTime(params.time, await defaultsBeside(snapshot, params.beside)) };
   const start = await startAtLine(snapshot, params, control);
   if (start) return start;
   const file = snapshot.findAny(params.uri);

@@ -19,7 +19,6 @@ import { findUnusual } from '../unusual/unusual.ts';
 import {
   elsewhereBlocks,
   relatedRows,
-  rowsAndTroubles,
   unusualScope,
   unusualTable,
   unusualTitle,
@@ -30,6 +29,8 @@ const MAX_FURTHER_ROWS = 500;
 /** How many lines fit on a small screen, and how many characters of log text on each. */
 const SCREEN_LINES = 27;
 const SCREEN_COLUMNS = 85;
+/** The marks of further findings make the page scroll, and take no room from its rows. */
+const MAX_MARKS_ON_SCREEN = 9;
 
 export const linkToUnusual = (about: FindingTarget | undefined, isFurtherBack = false): string => {
   const target: UnusualTarget = {
@@ -117,7 +118,8 @@ export async function unusualOnPage(
 }
 
 /** Estimates how many lines of a table do not fit on the screen. A long text takes two. */
-const excessLines = (unusual: Unusual): number =>
-  rowsAndTroubles(unusual)
-    .map((entry) => ('lines' in entry ? entry.text : ''))
-    .reduce((sum, { length }) => sum + (length > SCREEN_COLUMNS ? 2 : 1), -SCREEN_LINES);
+const excessLines = ({ rows, troubles }: Unusual): number =>
+  rows.reduce(
+    (sum, { text }) => sum + (text.length > SCREEN_COLUMNS ? 2 : 1),
+    Math.min(troubles.length, MAX_MARKS_ON_SCREEN) - SCREEN_LINES,
+  );

@@ -6,8 +6,8 @@ import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { Cell, OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
-/** More troubles than this are not marked between the rows. */
-const MAX_MARKS = 3;
+/** With more troubles than this, those that have no row between them share a mark. */
+const MAX_SEPARATE_MARKS = 30;
 const MAX_TEXT_LENGTH = 200;
 
 export const unusualTitle = ({ troubles }: Pick<Unusual, 'troubles'>): string =>
@@ -30,9 +30,19 @@ export function unusualScope(unusual: Unusual, style: OutputStyle): string {
 export const nothingUnusualText = (): string =>
   t('Nothing unusual was found. What servers log at a start or in an incident is left out.');
 
-/** Returns the rows in time order, with the start of the trouble between them. */
-export const rowsAndTroubles = ({ rows, troubles }: Unusual): (UnusualRow | Trouble)[] =>
-  [...troubles.slice(0, MAX_MARKS), ...rows].sort((a, b) => timeOf(a) - timeOf(b));
+/** Returns the rows in time order, with the start of each trouble between them. */
+export function rowsAndTroubles({ rows, troubles }: Unusual): (UnusualRow | Trouble)[] {
+  const entries = [...troubles, ...rows].sort((a, b) => timeOf(a) - timeOf(b));
+  if (troubles.length <= MAX_SEPARATE_MARKS) return entries;
+  let next = 0;
+  return entries.flatMap((entry, index): (UnusualRow | Trouble)[] => {
+    if ('lines' in entry) return [entry];
+    if (index < next) return [];
+    for (next = index + 1; next < entries.length && 'title' in (entries[next] ?? {});) next++;
+    const others = next - index - 1;
+    return [others > 0 ? { ...entry, title: t('{0} and {1} more', entry.title, others) } : entry];
+  });
+}
 
 const timeOf = (entry: UnusualRow | Trouble): number => ('lines' in entry ? entry.instant : entry.from);
 

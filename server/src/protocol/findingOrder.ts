@@ -1,0 +1,14 @@
+import type { Incident, IncidentsAnswer, Problem } from './incidents.ts';
+
+/** Returns when the occurrence that a finding describes began, or undefined if its lines have no time. */
+export const timeOfFinding = (finding: Incident | Problem): number | undefined =>
+  'kind' in finding ? finding.from : finding.undated ? undefined : (finding.occurrenceFrom ?? finding.from);
+
+/** Lists incidents and problems together, in time order. Those without a time come last. */
+export const findingsInTimeOrder = ({
+  incidents,
+  problems,
+}: Pick<IncidentsAnswer, 'incidents' | 'problems'>): (Incident | Problem)[] =>
+  [...incidents, ...problems].sort(
+    (a, b) => (timeOfFinding(a) ?? Number.MAX_VALUE) - (timeOfFinding(b) ?? Number.MAX_VALUE),
+  );
