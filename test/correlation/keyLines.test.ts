@@ -3,13 +3,8 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { correlationTitle } from '../../client/src/views/labels.ts';
-import {
-  causeLinesOf,
-  logsToVisit,
-  pickLayout,
-  searchRows,
-  shortMessage,
-} from '../../client/src/views/pickLines.ts';
+import { logsToVisit, pickLayout, searchRows, shortMessage } from '../../client/src/views/pickLines.ts';
+import { causeRows } from '../../client/src/views/pickVerdict.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
 import { withWhatHappened } from '../../server/src/features/correlate/whatHappened.ts';
@@ -86,8 +81,8 @@ describe('the key lines (the most important lines) around a read timeout', () =>
   });
 
   it('leave room in the pick for every server, and no line is there twice', async () => {
-    const { lines, foldedLines, servers, logs } = pickLayout(await request);
-    assert.equal(lines.length + servers.length + logs.length, 8);
+    const { lines, foldedLines, servers, quietServers, logs } = pickLayout(await request);
+    assert.ok(lines.length + servers.length - Math.max(0, quietServers.length - 1) + logs.length <= 8);
     assert.ok(lines.map(lineText).includes('−9.2 s  server 4  gc.log:201'));
     assert.deepEqual(
       servers.map(({ name, host }) => `${name} ${host}`),
@@ -283,7 +278,7 @@ describe('correlating from a line that reports a duration', () => {
       ['zk-1/gc.log', 'zk-2/gc.log'],
     );
     assert.deepEqual(
-      causeLinesOf(answer).map(({ title, effect }) => [title, effect]),
+      causeRows(answer).map(({ text, description }) => [text, description]),
       [['JVM pause 0.25 s · zk-1', 'covers 0.25 s of the reported 0.4 s · Young GC (Allocation Failure)']],
     );
   });
@@ -297,13 +292,13 @@ describe('correlating from a line that reports a duration', () => {
   it('does not promote a pause that ended before the duration began', async () => {
     const answer = await correlateFiles({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.500', 450) });
     assert.deepEqual(order(answer), ['zk-2/zookeeper.log', 'zk-1/gc.log']);
-    assert.deepEqual([answer.overlappingPauses, answer.keyLines, causeLinesOf(answer)], [undefined, [], []]);
+    assert.deepEqual([answer.overlappingPauses, answer.keyLines, causeRows(answer)], [undefined, [], []]);
   });
 
   it('does not call a small overlap the cause', async () => {
     const answer = await correlateFiles({ ...logs(FSYNC), 'zk-1/gc.log': pause('10:00:09.800', 60) });
     assert.deepEqual(keyLabels(answer), ['−260 ms  zk-1  gc.log:1']);
-    assert.deepEqual(causeLinesOf(answer), []);
+    assert.deepEqual(causeRows(answer), []);
   });
 
   it('does not report the pause in a JvmPauseMonitor line as overlapping that same line', async () => {

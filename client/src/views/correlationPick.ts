@@ -10,10 +10,9 @@ import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
 import { groupForOtherLogs, holdSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
-import { searchRows } from './pickLines.ts';
+import { FOLDS, initialRow, searchRows } from './pickLines.ts';
 import {
   CORRECT_CLOCK,
-  FOLDS,
   isSelectable,
   latePartOf,
   pageOf,
@@ -97,9 +96,10 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   const late = latePartOf(answer);
   const isSearching = (): boolean => pick.value.trim() !== '';
   const rows = (shown: Correlation): PickRow[] => {
+    const listed = rowsOf(shown, isSearching() ? new Set(Object.values(FOLDS)) : unfolded, late);
     const all = [
-      ...rowsOf(shown, isSearching() ? new Set(Object.values(FOLDS)) : unfolded, late),
-      ...settingRows(shown, services.incidents.answer),
+      ...listed,
+      ...settingRows(shown, listed, services.incidents.answer),
       ...uncomparedRows(shown),
     ];
     const found = isSearching()
@@ -225,29 +225,6 @@ function titleOf(answer: Correlation): string {
   const whole = brief ? t('{0}: {1}', title, visibleText(brief)) : title;
   const length = Math.max(title.length, MAX_TITLE_LENGTH);
   return whole.length > length ? `${whole.slice(0, length)}…` : whole;
-}
-
-/**
- * Returns the row to select first: the cause or first key line, but never the starting line. If that is
- * the cause, and no other log has a notable line, it is the row that leads to the explanation.
- *
- * If only open tabs were searched, the row is in one of them. Until the key lines are known, it is the first
- * row with a remark, such as a pause at that time.
- */
-function initialRow(
-  rows: readonly PickRow[],
-  { pivot, logs, scope, highlights }: Correlation,
-): PickRow | undefined {
-  const otherUris = new Set(logs.map(({ uri }) => uri));
-  const targets = rows.filter(
-    ({ location, uri, isContext }) =>
-      location &&
-      !isContext &&
-      (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
-  );
-  const remarked = highlights ? undefined : targets.find(({ remark }) => remark !== undefined);
-  const explanation = rows.find(({ key, command }) => key === 'incident' && command);
-  return remarked ?? targets.find(({ isQuiet }) => !isQuiet) ?? explanation ?? targets[0];
 }
 
 export const noOtherLogText = (): string => t('No other log found. Open the folder with all logs.');

@@ -7,22 +7,52 @@ import {
   layOutCorrelation,
   type ListedLine,
   type LogRow,
-  writerNames,
+  type ServerRow,
 } from '#protocol';
 import { findCopies } from '../correlation/copies.ts';
+import { type VerdictRow, verdictRows, wrapped } from './pickVerdict.ts';
 
-/** Twelve rows fit in a small window. The state and the two folds take three. */
-const ROOM = 9;
+/** The keys of the rows that open in place. */
+export const FOLDS = { lines: 'more lines', servers: 'quiet servers', logs: 'other logs' };
+
+/** Twelve rows fit in a small window. The two folds take two. */
+const ROOM = 10;
+/** How many characters of a message are in view beside its time, its source and a button. */
+const MESSAGE_WIDTH = 48;
 
 /** Lays out a correlation so that it fits the quick pick. */
-export const pickLayout = (answer: Correlation, isLate = false): CorrelationLayout =>
-  layOutCorrelation(answer, {
-    room:
-      ROOM -
-      causeLinesOf(answer).length -
-      Number(!!(answer.incident ? answer.incident.dataLoss : answer.nearestFinding)),
-    isLate,
-  });
+export function pickLayout(answer: Correlation, isLate = false): CorrelationLayout {
+  const { incident, nearestFinding } = answer;
+  const room = verdictRows(answer).reduce(
+    (left, { rest }) => left - (rest ? 2 : 1),
+    ROOM - Number(!!(incident ? incident.dataLoss : nearestFinding)),
+  );
+  const except = incident?.precededBy?.flatMap(({ lines }) => lines.slice(0, 1)) ?? [];
+  const layout = layOutCorrelation(answer, { room, isLate, except });
+  const isWrapped = !incident && layout.bestUnusual && wrappedMessage(layout.bestUnusual).rest;
+  return isWrapped ? layOutCorrelation(answer, { room: room - 1, isLate, except }) : layout;
+}
+
+/** Splits the message of the row that stands in for a finding. What decides may be at its end. */
+export const wrappedMessage = (line: ListedLine): ReturnType<typeof wrapped> =>
+  wrapped(shortMessage(line), MESSAGE_WIDTH);
+
+/** More quiet servers than this are counted instead of named. */
+const MAX_NAMED_SERVERS = 4;
+
+/** Returns the texts of the row that quiet servers share. */
+export function quietTexts(servers: readonly ServerRow[]): { names: string; status: string } {
+  const [status = '', other] = new Set(
+    servers.map((server) => (server.log?.landing === 'silent' ? t('nothing logged') : server.status)),
+  );
+  return {
+    names:
+      servers.length > MAX_NAMED_SERVERS
+        ? t('{0} servers', servers.length)
+        : servers.map(({ name }) => name).join(t(', ')),
+    status: other ? t('nothing else stands out') : status,
+  };
+}
 
 /**
  * Lists the logs in the order of "Next Correlated Log": every other server, from the one after that of `chosenUri`,
@@ -42,6 +72,7 @@ export function logsToVisit(answer: Correlation, chosenUri?: string): LogRow[] {
 export interface SearchedRow {
   readonly label: string;
   readonly description?: string;
+  readonly detail?: string;
   /** For a log: its server, host and address. */
   readonly names?: readonly string[];
   /** The path of its log in the workspace. */
@@ -55,9 +86,11 @@ export interface SearchedRow {
 export function searchRows<Row extends SearchedRow>(rows: readonly Row[], typed: string): Row[] {
   const words = typed.toLowerCase().trim().split(/\s+/);
   const phrase = words.join(' ');
-  const rankOf = ({ label, description = '', names, path = '' }: Row): number => {
+  const rankOf = ({ label, description = '', detail = '', names, path = '' }: Row): number => {
     const own = names ? [...names, ...path.split(/[\\/]/)].map((name) => name.toLowerCase()) : [];
-    const text = [label.replace(/^\$\(\S+/, ''), description, path, ...own].join('\n').toLowerCase();
+    const text = [label.replace(/^\$\(\S+/, ''), `${description} ${detail}`, path, ...own]
+      .join('\n')
+      .toLowerCase();
     if (own.includes(phrase)) return 0;
     if (names?.some((name) => name.toLowerCase().includes(phrase))) return 1;
     return text.includes(phrase) ? 2 : words.every((word) => text.includes(word)) ? 3 : 4;
@@ -109,34 +142,48 @@ export function shortMessage({
   return `${isUnusual ? brief : brief.charAt(0).toUpperCase() + brief.slice(1)} · ${message}`;
 }
 
-/** A row that names the cause. */
-export interface CauseLine {
+/** What decides which row is selected first. */
+export interface RankedRow {
+  /** Identifies the same row in a later answer. */
   readonly key: string;
-  readonly title: string;
-  readonly effect: string;
-  readonly at: { readonly uri: string; readonly line: number; readonly text?: string } | undefined;
+  readonly uri: string;
+  readonly location: { readonly line: number } | undefined;
+  /** Absent for an ordinary line. */
+  readonly role?: VerdictRow['role'] | 'unusual' | 'best unusual' | 'late unusual' | 'quiet';
+  /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
+  readonly remark?: string | undefined;
+  /** The command that Enter runs on the row's log, instead of opening it. */
+  readonly command?: string;
 }
 
 /**
- * Lists the pause that explains a reported duration, then the incident. If both have the same line, only the
- * incident is listed.
+ * Returns the row to select first: the named action, the cause, or without a finding the best unusual row. Then come
+ * other lines, the row that leads to the explanation, and last the quiet logs. It is never the starting line.
+ *
+ * If only open tabs were searched, the row is in one of them. Until the key lines are known, a row with a remark,
+ * such as a pause at that time, comes before other lines.
  */
-export function causeLinesOf(answer: Correlation): CauseLine[] {
-  const { incident, overlappingPauses = [] } = answer;
-  const cause = incident?.cause.at;
-  const isCauseLine = ({ uri, line }: { uri: string; line: number }): boolean =>
-    uri === cause?.uri && line === cause.line;
-  const pauses = overlappingPauses
-    .filter((pause) => pause.isCause && !isCauseLine(pause))
-    .map((pause) => ({
-      key: 'pause',
-      title: [t('JVM pause {0}', formatSpan(pause.to - pause.from)), writerNames(answer)(answer.pivot)]
-        .filter(Boolean)
-        .join(' · '),
-      effect: `${pause.words} · ${pause.text}`,
-      at: pause,
-    }));
-  if (!incident) return pauses;
-  const { title, effect, lines } = incident;
-  return [...pauses, { key: 'incident', title, effect, at: lines.find(isCauseLine) ?? cause ?? lines[0] }];
+export function initialRow<Row extends RankedRow>(
+  rows: readonly Row[],
+  { pivot, logs, scope, highlights }: Correlation,
+): Row | undefined {
+  const otherUris = new Set(logs.map(({ uri }) => uri));
+  const targets = rows.filter(
+    ({ location, uri }) =>
+      location &&
+      (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
+  );
+  const withRole = (role: RankedRow['role']): Row | undefined => targets.find((row) => row.role === role);
+  return (
+    withRole('action') ??
+    withRole('cause') ??
+    withRole('best unusual') ??
+    (highlights ? undefined : targets.find(({ remark }) => remark !== undefined)) ??
+    withRole(undefined) ??
+    rows.find(({ key, command }) => key === 'incident' && command) ??
+    withRole('late unusual') ??
+    withRole('unusual') ??
+    withRole('quiet') ??
+    rows.find(({ key }) => key === FOLDS.servers)
+  );
 }

@@ -23,33 +23,26 @@ import { gcTextFor } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
 import { loggedLevel } from './loggedLevel.ts';
 import {
-  type CauseLine,
-  causeLinesOf,
   distanceText,
+  FOLDS,
   pickLayout,
+  quietTexts,
+  type RankedRow,
   type SearchedRow,
   shortMessage,
+  wrappedMessage,
 } from './pickLines.ts';
+import { type VerdictRow, verdictRows } from './pickVerdict.ts';
 
 /** A row of the quick pick of "Correlate Around This Line". */
 export type PickRow = vscode.QuickPickItem &
-  SearchedRow & {
-    /** Identifies the same row in a later answer. */
-    readonly key: string;
+  SearchedRow &
+  Omit<RankedRow, 'location'> & {
     readonly location: EditorLocation | undefined;
-    readonly uri: string;
-    /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
-    readonly remark?: string | undefined;
     /** Whether Enter shows the rows that it stands for. */
     readonly isFold?: true;
-    /** The command that Enter runs on the row's log, instead of opening it. */
-    readonly command?: string;
     /** Replaces the log as the command's argument. */
     readonly argument?: object;
-    /** Such a row is selected only by the user, so its arrival moves no selection. */
-    readonly isContext?: true;
-    /** Whether its log has no line to show. */
-    readonly isQuiet?: true;
   };
 
 export const WORKSPACE_ROW: PickRow = {
@@ -86,8 +79,6 @@ export const UNFOLD_SERVER: vscode.QuickInputButton = {
   },
 };
 
-export const FOLDS = { lines: 'more lines', logs: 'other logs' };
-
 /** What was not known yet when the rows were first shown. */
 export type Late = 'finding' | 'unusual' | undefined;
 
@@ -95,16 +86,26 @@ export const latePartOf = ({ still, before }: Correlation): Late =>
   still === undefined ? 'finding' : before ? undefined : 'unusual';
 
 /**
- * Builds the rows of a correlation: the finding, ZooKeeper's state, one list of lines, and the servers. `unfolded`
+ * Builds the rows of a correlation: the verdict, one list of lines, and the servers. `unfolded`
  * has the keys of the open folds and servers.
  *
  * What is `late` moves no row. One row is kept free for it, and the rest of a late finding follows the servers.
  */
 export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late: Late): PickRow[] {
   const isLate = late !== undefined && answer.still !== undefined;
-  const { lines, foldedLines, lateLine, servers, logs, foldedLogs } = pickLayout(answer, isLate);
+  const { lines, foldedLines, lateLine, bestUnusual, servers, quietServers, logs, foldedLogs } = pickLayout(
+    answer,
+    isLate,
+  );
   const { before, scope } = answer;
-  const toRow = (line: ListedLine): PickRow => lineRow(line, answer);
+  const toRow = (line: ListedLine): PickRow => {
+    const row = lineRow(line, answer);
+    if (line === lateLine) return { ...row, role: 'late unusual' };
+    if (line !== bestUnusual || answer.incident) return row;
+    const { text, rest } = wrappedMessage(line);
+    const detail = rest && joined(' · ', rest, fileAndLine(line.uri, line));
+    return { ...row, role: 'best unusual', ...(detail && { description: escapeLabel(text), detail }) };
+  };
   const waitingRow = plainRow(
     'waiting',
     before
@@ -122,7 +123,14 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
           : []),
       ];
   const rest = new Map(foldedLogs.map((row) => [row.uri, row]));
-  const serverRows = servers.flatMap((server) => {
+  // Which servers are quiet is known only with the finding.
+  const quiet = late === 'finding' ? [] : quietServers;
+  const areQuietOpen = quiet.length === 0 || unfolded.has(FOLDS.servers);
+  const openServers = [
+    ...servers.filter((server) => !quiet.includes(server)),
+    ...(areQuietOpen ? quiet : []),
+  ];
+  const serverRows = openServers.flatMap((server) => {
     const row = logRow(server, answer);
     const others = server.logs.flatMap(({ uri }) => rest.get(uri) ?? []);
     if (others.length === 0) return row;
@@ -131,12 +139,16 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
     return [row, ...others.map((log) => logRow(log, answer))];
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
-  const answerRows = [...causeLinesOf(answer).map((line) => causeRow(line, answer)), ...stateRows(answer)];
+  const answerRows = [
+    ...verdictRows(answer).map((row) => statementRow(row, answer)),
+    ...relatedFindingRow(answer),
+  ];
   // Its time is unknown when its place is reserved, so it is above the list.
   const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
   const inTimeOrder = section(t('in time order'), listed);
   const atThisMoment = section(t('at this moment'), [
     ...serverRows,
+    ...(areQuietOpen ? [] : [quietRow(quiet)]),
     ...[...logs, ...(isOpen ? rest.values() : [])].map((log) => logRow(log, answer)),
     ...(isOpen ? [] : [foldRow(FOLDS.logs, otherLogsText(rest.size))]),
     ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
@@ -146,8 +158,17 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
     const rows = [...answerRows, ...unusualRows, ...inTimeOrder, ...atThisMoment];
     return rows.slice(rows.findIndex(isSelectable));
   }
-  const [first = noFindingRow(answer), ...others] = answerRows;
-  return [first, ...atThisMoment, ...others, ...unusualRows, ...inTimeOrder];
+  const first = answerRows.find(({ role }) => role === 'cause') ?? answerRows[0] ?? noFindingRow(answer);
+  const others = answerRows.filter((row) => row !== first);
+  // A second line would move the rows below.
+  const { detail, ...oneLine } = first;
+  return [
+    { ...oneLine, label: [first.label, detail].filter(Boolean).join(' ') },
+    ...atThisMoment,
+    ...others,
+    ...unusualRows,
+    ...inTimeOrder,
+  ];
 }
 
 /** Keeps the place of a late finding. Very large logs are analysed only when the incidents are asked for. */
@@ -170,6 +191,16 @@ const foldRow = (key: string, text: string): PickRow => ({
   isFold: true,
 });
 
+function quietRow(servers: readonly ServerRow[]): PickRow {
+  const { names, status } = quietTexts(servers);
+  const zone = servers.find(({ log }) => log?.zone.assumed)?.log?.zone;
+  return {
+    ...plainRow(FOLDS.servers, `$(server)  ${escapeLabel(names)}`),
+    description: joined(' · ', status, zone && t('time zone {0} assumed', zoneLabel(zone.name))),
+    isFold: true,
+  };
+}
+
 /** Puts a separator above rows, if there are any. */
 const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
   rows.length === 0 ? [] : [{ ...plainRow(label, label), kind: vscode.QuickPickItemKind.Separator }, ...rows];
@@ -180,33 +211,30 @@ export const pageOf = ({ incident }: Correlation): FindingTarget | undefined =>
     ? pageTargetOf(incident)
     : undefined;
 
-function causeRow({ key, title, effect, at }: CauseLine, answer: Correlation): PickRow {
-  const row = { ...plainRow(key, `$(warning)  ${escapeLabel(title)}`), description: escapeLabel(effect) };
+function statementRow(
+  { key, role, icon, text, rest, description, at }: VerdictRow,
+  answer: Correlation,
+): PickRow {
+  const row = {
+    ...plainRow(key, `$(${icon})  ${escapeLabel(text)}`),
+    ...(rest ? { detail: joined(' · ', rest, description) } : { description: escapeLabel(description) }),
+    role,
+  };
   const page = pageOf(answer);
   // The user is already at that line, so the row leads to the explanation.
-  if (page && at && isInPivot(at, answer.pivot)) return { ...row, command: SHOW_PAGE, argument: page };
-  return { ...row, location: at && locationOfLine(at), uri: at?.uri ?? '', remark: effect };
+  if (role !== 'state' && page && at && isInPivot(at, answer.pivot))
+    return { ...row, command: SHOW_PAGE, argument: page };
+  const location = at && locationOfLine(at, role === 'action');
+  return { ...row, location, uri: at?.uri ?? '', ...(role === 'cause' && { remark: description }) };
 }
 
-const STATE_ICONS = { yes: 'pass', no: 'error', unknown: 'question' };
-
-/** Builds the row of ZooKeeper's state, with a link to lost data or, without a cause, to the nearest finding. */
-function stateRows({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
-  if (!state) return [];
-  const row: PickRow = {
-    key: 'state',
-    label: `$(${state.resumed ? 'info' : STATE_ICONS[state.writes]})  ${escapeLabel(state.title)}`,
-    description: escapeLabel(state.details),
-    location: state.at && locationOfLine(state.at),
-    uri: state.at?.uri ?? '',
-    isContext: true,
-  };
+/** Links to lost data, beside which a quorum would read as an all-clear. Without a finding, links to the nearest. */
+function relatedFindingRow({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
   const { dataLoss } = incident ?? {};
-  // A quorum alone would read as an all-clear.
-  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error'), row];
-  if (incident || !nearestFinding) return [row];
+  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error')];
+  if (!state || incident || !nearestFinding) return [];
   const { from, title, page } = nearestFinding;
-  return [row, pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
+  return [pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
 }
 
 const pageRow = (label: string, description: string, argument: object, icon = 'book'): PickRow => ({
@@ -247,12 +275,11 @@ function lineRow(listed: ListedLine, { pivot, logs }: Correlation): PickRow {
     key: `${uri} ${line}`,
     label: `$(${isUnusual ? 'history' : iconOf(format, listed)})  ${joined('  ', !undated && time, source)}`,
     description: joined(' · ', shortMessage(listed), fileAndLine(uri, listed)),
-    // The editor scrolls to the command or the message, and not to the program before it.
-    location: locationOfLine({ uri, line, text: isUnusual ? text.replace(/^(?:sudo )?\S+: /, '') : text }),
+    location: locationOfLine({ uri, line, text }, isUnusual),
     uri,
     path: pathOf(uri),
     buttons: [OPEN_SLICE],
-    ...(isUnusual && { isContext: true }),
+    ...(isUnusual && { role: 'unusual' }),
   };
 }
 
@@ -287,15 +314,19 @@ function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
     path: pathOf(uri),
     remark,
     buttons: [...(line ? [OPEN_SLICE] : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
-    ...(status && { isQuiet: true }),
+    ...(status && { role: 'quiet' }),
   };
 }
 
-const locationOfLine = ({ uri, line, text }: LineLocation & { readonly text?: string }): EditorLocation => ({
+/** With `hasProgram`, the editor scrolls to the command or the message, and not to the program before it. */
+const locationOfLine = (
+  { uri, line, text }: LineLocation & { readonly text?: string },
+  hasProgram = false,
+): EditorLocation => ({
   uri: fileOf(uri),
   line,
   endLine: line,
-  ...(text === undefined ? {} : { message: text }),
+  ...(text === undefined ? {} : { message: hasProgram ? text.replace(/^(?:sudo )?\S+: /, '') : text }),
 });
 
 /** Builds the row that counts the files that look like logs but were not read. */

@@ -7,8 +7,9 @@ import type { PickRow } from './pickRows.ts';
 /** Returns the quick pick rows that say what is unknown about the logs, and let the user set it. */
 export const settingRows = (
   answer: Correlation,
+  listed: readonly PickRow[],
   incidents: IncidentsWithUnassigned | undefined,
-): PickRow[] => [...unknownServerRows(answer, incidents), ...assumedZoneRow(answer)];
+): PickRow[] => [...unknownServerRows(answer, incidents), ...assumedZoneRow(answer, listed)];
 
 /** The Files page lists any further logs whose server is unknown. */
 const MAX_UNKNOWN_ROWS = 3;
@@ -26,13 +27,21 @@ const unknownServerRows = (answer: Correlation, incidents: IncidentsWithUnassign
       command: ASSIGN_SERVER,
     }));
 
-/** Returns the quick pick row that names the assumed time zone, or none if all zones are known. */
-function assumedZoneRow({ logs, pivot }: Correlation): PickRow[] {
+/** Returns the quick pick row that names the time zone which is assumed for the starting log or a listed one. */
+function assumedZoneRow({ logs, pivot }: Correlation, listed: readonly PickRow[]): PickRow[] {
+  const listedUris = new Set(listed.flatMap(({ uri, role }) => (role === 'state' ? [] : uri)));
   const logsWithAssumedZone = [
     ...(pivot.zone.assumed && pivot.uri !== undefined
       ? [{ uri: pivot.uri, node: pivot.node, zone: pivot.zone }]
       : []),
-    ...logs.filter(({ zone, landing }) => zone.assumed && landing !== 'unreadable' && landing !== 'no-time'),
+    ...logs.filter(
+      ({ uri, zone, landing }) =>
+        zone.assumed &&
+        listedUris.has(uri) &&
+        uri !== pivot.uri &&
+        landing !== 'unreadable' &&
+        landing !== 'no-time',
+    ),
   ];
   const [first] = logsWithAssumedZone;
   if (!first) return [];

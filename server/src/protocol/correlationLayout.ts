@@ -5,6 +5,7 @@ import type { LineLocation } from './incidents.ts';
 import type { LogWriter } from './member.ts';
 import { isError, rankLogs } from './rankLogs.ts';
 import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
+import { DAY_MS } from './units.ts';
 import { neededLabelOf, type UnusualRow } from './unusual.ts';
 
 /** A key line or an unusual row. */
@@ -33,7 +34,11 @@ export interface CorrelationLayout {
   readonly foldedLines: ListedLine[];
   /** With `isLate`: the best unusual row, which is in neither list. */
   readonly lateLine: ListedLine | undefined;
+  /** The open unusual row to look at first. */
+  readonly bestUnusual: ListedLine | undefined;
   readonly servers: ServerRow[];
+  /** Those servers that share one row in the pick, because they have nothing to add. Never only one. */
+  readonly quietServers: ServerRow[];
   /** The logs that have no server's row, the most notable first. */
   readonly logs: LogRow[];
   readonly foldedLogs: LogRow[];
@@ -44,6 +49,8 @@ export interface LayoutOptions {
   readonly room?: number;
   /** Whether the rows were shown before the unusual ones were known. These then change no other row. */
   readonly isLate?: boolean;
+  /** The lines that other rows lead to, and that are therefore not listed. */
+  readonly except?: readonly LineLocation[];
 }
 
 const OPEN_LINES = { min: 3, max: 6 };
@@ -65,15 +72,20 @@ export const isInPivot = (
 /** Lays out a correlation as one list of lines, and one row for each server. No line is in both. */
 export function layOutCorrelation(
   answer: Correlation,
-  { room, isLate = false }: LayoutOptions = {},
+  { room, isLate = false, except = [] }: LayoutOptions = {},
 ): CorrelationLayout {
   const { pivot, before } = answer;
   const nameOf = writerNames(answer);
   const ranked = rankLogs({ ...answer, logs: answer.logs.map(withoutRoutine) });
+  // Only a terminal has the room to say of every server that its log is days away. Of an excerpt, that says nothing.
+  const isLeftOut = (log: LogHits | undefined): boolean =>
+    log !== undefined && isDaysAway(log) && (room !== undefined || /#L[\d.]+$/.test(log.uri));
   const groups = groupByServer(answer, ranked, nameOf)
+    .filter(({ name, main }) => (main ? !isLeftOut(main) : name !== ''))
     .slice(0, MAX_SERVERS)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const known = new Set<string>();
+  const taken = except.map(({ uri, line }) => lineKey(uri, line));
+  const known = new Set(taken);
   const isNew = ({ uri, line }: LineLocation): boolean =>
     !isInPivot({ uri, line }, pivot) && known.size < known.add(lineKey(uri, line)).size;
   const keyLines = rankKeyLines(answer, nameOf).filter(isNew);
@@ -85,18 +97,32 @@ export function layOutCorrelation(
   const [unusual, minor] = [unusualLines(before?.rows), unusualLines(before?.folded)];
   // Key lines give way to what was unusual: the finding sums them up, and the servers' rows take them.
   const wanted = [...keyLines.slice(0, 1), ...(isLate ? [] : unusual), ...keyLines.slice(1)];
-  const count =
-    room === undefined ? Infinity : Math.min(OPEN_LINES.max, Math.max(OPEN_LINES.min, room - groups.length));
-  const lines = wanted.slice(0, count - Number(isLate));
-  const shown = new Set(lines.flatMap(({ uri, line, text }) => [lineKey(uri, line), lineKey(uri, text)]));
+  const withLines = (
+    count: number,
+  ): Pick<CorrelationLayout, 'lines' | 'servers' | 'quietServers'> & { shown: Set<string> } => {
+    const lines = wanted.slice(0, count - Number(isLate));
+    const shown = new Set([
+      ...taken,
+      ...lines.flatMap(({ uri, line, text }) => [lineKey(uri, line), lineKey(uri, text)]),
+    ]);
+    const left = keyLines.filter(({ uri, line }) => !shown.has(lineKey(uri, line)));
+    const servers = groups.map((group) => serverRow(group, answer, left, shown));
+    const quiet = servers.filter(isQuiet);
+    const rowCount = count + servers.length - Math.max(0, quiet.length - 1);
+    return room !== undefined && rowCount > room && count > OPEN_LINES.min
+      ? withLines(count - 1)
+      : { lines, shown, servers, quietServers: quiet.length > 1 ? quiet : [] };
+  };
+  const { lines, shown, servers, quietServers } = withLines(room === undefined ? Infinity : OPEN_LINES.max);
   const isLeft = ({ uri, line }: LineLocation): boolean => !shown.has(lineKey(uri, line));
-  const servers = groups.map((group) => serverRow(group, answer, keyLines.filter(isLeft), shown));
   const ofServers = new Set(servers.map(({ log }) => log));
   const others = ranked.filter((log) => !ofServers.has(log));
   const needsFold = others.length > MAX_OPEN_LOGS && servers.some(({ log }) => log);
   const logs = needsFold
     ? []
-    : others.filter(({ uri, nearest }) => !shown.has(lineKey(uri, nearest?.line))).slice(0, MAX_OPEN_LOGS);
+    : others
+        .filter((log) => !isLeftOut(log) && !shown.has(lineKey(log.uri, log.nearest?.line)))
+        .slice(0, MAX_OPEN_LOGS);
   const logRows = logs.map((log) => ({
     ...logRow(log, nameOf(log), shown),
     ...(isOnlyRoutine(log) && !log.remark && { status: routineText(log) }),
@@ -110,11 +136,31 @@ export function layOutCorrelation(
       .filter((line) => isLeft(line) && line !== lateLine)
       .sort(byTime),
     lateLine,
+    bestUnusual: isLate ? undefined : bestOf(unusual.filter((line) => lines.includes(line))),
     servers,
+    quietServers,
     logs: logRows,
     foldedLogs: others.filter((log) => !logs.includes(log)).map((log) => logRow(log, nameOf(log), known)),
   };
 }
+
+/** A new warning this shortly before the pivot is taken for the start of its trouble. */
+const MAX_WARNING_LEAD_MS = 30_000;
+
+/** Returns the best line, but none that came after the trouble had begun. */
+function bestOf(bestFirst: readonly ListedLine[]): ListedLine | undefined {
+  const warnings = bestFirst.filter((line) => severityOf(line) && line.deltaMs >= -MAX_WARNING_LEAD_MS);
+  return bestFirst.find((line) => warnings.every(({ instant }) => line.instant <= instant));
+}
+
+const isDaysAway = ({ hits, nearest }: LogHits): boolean =>
+  hits.length === 0 && Math.abs(nearest?.deltaMs ?? 0) >= DAY_MS;
+
+/** Whether a server has nothing to add. A log that misses the moment, or has a wrong clock, does not show that. */
+const isQuiet = ({ name, status, log }: ServerRow): boolean =>
+  name !== '' &&
+  status !== undefined &&
+  (!log || (!log.clockNote && (log.hits.length > 0 || log.landing === 'silent')));
 
 const byTime = (a: ListedLine, b: ListedLine): number => a.instant - b.instant;
 
@@ -163,7 +209,7 @@ const lineOfRow = (row: UnusualRow, at: number): ListedLine[] =>
     };
   });
 
-const severityOf = ({ level }: Hit): number => (isError(level) ? 2 : Number(level === 'WARN'));
+const severityOf = ({ level }: Pick<Hit, 'level'>): number => (isError(level) ? 2 : Number(level === 'WARN'));
 
 /** Whether all the hits of a log are routine. A warning may be steady only because its fault lasts. */
 const isOnlyRoutine = ({ routine, nearest }: LogHits): boolean =>

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it, type TestContext } from 'node:test';
 import { pickLayout } from '../../../client/src/views/pickLines.ts';
+import { verdictRows } from '../../../client/src/views/pickVerdict.ts';
 import type { Correlation } from '../../../server/src/protocol/correlation.ts';
+import { layOutCorrelation } from '../../../server/src/protocol/correlationLayout.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { connectClient } from '../../support/lspClient.ts';
 import { lineText, logText } from '../../support/pickRows.ts';
@@ -37,11 +39,23 @@ describe('the Quick Pick rows of a correlation in Markdown notes', () => {
     assert.deepEqual(pickLayout(answer).lines.map(lineText), ['+268 ms  server 2  notes.md:8']);
   });
 
-  it('include the excerpts of other days as the rows of their servers', async (context) => {
+  it('fold the excerpts of other days', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
+    for (const { servers, logs, foldedLogs } of [pickLayout(answer), layOutCorrelation(answer)]) {
+      assert.deepEqual(
+        [...servers, ...logs].flatMap(({ log, line }) => (log ? line?.line : [])),
+        [7],
+      );
+      assert.equal(foldedLogs.length, 3);
+    }
+  });
+
+  it('do not doubt the finding in a row of their own', async (context) => {
+    const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
+    assert.equal(answer.state?.writes, 'unknown');
     assert.deepEqual(
-      pickLayout(answer).servers.flatMap(({ log, line }) => (log ? line?.line : [])),
-      [7, 12, 17, 22],
+      verdictRows(answer).map(({ key }) => key),
+      ['incident'],
     );
   });
 

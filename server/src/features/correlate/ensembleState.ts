@@ -46,7 +46,12 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   const state = stateOf(
     'unknown',
     title,
-    [...details, whyUnknown(moment, history), transactionsText(answer)],
+    [
+      ...details,
+      whyUnknown(moment, history) ??
+        (!answer.incident && t('The server logs neither show an outage nor rule one out.')),
+      transactionsText(answer),
+    ],
     witnesses?.lost[0]?.event ?? answer.writers?.[0]?.first,
   );
   if (!witnesses) return state;
@@ -160,10 +165,9 @@ function servingState(
 const transactionsText = ({ writers }: Correlation): string | undefined =>
   writers && t('Transactions were logged around this time.');
 
-function whyUnknown({ from, to }: Span, { cluster: { span } }: History): string {
+function whyUnknown({ from, to }: Span, { cluster: { span } }: History): string | undefined {
   if (!span) return t('No server log covers this time.');
   if (span.to < from) return t('The server logs end {0} earlier.', formatDuration(from - span.to));
   if (span.from > to) return t('The server logs begin {0} later.', formatDuration(span.from - to));
-  if (from < span.from || span.to < to) return t('The server logs do not cover all of it.');
-  return t('The server logs neither show an outage nor rule one out.');
+  return from < span.from || span.to < to ? t('The server logs do not cover all of it.') : undefined;
 }

@@ -91,7 +91,10 @@ export function serverBlocks(
         !status && log?.clockNote,
         log?.zone.assumed && line && t('time zone {0} assumed', zoneLabel(log.zone.name)),
         !status && isDecodedFormat(log?.format ?? '') && t('decoded'),
-        line?.line === undefined ? style.nameOf(uri) : locationText({ uri, line: line.line }, style),
+        // The nearest line of a silent log is not about this moment.
+        line?.line === undefined || (status && log?.landing === 'silent')
+          ? style.nameOf(uri)
+          : locationText({ uri, line: line.line }, style),
       ),
     ];
   });

@@ -1,0 +1,144 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import {
+  FOLDS,
+  initialRow,
+  logsToVisit,
+  pickLayout,
+  quietTexts,
+  type RankedRow,
+} from '../../client/src/views/pickLines.ts';
+import { verdictRows } from '../../client/src/views/pickVerdict.ts';
+import type { Correlation, Incident, LogHits, UnusualRow } from '../../server/src/protocol/index.ts';
+
+const zone = { name: 'UTC', reason: '', assumed: false };
+const AT = 1_000_000;
+const lineAt = (line: number, deltaMs: number, text: string) => ({
+  uri: 'file:///syslog',
+  line,
+  instant: AT + deltaMs,
+  text,
+});
+
+const serverLog = (myid: number, more: Partial<LogHits> = {}): LogHits =>
+  ({
+    uri: `file:///zk-${myid}/zookeeper.log`,
+    format: 'zookeeper',
+    member: { myid, name: `zk-${myid}` },
+    zone,
+    landing: 'silent',
+    explanation: `nothing logged for ${myid} min`,
+    nearest: { line: 7, byteOffset: 0, instant: AT + 40_000, deltaMs: 40_000, text: `probe ${myid}` },
+    hits: [],
+    more: 0,
+    ...more,
+  }) as LogHits;
+
+const answerWith = (more: Partial<Correlation>): Correlation =>
+  ({
+    pivot: { uri: 'file:///app.log', line: 3, instant: AT, zone },
+    scope: { name: 'workspace' },
+    logs: [1, 2, 3].map((myid) => serverLog(myid)),
+    highlights: [],
+    state: {
+      writes: 'yes',
+      title: 'ZooKeeper had a quorum at this time.',
+      details: 'The leader was server 2.',
+    },
+    ...more,
+  }) as Correlation;
+
+const COMMAND = 'iptables chain=INPUT protocol=tcp source=10.0.0.0/28 destination_port=2181 jump=DROP';
+const action = lineAt(5, -9_000, COMMAND);
+const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
+  ({
+    cause: {},
+    lines: [],
+    outages: [],
+    title: 'Client cut off',
+    effect: '',
+    verdict: { state: { writes, words }, headline: 'The shop was cut off.' },
+    precededBy: [{ words: `It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, lines: [action] }],
+  }) as unknown as Incident;
+
+describe('the verdict in the pick', () => {
+  const incident = findingWith('yes', 'ZooKeeper kept its quorum.');
+
+  it('has a row for each statement, and a second line for the end of a long one', () =>
+    assert.deepEqual(
+      verdictRows(answerWith({ incident })).map(({ text, rest, description }) => [text, rest ?? description]),
+      [
+        ['ZooKeeper kept its quorum.', 'The leader was server 2.'],
+        ['The shop was cut off.', ''],
+        [
+          'It began 2 s after Ansible ran “iptables chain=INPUT protocol=tcp',
+          'source=10.0.0.0/28 destination_port=2181 jump=DROP” on shop-1.',
+        ],
+      ],
+    ));
+
+  it('adds the state at the asked time if that differs', () => {
+    const [state] = verdictRows(answerWith({ incident: findingWith('no', 'ZooKeeper lost its quorum.') }));
+    assert.equal(state?.description, 'ZooKeeper had a quorum at this time.');
+  });
+
+  it('leaves the line of the action out of the list', () => {
+    const keyLines = [{ ...action, deltaMs: -9_000, title: '', count: 1 }];
+    assert.equal(pickLayout(answerWith({ keyLines })).lines.length, 1);
+    const { lines, foldedLines } = pickLayout(answerWith({ incident, keyLines }));
+    assert.deepEqual([...lines, ...foldedLines], []);
+  });
+});
+
+describe('quiet servers', () => {
+  it('share a row, and Next Correlated Log still visits each', () => {
+    const answer = answerWith({});
+    assert.deepEqual(quietTexts(pickLayout(answer).quietServers), {
+      names: 'server 1, server 2, server 3',
+      status: 'nothing logged',
+    });
+    assert.equal(logsToVisit(answer).length, 3);
+  });
+
+  it('do not include one whose log has ended, or whose clock is wrong', () => {
+    const logs = [
+      serverLog(1),
+      serverLog(2, { landing: 'ends-before' }),
+      serverLog(3, { clockNote: 'slow' }),
+      serverLog(4),
+    ];
+    assert.equal(quietTexts(pickLayout(answerWith({ logs })).quietServers).names, 'server 1, server 4');
+  });
+});
+
+describe('the row that the pick selects', () => {
+  it('is the action, the cause, the best unusual row, any other line, and only then a quiet server', () => {
+    const order = ['action', 'cause', 'best unusual', undefined, 'unusual', 'quiet'] as const;
+    const rowOf = (role: RankedRow['role']): RankedRow => ({
+      key: role ?? 'line',
+      uri: 'file:///a',
+      location: { line: 0 },
+      ...(role && { role }),
+    });
+    const fold = { key: FOLDS.servers, uri: '', location: undefined };
+    const rows = [...order.map(rowOf), fold];
+    for (const [index, row] of rows.entries())
+      assert.equal(initialRow([rowOf('state'), ...rows.slice(index).reverse()], answerWith({})), row);
+  });
+
+  it('is not a command that came after the first warnings, unless those are long past', () => {
+    const bestWithWarningAt = (deltaMs: number): string | undefined => {
+      const lines = [
+        lineAt(9, -5_000, 'install'),
+        lineAt(1, -39_000, 'firewall'),
+        { ...lineAt(4, deltaMs, 'timed out'), level: 'WARN' },
+      ];
+      const rows = lines.map(
+        (line, rank) => ({ ...line, rank, source: '', lines: [line] }) as unknown as UnusualRow,
+      );
+      return pickLayout(answerWith({ before: { rows, omitted: 0, records: 9, troubles: [], notes: [] } }))
+        .bestUnusual?.text;
+    };
+    assert.deepEqual([-9_000, -2_000, -120_000].map(bestWithWarningAt), ['firewall', 'install', 'install']);
+  });
+});
