@@ -56,7 +56,7 @@ const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
     lines: [],
     outages: [],
     title: 'Client cut off',
-    effect: '',
+    effect: writes === 'yes' ? 'quorum kept · rejoined after 9 s' : 'quorum lost · no writes for 9 s',
     verdict: { state: { writes, words }, headline: 'The shop was cut off.' },
     precededBy: [{ words: `It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, lines: [action] }],
   }) as unknown as Incident;
@@ -69,7 +69,7 @@ describe('the verdict in the pick', () => {
       verdictRows(answerWith({ incident })).map(({ text, rest, description }) => [text, rest ?? description]),
       [
         ['ZooKeeper kept its quorum.', 'The leader was server 2.'],
-        ['The shop was cut off.', ''],
+        ['The shop was cut off.', 'rejoined after 9 s'],
         [
           'It began 2 s after Ansible ran “iptables chain=INPUT protocol=tcp',
           'source=10.0.0.0/28 destination_port=2181 jump=DROP” on shop-1.',
@@ -78,8 +78,11 @@ describe('the verdict in the pick', () => {
     ));
 
   it('adds the state at the asked time if that differs', () => {
-    const [state] = verdictRows(answerWith({ incident: findingWith('no', 'ZooKeeper lost its quorum.') }));
+    const [state, headline] = verdictRows(
+      answerWith({ incident: findingWith('no', 'ZooKeeper lost its quorum.') }),
+    );
     assert.equal(state?.description, 'ZooKeeper had a quorum at this time.');
+    assert.equal(headline?.description, '');
   });
 
   it('leaves the line of the action out of the list', () => {

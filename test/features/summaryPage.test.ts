@@ -38,6 +38,25 @@ describe('the summary page', () => {
     assert.deepEqual(row?.fields, []);
   });
 
+  it('begins with the verdict of a single occurrence, and says nothing twice', async () => {
+    const answer = await diagnose(logsWith(RESTART, 3_600));
+    const [incident] = answer.incidents;
+    const state = { writes: 'yes', words: 'ZooKeeper kept its quorum.' } as const;
+    const verdict = {
+      state,
+      headline: 'It stopped.',
+      words: `${state.words} It stopped. It began after a job.`,
+    };
+    const entry = {
+      ...(answer.summary[0] ?? assert.fail()),
+      sentences: ['It stopped.', 'The quorum was kept.', 'It rejoined.'],
+    };
+    const stated = { ...answer, summary: [entry], incidents: [{ ...(incident ?? assert.fail()), verdict }] };
+    const [, first] = summaryPage(stated, 'UTC', outputStyleFor('UTC', String)).blocks;
+    const [row] = first && 'overview' in first ? first.overview : [];
+    assert.deepEqual([row?.title, row?.text], [verdict.words, 'It rejoined.']);
+  });
+
   it('names a change that did not help below the recurrence', async () =>
     assert.match(
       await pageFor([400, 800, 1_200, 1_600, 2_100, 2_400, 2_700, 3_000, 3_300].map(dropsOut)),

@@ -1,5 +1,12 @@
 import { t } from '@vscode/l10n';
-import { type Correlation, formatSpan, type LineLocation, textWidth, writerNames } from '#protocol';
+import {
+  type Correlation,
+  formatSpan,
+  type Incident,
+  type LineLocation,
+  textWidth,
+  writerNames,
+} from '#protocol';
 
 /** One statement at the top of the quick pick. */
 export interface VerdictRow {
@@ -79,7 +86,19 @@ export function causeRows(answer: Correlation): VerdictRow[] {
       at: pause,
     }));
   if (!incident) return pauses;
-  const { title, verdict, effect, lines } = incident;
+  const { title, verdict, lines } = incident;
   const at = lines.find(isCauseLine) ?? cause ?? lines[0];
-  return [...pauses, { ...row, key: 'incident', text: verdict?.headline ?? title, description: effect, at }];
+  return [
+    ...pauses,
+    { ...row, key: 'incident', text: verdict?.headline ?? title, description: addedEffect(incident), at },
+  ];
+}
+
+/** Returns a finding's effect without what the row of ZooKeeper's state says. */
+function addedEffect({ effect, verdict }: Incident): string {
+  const stated = [t('quorum kept'), ...t('quorum lost · no writes for {0}', '').split(' · ')];
+  return effect
+    .split(' · ')
+    .filter((part) => !verdict?.state || !stated.some((text) => part.includes(text.trim())))
+    .join(' · ');
 }

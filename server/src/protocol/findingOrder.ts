@@ -1,8 +1,9 @@
+import { startOf } from './findingVerdict.ts';
 import type { Incident, IncidentsAnswer, Problem } from './incidents.ts';
 
 /** Returns when the occurrence that a finding describes began, or undefined if its lines have no time. */
 export const timeOfFinding = (finding: Incident | Problem): number | undefined =>
-  'kind' in finding ? finding.from : finding.undated ? undefined : (finding.occurrenceFrom ?? finding.from);
+  'undated' in finding ? undefined : startOf(finding);
 
 /** Lists incidents and problems together, in time order. Those without a time come last. */
 export const findingsInTimeOrder = ({
