@@ -149,11 +149,11 @@ function serverBranches({ logs, gc = [], pivot }: Correlation): CorrelationBranc
     }
   }
   const serversWithLogs = new Set(logs.map(({ client, node }) => client ?? node));
-  for (const { node } of gc)
+  for (const { node, writerName } of gc)
     if (node !== undefined && !serversWithLogs.has(node))
       branches.push({
         kind: 'node',
-        label: (node === pivot.node && nodeLabel(pivot)) || node,
+        label: (node === pivot.node && nodeLabel(pivot)) || (writerName ?? node),
         node,
         logs: [],
       });

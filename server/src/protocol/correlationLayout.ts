@@ -219,9 +219,9 @@ const routineText = ({ more }: LogHits): string =>
   more === 0 ? t('only routine') : t('the nearest lines are routine');
 
 function logRow(log: LogHits, name: string, listed: ReadonlySet<string>): LogRow {
-  const { uri, nearest: line, hits, explanation, client, program = '' } = log;
+  const { uri, nearest: line, hits, explanation, writerName, program = '' } = log;
   const status = hits.length === 0 ? explanation : listed.has(lineKey(uri, line?.line)) && t('listed above');
-  const isNamed = client !== undefined || `${name} ${uri.slice(uri.lastIndexOf('/'))}`.includes(program);
+  const isNamed = writerName !== undefined || `${name} ${uri.slice(uri.lastIndexOf('/'))}`.includes(program);
   return {
     name: isNamed ? name : `${name} ${program}`.trim(),
     host: '',

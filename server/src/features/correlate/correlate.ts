@@ -132,4 +132,5 @@ function hasValidStart(params: CorrelateParams): boolean {
 const isPositive = (value: unknown): boolean =>
   value === undefined || (typeof value === 'number' && Number.isFinite(value) && value > 0);
 
-const nameOf = (uri: string): string => decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1));
+const nameOf = (uri: string): string =>
+  decodeURIComponent(uri.slice(uri.lastIndexOf('/') + 1).replace(/#.*/, ''));
