@@ -4,7 +4,8 @@ import { restart } from '../advice/restart.ts';
 import { nameSessionTimeout, sessionTimeoutCap } from '../advice/sessionTimeout.ts';
 import { changeSetting } from '../advice/settings.ts';
 import { type Advice, flatSteps, sentences as joinSentences } from '../advice/step.ts';
-import { isClientPause, isFaultLogged, isOfClients, isOrderlyClose } from '../diagnosis/traits.ts';
+import { suddenFaultOf } from '../diagnosis/onsets.ts';
+import { isClientPause, isFaultLogged, isOrderlyClose } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { type Evidence, asEvidence, withRole } from '../facts/evidence.ts';
 import { capitalised } from '../facts/names.ts';
@@ -113,8 +114,7 @@ export async function describeDisruption(
     // The znode that was taken over comes first.
     ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
     evidence: [
-      causeEvidence(cause),
-      ...cause.evidence.slice(1),
+      ...withCauseRow(cause),
       ...[
         ...reactions.map(({ evidence }) => evidence),
         clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
@@ -127,13 +127,16 @@ export async function describeDisruption(
   };
 }
 
-/** Marks the deciding line as the cause if it shows the fault itself, as a client's own report of a pause does. */
-function causeEvidence(cause: DiagnosedDisruption['cause']): Evidence | undefined {
-  const [line] = cause.evidence;
-  if (isFaultLogged(cause)) return withRole('cause', line);
-  if (!line || line.role || !isOfClients(cause) || cause.isSymptom || cause.isEffect) return line;
+/** Marks the line that shows the fault: a logged one, or the client's own report of a pause or of a dead link. */
+function withCauseRow(cause: DiagnosedDisruption['cause']): readonly (Evidence | undefined)[] {
+  const { evidence, text } = cause;
+  if (isFaultLogged(cause)) return [withRole('cause', evidence[0]), ...evidence.slice(1)];
+  const isReported = isClientPause(cause) || suddenFaultOf(cause) === 'link';
+  const line = isReported ? evidence.find((other) => other && !other.role) : undefined;
+  if (!line || cause.certainty === 'possible') return evidence;
   const quote = line.quote && isOnsetLogged(cause) ? { ...line.quote, instant: cause.since } : line.quote;
-  return { ...line, role: 'cause', title: cause.text, ...(quote && { quote }) };
+  const title = isClientPause(cause) ? text : line.title;
+  return evidence.with(evidence.indexOf(line), { ...line, role: 'cause', title, ...(quote && { quote }) });
 }
 
 /** Whether a line shows when a fault began. Otherwise, only the last contact before it is known. */

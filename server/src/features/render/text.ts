@@ -88,9 +88,14 @@ function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): stri
   });
 }
 
-function entryLines({ prefix, title, text, fields }: Entry): string[] {
+function entryLines({ prefix, title, text, fields, headline = '', hasVerdict }: Entry): string[] {
   const indent = prefix === '' ? '  ' : '   ';
-  return [...wrap(`${prefix}  `, text || title, indent), ...fieldLines(fields, indent)];
+  // A verdict that is the whole answer can be copied by itself.
+  const details = hasVerdict && prefix === '' ? text.slice(headline.length).trim() : '';
+  return [
+    ...wrap(`${prefix}  `, details ? headline : text || title, indent),
+    ...fieldLines(details ? [{ label: t('Details'), text: details }, ...fields] : fields, indent),
+  ];
 }
 
 function fieldLines(fields: readonly LabelledField[], indent: string): string[] {

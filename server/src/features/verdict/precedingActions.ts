@@ -124,11 +124,7 @@ function checkText(fault: SuddenFault, action: Action, what: string, where: stri
         where,
       );
     case 'freeze':
-      return t(
-        'Check whether {0} on {1} suspends the process or its host, or starves it of CPU or memory.',
-        what,
-        where,
-      );
+      return t('Check whether {0} on {1} suspends the process or its host.', what, where);
     case 'link':
       return t(
         'Check whether {0} on {1} blocks the connection, and whether it is still in force.',

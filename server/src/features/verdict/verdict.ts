@@ -13,6 +13,7 @@ import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { FindingVerdict, Incident, IncidentCause, Step } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -20,6 +21,9 @@ import { prepareProblems } from '../incidents/problems.ts';
 import { toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
+
+/** Clients fail for this long after the last line that shows lost data, as they connect or start again. */
+const LOSS_REACH_MS = 5 * MINUTE_MS;
 
 /**
  * Gives each finding of an ensemble its verdict and what came just before it, whose check becomes the first step.
@@ -42,10 +46,18 @@ export async function withVerdicts<Found extends Finding>(
   const actions = ends.length > 0 ? await hostActionsBefore(ends, snapshot, control) : undefined;
   const listed = actions?.byHost.size ? await prepareProblems(incidents, snapshot) : undefined;
   const troubles = listed && troublesOf(incidents, listed, context);
+  const losses = findings.filter(({ cause }) => losesData(cause));
   return questions.map(({ finding, behind, faults }) => {
     const named =
       actions && troubles ? nameActions(faults, actions, troubles, snapshot.settings.masksSecrets) : [];
-    const state = stateOf(finding, behind, incidents);
+    // Beside lost data, a quorum would read as an all-clear.
+    const isBesideLoss = losses.some(
+      ({ from, to }) => from <= finding.to && startOf(finding) <= to + LOSS_REACH_MS,
+    );
+    const state =
+      isBesideLoss && !('outages' in finding && finding.outages[0])
+        ? undefined
+        : stateOf(finding, behind, incidents);
     const headline = headlineOf(finding, incidents);
     const words = sentences(state?.words, headline, named[0]?.action.words);
     return {
