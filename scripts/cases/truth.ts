@@ -4,6 +4,7 @@ import { checkCause, checkNoAlarm, checkSession } from './checks/causes.ts';
 import { type Failure, type Failures, wrong } from './checks/failure.ts';
 import { checkHistory } from './checks/history.ts';
 import { checkPlannedWork } from './checks/plannedWork.ts';
+import { checkPreceded } from './checks/precedingAction.ts';
 import { checkReading } from './checks/reading.ts';
 import { checkNoWrites, checkServing, checkStarts } from './checks/states.ts';
 import { checkTrigger } from './checks/trigger.ts';
@@ -24,6 +25,7 @@ const CHECKS = {
   'planned-work': checkPlannedWork,
   complaint: checkComplaint,
   witnesses: checkWitnesses,
+  preceded: checkPreceded,
   trigger: checkTrigger,
   reading: checkReading,
   hover: checkHover,

@@ -72,7 +72,7 @@ export async function withVerdicts<Found extends Finding>(
 const endOf = (fault: Fault): number => ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;
 
 /** Finds the incidents of the servers that a client suffered from, in the order of its cause's servers. */
-async function incidentsBehind(
+export async function incidentsBehind(
   finding: Finding,
   { serverIncidents, cluster }: ClusterIncidents,
   control: TaskControl,
