@@ -335,8 +335,8 @@ describe('the incident page', () => {
           />([^<]+)<\/a>/g,
         ),
       ].map(([, text]) => text);
-    assert.deepEqual(linksOf(dated), ['Summary', 'All Logs', 'Timeline', 'Correlate']);
-    assert.deepEqual(linksOf({ ...dated, undated: true }), ['Summary', 'All Logs', 'Timeline']);
+    assert.deepEqual(linksOf(dated), ['Summary', 'All Logs', 'Timeline', 'Correlate', 'Copy']);
+    assert.deepEqual(linksOf({ ...dated, undated: true }), ['Summary', 'All Logs', 'Timeline', 'Copy']);
   });
 
   it('always links to All Logs and the timeline, unless no log has dates', () => {

@@ -66,7 +66,7 @@ describe("a client's failures", () => {
       await findingAt(twice, 'shop/app.log:5'),
     ];
     assert.deepEqual([first?.to, second?.from].map(timeOf), ['10:02:01', '10:20:00']);
-    assert.match(first?.words ?? '', /^shop could not connect: /);
+    assert.match(first?.words ?? '', /^The client could not connect: /);
     assert.deepEqual(second?.listedAs, (await diagnose(twice)).problems.map(pageTargetOf)[0]);
   });
 
@@ -172,7 +172,7 @@ describe('a kazoo session that is older than its log', () => {
       (await findingAt(logsWith({ 2: [refusal(FIRST_SESSION)] }), 'web/app.log:2')) ?? {};
     assert.match(
       words,
-      /^db1 was cut off from the servers \(probably\), and lost its session, which held “\/leader”\./,
+      /^db1 was cut off from the servers \(probably\), and lost its session\. .* deleted the ephemeral znode “\/leader”\./,
     );
     assert.match(words, /For 14\ss, .*two clients/);
   });

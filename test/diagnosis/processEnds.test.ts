@@ -39,7 +39,10 @@ describe('the end of a server', () => {
         ...RESTARTED,
         'zk-1/host.txt': convertSyslog(syslog('zk-1', STOP), form),
       });
-      assert.match(answer, /^ended\/stopped .* in zk-1\/host.txt.*\| zk-1 systemd\[1\]: Stopping zookeeper/);
+      assert.match(
+        answer,
+        /^ended\/stopped .* show no command or job just before it.*\| zk-1 systemd\[1\]: Stopping zookeeper/,
+      );
       assert.doesNotMatch(answer, /journalctl/);
     });
 
@@ -51,7 +54,7 @@ describe('the end of a server', () => {
       ...others,
       'zk-1/syslog': `${lines.trim().split('\n').sort().join('\n')}\n`,
     });
-    assert.match(answer, /^ended\/stopped .* in zk-1\/syslog/);
+    assert.match(answer, /^ended\/stopped .* show no command or job just before it/);
   });
 
   it('is a stop if that took long, and the unit has only its description', async () =>
@@ -147,7 +150,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
         'app1/ledger/hs_err_pid81.log':
           '#\n#  SIGSEGV (0xb) at pc=0x1\n-------  S U M M A R Y ----\nCommand Line: Ledger\nTime: Mon Mar  2 10:02:00 2026 UTC\n',
       },
-      /client crashed/,
+      /ledger on app1 crashed/,
     ],
     'its last error': [
       { ...onHost(exits(1)), 'app1/ledger/ledger.log': LOG + error('10:01:59', 'No licence') },
@@ -166,7 +169,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
     ],
     'not another unit': [
       onHost('10:01:59 Stopping ledger-exporter.service...'),
-      /ended without closing.* in app1\/syslog/,
+      /ended without closing.* show no command or job just before it/,
     ],
     'not another time': [onHost('10:04:00 Stopping ledger.service...'), UNKNOWN],
     'not another host': [{ ...onHost(), 'app2/syslog': syslog('app2', exits(137)) }, UNKNOWN],

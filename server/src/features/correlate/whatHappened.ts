@@ -8,12 +8,15 @@ import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { withClientAddresses, writersIn } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
+import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Incident, PauseOrFreeze } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
+import { type FoundProblems, prepareProblems } from '../incidents/problems.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
 import { ensembleStateAt } from './ensembleState.ts';
 import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
@@ -45,7 +48,7 @@ export async function withWhatHappened(
   const nearbyIncidents = await incidents.within({ from: at, to });
   const found = await findingAt(pivot, incidents, snapshot, control);
   const [incident] = await withVerdicts(
-    found ? [withOccurrenceLink(found)] : [],
+    found ? [withOccurrenceLink(found, await prepareProblems(incidents, snapshot))] : [],
     nearbyIncidents,
     snapshot,
     control,
@@ -92,10 +95,13 @@ export async function withWhatHappened(
 }
 
 /** Makes an occurrence of a problem lead to its own page, and not to that of the last one. */
-const withOccurrenceLink = (incident: Incident): Incident =>
-  incident.listedAs?.is === 'problem'
-    ? { ...incident, listedAs: { ...incident.listedAs, at: incident.from } }
-    : incident;
+function withOccurrenceLink(incident: Incident, { problems }: FoundProblems): Incident {
+  const { listedAs: row, from: at } = incident;
+  if (row?.is !== 'problem') return incident;
+  const problem = problems.find(({ from, title }) => from === row.began && title === row.title);
+  const isOther = problem && problem.count > 1 && Math.abs(startOf(problem) - at) > SAME_EVENT_MS;
+  return isOther ? { ...incident, listedAs: { ...row, at } } : incident;
+}
 
 /** Returns the servers whose own logs have no lines in the window. */
 function quietNodes(logs: readonly LogHits[], { servers }: Cluster): Set<string> {

@@ -43,8 +43,12 @@ export function harmToClient(cause: Pick<IncidentCause, 'id'>, count: number, is
   return !isOrdinaryForClients(cause) && (isLasting || count >= MIN_REPEATS) ? 'clients' : 'other';
 }
 
+/** Whether the logs are of more than one client, so that a finding has to say which it is about. */
+export const isAmongOthers = (cluster: Cluster): boolean =>
+  hasServerLogs(cluster) || clientsOf(cluster).length > 1;
+
 /** Names a client, unless its log is the only one. */
 export const whichClientText = (client: ClientLog | undefined, cluster: Cluster): string | undefined =>
-  client && !isUnnamedClient(client) && (hasServerLogs(cluster) || clientsOf(cluster).length > 1)
+  client && !isUnnamedClient(client) && isAmongOthers(cluster)
     ? t('This concerns {0}.', client.name)
     : undefined;

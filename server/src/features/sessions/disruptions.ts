@@ -16,6 +16,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes } from '../incidents/omissions.ts';
+import { isAmongOthers } from './clientFailures.ts';
 import { sessionActivity } from './sessionActivity.ts';
 
 /** The maximum size of the logs that are analysed for an editor's request about a session. */
@@ -162,9 +163,11 @@ export async function toProtocolDisruption(
     cluster,
   );
   const [outcomeText, ...details] = sentences;
+  // The only log, or a paste, is named after whatever folder it is in.
+  const isNamed = headline !== undefined && !cluster.coverage.isSparse && isAmongOthers(cluster);
   const brief = presentSentences([
-    (asFinding && headline) ?? outcomeText,
-    asFinding?.extent?.(headline !== undefined),
+    asFinding && isNamed ? headline : outcomeText,
+    asFinding?.extent?.(isNamed),
   ]);
   const lines = await readEvidence(evidence, cluster, {});
   // A client sends a ping every third of its timeout.

@@ -19,6 +19,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 import { toProtocolIncident } from '../incidents/protocolIncident.ts';
+import { isAmongOthers } from '../sessions/clientFailures.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 
@@ -100,7 +101,7 @@ function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
   const first = finding.brief?.[0] ?? finding.words;
   const client = clientIn(finding, cluster);
   const isNameWanted = client && !isUnnamedClient(client) && finding.subject === client.name;
-  return isNameWanted && cluster.servers.length > 0 && !first.includes(client.name)
+  return isNameWanted && isAmongOthers(cluster) && !cluster.coverage.isSparse && !first.includes(client.name)
     ? t('{0}: {1}', client.name, first)
     : first;
 }
@@ -164,7 +165,11 @@ function withChecks(cause: IncidentCause, named: readonly NamedAction[], wasQuie
   const answers =
     named.length > 0
       ? [...new Set(named.map(({ check }) => check))]
-      : [t('The collected logs show no command or job just before it.')];
+      : [
+          t(
+            'The collected logs show no command or job just before it. A root shell logs none, so ask who worked on that host.',
+          ),
+        ];
   const steps = [...answers.map((words) => ({ words })), ...all.filter((step) => !asks(step))];
   return { ...cause, fix: sentences(...steps.map(({ words }) => words)), steps };
 }
