@@ -66,7 +66,7 @@ describe("a client's failures", () => {
       await findingAt(twice, 'shop/app.log:5'),
     ];
     assert.deepEqual([first?.to, second?.from].map(timeOf), ['10:02:01', '10:20:00']);
-    assert.match(first?.words ?? '', /^The client could not connect: /);
+    assert.match(first?.words ?? '', /^shop could not connect: /);
     assert.deepEqual(second?.listedAs, (await diagnose(twice)).problems.map(pageTargetOf)[0]);
   });
 

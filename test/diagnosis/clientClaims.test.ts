@@ -205,7 +205,7 @@ describe('a general sentence', () => {
         ),
       });
     assert.match(await expiredAt('10:02:50'), /both the client and the server froze/);
-    assert.match(await expiredAt('10:01:17'), /the client paused or froze/);
+    assert.match(await expiredAt('10:01:17'), /^app paused or froze/);
   });
 
   it('does not let a session survive that did not exist yet', async () => {

@@ -73,7 +73,10 @@ describe("advice for a client's pause", () => {
       3: [`10:01:46 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
     });
     assert.match(await answerTo({ ...servers, ...appLog(CONNECTS, RESUMES, EXPIRES) }), /granted only/);
-    assert.match(await answerTo({ ...servers, ...appLog(CONNECTS) }), /^(?!.*granted only).*session expired/);
+    assert.match(
+      await answerTo({ ...servers, ...appLog(CONNECTS) }),
+      /^(?!.*granted only).*lost its session/,
+    );
   });
 });
 

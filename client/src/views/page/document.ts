@@ -1,5 +1,11 @@
 import { t } from '@vscode/l10n';
-import { type EditorPage, type IncidentsAnswer, type PageTarget, pageTargetOf } from '#protocol';
+import {
+  type EditorPage,
+  findingsInTimeOrder,
+  type IncidentsAnswer,
+  type PageTarget,
+  pageTargetOf,
+} from '#protocol';
 import {
   ASSIGN_SERVER,
   COPY_INCIDENT,
@@ -52,9 +58,9 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
   if (target.is === 'files') return filesBar(target.rotatedWith !== undefined, answer);
   // An explanation is about pasted lines alone, and the other pages are not.
   if (!answer || target.is === 'lines' || (target.is === 'session' && !answer.span)) return '';
-  const findings = findingsOf(answer);
-  const index = target.is === 'recurrence' ? -1 : indexOfTarget(target, answer);
-  const finding = findings[index];
+  const findings = findingsInTimeOrder(answer);
+  const finding = target.is === 'recurrence' ? undefined : findingsOf(answer)[indexOfTarget(target, answer)];
+  const index = finding ? findings.indexOf(finding) : -1;
   const subject = target.is === 'unusual' ? (target.about ?? SUMMARY) : target;
   const pagerLink = (toIndex: number, arrow: string, name: string): string => {
     const other = findings[toIndex];

@@ -14,7 +14,7 @@ export const needsIncidents = ({ is }: PageTarget): boolean =>
 
 type IncidentOrProblem = IncidentsAnswer['incidents' | 'problems'][number];
 
-/** Returns the incidents and then the problems, in paging order. */
+/** Returns the incidents and then the problems, in the order of their numbers. */
 export const findingsOf = ({ incidents, problems }: IncidentsAnswer): IncidentOrProblem[] => [
   ...incidents,
   ...problems,

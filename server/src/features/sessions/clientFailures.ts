@@ -9,6 +9,7 @@ import {
   hasServerLogs,
   isUnnamedClient,
 } from '../../facts/sessions/clientLogs.ts';
+import { fileOf } from '../../files/partAt.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -43,9 +44,15 @@ export function harmToClient(cause: Pick<IncidentCause, 'id'>, count: number, is
   return !isOrdinaryForClients(cause) && (isLasting || count >= MIN_REPEATS) ? 'clients' : 'other';
 }
 
-/** Whether the logs are of more than one client, so that a finding has to say which it is about. */
-export const isAmongOthers = (cluster: Cluster): boolean =>
-  hasServerLogs(cluster) || clientsOf(cluster).length > 1;
+const isAmongOthers = (cluster: Cluster): boolean => hasServerLogs(cluster) || clientsOf(cluster).length > 1;
+
+/** Whether a headline says which client it is about. The only log, or a paste, is named after its folder or file. */
+export const isWorthNaming = (client: ClientLog | undefined, cluster: Cluster): boolean =>
+  client !== undefined &&
+  !isUnnamedClient(client) &&
+  isAmongOthers(cluster) &&
+  !cluster.coverage.isSparse &&
+  (Boolean(client.host) || !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
 
 /** Names a client, unless its log is the only one. */
 export const whichClientText = (client: ClientLog | undefined, cluster: Cluster): string | undefined =>

@@ -16,7 +16,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes } from '../incidents/omissions.ts';
-import { isAmongOthers } from './clientFailures.ts';
+import { isWorthNaming } from './clientFailures.ts';
 import { sessionActivity } from './sessionActivity.ts';
 
 /** The maximum size of the logs that are analysed for an editor's request about a session. */
@@ -163,8 +163,7 @@ export async function toProtocolDisruption(
     cluster,
   );
   const [outcomeText, ...details] = sentences;
-  // The only log, or a paste, is named after whatever folder it is in.
-  const isNamed = headline !== undefined && !cluster.coverage.isSparse && isAmongOthers(cluster);
+  const isNamed = headline !== undefined && isWorthNaming(client, cluster);
   const brief = presentSentences([
     asFinding && isNamed ? headline : outcomeText,
     asFinding?.extent?.(isNamed),

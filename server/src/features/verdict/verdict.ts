@@ -6,7 +6,6 @@ import { type HostActions, hostActionsBefore } from '../../facts/actions/hostAct
 import { onlyReads } from '../../facts/actions/action.ts';
 import { actionsAt, SLACK_MS, wasObserved } from '../../facts/actions/justBefore.ts';
 import type { History } from '../../facts/history/history.ts';
-import { isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
@@ -19,7 +18,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 import { toProtocolIncident } from '../incidents/protocolIncident.ts';
-import { isAmongOthers } from '../sessions/clientFailures.ts';
+import { isWorthNaming } from '../sessions/clientFailures.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 
@@ -100,10 +99,8 @@ export async function incidentsBehind(
 function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
   const first = finding.brief?.[0] ?? finding.words;
   const client = clientIn(finding, cluster);
-  const isNameWanted = client && !isUnnamedClient(client) && finding.subject === client.name;
-  return isNameWanted && isAmongOthers(cluster) && !cluster.coverage.isSparse && !first.includes(client.name)
-    ? t('{0}: {1}', client.name, first)
-    : first;
+  const isNameMissing = client && finding.subject === client.name && !first.includes(client.name);
+  return isNameMissing && isWorthNaming(client, cluster) ? t('{0}: {1}', client.name, first) : first;
 }
 
 /** An outage states its own effect on writes. For a fault that is set up wrongly or lost data, a quorum is no answer. */
