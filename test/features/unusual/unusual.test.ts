@@ -400,7 +400,7 @@ describe('the report', () => {
 
   it('has the rows with their times, and their day', async () => {
     const report = await reportOn(noisyLogs());
-    assert.match(report, /^\| 10:05:44 \| server 1 \| new \| .*netpolicy/m);
+    assert.match(report, /^\| 10:05:44 \| zk-1 \| new \| .*netpolicy/m);
     assert.match(report, /records compared · 2026-03-02 · times in UTC · A row is a fact/);
   });
 
@@ -468,7 +468,7 @@ describe('an assistant', () => {
       client.connection.sendRequest(requests.ask, { tool: 'unusual', input });
     assert.match(
       (await ask({ incident: 1 })).text,
-      /10:05:44\S* \S+ {2}server 1 {2}new {2}zk-1\/messages:\d+ {2}│ netpolicy/,
+      /10:05:44\S* \S+ {2}zk-1 {2}new {2}zk-1\/messages:\d+ {2}│ netpolicy/,
     );
     assert.equal((await ask({ incident: 9 })).isError, true);
   });
