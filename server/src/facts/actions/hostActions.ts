@@ -74,7 +74,7 @@ export async function hostActionsBefore(
         found.push({
           ...action,
           host,
-          hostName: origin.isOnlyHost ? statedHost || host : host,
+          hostName: origin.isOnlyHost ? statedHost || host : (origin.statedHost ?? host),
           at,
           localAt: at + offsetMinutes(clock.zone.name, at) * MINUTE_MS,
           loggedSince: seriesStarts.get(indexed) ?? at,
