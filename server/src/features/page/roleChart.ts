@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
+import { clientsOf } from '../../facts/sessions/clientLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
@@ -49,9 +50,8 @@ export async function roleCharts(
     if (incidents.length < all.length) charts.push({ text: t('Ensemble {0}', cluster.ensemble.name) });
     const noWrites = writeStops(outages, history);
     const lanes = single && !('kind' in single) ? await clientLanes(ensembleSnapshot, found, control) : [];
-    const clients = lanes.filter(
-      ({ name }) => single?.lines.some(({ node }) => node === name) || name === single?.subject,
-    );
+    const quoted = clientsOf(cluster).filter(({ id }) => single?.lines.some(({ node }) => node === id));
+    const clients = lanes.filter(({ name }) => name === single?.subject || quoted.some((client) => client.name === name));
     charts.push({ svg: drawPicture({ ...span, zone, servers, incidents, noWrites, clients }, 'compact') });
   }
   return charts;

@@ -181,7 +181,7 @@ export async function disruptionToIncident(
   return {
     ...disruption,
     kind: DISRUPTION_KIND,
-    first: { node: diagnosed.client?.name ?? '' },
+    first: { node: diagnosed.client?.id ?? '' },
     ensemble: cluster.ensemble.name,
     alsoSeen: [],
     outages: [],
