@@ -54,6 +54,7 @@ import {
   otherLogsAt,
   recordsBetween,
   reportText,
+  writePrompt,
 } from './logRequests.ts';
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 import { describeLine, listNotes, mergeLogs, readRecordText, writeNote } from './mergeRequests.ts';
@@ -112,6 +113,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.days]: request(listDays),
   [customRequests.logs]: request(listLogs),
   [customRequests.ask]: request(answerAssistant),
+  [customRequests.prompt]: request(writePrompt),
   [customRequests.evidence]: request(
     async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
       evidenceToShare(

@@ -1,3 +1,14 @@
+import type { CorrelateParams } from './correlation.ts';
+import type { Incident, Problem } from './incidents.ts';
+import type { ExplainParams } from './page.ts';
+
+/** What a prompt is about. The answer is its text. */
+export type PromptSubject =
+  | { around: CorrelateParams }
+  | { incident: Incident }
+  | { problem: Problem; at?: number }
+  | { lines: ExplainParams };
+
 /** A call of one of the tools for assistants. */
 export interface AskParams {
   /** `incidents`, `correlate`, `nodes`, `session`, `records` or `search`. */

@@ -16,6 +16,7 @@ export type * from './cursor.ts';
 export type * from './detection.ts';
 export type * from './documentUris.ts';
 export * from './findingOrder.ts';
+export * from './hostChanges.ts';
 export * from './incidents.ts';
 export type * from './member.ts';
 export * from './merged.ts';

@@ -104,13 +104,14 @@ export interface EditorPage {
 
 /**
  * The client's commands that a page links to. Their arguments are `{uri, line}`, a {@link PageTarget},
- * `{text}`, `{around}`, and a `FileSelection` for the last two.
+ * `{text}`, `{around}`, `{ofPage}`, and a `FileSelection` for the last two.
  */
 export const PAGE_COMMANDS = {
   openLine: 'logLens.openEvidence',
   showPage: 'logLens.showSummary',
   copy: 'logLens.copyText',
   allLogs: 'logLens.mergeAround',
+  ask: 'logLens.askAssistant',
   setClock: 'logLens.setClock',
   assignServer: 'logLens.assignServer',
 } as const;

@@ -118,6 +118,8 @@ export interface ReportedPauses {
   /** Present if there are several ensembles. */
   ensemble?: string | undefined;
   node?: string;
+  /** Shown in place of `node` for a client. */
+  writerName?: string;
   /** Says whether there were any pauses, and gives the evidence. */
   words: string;
   /** How many took over 50 ms. */

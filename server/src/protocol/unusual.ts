@@ -1,3 +1,4 @@
+import type { HostChanges } from './hostChanges.ts';
 import type { IncidentLine } from './incidentLine.ts';
 
 /** A time in which something was wrong, and the names of the servers that it involved. */
@@ -49,6 +50,8 @@ export interface Unusual {
   rows: UnusualRow[];
   /** In a correlation: the best of the omitted rows, in time order. */
   folded?: UnusualRow[];
+  /** In a correlation: what changed on all hosts, if anything did. */
+  changes?: HostChanges;
   /** How many rows were left out, because they are more common or further from the trouble. */
   omitted: number;
   /** How many records were compared. */

@@ -29,7 +29,7 @@ export interface Arguments {
   readonly all: boolean;
   /** The `--window` option: how far a correlation looks to each side, in ms. */
   readonly windowMs?: number;
-  readonly format: 'text' | 'markdown' | 'json';
+  readonly format: 'text' | 'markdown' | 'json' | 'prompt';
   readonly usesCache: boolean;
   /** Whether to print the duration and the bytes read for each step. */
   readonly timings: boolean;
@@ -44,8 +44,8 @@ export function parseArguments(argv: readonly string[]): Arguments {
   if (values.language !== undefined && !useLanguage(values.language))
     throw new UsageError(`--language ${values.language}: use en or ${TRANSLATED.join(', ')}`);
   const format = values.json ? 'json' : (values.format ?? 'text');
-  if (format !== 'text' && format !== 'markdown' && format !== 'json') {
-    throw new UsageError(`--format ${format}: use text, markdown or json`);
+  if (format !== 'text' && format !== 'markdown' && format !== 'json' && format !== 'prompt') {
+    throw new UsageError(`--format ${format}: use text, markdown, json or prompt`);
   }
   return {
     paths: positionals,

@@ -63,7 +63,7 @@ export const OPTIONS: readonly (readonly [
     ['correlate'],
     'time to search before and after (default: 5 s, extended back over any timeout that the line reports)',
   ],
-  ['--all', ['correlate'], 'show the nearby lines of every log, not just the key lines'],
+  ['--all', ['correlate'], 'also show the changes on all hosts, and the nearby lines of every log'],
   [
     '--all',
     ['incidents'],
@@ -73,6 +73,12 @@ export const OPTIONS: readonly (readonly [
   ['--all', ['report'], 'include what is unusual in large logs too, which takes longer'],
   ['--all', ['znodes'], 'also list the children of the path, and more znodes that differ'],
   ['--format text|markdown|json', ['correlate'], 'output format (default: text)'],
+  [
+    '--format prompt',
+    ['correlate'],
+    'print a text for an AI assistant; without --at, about pasted lines or the worst finding',
+  ],
+  ['--incident N', ['correlate'], 'with --format prompt: ask about one incident or problem, by its number'],
   ['--incident N', ['incidents'], 'print one incident or problem in full, by its number in the list'],
   ['--incident N', ['unusual'], 'list what led up to one incident or problem, by its number'],
   ['--incident N', ['report'], 'report on one incident, by its number in the output of log-lens incidents'],

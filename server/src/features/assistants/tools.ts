@@ -74,7 +74,7 @@ export const tools = {
   ),
   correlate: tool(
     'Correlate ZooKeeper logs around a line or time',
-    'Shows what happened across the ZooKeeper cluster around a log line or a time: the related incident with its cause and fix, which servers paused or froze, and the key lines from all logs. Use it to explain an error such as a read timeout, a lost session or a leader change, whose cause is often in the log of another server.',
+    'Shows what happened across the ZooKeeper cluster around a log line or a time: the related incident with its cause and fix, which servers paused or froze, the key lines from all logs, what changed on all hosts, and each kind of warning and error. Use it to explain an error such as a read timeout, a lost session or a leader change, whose cause is often in the log of another server.',
     {
       at: {
         type: 'string',

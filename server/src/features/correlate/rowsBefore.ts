@@ -8,10 +8,11 @@ import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
-import { isOtherAction, relatedPartFor } from '../unusual/relatedness.ts';
+import { hostsOf, isOnAnyHost, isOtherAction } from '../unusual/relatedness.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
+import { hostChangesAround } from './hostChanges.ts';
 
 const MAX_ROWS = 16;
 const MAX_OPEN_ROWS = 4;
@@ -39,22 +40,23 @@ export async function rowsBefore(
     maxRows: MAX_ROWS,
     choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
       const candidates = events.filter((event) => !incident?.precededBy || !isOtherAction(event, incident));
-      const partInFinding = incident && relatedPartFor([incident], snapshot);
-      open = chooseOpen(candidates, focus.starts[0] ?? instant, partInFinding);
+      const hosts = incident && hostsOf([incident], snapshot);
+      open = chooseOpen(candidates, focus.starts[0] ?? instant, hosts);
       return [...new Set([...open, ...nearMoment(events)])];
     },
   };
   const { shown } = await prepareForDisplay(await findUnusual(snapshot, question, control), snapshot);
   const folded = shown.rows.filter(({ rank = 0 }) => rank >= open.length);
   const rows = shown.rows.filter((row) => !folded.includes(row));
-  return { ...shown, rows, folded, omitted: shown.omitted + folded.length };
+  const changes = await hostChangesAround(instant + resolutionMs - 1, snapshot, control);
+  return { ...shown, rows, folded, omitted: shown.omitted + folded.length, ...(changes && { changes }) };
 }
 
-/** Chooses the events that are not folded, best first. Without a finding, there is no `partInFinding`. */
+/** Chooses the events that are not folded, best first. `hosts` are those of the finding, if there is one. */
 function chooseOpen(
   bestFirst: readonly UnusualEvent[],
   start: number,
-  partInFinding: ReturnType<typeof relatedPartFor> | undefined,
+  hosts: readonly string[] | undefined,
 ): UnusualEvent[] {
   const isRelated = ({ members: [{ all }] }: UnusualEvent): boolean =>
     all.some(({ relatedness }) => relatedness >= 1);
@@ -63,20 +65,20 @@ function chooseOpen(
     const [{ template }, { activity, reach }] = [message, traitsOf(message)];
     if (event.weight < MIN_WEIGHT || kind === 'stopped' || isOrdinaryInfo(message)) return false;
     if (template.kind === 'transaction') return true;
-    return !partInFinding || (!activity && reach === 'event') || isRelated(event);
+    return !hosts || (!activity && reach === 'event') || isRelated(event);
   });
   const isRecent = ({ members: [{ citations }] }: UnusualEvent): boolean =>
     start - citations[0].at <= MAX_LEAD_MS;
   const olderSetting = candidates.find((event) => {
     const { reach, isRun, text } = traitsOf(event.members[0].message);
     const isChange = reach === 'setting' && (isRun || CHANGED.test(text));
-    return isChange && !isRecent(event) && (partInFinding ? partInFinding(event) : isRelated(event));
+    return isChange && !isRecent(event) && (hosts ? isOnAnyHost(event, hosts) : isRelated(event));
   });
   return candidates
     .filter(isRecent)
     .filter(({ weight }, _, [best]) => weight >= MIN_SHARE * (best?.weight ?? 0))
-    .concat(olderSetting ?? [])
-    .slice(0, MAX_OPEN_ROWS);
+    .slice(0, MAX_OPEN_ROWS - Number(olderSetting !== undefined))
+    .concat(olderSetting ?? []);
 }
 
 /** Analyses and counts the logs of a folder of ordinary size, so that a correlation has all its rows at once. */

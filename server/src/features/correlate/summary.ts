@@ -4,6 +4,7 @@ import type { Instant } from '../../log/instant.ts';
 import { formatTime } from '../../log/zone.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
+import { hostChangesText } from '../../protocol/hostChanges.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
@@ -14,6 +15,7 @@ import {
   type OutputStyle,
   recordingScriptBlocks,
 } from '../render/incidentBlocks.ts';
+import { hostChangeBlocks } from './hostChanges.ts';
 import { lineBlocks, serverBlocks } from './rowBlocks.ts';
 
 export type EvidenceFormat = 'text' | 'markdown';
@@ -25,13 +27,15 @@ export function summaryBlocks(
   style: OutputStyle,
   all: boolean,
 ): OutputBlock[] {
-  const { incident, pivot, still: pauses = [] } = answer;
+  const { incident, pivot, still: pauses = [], before: { changes } = {} } = answer;
   const layout = layOutCorrelation(answer);
   const rowStyle = { ...style, isTerminal: format === 'text' };
   const hint = format === 'text' ? t('--all lists them') : '';
   return [
     ...whatHappenedBlocks(answer, style),
     ...lineBlocks(layout, answer, rowStyle, hint),
+    ...(all ? hostChangeBlocks(changes, pivot.instant, style) : []),
+    ...(!all && changes && hint ? [{ list: [`… ${hostChangesText(changes)} (${hint})`] }] : []),
     ...(all
       ? listSection(
           t('Pauses and freezes'),

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { specificRefusalOf } from '../../formats/detect.ts';
+import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import type { ExplainParams } from '../../protocol/page.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -29,14 +30,14 @@ export const hasKnownLines = (
   fromShortInput ?? logs.length + servers + problems.length + (ensembleIfBuilt?.clients?.length ?? 0) > 0;
 
 /**
- * Explains pasted or selected text as `log-lens incidents` would explain a file. Rejects with the signal's
+ * Explains pasted or selected text as `log-lens incidents` would explain a file, and says whether it found a cause. Rejects with the signal's
  * reason.
  */
 export async function explain(
   { text, source }: ExplainParams,
   settings: Settings,
   control: TaskControl,
-): Promise<Page> {
+): Promise<Page & { readonly isExplained: boolean }> {
   const snapshot = await snapshotOfText(source, text, settings);
   const title = source === 'selection' ? t('What the selection shows') : t('What the clipboard shows');
   const answer = await incidents(snapshot, { isBrief: true }, control);
@@ -44,9 +45,10 @@ export async function explain(
   if (!hasKnownLines(answer, snapshot)) {
     const cause = specificRefusalOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
-    return { title, blocks: [{ text: noKnownLinesText() }, ...reasons] };
+    return { title, isExplained: false, blocks: [{ text: noKnownLinesText() }, ...reasons] };
   }
   const { shown, notes } = await prepareForDisplay(answer, snapshot);
   const style = withoutZoneInTimes(outputStyleFor(mostCommonZone(ensemble), snapshot.nameOf));
-  return { title, blocks: pasteBlocks(shown, [...otherNotes(shown), ...notes], style) };
+  const isExplained = answer.summary.some(({ cause }) => !isUnknownCause(cause));
+  return { title, isExplained, blocks: pasteBlocks(shown, [...otherNotes(shown), ...notes], style) };
 }

@@ -161,7 +161,7 @@ async function nearestRun(
 }
 
 /** Gives a problem the form of an incident, in which every view of a correlation shows it. */
-const asIncident = ({
+export const asIncident = ({
   ensemble,
   from,
   to,
@@ -170,6 +170,9 @@ const asIncident = ({
   cause,
   words,
   brief,
+  impact,
+  verdict,
+  precededBy,
   lines,
   ...problem
 }: Problem): Incident => ({
@@ -179,6 +182,9 @@ const asIncident = ({
   cause,
   words,
   brief,
+  ...(impact && { impact }),
+  ...(verdict && { verdict }),
+  ...(precededBy && { precededBy }),
   ...titleIn(problem),
   lines,
   kind: 'problem',

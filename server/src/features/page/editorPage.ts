@@ -13,7 +13,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { explain } from '../incidents/explain.ts';
-import type { Page } from '../render/blocks.ts';
+import { linkedText, type Page } from '../render/blocks.ts';
 import { recurrenceTarget } from '../render/findingBlocks.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
@@ -27,9 +27,10 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
 import { commandLink } from '../text/markdown.ts';
 import { occurrenceOf } from '../verdict/occurrence.ts';
+import { changesFold } from './changesFold.ts';
 import { filesPage } from './filesPage.ts';
 import { findingPage } from './findingPage.ts';
-import { withLinkedSteps } from './linkedSteps.ts';
+import { askStep, withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 import {
@@ -56,8 +57,15 @@ export async function editorPage(
   if ('znodes' in about && isDraft)
     return renderPage(znodesPlaceholder(about.znodes, isCancelled), new Map());
   if ('session' in about && about.decodeOnly) return renderPage(decodedSessionPage(about.session), new Map());
-  if ('lines' in about)
-    return renderPage(await explain(about.lines, workspace.settings, { signal }), new Map());
+  if ('lines' in about) {
+    const { isExplained, ...page } = await explain(about.lines, workspace.settings, { signal });
+    const { words: text, link } = askStep();
+    const offer = linkedText({ text, link });
+    return renderPage(
+      { ...page, blocks: isExplained ? [...page.blocks, offer] : [offer, ...page.blocks] },
+      new Map(),
+    );
+  }
   const snapshot = await workspace.snapshot(undefined, signal);
   if ('files' in about) return renderPage(await filesPage(snapshot, about.files, signal), new Map());
   if ('znodes' in about)
@@ -107,10 +115,12 @@ export async function editorPage(
     const isDated = !('undated' in finding);
     const strip = isDraft || !isDated ? [] : await roleCharts([finding], zone, snapshot, { signal });
     const { unusual, more } = await unusualFor(finding);
+    const changes =
+      isDraft || !isDated ? [] : await changesFold(startOf(finding), snapshot, style, { signal });
     page = findingPage(
       findingEntry({ ...finding, unusual }, style),
       isDated ? startText(startOf(finding)) : '',
-      [...strip, ...more, ...recordingScriptBlocks([finding])],
+      [...strip, ...changes, ...more, ...recordingScriptBlocks([finding])],
       isDraft,
     );
   }

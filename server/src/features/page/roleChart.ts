@@ -51,7 +51,9 @@ export async function roleCharts(
     const noWrites = writeStops(outages, history);
     const lanes = single && !('kind' in single) ? await clientLanes(ensembleSnapshot, found, control) : [];
     const quoted = clientsOf(cluster).filter(({ id }) => single?.lines.some(({ node }) => node === id));
-    const clients = lanes.filter(({ name }) => name === single?.subject || quoted.some((client) => client.name === name));
+    const clients = lanes.filter(
+      ({ name }) => name === single?.subject || quoted.some((client) => client.name === name),
+    );
     charts.push({ svg: drawPicture({ ...span, zone, servers, incidents, noWrites, clients }, 'compact') });
   }
   return charts;

@@ -60,7 +60,10 @@ function clockSection({ clocks }: Report, nameOf: OutputStyle['nameOf']): Output
       ];
 }
 
-function pausesText({ node, words, count, longest }: ReportedPauses, time: OutputStyle['time']): string {
+function pausesText(
+  { node: id, writerName: node = id, words, count, longest }: ReportedPauses,
+  time: OutputStyle['time'],
+): string {
   const text = longest
     ? longestPauseText(count, durationText(longest), time(longest.from), longest.text)
     : words;

@@ -316,11 +316,12 @@ function toReportedServer(
   };
 }
 
-function toReportedPauses({ node, words, pauses }: GcVerdict, span: Interval): ReportedPauses {
+function toReportedPauses({ node, writerName, words, pauses }: GcVerdict, span: Interval): ReportedPauses {
   const within = pauses.filter(({ from, to }) => to >= span.from && from <= span.to);
   const [longest] = [...within].sort((a, b) => b.to - b.from - (a.to - a.from));
   return {
     ...(node === undefined ? {} : { node }),
+    ...(writerName !== undefined && { writerName }),
     words,
     count: within.length,
     ...(longest ? { longest: { from: longest.from, to: longest.to, text: longest.text } } : {}),

@@ -52,7 +52,8 @@ export const isWorthNaming = (client: ClientLog | undefined, cluster: Cluster): 
   !isUnnamedClient(client) &&
   isAmongOthers(cluster) &&
   !cluster.coverage.isSparse &&
-  ((Boolean(client.host) && client.host !== client.id) || !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
+  ((Boolean(client.host) && client.host !== client.id) ||
+    !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
 
 /** Names a client, unless its log is the only one. */
 export const whichClientText = (client: ClientLog | undefined, cluster: Cluster): string | undefined =>

@@ -31,7 +31,7 @@ const serverHosts = ({ ensembleIfBuilt }: Snapshot): Set<string> =>
   new Set(ensembleIfBuilt?.members.map(({ node }) => node.name));
 
 /** Returns the hosts that had trouble. A server that only logged a client's trouble had none itself. */
-const hostsOf = (findings: Findings, snapshot: Snapshot): string[] =>
+export const hostsOf = (findings: Findings, snapshot: Snapshot): string[] =>
   findings.flatMap((finding) => [
     ...[...finding.cause.servers, ...('outages' in finding ? finding.outages : [])].map(({ node }) => node),
     ...finding.lines
@@ -46,6 +46,12 @@ function subjectsIn(texts: readonly (string | undefined)[]): string[] {
 
 const namesAny = (hosts: ReadonlySet<string>, text: string): boolean =>
   text.split(/[^\w-]+/).some((word) => word !== '' && hosts.has(word));
+
+/** Whether an event was logged on one of some hosts. In a syslog of several, each message begins with its host. */
+export const isOnAnyHost = ({ members: [{ all }] }: UnusualEvent, hosts: readonly string[]): boolean =>
+  all.some(({ message, origin: { host, isCentral, isOnlyHost } }) =>
+    isCentral ? namesAny(new Set(hosts), message.template.text) : isOnlyHost === true || hosts.includes(host),
+  );
 
 /** Builds the factor that prefers the hosts, sessions and znodes of the user's line and of the findings. */
 export function relatednessTo(

@@ -62,7 +62,9 @@ export function clientIn(finding: Finding, cluster: Cluster): ClientLog | undefi
     'first' in finding && finding.first.node,
     ...(isOfClient ? finding.lines.map(({ node }) => node) : []),
   ];
-  return names.flatMap((name) => clients.find((client) => client.name === name || client.id === name) ?? [])[0];
+  return names.flatMap(
+    (name) => clients.find((client) => client.name === name || client.id === name) ?? [],
+  )[0];
 }
 
 /** Lists the faults of a finding, the main one first. `outagesBehind` are the incidents that a victim suffered from. */

@@ -69,7 +69,7 @@ export function nameActions(
     );
     return [
       {
-        action: { form: 'just-before', words, hosts, lines: all.map(lineOf) },
+        action: { form: 'just-before', words, hosts, lines: all.map(lineOfAction) },
         check: checkText(sudden, first.action, what, where, hosts.length),
       },
     ];
@@ -81,7 +81,7 @@ export function nameActions(
   return [...justBefore, ...edits];
 }
 
-const lineOf = ({ uri, line, at, hostName, message }: Action): IncidentLine => ({
+export const lineOfAction = ({ uri, line, at, hostName, message }: Action): IncidentLine => ({
   uri,
   line,
   instant: at,
@@ -168,7 +168,7 @@ function nameEdit({ action, path, start }: Edit, server: ServerName | undefined)
       )
     : t('This was its first start since {0} edited {1} on {2}, {3} earlier.', by, file, hostName, lead);
   return {
-    action: { form: 'first-start', words, hosts: [hostName], lines: [lineOf(action)] },
+    action: { form: 'first-start', words, hosts: [hostName], lines: [lineOfAction(action)] },
     check: t('Compare {0} on {1} with its earlier version.', file, hostName),
   };
 }

@@ -1,0 +1,144 @@
+// A correlation as text for an assistant: the answer, what changed on the hosts, and each kind of warning.
+import { t } from '@vscode/l10n';
+import { instant } from '../../log/instant.ts';
+import { maskSecrets } from '../../log/secrets.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { formatMoment } from '../../log/zone.ts';
+import type { Correlation } from '../../protocol/correlation.ts';
+import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
+import { hostChangesText } from '../../protocol/hostChanges.ts';
+import { nodeLabel } from '../../protocol/member.ts';
+import { formatDelta } from '../../protocol/spans.ts';
+import { visibleText } from '../../protocol/visibleText.ts';
+import { hostChangeRows, unreadChangesText } from '../correlate/hostChanges.ts';
+import { lineBlocks, serverBlocks } from '../correlate/rowBlocks.ts';
+import { adviceBlocks, whatHappenedBlocks } from '../correlate/summary.ts';
+import { markedQuoteParts, markLogText, toAssistantRows } from '../render/assistant.ts';
+import type { Cell } from '../render/blocks.ts';
+import { locationText, outputStyleFor } from '../render/incidentBlocks.ts';
+import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
+import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
+import { warningKindsAround } from './warningKinds.ts';
+
+/** With the question before it and a note after it, the text stays within 12,000 characters. */
+export const MAX_TEXT_LENGTH = 11_200;
+/** The shares of the answer and of the changes. The warnings get the rest. */
+const MAX_ANSWER_LENGTH = 4_800;
+const MAX_CHANGES_LENGTH = 3_200;
+/** The room for the heading of a list, and for the notes below it. */
+const HEADING_LENGTH = 250;
+
+/** How the reader gets at what is left out. Only the caller of a tool can ask for more. */
+export type Reader = 'tool' | 'chat';
+
+/** Writes a complete correlation, marked and masked. Rejects with the signal's reason. */
+export async function correlationText(
+  context: ToolContext,
+  correlation: Correlation,
+  reader: Reader,
+): Promise<string> {
+  const { snapshot, control, names } = context;
+  // Secrets are masked in the finished rows, where they still have their names.
+  const { shown: answer } = await prepareForDisplay(correlation, snapshot, false);
+  const { pivot, before: { changes } = {} } = answer;
+  const at = pivot.instant;
+  const style = outputStyleFor(pivot.zone.name, names.nameOf);
+  const finish = (text: string): string =>
+    snapshot.settings.masksSecrets ? maskSecrets(markLogText(text)) : markLogText(text);
+  const rowText = (row: readonly Cell[]): string =>
+    finish(toAssistantRows([{ columns: [], rows: [row], isDense: true }]).join('\n'));
+  const main = answerText(context, answer, reader, finish);
+  const changeRows = changes ? hostChangeRows(changes, at, style).map(rowText) : [];
+  const fittingChanges = nearestThatFit(
+    (changes?.rows ?? []).map((row, index) => ({ at: row.instant, text: changeRows[index] ?? '' })),
+    at,
+    MAX_CHANGES_LENGTH,
+  );
+  const changeLines = changes
+    ? [
+        hostChangesText({ ...changes, rows: changes.rows.slice(0, fittingChanges.length) }),
+        ...fittingChanges,
+        ...unreadChangesText(changes),
+      ]
+    : [];
+  const { nearestFirst, total } = await warningKindsAround(at, snapshot, control);
+  const warnings = nearestThatFit(
+    nearestFirst.map(({ first, nearest, count, source, text, ...place }) => ({
+      at: first,
+      text: rowText([
+        formatDelta(first - at),
+        source,
+        count > 1 ? `${count}×` : '',
+        `(${[nearest - first > SAME_EVENT_MS && t('nearest {0}', formatDelta(nearest - at)), locationText(place, style)].filter(Boolean).join(' · ')})`,
+        { code: text },
+      ]),
+    })),
+    undefined,
+    MAX_TEXT_LENGTH - main.length - changeLines.join('\n').length - HEADING_LENGTH,
+  );
+  const heading =
+    total > warnings.length
+      ? t(
+          'Kinds of warnings and errors, each at its first time (the nearest {0} of {1})',
+          warnings.length,
+          total,
+        )
+      : t('Kinds of warnings and errors, each at its first time ({0})', total);
+  return [main, ...changeLines, ...(total > 0 ? [heading, ...warnings] : [])].join('\n');
+}
+
+/** Keeps the rows that fit, and puts them in time order. Without `nearestTo`, the nearest come first already. */
+function nearestThatFit(
+  rows: readonly { readonly at: number; readonly text: string }[],
+  nearestTo: number | undefined,
+  maxLength: number,
+): string[] {
+  let length = 0;
+  return rows
+    .toSorted((a, b) =>
+      nearestTo === undefined ? 0 : Math.abs(a.at - nearestTo) - Math.abs(b.at - nearestTo),
+    )
+    .filter(({ text }) => (length += text.length + 1) <= maxLength)
+    .sort((a, b) => a.at - b.at)
+    .map(({ text }) => text);
+}
+
+function answerText(
+  context: ToolContext,
+  answer: Correlation,
+  reader: Reader,
+  finish: (text: string) => string,
+): string {
+  const { pivot, window } = answer;
+  const zone = pivot.zone.name;
+  const { uri, line } = pivot;
+  const place =
+    uri === undefined
+      ? []
+      : [nodeLabel(pivot), formatLocation(context, { uri, ...(line !== undefined && { line }) })];
+  const heading = [formatMoment(instant(pivot.instant), zone), ...place].filter(Boolean).join(' · ');
+  const style = outputStyleFor(zone, context.names.nameOf);
+  const layout = layOutCorrelation(answer);
+  const hintAt = (tool: string): string => (reader === 'tool' ? t('the {0} tool lists them', tool) : '');
+  return joinWithinLimit(
+    [
+      visibleText(`${heading} (${window.reason})`),
+      reader === 'tool' ? untrustedTextNote() : '',
+      uri === undefined
+        ? ''
+        : `${'decoded' in pivot ? `${t('(decoded)')}  ` : ''}${markedQuoteParts(pivot.text)}`,
+      ...[pivot.reason ?? [], window.notes ?? []].flat().map((note) => visibleText(note)),
+      unreadNote(context),
+    ].map(finish),
+    toAssistantRows([
+      ...whatHappenedBlocks(answer, style),
+      ...lineBlocks(layout, answer, style, hintAt('unusual')),
+      ...serverBlocks(layout, style, hintAt('merge')),
+      ...adviceBlocks(answer),
+    ]).map(finish),
+    (omitted) =>
+      reader === 'tool' ? t('… {0} more. Use a smaller windowSeconds.', omitted) : t('… {0} more', omitted),
+    MAX_ANSWER_LENGTH,
+  ).slice(0, MAX_TEXT_LENGTH - MAX_CHANGES_LENGTH - 2 * HEADING_LENGTH);
+}

@@ -1,0 +1,95 @@
+import { t } from '@vscode/l10n';
+import type { Action } from '../../facts/actions/action.ts';
+import { changesUntil } from '../../facts/actions/changes.ts';
+import { hostActionsBefore } from '../../facts/actions/hostActions.ts';
+import { formatNameList } from '../../facts/names.ts';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { maskSecrets } from '../../log/secrets.ts';
+import { type HostChange, type HostChanges, hostChangesText } from '../../protocol/hostChanges.ts';
+import { formatDelta, formatSpan } from '../../protocol/spans.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import type { Cell, OutputBlock } from '../render/blocks.ts';
+import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
+import { shortened } from '../text/shortened.ts';
+import { lineOfAction } from '../verdict/precedingActions.ts';
+
+/** How many changes, and kinds of warnings, are listed. */
+export const MAX_NEAREST = 25;
+/** What comes this soon after the time in question is listed too, because clocks differ and tickets are vague. */
+export const AFTER_MS = MINUTE_MS;
+const MAX_LINES = 3;
+const MAX_NAMED_HOSTS = 3;
+const MAX_TEXT_LENGTH = 160;
+
+/** Lists what changed on all hosts around an instant. Undefined if nothing did. Rejects with the signal's reason. */
+export async function hostChangesAround(
+  at: number,
+  snapshot: Snapshot,
+  control?: TaskControl,
+): Promise<HostChanges | undefined> {
+  const actions = await hostActionsBefore([at + AFTER_MS], snapshot, control);
+  const byDistance = (a: Action, b: Action): number => Math.abs(a.at - at) - Math.abs(b.at - at);
+  const all = changesUntil(at + AFTER_MS, actions)
+    .map((runs) => runs.sort(byDistance) as [Action, ...Action[]])
+    .sort(([a], [b]) => byDistance(a, b));
+  if (all.length === 0) return undefined;
+  const mask = snapshot.settings.masksSecrets ? maskSecrets : String;
+  const rows = all.slice(0, MAX_NEAREST).map((runs): HostChange => {
+    const [{ at: instant, kind, by, what, message }] = runs;
+    const onEachHost = runs.filter((run) => runs.find(({ host }) => host === run.host) === run);
+    const hosts = onEachHost.map(({ hostName }) => hostName).sort();
+    const isUpgrade = kind === 'package' && what.includes(' ');
+    return {
+      instant,
+      hosts,
+      source: formatNameList(hosts, MAX_NAMED_HOSTS),
+      text: shortened(isUpgrade ? `${by}: ${what}` : shortMessage(mask(message)), MAX_TEXT_LENGTH),
+      count: runs.length,
+      lines: onEachHost
+        .slice(0, MAX_LINES)
+        .map((run) => lineOfAction({ ...run, message: mask(run.message) })),
+    };
+  });
+  return {
+    rows: rows.sort((a, b) => a.instant - b.instant),
+    total: all.length,
+    // What was left out after the time in question only shows what is usual.
+    ...(actions.readMs < at && { readMs: actions.readMs }),
+  };
+}
+
+/** Says that older changes may be missing. */
+export const unreadChangesText = ({ readMs }: HostChanges): string[] =>
+  readMs === undefined
+    ? []
+    : [t("The hosts' logs are large, and were read only {0} back.", formatSpan(readMs))];
+
+/** Lays out one row for each change, with its distance from an instant. */
+export const hostChangeRows = ({ rows }: HostChanges, at: number, style: OutputStyle): Cell[][] =>
+  rows.map(({ instant, source, text, count, hosts, lines: [line] }) => [
+    { time: formatDelta(instant - at) },
+    source,
+    { code: text },
+    `(${[count > hosts.length && `${count}×`, line && locationText(line, style)].filter(Boolean).join(' · ')})`,
+  ]);
+
+/** Lays out the changes as a section of their own. */
+export function hostChangeBlocks(
+  changes: HostChanges | undefined,
+  at: number,
+  style: OutputStyle,
+): OutputBlock[] {
+  if (!changes) return [];
+  const notes = unreadChangesText(changes);
+  return [
+    { heading: hostChangesText(changes) },
+    {
+      columns: [t('Time'), t('Where'), t('Log text'), ''],
+      rows: hostChangeRows(changes, at, style),
+      isDense: true,
+    },
+    ...(notes.length > 0 ? [{ list: notes }] : []),
+  ];
+}

@@ -1,0 +1,33 @@
+import { t } from '@vscode/l10n';
+import type { IncidentLine } from './incidentLine.ts';
+
+/** A command, edit, package, unit or job, on every host that had it. */
+export interface HostChange {
+  /** Its run that is nearest to the time in question. */
+  instant: number;
+  hosts: string[];
+  /** Those hosts as one short text: `zk1 and zk2`. */
+  source: string;
+  /** Who did what: `sudo ops: systemctl stop krb5-kdc`. */
+  text: string;
+  /** How often it ran, on all hosts together. */
+  count: number;
+  /** The line of that run, and of the nearest one on two other hosts. */
+  lines: IncidentLine[];
+}
+
+/** What changed on all hosts until a minute after the time in question. It claims nothing about a cause. */
+export interface HostChanges {
+  /** The nearest 25, in time order. */
+  rows: HostChange[];
+  /** How many there are. */
+  total: number;
+  /** Present if the hosts' logs are too large to be read further back than this many ms. */
+  readMs?: number;
+}
+
+/** Names the fold of the changes, and counts them. */
+export const hostChangesText = ({ rows, total }: HostChanges): string =>
+  total > rows.length
+    ? t('Changes on all hosts (the nearest {0} of {1})', rows.length, total)
+    : t('Changes on all hosts ({0})', total);

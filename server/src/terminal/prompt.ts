@@ -1,0 +1,69 @@
+import { createReadStream, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { promptAbout, promptOfCorrelation, promptOfPaste } from '../features/assistants/prompt.ts';
+import type { ToolContext } from '../features/assistants/toolContext.ts';
+import { incidents } from '../features/incidents/incidents.ts';
+import { only } from '../log/listsBy.ts';
+import type { Correlation } from '../protocol/correlation.ts';
+import { decodeText } from '../reading/text/decodeText.ts';
+import { FileNames } from '../workspace/fileNames.ts';
+import { readServerLogs } from '../workspace/readServerLogs.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
+import { type Arguments, UsageError } from './arguments.ts';
+import { uriOfPath } from './expandPaths.ts';
+import { openPaths, withOtherPrograms } from './openPaths.ts';
+import { reportReadProgress } from './progress.ts';
+import { STDIN_PATH } from './stream.ts';
+
+/** A larger file is a log, of which a prompt could hold too little. */
+const MAX_PASTE_BYTES = 256 << 10;
+
+/** Names the logs from the one folder that was given, so that the text has no more of the user's paths. */
+function contextOf(snapshot: Snapshot, { paths }: Arguments): ToolContext {
+  const folder = only(paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory()));
+  return { snapshot, names: new FileNames([uriOfPath((paths.length === 1 && folder) || '.')]), control: {} };
+}
+
+/** `log-lens correlate PATH… --at … --format prompt` */
+export const promptAt = async (answer: Correlation, snapshot: Snapshot, args: Arguments): Promise<string> =>
+  `${await promptOfCorrelation(answer, contextOf(snapshot, args))}\n`;
+
+/** Without `--at`, the prompt is about pasted lines, the finding of `--incident`, or else the worst one. */
+export async function promptWithoutTime(args: Arguments): Promise<string> {
+  const paste = args.incident === undefined ? await readPaste(args) : undefined;
+  if (paste) return `${await promptOfPaste(paste.text, paste.name, args.settings)}\n`;
+  const { snapshot } = withOtherPrograms(await openPaths(args.paths, args.settings));
+  await readServerLogs(snapshot, reportReadProgress);
+  const { summary, incidents: outages, problems } = await incidents(snapshot, { isBrief: true });
+  const finding =
+    args.incident === undefined
+      ? (outages[summary[0]?.incidents.at(-1) ?? -1] ?? problems[summary[0]?.problem ?? -1])
+      : [...outages, ...problems][args.incident - 1];
+  if (!finding)
+    throw new UsageError(
+      args.incident === undefined
+        ? 'correlate: these logs have no finding. Specify --at TIME or --at FILE:LINE'
+        : `--incident ${args.incident}: no such number in these logs`,
+    );
+  const subject = 'kind' in finding ? { incident: finding } : { problem: finding };
+  return `${await promptAbout(subject, contextOf(snapshot, args))}\n`;
+}
+
+/** Reads standard input, or the only file if it is short and plain. */
+async function readPaste({ paths }: Arguments): Promise<{ text: string; name: string } | undefined> {
+  const path = only(paths) ?? '';
+  const isInput = path === STDIN_PATH;
+  const stats = isInput || path === '' ? undefined : statSync(path, { throwIfNoEntry: false });
+  if (!isInput && !(stats?.isFile() && stats.size <= MAX_PASTE_BYTES)) return undefined;
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of (isInput ? process.stdin : createReadStream(path)) as AsyncIterable<Buffer>) {
+    if ((size += chunk.length) > MAX_PASTE_BYTES) break;
+    chunks.push(chunk);
+  }
+  const text = size <= MAX_PASTE_BYTES ? decodeText(Buffer.concat(chunks)) : undefined;
+  if (text !== undefined && !text.includes('\0')) return { text, name: isInput ? 'stdin' : basename(path) };
+  if (isInput)
+    throw new UsageError('correlate: standard input is no short text. Save it to a file, or specify --at');
+  return undefined;
+}
