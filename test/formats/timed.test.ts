@@ -96,6 +96,17 @@ E1025 14:17:47.000001    1 main.go:9] stopped`,
     `2023-10-25T06:17:46.100 WARN slow answer
 2023-10-25T06:17:47.100 INFO order 3 accepted`,
   ],
+  'JSON whose level follows a long message': [
+    ['46', '47']
+      .map(
+        (second) =>
+          `{"@timestamp":"2023-10-25T14:17:${second}.100Z","message":"${'no ticket '.repeat(13)}found","level":"WARN"}`,
+      )
+      .join('\n'),
+    ['46', '47']
+      .map((second) => `2023-10-25T14:17:${second}.100 WARN ${'no ticket '.repeat(13)}found`)
+      .join('\n'),
+  ],
   'JSON without a message, whose date comes late in the line': [
     `{"a":"${'x'.repeat(265)}","at":"2023-10-25T14:17:46.100Z"}
 {"a":"${'x'.repeat(266)}","at":"2023-10-25T14:17:47.100+08:00"}`,
