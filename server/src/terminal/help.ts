@@ -81,7 +81,11 @@ export const OPTIONS: readonly (readonly [
   ['--incident N', ['correlate'], 'with --format prompt: ask about one incident or problem, by its number'],
   ['--incident N', ['incidents'], 'print one incident or problem in full, by its number in the list'],
   ['--incident N', ['unusual'], 'list what led up to one incident or problem, by its number'],
-  ['--incident N', ['report'], 'report on one incident, by its number in the output of log-lens incidents'],
+  [
+    '--incident N',
+    ['report'],
+    'report on one incident or problem, by its number in the output of log-lens incidents',
+  ],
   ['--output FILE', ['report'], 'the file to write; must end in .html, .md or .json'],
   ['--from TIME', TIME_RANGE_COMMANDS, 'start time, such as 2023-10-24T10:32:00+08:00 or 10:32'],
   ['--to TIME', TIME_RANGE_COMMANDS, 'end time; a minute or a day is included in full'],
