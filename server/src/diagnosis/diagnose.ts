@@ -176,10 +176,15 @@ export async function diagnoseTogether(
   const addition = findings.find((finding) => finding !== shared && isAggravating(finding));
   if (!shared)
     return outages.map((outage) => (outage === addition?.outage ? withAddition(outage, addition) : outage));
-  const { outage, effects = [], ...cause } = shared;
+  const { outage, effects = [], joined, ...cause } = shared;
   const others = outages
     .filter((other) => other !== outage)
-    .map((other) => (effects.includes(other) ? { ...other, isOwnFault: false } : other));
+    .map((other) => {
+      const own = joined?.get(other);
+      if (own)
+        return { ...other, cause: hedged({ id: cause.id, kind: cause.kind, ...own }), isOwnFault: true };
+      return effects.includes(other) ? { ...other, isOwnFault: false } : other;
+    });
   const from = instant(Math.min(cause.since ?? Infinity, outage.from));
   const explained = { ...outage, from, cause, isOwnFault: !cause.isEffect };
   return [addition ? withAddition(explained, addition) : explained, ...others];

@@ -59,9 +59,13 @@ function repairByJoining(
   if (needsRestart && !mayBeReconfigured) return undefined;
   // After a change of leader, joining proves no repair: the server no longer needs the peer or port that it
   // could not reach.
-  const leaders = new Set(
-    leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : [])),
-  );
+  const leaders = new Set([
+    ...leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : [])),
+    // The winner of an election that nobody could reach never had a quorum.
+    ...(dependsOnLeader
+      ? cluster.members.filter((other) => periodsBegunIn(other, 'leading', outage).length > 0)
+      : []),
+  ]);
   const isUntouched = (other: Server): boolean =>
     other.node !== server.node && periodsBegunIn(other, 'starting', outage).length === 0;
   if (leaders.size > 1 && (dependsOnLeader || servers.some(isUntouched))) return undefined;

@@ -2,7 +2,7 @@ import type { Advice, Sentences } from '../advice/step.ts';
 import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
-import type { Disruption } from '../facts/sessions/disruption.ts';
+import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
 import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
@@ -152,6 +152,8 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   readonly text: string;
   /** Findings of one rule are counted together only if this is equal. */
   readonly variant?: string;
+  /** The outage that the client suffered from. Its incident's cause and steps are added to the finding. */
+  readonly behind?: KnownOutage;
   /** True if `label` says that the session expired. */
   readonly namesExpiry?: true;
 }
@@ -162,6 +164,8 @@ export interface SharedFinding extends Finding {
   readonly outage: DiagnosedOutage;
   /** The outages that are only side effects of that one. */
   readonly effects?: readonly DiagnosedOutage[];
+  /** The outages whose servers had the same fault, each with its own finding. */
+  readonly joined?: ReadonlyMap<DiagnosedOutage, Finding>;
   /** True if the outage keeps its cause, and gains the `text`, evidence and advice of this finding. */
   readonly isAdditional?: true;
 }

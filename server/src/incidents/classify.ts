@@ -22,7 +22,7 @@ export interface DiagnosedIncident extends GroupedIncident {
   readonly areWritesStopped: boolean;
   /** True if a later incident cost the quorum, or may have, before this one was over. */
   readonly isQuorumLostLater: boolean;
-  /** The servers whose fsyncs held up writes. */
+  /** The servers whose fsyncs held up writes, or stalled together with that of the first server. */
   readonly stalledServers?: readonly Server[];
 }
 

@@ -1,20 +1,35 @@
+import { t } from '@vscode/l10n';
+import { sentences } from '../advice/step.ts';
 import { diagnoseDisruption } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, SessionFinding } from '../diagnosis/rule.ts';
+import { isFaultLogged } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
+import { withRole } from '../facts/evidence.ts';
+import { capitalised, formatServerList } from '../facts/names.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
 import { findDisruptions, type SessionRecords } from '../facts/sessions/findDisruptions.ts';
 import { cached } from '../log/cached.ts';
 import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { mapConcurrently } from '../reading/promises.ts';
+import type { DiagnosedIncident } from './classify.ts';
 import type { ClusterIncidents } from './incidents.ts';
+import { mainCauseOf, repairOf, serversWithCause } from './mainCause.ts';
 
 export interface DiagnosedDisruption extends Disruption {
   readonly cause: Diagnosed<SessionFinding>;
 }
 
+/** The incident of each outage as it is listed, and its part that the outage belongs to, such as one restart. */
+const sources = new WeakMap<KnownOutage, Record<'listed' | 'part', DiagnosedIncident>>();
+
+/** Returns the incident that a client was a victim of. */
+export const incidentBehind = ({ cause: { behind } }: DiagnosedDisruption): DiagnosedIncident | undefined =>
+  behind && sources.get(behind)?.listed;
+
 const outagesOf = cached(({ serverIncidents }: ClusterIncidents): KnownOutage[] =>
   serverIncidents.flatMap((incident) =>
-    (incident.restarts ?? [incident]).flatMap(({ kind, primary, outages, stillOut }) => {
+    (incident.restarts ?? [incident]).flatMap((part) => {
+      const { kind, primary, outages, stillOut } = part;
       const noWritesMs = incident.restarts && kind === 'follower-lost' ? 0 : incident.noWritesMs;
       const faults = [
         ...stillOut,
@@ -32,7 +47,9 @@ const outagesOf = cached(({ serverIncidents }: ClusterIncidents): KnownOutage[] 
         );
         const alsoOut = [...new Set(others.map((other) => other.server))];
         const origin = { server: first.server, verbPhrase, pause, evidence: evidence[0], alsoOut };
-        return { server, from, to, origin, noWritesMs };
+        const known = { server, from, to, origin, noWritesMs };
+        sources.set(known, { listed: incident, part: { ...incident, ...part, primary: first } });
+        return known;
       });
     }),
   ),
@@ -49,5 +66,38 @@ export const withCauses = (
 ): Promise<DiagnosedDisruption[]> =>
   mapConcurrently(disruptions, 1, async (disruption) => ({
     ...disruption,
-    cause: await diagnoseDisruption(disruption, cluster),
+    cause: withOutageCause(await diagnoseDisruption(disruption, cluster)),
   }));
+
+/** Adds to a victim's finding the steps of the outage behind it, and its main cause if that is not how it began. */
+function withOutageCause(finding: Diagnosed<SessionFinding>): Diagnosed<SessionFinding> {
+  const incident = finding.behind && sources.get(finding.behind)?.part;
+  if (!incident) return finding;
+  const { cause, outage } = mainCauseOf(incident);
+  const fix = repairOf(cause, incident) ? cause.prevention : cause.fix;
+  const withSteps: Diagnosed<SessionFinding> = {
+    ...finding,
+    fix: (deployment, servers) => [
+      fix?.(deployment, serversWithCause(cause, incident)),
+      finding.fix(deployment, servers),
+    ],
+  };
+  if (cause === incident.primary.cause) return withSteps;
+  const names = formatServerList(incident.faults ? cause.servers : [outage.server]);
+  return {
+    ...withSteps,
+    servers: [...new Set([...finding.servers, ...cause.servers])],
+    detail: sentences(
+      finding.detail,
+      incident.faults
+        ? t('{0} {1}.', capitalised(names), cause.verbPhrase)
+        : t('Then {0} {1}.', names, cause.verbPhrase),
+      repairOf(cause, incident)?.text,
+    ),
+    evidence: finding.evidence.toSpliced(
+      1,
+      0,
+      withRole(isFaultLogged(cause) ? 'cause' : undefined, cause.evidence[0]),
+    ),
+  };
+}

@@ -75,7 +75,7 @@ export async function incidentEvidence(
   return sortByEventStart(withOutageRoles(lines, incident, cluster), incident);
 }
 
-/** Marks the line that shows the fault, those on which servers lost each other, and the rejoin in an excerpt. */
+/** Marks the lines that show the fault, those on which servers lost each other, and the rejoin in an excerpt. */
 function withOutageRoles(
   lines: readonly IncidentLine[],
   incident: DiagnosedIncident,
@@ -83,11 +83,14 @@ function withOutageRoles(
 ): IncidentLine[] {
   const { primary, outages } = incident;
   const { cause } = mainCauseOf(incident);
-  const faultLine = isFaultLogged(cause) ? cause.evidence[0] : undefined;
+  const sharing = outages.filter((other) => other.server !== primary.server && other.cause.id === cause.id);
+  const faultLines = isFaultLogged(cause)
+    ? [cause, ...sharing.map((other) => other.cause)].map(({ evidence }) => evidence[0])
+    : [];
   const { lost, leaderTimeout } = leaderLinkOf(primary, cluster);
   const rejoin = outages.at(-1)?.lostConnections?.at(-1)?.rejoin;
   const roleOf = (line: IncidentLine): IncidentLine['role'] => {
-    if (isSameLine(line, faultLine)) return 'cause';
+    if (faultLines.some((fault) => isSameLine(line, fault))) return 'cause';
     if (line.role === 'end' || (isSameLine(line, rejoin) && endsAt(line.instant, incident)))
       return lines.some(({ role, instant }) => role === 'effect' && instant > line.instant)
         ? undefined

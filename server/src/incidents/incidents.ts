@@ -29,6 +29,7 @@ import { withLateNotice } from './lateLines.ts';
 import { notJoinedIncidents } from './notJoined.ts';
 import { withPlannedWork } from './plannedWork.ts';
 import { withoutRepeats } from './repeatedOutages.ts';
+import { withSecondStopAdvice } from './secondStop.ts';
 import { backdateToServiceStop } from './serviceStop.ts';
 import { spansWithWrites, withImpact } from './writeImpact.ts';
 
@@ -221,7 +222,9 @@ async function analyse(
   );
   return {
     history,
-    serverIncidents: await withPlannedWork(withImpact(incidents, history), cluster),
+    serverIncidents: (await withPlannedWork(withImpact(incidents, history), cluster)).map(
+      withSecondStopAdvice,
+    ),
     expiryIncidents: await findExpiredSessions(cluster, losses),
   };
 }

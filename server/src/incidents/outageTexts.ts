@@ -2,6 +2,7 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../advice/step.ts';
 import type { DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import { isSlowFsync } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
@@ -42,7 +43,11 @@ export function otherServerSentences(
   const differentFaults = faults.filter((outage) => !similar.includes(outage));
   const atFault = new Set([primary, ...faults].map(({ server }) => server));
   const deposed = outages.find(
-    ({ lostRole, server }) => kind === 'quorum-lost' && lostRole.role === 'leading' && !atFault.has(server),
+    ({ lostRole, server, cause }) =>
+      kind === 'quorum-lost' &&
+      lostRole.role === 'leading' &&
+      // A leader whose disk stalls steps down only for lack of followers.
+      (!atFault.has(server) || (server !== primary.server && isSlowFsync(cause))),
   )?.server;
   const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
   const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { longestPause } from '../diagnosis/pauseTexts.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { faultKey } from '../diagnosis/traits.ts';
+import { faultKey, isSlowFsync } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { serverName } from '../facts/names.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
@@ -38,7 +38,10 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
         );
   return titleWithServers(
     cause.label,
-    [...outages, ...alsoFlapping].map(({ server }) => server),
+    [
+      ...[...outages, ...alsoFlapping].map(({ server }) => server),
+      ...(isSlowFsync(cause) ? cause.servers : []),
+    ],
     amount,
   );
 }

@@ -1,3 +1,4 @@
+import { isSlowFsync } from '../diagnosis/traits.ts';
 import { type Cluster, isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
 import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
@@ -69,7 +70,12 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       noWrites,
       noWritesMs: isQuorumUnknown ? 0 : noWrites.atMostMs,
       isQuorumUnknown,
-      stalledServers: [...new Set(own.flatMap(({ stalled = [] }) => stalled))],
+      stalledServers: [
+        ...new Set([
+          ...own.flatMap(({ stalled = [] }) => stalled),
+          ...(isSlowFsync(primary.cause) ? primary.cause.servers : []),
+        ]),
+      ],
       missingWitness: missingWitnessIn(unknown),
       areWritesStopped:
         last?.to === to &&

@@ -39,8 +39,37 @@ export const findCausingServerPause = cached(
   },
 );
 
+/** Finds the outages that explain a disruption. */
+export const findCausingOutages = (disruption: Disruption, cluster: Cluster): KnownOutage[] =>
+  outlastsOutages(disruption, cluster) ? [] : findOutagesHit(disruption, cluster);
+
+/** Whether a client that an outage hit lost its session, although it had a server to go to for most of the time. */
+export const outlastsOutages = cached((disruption: Disruption, cluster: Cluster): boolean => {
+  const { outcome, events, outages, end } = disruption;
+  const hit = findOutagesHit(disruption, cluster);
+  if (outcome !== 'expired' || !events[0] || hit.length === 0) return false;
+  const from = events[0].at;
+  const to = Math.min(
+    end?.at ?? disruption.to,
+    events.find(({ kind }) => kind.startsWith('expir'))?.at ?? Infinity,
+  );
+  const spans = outages
+    .map((outage) => ({
+      from: outage.from,
+      to: hit.includes(outage) ? outage.to : Math.min(outage.to, outage.from + outage.noWritesMs),
+    }))
+    .sort((a, b) => a.from - b.from);
+  let [coveredMs, reached]: [number, number] = [0, from];
+  for (const span of spans) {
+    const until = Math.min(span.to, to);
+    coveredMs += Math.max(0, until - Math.max(reached, span.from));
+    reached = Math.max(reached, until);
+  }
+  return coveredMs + OUTAGE_SLACK_MS < (to - from) / 2;
+});
+
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
-export const findCausingOutages = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
+const findOutagesHit = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
   const { events, server, from, reset, tickMs, timeoutMs = 0 } = disruption;
   if (findWrongPort(disruption, cluster)) return [];
   const expiry = expiryOf(disruption);

@@ -1,4 +1,5 @@
 import { countBelow } from '../../log/bisect.ts';
+import { cachedAsync } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { isFromExcerpts } from '../../files/logFile.ts';
@@ -11,7 +12,7 @@ import { gcPausesOf } from '../pauses/serverPauses.ts';
 const FSYNC_WARNING_MS = 1_000;
 
 /** Finds the fsyncs of a second or more that no pause of the process explains, in time order. */
-export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
+export const slowFsyncsOf = cachedAsync(async (server: Server): Promise<readonly TroubleMessage[]> => {
   const slowFsyncs = server.troubles.filter(
     ({ category, ms = 0 }) => category === 'disk-slow' && ms >= FSYNC_WARNING_MS,
   );
@@ -29,7 +30,16 @@ export async function slowFsyncsOf(server: Server): Promise<TroubleMessage[]> {
   const remaining = unexplained.filter((fsync) => !duringGc.has(fsync));
   // If pauses explain most slow fsyncs, the rest were probably due to pauses too short to be logged.
   return remaining.length * 2 < slowFsyncs.length ? [] : remaining;
-}
+});
+
+/** Finds an fsync of half a timeout or more on a server, which ran at the same time as `other`. */
+export const stallDuring = async (
+  other: TroubleMessage,
+  server: Server,
+): Promise<TroubleMessage | undefined> =>
+  (await slowFsyncsOf(server)).find(
+    ({ at, ms = 0 }) => ms >= server.timeoutMs / 2 && at - ms < other.at && other.at - (other.ms ?? 0) < at,
+  );
 
 /**
  * How much is ignored at each end of an fsync, in ms. A freeze that interrupts it may begin a little later,

@@ -4,9 +4,9 @@ import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
-import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
+import { findCausingOutages, outlastsOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
-import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
+import { type DiagnosedDisruption, incidentBehind } from '../../incidents/disruptions.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
@@ -119,15 +119,17 @@ export async function findingAt(
     ...[...ongoing, ...neighbours, ...incidentsOf(occurrences)].filter((found) => cites(found, pivot)),
     ...incidentsOf(occurrences.filter(({ incident, hasPivot }) => hasPivot ?? isRepeatOf(incident, pivot))),
   ];
-  const fresh = ongoing.filter(({ from }) => at - from < FRESH_MS);
+  // An outage that only triggered the client's trouble does not explain it.
+  const isOnlyTrigger = disruption !== undefined && outlastsOutages(disruption, cluster);
+  const fresh = isOnlyTrigger ? [] : ongoing.filter(({ from }) => at - from < FRESH_MS);
   // A fault of the servers says more than a guess from the client's side.
   const faults =
     disruption && isInconclusive(disruption)
       ? [
           ...fresh,
-          ...incidentsOf(near.filter(({ client }) => !client)).filter(
-            ({ cause }) => !isOfClients(cause) || categoryOf(cause) === categoryOf(disruption.cause),
-          ),
+          ...incidentsOf(
+            near.filter(({ client, incident }) => !client && !(isOnlyTrigger && incident.outages.length > 0)),
+          ).filter(({ cause }) => !isOfClients(cause) || categoryOf(cause) === categoryOf(disruption.cause)),
         ]
       : [];
   // An outage or a burst may cite an expiry that it did not cause.
@@ -147,7 +149,15 @@ export async function findingAt(
     ...incidentsOf(near.filter((found) => !isBackground(found, pivot, clients))),
     ...ongoing,
   ];
-  return best && withOthers(best, others);
+  // A victim's finding has all that its outage would add.
+  const behind = best === own && disruption && incidentBehind(disruption);
+  return (
+    best &&
+    withOthers(
+      best,
+      others.filter(({ from, outages }) => !(behind && outages.length > 0 && from === behind.from)),
+    )
+  );
 }
 
 /** Returns the clients in a pivot's log and on its host. On a server's host, the other logs are the server's. */
@@ -215,6 +225,11 @@ function rowOf(
   cluster: Cluster,
 ): Pick<Incident, 'listedAs'> {
   const { cause, from, to } = disruption;
+  const behind = incidentBehind(disruption);
+  const rowOfIncident = ({ from: began }: DiagnosedIncident): Pick<Incident, 'listedAs'> => ({
+    listedAs: { is: 'incident', began, ensemble: cluster.ensemble.name },
+  });
+  if (behind) return rowOfIncident(behind);
   const problem = problems.find(
     (row) =>
       disruptions
@@ -230,9 +245,7 @@ function rowOf(
       causes.some((known) => known.server === outage.server && known.from === outage.from),
     ),
   );
-  return incident
-    ? { listedAs: { is: 'incident', began: incident.from, ensemble: cluster.ensemble.name } }
-    : {};
+  return incident ? rowOfIncident(incident) : {};
 }
 
 const startOf = (found: IncidentOrBurst): number =>

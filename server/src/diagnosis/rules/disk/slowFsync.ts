@@ -2,16 +2,18 @@ import { t } from '@vscode/l10n';
 import { formatTargets } from '../../../advice/deployment.ts';
 import { useFasterStorage } from '../../../advice/disk.ts';
 import type { Advice } from '../../../advice/step.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
-import { asEvidence } from '../../../facts/evidence.ts';
+import { asEvidence, withRole } from '../../../facts/evidence.ts';
 import { sampledSpans } from '../../../facts/messages/scannedRows.ts';
+import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
-import { mayBeHiddenFreezes, slowFsyncsOf } from '../../../facts/storage/slowDisk.ts';
+import { mayBeHiddenFreezes, slowFsyncsOf, stallDuring } from '../../../facts/storage/slowDisk.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import type { ProblemFinding } from '../../rule.ts';
+import { type DiagnosedOutage, type Finding, firstAtFault, type ProblemFinding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
 export const slowFsync: ExcerptRule = {
@@ -30,27 +32,33 @@ export const slowFsync: ExcerptRule = {
     // A pause prolongs the fsync that it interrupts.
     if (!fsync || (await findCausingPause(outage, cluster)) || (await processEndOf(outage, cluster)))
       return undefined;
-    const duration = formatDuration(fsync.ms ?? 0);
-    const isDoubtful = await mayBeHiddenFreezes([fsync], outage.server, cluster);
-    const verbPhrase = isDoubtful
-      ? t('stalled for {0} in fsync, possibly because its disk is slow', duration)
-      : t('stalled for {0} in fsync (slow disk)', duration);
-    return {
-      certainty: isDoubtful ? 'possible' : 'proven',
-      servers: [outage.server],
-      label: t('Slow fsync'),
-      verbPhrase,
-      verbPhraseForAll: (findings) =>
-        findings.every((other) => other.verbPhrase === verbPhrase)
-          ? verbPhrase
-          : isDoubtful
-            ? t('stalled in fsync, possibly because their disks are slow')
-            : t('stalled in fsync, {0} for {1}', serverName(outage.server), duration),
-      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
-      text: t('fsync took {0}', duration),
-      fix: slowDiskFix,
-      evidence: [troubleEvidence(fsync, cluster)],
-    };
+    return describeStall(fsync, outage.server, cluster);
+  },
+  async sharedCause(outages, cluster) {
+    const outage = firstAtFault(outages);
+    const { server, cause } = outage;
+    const first = cause.id === slowFsync.id && findCausingSlowFsync(outage, cluster);
+    if (!first) return undefined;
+    const stalls = new Map<Server, Finding>();
+    for (const other of cluster.servers) {
+      const fsync = other !== server && (await stallDuring(first, other));
+      if (fsync) stalls.set(other, await describeStall(fsync, other, cluster));
+    }
+    if (stalls.size === 0) return undefined;
+    const servers = [server, ...stalls.keys()];
+    const lines = [...stalls.values()].flatMap(({ evidence }) => evidence).slice(0, MAX_OTHER_LINES);
+    const evidence = [...cause.evidence, ...lines.map((line) => withRole('cause', line))];
+    const joined = new Map<DiagnosedOutage, Finding>();
+    for (const [other, stall] of stalls) {
+      const own = outages.find((each) => each.server === other);
+      if (own && (!own.isOwnFault || own.cause.id === cause.id || own.cause.isSymptom))
+        joined.set(own, {
+          ...stall,
+          servers,
+          evidence: [...stall.evidence, ...evidence.map((line) => withRole('cause', line))],
+        });
+    }
+    return { ...(await describeStall(first, server, cluster)), outage, servers, evidence, joined };
   },
   async problems(cluster) {
     const problems: ProblemFinding[] = [];
@@ -148,6 +156,33 @@ export const slowFsync: ExcerptRule = {
     };
   },
 };
+
+async function describeStall(fsync: TroubleMessage, server: Server, cluster: Cluster): Promise<Finding> {
+  const duration = formatDuration(fsync.ms ?? 0);
+  const isDoubtful = await mayBeHiddenFreezes([fsync], server, cluster);
+  const verbPhrase = isDoubtful
+    ? t('stalled for {0} in fsync, possibly because its disk is slow', duration)
+    : t('stalled for {0} in fsync (slow disk)', duration);
+  return {
+    certainty: isDoubtful ? 'possible' : 'proven',
+    servers: [server],
+    label: t('Slow fsync'),
+    verbPhrase,
+    verbPhraseForAll: (findings) =>
+      findings.every((other) => other.verbPhrase === verbPhrase)
+        ? verbPhrase
+        : isDoubtful
+          ? t('stalled in fsync, possibly because their disks are slow')
+          : t('stalled in fsync, {0} for {1}', serverName(server), duration),
+    hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
+    text: t('fsync took {0}', duration),
+    fix: slowDiskFix,
+    evidence: [troubleEvidence(fsync, cluster)],
+  };
+}
+
+/** How many fsyncs of other servers are quoted. */
+const MAX_OTHER_LINES = 2;
 
 /** The minimum number of slow fsyncs for a problem. Any busy host has a few. */
 const MIN_SLOW_FSYNCS = 5;

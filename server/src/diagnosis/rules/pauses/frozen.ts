@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Advice } from '../../../advice/step.ts';
 import { enableGcLog } from '../../../advice/collect.ts';
 import type { Server, ServerPause } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
@@ -131,6 +132,10 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
     pause,
   };
 }
+
+/** Builds the advice for a pause that no GC is known to explain. */
+export const freezeFix = async (pause: ServerPause): Promise<Advice> =>
+  (await describeFreeze(pause, pause.server)).fix;
 
 const sharedFreezeFix = (servers: readonly Server[]): string[] => [
   t(

@@ -20,10 +20,10 @@ export const quorumLost: Rule = {
   doc: {
     title: "The ensemble, or the client's server, had no quorum",
     evidence:
-      "The client loses its connection during an outage of its server, or its session expires one timeout after an election. In the client's log alone: several servers refuse or close its connections, and none times out.",
+      "The client loses its connection during an outage of its server, or its session expires one timeout after an election. Outages explain a lost session only if they cover most of the time without a connection. In the client's log alone: several servers refuse or close its connections, and none times out.",
     lookalike:
       "A proxy or firewall that closes the client's connections. The servers' logs then show no outage at that time.",
-    fix: 'Fix the cause of that incident. Without a quorum the servers expire no session, but Curator and Java clients from 3.9.3 give theirs up.',
+    fix: 'The finding has the steps of that incident. Without a quorum the servers expire no session, but Curator and Java clients from 3.9.3 give theirs up.',
   },
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
@@ -50,6 +50,7 @@ export const quorumLost: Rule = {
           ? 'proven'
           : 'likely',
       isEffect: true,
+      behind: outage,
       servers: [origin.server, ...alsoOut],
       label: isStandalone
         ? t('Server unavailable')
@@ -71,9 +72,7 @@ export const quorumLost: Rule = {
           ? t(
               'Clients of a standalone server have no other server to move to. An ensemble of three avoids that.',
             )
-          : noWritesMs > 0
-            ? t('Fix the cause of that outage. Without a quorum, the client has no server to move to.')
-            : [t('Fix the cause of that outage.'), connectStringStep(disruption, cluster)],
+          : noWritesMs === 0 && connectStringStep(disruption, cluster),
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
+import { overlapMs } from '../../../facts/pauses/serverPauses.ts';
 import {
   clientEvidence,
   type Disruption,
@@ -12,6 +12,8 @@ import { findCausingOutages, findCausingServerPause } from '../../../facts/sessi
 import { formatDuration } from '../../../protocol/spans.ts';
 import { pauseName } from '../../pauseTexts.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { freezeFix } from '../pauses/frozen.ts';
+import { gcFix } from '../pauses/gcFix.ts';
 import { connectStringStep } from './connectStringStep.ts';
 
 export const serverPaused: Rule = {
@@ -24,7 +26,7 @@ export const serverPaused: Rule = {
       "The client's server, or the leader, paused or froze while the client waited for it. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
     lookalike:
       "A broken link to that one server. The client's log cannot rule it out, so the pause must show in the servers' logs.",
-    fix: 'Fix the pause of that server. If the connect string has only that server, add the others.',
+    fix: 'The finding has the steps for that pause. If the connect string has only that server, add the others.',
   },
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed') return undefined;
@@ -39,6 +41,10 @@ export const serverPaused: Rule = {
         : location
           ? t('{0} paused or froze for {1}', name, duration)
           : t('{0} probably froze', name);
+    const behind = disruption.outages.find(
+      ({ origin }) => origin.server === server && origin.pause && overlapMs(origin.pause, pause) > 0,
+    );
+    const pauseFix = behind ? undefined : await (cause === 'gc' ? gcFix(pause, cluster) : freezeFix(pause));
     return {
       certainty: location ? 'proven' : 'likely',
       ...(cause === 'gc' && { kind: 'jvm-pause' }),
@@ -48,11 +54,8 @@ export const serverPaused: Rule = {
       ...(cause === 'gc' && { plainLabel: t('Server GC') }),
       text,
       hedgedTexts: cause === 'gc' ? [] : ['text'],
-      fix: () =>
-        sentences(
-          t('Fix the pause of {0}: check its GC log and its host.', name),
-          connectStringStep(disruption, cluster),
-        ),
+      ...(behind && { behind }),
+      fix: (deployment, servers) => [pauseFix?.(deployment, servers), connectStringStep(disruption, cluster)],
       evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
