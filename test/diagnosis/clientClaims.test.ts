@@ -179,7 +179,7 @@ describe('a general sentence', () => {
         })
       ).disruptions?.[0]?.cause.fix ?? '';
     assert.match(await fixFor(javaConnects('10:01:00').replace(',zk2:2181', '')), /list them all/);
-    assert.equal(await fixFor(javaConnects('10:01:00')), 'Fix the cause of that outage.');
+    assert.match(await fixFor(javaConnects('10:01:00')), /^If this was not planned(?!.*list them all)/);
   });
 
   it('does not call a client frozen that notices its end at once', async () => {

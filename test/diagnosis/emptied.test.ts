@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { javaConnects, kafkaLog } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -65,6 +66,25 @@ describe('an emptied ZooKeeper without its earlier logs', () => {
           if (/restart (?:any|the) client/i.test(words)) assert.match(words, /once the data is back/i);
       }
     });
+
+  it('gives its steps to a broker that then finds another cluster id', async () => {
+    const broker = {
+      'mq-1/server.log': kafkaLog(
+        '10:02:00 Fatal error during KafkaServer startup.\njava.lang.RuntimeException: Invalid cluster.id in: /d/meta.properties\n\tat kafka.server.KafkaServer.startup(KafkaServer.scala:1)',
+        javaConnects('10:02:01'),
+      ),
+    };
+    const textWith = async (servers: Files): Promise<string> => {
+      const { problems } = await diagnose({ ...servers, ...broker });
+      const { words, cause } = problems.find(({ title }) => title.includes('cluster id')) ?? {};
+      return `${words} ${cause?.fix}`;
+    };
+    assert.match(
+      await textWith(restarted('0x0', refusals('10:00'))),
+      /probably lost its data .* earlier.*copy version-2/,
+    );
+    assert.match(await textWith(ensemble()), /^(?!.*copy version-2).*Check zookeeper\.connect/);
+  });
 
   it('is found on a standalone server, which in 3.4 takes no snapshot at its start', async () => {
     for (const line of [EMPTY_SNAPSHOT, '10:00:03 INFO FileTxnLog: Creating new log file: log.1'])

@@ -154,7 +154,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
     ],
     'its last error': [
       { ...onHost(exits(1)), 'app1/ledger/ledger.log': LOG + error('10:01:59', 'No licence') },
-      /exited with an error.*“No licence”/,
+      /exited with an error.*“No licence”.*Fix the client's last error: “No licence”/,
     ],
     'not an ordinary error': [
       { 'app1/ledger/ledger.log': LOG + error('10:01:59', 'Order aborted') },

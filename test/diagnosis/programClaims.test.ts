@@ -135,6 +135,15 @@ describe('a broker that cannot start', () => {
     assert.match(await answerTo(appLog(CONNECTS, ...fails)), /earlier session(?!.*waiting does not help)/);
   });
 
+  it('is told that the id is used twice, if the other broker went on running', async () =>
+    assert.match(
+      await answerTo({
+        'mq-1/server.log': log(CONNECTS, '10:04:00 Rolled a segment'),
+        'mq-2/server.log': log(...fails),
+      }),
+      /mq-1 and mq-2 both have broker\.id=1(?!.*Otherwise)/,
+    ));
+
   it("is told of ZooKeeper's cluster id only if it uses ZooKeeper", async () => {
     const invalid = '10:01:01 Exiting\njava.lang.RuntimeException: Invalid cluster.id in: /d/meta.properties';
     assert.match(await answerTo(appLog(CONNECTS, invalid)), /cluster id in ZooKeeper/);

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { hostArg, shell } from './shell.ts';
-import type { AdviceStep, Steps } from './step.ts';
+import { type AdviceStep, flatSteps, type Steps } from './step.ts';
 
 /** Returns the advice to send `srvr` from the client's host. Every version allows that command by default. */
 export function sendSrvrFromClient(address: string | undefined): AdviceStep {
@@ -18,20 +18,25 @@ export function sendSrvrFromClient(address: string | undefined): AdviceStep {
 export const addServerLogs = (): string =>
   t("Add the servers' logs of the same time. They show whether the servers were running and had a quorum.");
 
+export const checkProxies = (): string =>
+  t('Check proxies and load balancers between the client and the servers.');
+
 export const keepClientsRunning = (): string =>
   t(
     'Restart no client until the data is restored. A client that still works may not start without its znodes.',
   );
 
-/** Advice for refused clients. They do not show whose data was lost, so it leaves the restore to that finding. */
-export const restoreBeforeClients = (hasLostData: boolean): Steps => [
-  keepClientsRunning(),
-  hasLostData
-    ? t('Follow the steps for the lost data.')
-    : t(
-        'If the data was lost by accident, first copy version-2 in dataDir and dataLogDir from all servers to another machine, and check that both are on a persistent volume. Add the logs from before the loss to get the steps for a restore.',
-      ),
-  t('Once the data is back, or if it is not needed, restart the clients that are still refused.'),
+/** Advice for refused clients. They do not show whose data was lost, so only the steps for a known loss restore it. */
+export const restoreBeforeClients = (lossSteps: Steps): Steps => [
+  lossSteps ?? [
+    keepClientsRunning(),
+    t(
+      'If the data was lost by accident, first copy version-2 in dataDir and dataLogDir from all servers to another machine, and check that both are on a persistent volume. Add the logs from before the loss to get the steps for a restore.',
+    ),
+  ],
+  // The procedure for data restarts those clients itself.
+  !flatSteps(lossSteps).some(({ isComparison }) => isComparison) &&
+    t('Once the data is back, or if it is not needed, restart the clients that are still refused.'),
 ];
 
 /** False if a client's lines show a library for another language. */

@@ -83,7 +83,7 @@ export async function diagnoseStalls(
   { from, to }: Span,
 ): Promise<Diagnosed<ProblemFinding>[]> {
   if (await hasServerExcerpt(cluster)) return [];
-  return cluster.servers.flatMap((server) =>
+  const stalls = cluster.servers.map((server) =>
     stallProblems(
       server,
       (at) =>
@@ -92,6 +92,7 @@ export async function diagnoseStalls(
         !findingsAround(at, findings).some(({ servers }) => servers.includes(server)),
     ),
   );
+  return (await Promise.all(stalls)).flat();
 }
 
 /** Adds the known bug that explains a problem. If its cause is only possible, any bug may be an alternative. */

@@ -154,6 +154,8 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   readonly variant?: string;
   /** The outage that the client suffered from. Its incident's cause and steps are added to the finding. */
   readonly behind?: KnownOutage;
+  /** Lines of the client that follow from this cause. A problem of these lines alone is not listed. */
+  readonly accountsFor?: readonly LineLocation[];
   /** True if `label` says that the session expired. */
   readonly namesExpiry?: true;
 }

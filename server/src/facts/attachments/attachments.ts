@@ -68,6 +68,12 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
   });
 }
 
+/** Whether a system log of a server's host was collected. No file is read. */
+export const hasSystemLog = (server: Server, cluster: Cluster): boolean =>
+  [...cluster.ensemble.roster.attachments, ...sharedSyslogs(cluster)].some(
+    (file) => file.kind === 'system-log' && ownerOf(file, cluster)?.node === server.node,
+  );
+
 /** The hosts' own lines in the syslogs that a server writes to. */
 const sharedSyslogs = cached(({ otherLogs = [], ensemble }: Cluster): Attachment[] =>
   otherLogs

@@ -8,11 +8,16 @@ import type { ClientEnd } from './clientEnds.ts';
 
 const MAX_QUOTE_LENGTH = 160;
 
-/** Says who reported the end of a client, and quotes them. */
-export function clientEndSentence({ how, line }: ClientEnd, who: string): string {
+/** Quotes the line that reports the end of a client, without its header. */
+export function quotedReport(line: ClientEnd['line']): string {
   const message = syslogMessageOn(line.text);
   const text = (message.program ? message.text : line.text).replace(/^[#\s]+|\.{1,3}$/g, '');
-  const quoted = quoteLog(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text);
+  return quoteLog(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text);
+}
+
+/** Says who reported the end of a client, and quotes them. */
+export function clientEndSentence({ how, line }: ClientEnd, who: string): string {
+  const quoted = quotedReport(line);
   if (how === 'error') return t('The last lines of {0} include the error {1}.', who, quoted);
   return ['java-memory', 'native-memory', 'jvm-crash'].includes(how)
     ? t('The JVM of {0} printed {1}.', who, quoted)

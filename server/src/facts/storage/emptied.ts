@@ -62,3 +62,12 @@ export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<
 /** Whether the logs show that the ensemble lost data. */
 export const hasLostData = async (cluster: Cluster): Promise<boolean> =>
   (await rollbacksOf(cluster)).length > 0 || (await findEmptied(cluster)) !== undefined;
+
+/** Finds when the service last resumed without any data before an instant. */
+export async function lastEmptiedBefore(at: number, cluster: Cluster): Promise<number | undefined> {
+  const times = [
+    (await findEmptied(cluster))?.start.at ?? [],
+    (await rollbacksOf(cluster)).flatMap(({ resumed }) => (resumed.zxid === 0n ? resumed.line.at : [])),
+  ].flat();
+  return times.sort((a, b) => a - b).findLast((time) => time < at);
+}

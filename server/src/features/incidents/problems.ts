@@ -16,7 +16,7 @@ import {
   isOnlyProcessEnd,
 } from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
-import { readEvidence } from '../../facts/evidence.ts';
+import { isSameLine, readEvidence } from '../../facts/evidence.ts';
 import { ALL_TIME } from '../../facts/messages/messages.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
@@ -232,9 +232,23 @@ async function readProblems(
     if (isApplicationPause(finding) && isListed(finding.evidence[0]?.quote?.instant))
       findings.delete(problem);
   }
+  const disruptions = new Map<Problem, readonly Occasion[]>();
+  for (const [row, occasions] of ofSessions.disruptions) {
+    const lines = occasions.flat().flatMap(({ cause }) => cause.accountsFor ?? []);
+    const joined = [...findings].filter(
+      ([, { occurrences }]) =>
+        lines.length > 0 && occurrences?.every((line) => lines.some((own) => isSameLine(own, line))),
+    );
+    for (const [problem] of joined) findings.delete(problem);
+    disruptions.set(
+      joined.some(([{ harm }]) => harm === 'clients') ? { ...row, harm: 'clients' } : row,
+      occasions,
+    );
+  }
   return {
     ...ofSessions,
-    problems: [...findings.keys(), ...ofSessions.disruptions.keys()],
+    disruptions,
+    problems: [...findings.keys(), ...disruptions.keys()],
     findings,
     explained,
   };

@@ -47,56 +47,91 @@ export const MESSAGING: readonly Program[] = [
         path: /\/brokers\/ids\/\d+$/,
         label: () => t('Broker not registered'),
         ownerId: /owner '(-?\w+)'/,
-        explain: (path, owner) =>
-          owner
+        explain: (path, { owner, isOwnZnode } = {}) =>
+          isOwnZnode
             ? [
                 t(
-                  'The broker could not register, because a session of {1} owned {0} (NodeExists).',
+                  'The broker restarted before its earlier session expired, and could not register {0} (NodeExists).',
                   path,
-                  owner,
                 ),
               ]
-            : [
+            : owner
+              ? [
+                  t(
+                    'The broker could not register, because a session of {1} owned {0} (NodeExists).',
+                    path,
+                    owner,
+                  ),
+                ]
+              : [
+                  t(
+                    'The broker could not register, because another session still owned {0} (NodeExists).',
+                    path,
+                  ),
+                  t(
+                    'Either another broker has the same id, or this one restarted before its earlier session expired.',
+                  ),
+                ],
+        fix: ({ client = '', path = '', owner = '', isOwnerRunning, isOwnZnode } = {}) =>
+          isOwnZnode
+            ? [
                 t(
-                  'The broker could not register, because another session still owned {0} (NodeExists).',
-                  path,
+                  'Start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
                 ),
-                t(
-                  'Either another broker has the same id, or this one restarted before its earlier session expired.',
-                ),
-              ],
-        fix: (owner) => [
-          owner
-            ? t(
-                'If {0} is still running, two brokers have the same broker.id, and waiting does not help. Correct the one that is wrong.',
-                owner,
-              )
-            : t(
-                'Look for a running broker with the same broker.id. If there is one, correct the id that is wrong.',
-              ),
-          t(
-            'Otherwise start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
-          ),
-        ],
+              ]
+            : isOwnerRunning
+              ? [
+                  t(
+                    '{0} and {1} both have broker.id={2}, so waiting does not help. Give {1} another id, unless it had this one first.',
+                    owner,
+                    client,
+                    path.slice(path.lastIndexOf('/') + 1),
+                  ),
+                ]
+              : [
+                  owner
+                    ? t(
+                        'If {0} is still running, two brokers have the same broker.id, and waiting does not help. Correct the one that is wrong.',
+                        owner,
+                      )
+                    : t(
+                        'Look for a running broker with the same broker.id. If there is one, correct the id that is wrong.',
+                      ),
+                  t(
+                    'Otherwise start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
+                  ),
+                ],
       },
       {
         code: 'InconsistentClusterId',
         label: () => t('Different cluster id'),
-        explain: () => [
+        followsDataLoss: true,
+        explain: (_, { isDataLost } = {}) => [
           t('The cluster id in ZooKeeper is not the one that the broker has stored.'),
-          t(
-            "ZooKeeper lost its data, the connect string or chroot changed, or the broker has another cluster's disk.",
-          ),
+          ...(isDataLost
+            ? []
+            : [
+                t(
+                  "ZooKeeper lost its data, the connect string or chroot changed, or the broker has another cluster's disk.",
+                ),
+              ]),
         ],
-        fix: () => [
-          t('Restart no broker that still runs. It may fail to start in the same way.'),
-          t(
-            'Check zookeeper.connect with its chroot, and whether ZooKeeper still has the topics under /brokers/topics.',
-          ),
-          t(
-            'Leave meta.properties as it is until you know why the ids differ. A broker that joins an empty ZooKeeper no longer serves its topics.',
-          ),
-        ],
+        fix: ({ isDataLost } = {}) =>
+          isDataLost
+            ? [
+                t(
+                  'Leave meta.properties as it is. A broker that joins an empty ZooKeeper no longer serves its topics.',
+                ),
+              ]
+            : [
+                t('Restart no broker that still runs. It may fail to start in the same way.'),
+                t(
+                  'Check zookeeper.connect with its chroot, and whether ZooKeeper still has the topics under /brokers/topics.',
+                ),
+                t(
+                  'Leave meta.properties as it is until you know why the ids differ. A broker that joins an empty ZooKeeper no longer serves its topics.',
+                ),
+              ],
       },
     ],
     timeout: { setting: 'zookeeper.session.timeout.ms', unit: 'ms', defaultMs: 18_000 },

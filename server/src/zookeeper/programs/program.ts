@@ -66,7 +66,24 @@ export interface ProgramFault {
   readonly label: () => string;
   /** Its first group is the id of the session that owns the znode. */
   readonly ownerId?: RegExp;
-  /** Returns sentences. Gets the path, or else the message, as a quotation. `owner` names another client that owns the znode. */
-  readonly explain: (quoted: string, owner?: string) => readonly string[];
-  readonly fix: (owner?: string) => readonly string[];
+  /** Returns sentences. Gets the path, or else the message, as a quotation. */
+  readonly explain: (quoted: string, known?: FaultContext) => readonly string[];
+  readonly fix: (known?: FaultContext) => readonly string[];
+  /** Set if an emptied ZooKeeper explains it. The steps for a loss that the logs show then follow those of `fix`. */
+  readonly followsDataLoss?: true;
+}
+
+/** What the other logs show about a fault. */
+export interface FaultContext {
+  /** The client whose request failed. */
+  readonly client?: string;
+  readonly path?: string | undefined;
+  /** Another client that owns the znode. */
+  readonly owner?: string | undefined;
+  /** True if that client still logged after the failure. */
+  readonly isOwnerRunning?: boolean;
+  /** True if an earlier session of the same client owns the znode. */
+  readonly isOwnZnode?: boolean;
+  /** True if ZooKeeper had lost all its data before. */
+  readonly isDataLost?: boolean;
 }

@@ -31,10 +31,16 @@ function deniedRequests(client: ClientLog, cluster: Cluster): Promise<ProblemFin
         t('The client connected without SASL, because its SASL configuration failed.'),
     ],
     fix: () => [
-      t(
-        'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',
-      ),
-      t('Make the client authenticate as an identity in that ACL, or have its owner grant the permission.'),
+      change?.kind === 'setACL'
+        ? t('If that change was not intended, set the earlier ACL again with setAcl in zkCli.sh.')
+        : t(
+            'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',
+          ),
+      change?.kind === 'setACL'
+        ? t('Otherwise make the client authenticate as an identity in the new ACL.')
+        : t(
+            'Make the client authenticate as an identity in that ACL, or have its owner grant the permission.',
+          ),
     ],
   }));
 }

@@ -1,12 +1,15 @@
 import { t } from '@vscode/l10n';
 import { formatSessionId, parseSessionId } from '../../../zookeeper/ids.ts';
-import type { ProgramFault } from '../../../zookeeper/programs/program.ts';
+import type { FaultContext, ProgramFault } from '../../../zookeeper/programs/program.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
-import { type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { lastEmptiedBefore } from '../../../facts/storage/emptied.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
+import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { withReactions } from '../../withReactions.ts';
+import { findDataLoss } from '../data/lostWrites.ts';
 import { requestProblem } from './requestProblem.ts';
 
 export const clientZnodeOwned: Rule = {
@@ -17,7 +20,7 @@ export const clientZnodeOwned: Rule = {
     title: "Another session owns an application's znode",
     evidence: '`NodeExists` for the znode with which a [known program](programs.md) registers.',
     lookalike: 'A lost election, which also gives `NodeExists`. The path decides.',
-    fix: 'Look for a running process with the same id. If there is none, start it again after one session timeout.',
+    fix: 'Unless the logs show whose session it is, look for a running process with the same id. If there is none, start it again after one session timeout.',
   },
   problems: (cluster) => findFaults(cluster, ({ code }) => code === 'NodeExists'),
 };
@@ -43,15 +46,25 @@ async function findFaults(
   for (const client of clientsOf(cluster))
     for (const [fault, lines] of listsBy(client.notices, (line) => line.fault)) {
       if (!fault || !isWanted(fault)) continue;
+      const emptiedAt = fault.followsDataLoss && (await lastEmptiedBefore(lines[0]?.at ?? 0, cluster));
+      const loss = emptiedAt === undefined ? undefined : await findDataLoss(cluster);
       const [problem] = await requestProblem(
         { client, lines, title: t('a request failed') },
         cluster,
-        ({ path, text }, change) => {
-          const owner = otherOwner(fault.ownerId?.exec(text)?.[1] ?? change?.session, client, cluster);
+        (line, change) => {
+          const { path, text, at } = line;
+          const context = {
+            ...ownerOf(line, change?.session, client, cluster),
+            isDataLost: loss !== undefined,
+          };
           return {
             label: fault.label(),
-            sentences: [...fault.explain(quoteLog(path ?? text), owner), change?.text],
-            fix: () => fault.fix(owner),
+            sentences: [
+              ...fault.explain(quoteLog(path ?? text), context),
+              change?.text,
+              loss && lossText(loss, at - (emptiedAt ?? at)),
+            ],
+            fix: (deployment) => [fault.fix(context), loss?.fix(deployment, loss.servers)],
           };
         },
       );
@@ -64,14 +77,31 @@ async function findFaults(
   return problems;
 }
 
-/** Names the client of a session, unless that is `client` itself. */
-function otherOwner(
-  session: string | undefined,
+function lossText({ certainty }: ProblemFinding, ageMs: number): string {
+  const age = formatDuration(ageMs);
+  return certainty === 'proven'
+    ? t('ZooKeeper had lost its data {0} earlier.', age)
+    : t('ZooKeeper had probably lost its data {0} earlier.', age);
+}
+
+/** Returns the session that a failed request names as the owner of its znode. */
+export const ownerSessionOf = ({ fault, text }: ClientNotice): bigint | undefined =>
+  parseSessionId(fault?.ownerId?.exec(text)?.[1] ?? '');
+
+/** Finds whose session owns the znode of a failed request. `creator` is from a transaction log. */
+function ownerOf(
+  line: ClientNotice,
+  creator: string | undefined,
   client: ClientLog,
-  { ensemble }: Cluster,
-): string | undefined {
-  const id = parseSessionId(session ?? '');
-  if (!id || client.sessions.some((own) => own.id === id)) return undefined;
-  const name = ensemble.addresses.clientOf(formatSessionId(id));
-  return name === client.name ? undefined : name;
+  cluster: Cluster,
+): FaultContext {
+  const id = ownerSessionOf(line) || parseSessionId(creator ?? '');
+  if (!id) return {};
+  const owner = cluster.ensemble.addresses.clientOf(formatSessionId(id));
+  if (client.sessions.some((own) => own.id === id)) return { isOwnZnode: true };
+  if (owner === client.name) return {};
+  const isOwnerRunning = clientsOf(cluster).some(
+    ({ name, host, span }) => name === owner && host !== client.host && span.to > line.at,
+  );
+  return { client: client.name, path: line.path, owner, isOwnerRunning };
 }

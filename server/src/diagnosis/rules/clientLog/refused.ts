@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { addServerLogs, sendSrvrFromClient } from '../../../advice/clients.ts';
+import { addServerLogs, checkProxies, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { findListener } from '../../../advice/inspect.ts';
 import { sentences } from '../../../advice/step.ts';
 import {
@@ -54,7 +54,7 @@ export const clientRefused: Rule = {
       ),
       fix: () =>
         outcome === 'survived' && hasWorked(addresses, disruption)
-          ? serverLogStep(disruption, cluster)
+          ? (serverLogStep(disruption, cluster) ?? checkProxies())
           : [
               mayBeDefault &&
                 t(

@@ -4,9 +4,10 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
-import { hasLostData, isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';
+import { isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
+import { findDataLoss } from '../data/lostWrites.ts';
 import {
   collectMessages,
   problemFields,
@@ -44,19 +45,19 @@ export const clientAhead: ExcerptRule = {
       allRefusals?.isSample === true,
     );
     return refusals
-      ? [describe(refusals, await hasLostData(cluster), await isDataBack(stuck), clientsOf(cluster))]
+      ? [describe(refusals, await findDataLoss(cluster), await isDataBack(stuck), clientsOf(cluster))]
       : [];
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
     const refusals = messageGroupOf(all.filter(isFarAhead));
-    return refusals && describe(refusals, false);
+    return refusals && describe(refusals);
   },
 };
 
 function describe(
   refusals: MessageGroup,
-  isDataLost: boolean,
+  loss?: ProblemFinding,
   isBack = false,
   clients: readonly ClientLog[] = [],
 ): ProblemFinding {
@@ -81,10 +82,10 @@ function describe(
         ? t('A later start loaded that data again.')
         : t('The server probably lost its data, or the client comes from another ensemble.'),
     ],
-    fix: () =>
+    fix: (deployment) =>
       isBack
         ? t('Find out why the server started without its data.')
-        : [restoreBeforeClients(isDataLost), verifyLogsAreClean()],
+        : [restoreBeforeClients(loss?.fix(deployment, loss.servers)), verifyLogsAreClean()],
   };
 }
 

@@ -1,14 +1,17 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
 import { parentPath } from '../../../zookeeper/znodes.ts';
 import { compareNames } from '../../../facts/pauses/gcNodes.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { formatNameList } from '../../../facts/names.ts';
+import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { clientText, withClientAddresses } from '../../../facts/storage/writes.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { findForeignDeletes, type ForeignDelete, wasHeld } from '../../../facts/znodes/foreignDeletes.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
+import { nameOf } from '../../../workspace/rotation/rotation.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 const MAX_NAMES = 3;
@@ -72,6 +75,7 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
   const parents = [...new Set(deletes.map(parentOf))].map((parent) => quoteLog(parent));
   const subject = cluster.ensemble.addresses.clientOf(first.deletion.session);
   const places = formatNameList(parents, MAX_NAMES);
+  const log = clientsOf(cluster).find(({ name }) => name === deleters)?.log;
   // A client's name keeps its case.
   const actor = deleters.replace(/^session /, 'Session ');
   return {
@@ -100,10 +104,14 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
       asEvidence(first.creation, t('the owner created the ephemeral znode')),
     ],
     fix: () => [
-      t(
-        'Unless this was intended, find out why {0} deleted under {1}. Look for a changed setting or a cleanup job before the first deletion.',
-        deleters,
-        places,
+      sentences(
+        t('Unless this was intended, find out why {0} deleted under {1}.', deleters, places),
+        log
+          ? t(
+              'Look in its log {0} for a changed setting or a cleanup job before the first deletion.',
+              quoteLog(nameOf(log)),
+            )
+          : t('Look for a changed setting or a cleanup job before the first deletion.'),
       ),
       t('Check that the owners do not still act on a lock or registration that they lost.'),
     ],

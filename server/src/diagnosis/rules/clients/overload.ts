@@ -80,7 +80,9 @@ export const overload: Rule = {
                   ),
               supports(deployment, 'zk_avg_fsynctime', [server])
                 ? t('If that rate is normal, check zk_avg_fsynctime for a slow disk.')
-                : t(
+                : (server.logs.length === 0 ||
+                    server.troubles.some(({ category }) => category === 'disk-slow')) &&
+                  t(
                     'If that rate is normal, look for "fsync-ing the write ahead log" in the log, which shows a slow disk.',
                   ),
               t('It worked if fewer than ten requests are outstanding.'),

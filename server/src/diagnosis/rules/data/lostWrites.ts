@@ -13,7 +13,7 @@ import {
   isTemporary,
   snapshotReadAt,
 } from '../../../facts/setup/directories.ts';
-import { findEmptied } from '../../../facts/storage/emptied.ts';
+import { findEmptied, hasLostData } from '../../../facts/storage/emptied.ts';
 import {
   type ZxidPosition,
   type Rollback,
@@ -23,6 +23,7 @@ import {
   rollbacksOf,
   standaloneRunOf,
 } from '../../../facts/storage/lostWrites.ts';
+import { cached } from '../../../log/cached.ts';
 import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -87,6 +88,11 @@ export const lostWrites: Rule = {
     ];
   },
 };
+
+/** Finds the loss of data that the logs show, for the findings that follow from it. */
+export const findDataLoss = cached(async (cluster: Cluster): Promise<ProblemFinding | undefined> =>
+  (await hasLostData(cluster)) ? (await lostWrites.problems?.(cluster))?.[0] : undefined,
+);
 
 const serversIn = (rollbacks: readonly Rollback[]): Server[] =>
   [...new Set(rollbacks.map(({ resumed }) => resumed.line.server))].sort(

@@ -11,10 +11,12 @@ import { capitalised, serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { mayBeHiddenFreezes, slowFsyncsOf, stallDuring } from '../../../facts/storage/slowDisk.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
+import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { type DiagnosedOutage, type Finding, firstAtFault, type ProblemFinding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
+import { isGcRuledOut } from '../pauses/stallStep.ts';
 
 export const slowFsync: ExcerptRule = {
   id: 'disk/slow-fsync',
@@ -126,6 +128,8 @@ export const slowFsync: ExcerptRule = {
     const [name, duration] = [serverName(server), formatDuration(longest.ms ?? 0)];
     const isLikely =
       fsyncs.length >= MIN_IF_VERY_SLOW && !(await mayBeHiddenFreezes(fsyncs, server, cluster));
+    const stall = { from: shift(longest.at, -(longest.ms ?? 0)), to: longest.at };
+    const mayBeGc = !isLikely && !(await isGcRuledOut(server, stall));
     return {
       certainty: isLikely ? 'likely' : 'possible',
       servers: [server],
@@ -145,7 +149,7 @@ export const slowFsync: ExcerptRule = {
       ],
       hedgedTexts: ['sentences'],
       fix: (deployment, servers) => [
-        !isLikely &&
+        mayBeGc &&
           t(
             'Check the GC log of {0} for a pause at that time. If it has one, the disk is not the cause.',
             name,

@@ -79,6 +79,7 @@ export const frozen: ExcerptRule = {
     if (!pause || pause.isGc) return undefined;
     const name = serverName(server);
     const text = t('{0} {1}.', capitalised(name), t('paused or froze for {0}', formatDuration(pause.ms)));
+    const hasGcLog = await hasGcLogAt(pause.at, server);
     return {
       certainty: 'likely',
       servers: [server],
@@ -88,10 +89,12 @@ export const frozen: ExcerptRule = {
       label: t('Freeze'),
       sentences: [text],
       fix: () =>
-        t(
-          'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
-          name,
-        ),
+        hasGcLog
+          ? checkFrozenHost(name)
+          : t(
+              'Add the GC log of {0} to rule out a GC pause. Check its host for swapping, CPU throttling or a VM snapshot.',
+              name,
+            ),
       evidence: [asEvidence(pause, text)],
     };
   },
@@ -116,10 +119,7 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
         ? sharedFreezeFix(servers)
         : [
             !hasGcLog && { text: t('Add the GC log of {0} to rule out a GC pause.', name), suspect: 'gc' },
-            t(
-              'Check the host of {0} for swapping, CPU throttling, a VM snapshot or a live migration at that time.',
-              name,
-            ),
+            checkFrozenHost(name),
             !hasGcLog && enableGcLog(deployment, [server]),
           ],
     evidence: [
@@ -136,6 +136,12 @@ async function describeFreeze(pause: ServerPause, server: Server): Promise<Findi
 /** Builds the advice for a pause that no GC is known to explain. */
 export const freezeFix = async (pause: ServerPause): Promise<Advice> =>
   (await describeFreeze(pause, pause.server)).fix;
+
+const checkFrozenHost = (name: string): string =>
+  t(
+    'Check the host of {0} for swapping, CPU throttling, a VM snapshot or a live migration at that time.',
+    name,
+  );
 
 const sharedFreezeFix = (servers: readonly Server[]): string[] => [
   t(

@@ -9,6 +9,7 @@ import { formatDuration } from '../../../protocol/spans.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import type { Finding } from '../../rule.ts';
+import { checkStall } from './stallStep.ts';
 
 const MAX_QUOTE_LENGTH = 50;
 
@@ -37,7 +38,7 @@ export const slowSteps: ExcerptRule = {
     const steps = await slowStepsOf(server, cluster);
     const [first, last] = [steps[0], steps.at(-1)];
     if (!first || !last) return undefined;
-    const { verbPhrase, detail, ...finding } = describe(steps, server);
+    const { verbPhrase, detail, ...finding } = await describe(steps, server);
     const opening = serverSentence(serverName(server), verbPhrase);
     return {
       ...finding,
@@ -49,11 +50,12 @@ export const slowSteps: ExcerptRule = {
   },
 };
 
-function describe(steps: readonly SlowStep[], server: Server): Finding {
+async function describe(steps: readonly SlowStep[], server: Server): Promise<Finding> {
   const { before, after, ms } = steps.reduce((slowest, step) => (step.ms > slowest.ms ? step : slowest));
   const [from = '', to = ''] = [before, after].map(({ message }) =>
     quoteLog(message.slice(0, MAX_QUOTE_LENGTH)),
   );
+  const check = await checkStall(server, { from: before.at, to: after.at });
   return {
     certainty: steps.length > 1 ? 'likely' : 'possible',
     servers: [server],
@@ -69,10 +71,7 @@ function describe(steps: readonly SlowStep[], server: Server): Finding {
         ),
     ),
     fix: () => [
-      t(
-        'Check the GC log of {0}, and its host for swapping, CPU throttling and a slow disk at that time.',
-        serverName(server),
-      ),
+      check,
       t(
         'If it happens again, take a thread dump. It shows whether the thread waits for the disk, DNS or a socket, or loads a large snapshot.',
       ),

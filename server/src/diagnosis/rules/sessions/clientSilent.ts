@@ -28,11 +28,17 @@ export const clientSilent: Rule = {
         ? t('the client was paused or cut off')
         : t('the client ended, was paused or was cut off'),
       fix: () =>
-        disruption.client
+        disruption.client && disruption.client.span.to >= disruption.to
           ? t(
-              "The client's log has no failure of this session. Check that it covers this time, and check the client's host for a pause or a network fault.",
+              "The client's log has no failure of this session. Check the client's host for a pause or a network fault.",
             )
-          : t("Add the client's log and its GC log. The servers' logs cannot show why a client was silent."),
+          : disruption.client
+            ? t(
+                "The client's log has no failure of this session. Check that it covers this time, and check the client's host for a pause or a network fault.",
+              )
+            : t(
+                "Add the client's log and its GC log. The servers' logs cannot show why a client was silent.",
+              ),
       evidence: [expiryEvidence(disruption), asEvidence(refusal, t('the client came back too late'))],
     };
   },

@@ -3,8 +3,9 @@ import { restoreBeforeClients } from '../../../advice/clients.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
-import { hasLostData, isDataBack } from '../../../facts/storage/emptied.ts';
+import { isDataBack } from '../../../facts/storage/emptied.ts';
 import type { Rule } from '../../rule.ts';
+import { findDataLoss } from '../data/lostWrites.ts';
 
 export const newerZxid: Rule = {
   id: 'newer-zxid/session',
@@ -22,7 +23,7 @@ export const newerZxid: Rule = {
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
     if (!first) return undefined;
-    const isDataLost = await hasLostData(cluster);
+    const loss = await findDataLoss(cluster);
     const isBack = await isDataBack(messages);
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     return {
@@ -35,9 +36,11 @@ export const newerZxid: Rule = {
         : isBack
           ? t('A later start loaded that data again.')
           : t('The servers probably lost their data, unless the address now leads to another ensemble.'),
-      fix: () => [
+      fix: (deployment) => [
         matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
-        isBack ? t('Find out why the server started without its data.') : restoreBeforeClients(isDataLost),
+        isBack
+          ? t('Find out why the server started without its data.')
+          : restoreBeforeClients(loss?.fix(deployment, loss.servers)),
       ],
       evidence: [
         asEvidence(first, t('a client that is ahead of the server was refused'), messages.length),

@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
-import { addServerLogs, lacksGcLog } from '../../../advice/clients.ts';
+import { addServerLogs, checkProxies, lacksGcLog } from '../../../advice/clients.ts';
 import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import type { Rule } from '../../rule.ts';
+import { serverLogStep } from '../clientLog/serverLogStep.ts';
 
 export const unknownDisruption: Rule = {
   id: 'unknown/session',
@@ -11,24 +12,22 @@ export const unknownDisruption: Rule = {
     evidence: 'The client lost its connection or its session, and no other rule applies.',
     fix: "Add the logs of all servers, and the client's GC log. Check proxies and load balancers in between.",
   },
-  whyDisrupted: (disruption, { servers }) => ({
+  whyDisrupted: (disruption, cluster) => ({
     certainty: 'possible',
     isSymptom: true,
     servers: [],
     label: t('Cause unknown'),
     text: t('the cause is unknown'),
     fix: () =>
-      !lacksGcLog(disruption.client)
-        ? servers.length === 0
-          ? addServerLogs()
-          : t(
-              'Check that the logs of all servers cover this time. Then check proxies and load balancers between the client and the servers.',
-            )
-        : servers.length === 0
+      cluster.servers.length > 0
+        ? [
+            lacksGcLog(disruption.client) && t("Add the client's GC log."),
+            serverLogStep(disruption, cluster),
+            checkProxies(),
+          ]
+        : lacksGcLog(disruption.client)
           ? t("Add the servers' logs and the client's GC log.")
-          : t(
-              "Check that the logs of all servers and the client's GC log cover this time. Then check proxies and load balancers between the client and the servers.",
-            ),
+          : addServerLogs(),
     evidence: [lossEvidence(disruption), expiryEvidence(disruption)],
   }),
 };

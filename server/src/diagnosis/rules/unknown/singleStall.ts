@@ -2,8 +2,10 @@ import { t } from '@vscode/l10n';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
+import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Diagnosed, ProblemFinding, Rule } from '../../rule.ts';
+import { checkStall } from '../pauses/stallStep.ts';
 
 export const singleStall: Rule = {
   id: 'unknown/stall',
@@ -21,10 +23,10 @@ export const singleStall: Rule = {
 const MIN_STALL_MS = 5_000;
 
 /** Reports the longest unexplained stall of a server, if it is long enough to rule out an all-clear. */
-export function stallProblems(
+export async function stallProblems(
   server: Server,
   isUnexplained: (at: number) => boolean,
-): Diagnosed<ProblemFinding>[] {
+): Promise<Diagnosed<ProblemFinding>[]> {
   const [stall] = server.troubles
     .filter(({ category }) => category === 'disk-slow' || category === 'paused')
     .filter(({ at, ms = 0 }) => ms >= MIN_STALL_MS && isUnexplained(at))
@@ -35,6 +37,7 @@ export function stallProblems(
     stall.category === 'paused'
       ? t('{0} {1}.', capitalised(name), t('paused or froze for {0}', duration))
       : t('An fsync on {0} took {1}.', name, duration);
+  const check = await checkStall(server, { from: shift(stall.at, -(stall.ms ?? 0)), to: stall.at });
   return [
     {
       id: singleStall.id,
@@ -46,11 +49,7 @@ export function stallProblems(
       count: 1,
       label: t('Stall'),
       sentences: [text, stall.category !== 'paused' && t('Its disk stalled, or the whole process paused.')],
-      fix: () =>
-        t(
-          'Check the GC log of {0}, and its host for swapping, CPU throttling and a slow disk at that time.',
-          name,
-        ),
+      fix: () => check,
       evidence: [asEvidence(stall, text)],
     },
   ];
