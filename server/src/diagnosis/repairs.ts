@@ -62,7 +62,7 @@ function repairByJoining(
   const leaders = new Set([
     ...leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : [])),
     // The winner of an election that nobody could reach never had a quorum.
-    ...(dependsOnLeader
+    ...(dependsOnLeader && finding.certainty === 'proven'
       ? cluster.members.filter((other) => periodsBegunIn(other, 'leading', outage).length > 0)
       : []),
   ]);

@@ -32,7 +32,7 @@ function deniedRequests(client: ClientLog, cluster: Cluster): Promise<ProblemFin
     ],
     fix: () => [
       change?.kind === 'setACL'
-        ? t('If that change was not intended, set the earlier ACL again with setAcl in zkCli.sh.')
+        ? t('If that change was not intended, set the earlier ACL again.')
         : t(
             'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',
           ),
