@@ -7,6 +7,7 @@ import {
   pickLayout,
   quietTexts,
   type RankedRow,
+  withAssumedZone,
 } from '../../client/src/views/pickLines.ts';
 import { verdictRows } from '../../client/src/views/pickVerdict.ts';
 import type { Correlation, Incident, LogHits, UnusualRow } from '../../server/src/protocol/index.ts';
@@ -112,6 +113,11 @@ describe('quiet servers', () => {
     ];
     assert.equal(quietTexts(pickLayout(answerWith({ logs })).quietServers).names, 'server 1, server 4');
   });
+});
+
+it('an assumed time zone matters only for a log that has a row', () => {
+  const logs = [1, 2].map((myid) => serverLog(myid, { zone: { ...zone, assumed: true } }));
+  assert.deepEqual(withAssumedZone(answerWith({ logs }), logs.slice(1)), logs.slice(1));
 });
 
 describe('the row that the pick selects', () => {

@@ -101,6 +101,8 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
     pivot.uri === undefined
       ? t('the requested time')
       : [pivot.node, fileAndLine(pivot.uri, pivot)].filter(Boolean).join('/');
+  for (const { uri, line, instant } of incident?.precededBy?.flatMap(({ lines }) => lines) ?? [])
+    if (isThisLog(uri)) add(line, line, formatDelta(instant - pivot.instant));
   // Key lines come first, so that a pause shows the distance to its start, as in the quick pick.
   for (const { uri, line, deltaMs, title, undated } of keyLines) {
     if (!isThisLog(uri)) continue;

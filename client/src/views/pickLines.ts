@@ -6,6 +6,7 @@ import {
   formatSpan,
   layOutCorrelation,
   type ListedLine,
+  type LogHits,
   type LogRow,
   type ServerRow,
 } from '#protocol';
@@ -30,8 +31,28 @@ export function pickLayout(answer: Correlation, isLate = false): CorrelationLayo
   const except = incident?.precededBy?.flatMap(({ lines }) => lines.slice(0, 1)) ?? [];
   const layout = layOutCorrelation(answer, { room, isLate, except });
   const isWrapped = !incident && layout.bestUnusual && wrappedMessage(layout.bestUnusual).rest;
-  return isWrapped ? layOutCorrelation(answer, { room: room - 1, isLate, except }) : layout;
+  const open = [...layout.lines, ...layout.servers.filter((row) => !layout.quietServers.includes(row))];
+  const hasClockRow = withAssumedZone(answer, open).length > 0;
+  const extra = Number(!!isWrapped) + Number(hasClockRow);
+  return extra > 0 ? layOutCorrelation(answer, { room: room - extra, isLate, except }) : layout;
 }
+
+/** Lists the logs whose time zone is assumed, among the starting log and those of some rows. */
+export const withAssumedZone = (
+  { logs, pivot }: Correlation,
+  rows: readonly { readonly uri: string }[],
+): Pick<LogHits, 'uri' | 'node' | 'zone'>[] =>
+  [
+    ...(pivot.uri === undefined ? [] : [{ ...pivot, uri: pivot.uri }]),
+    ...logs.filter(
+      ({ uri, zone, landing }) =>
+        zone.assumed &&
+        uri !== pivot.uri &&
+        landing !== 'unreadable' &&
+        landing !== 'no-time' &&
+        rows.some((row) => row.uri === uri),
+    ),
+  ].filter(({ zone }) => zone.assumed);
 
 /** Splits the message of the row that stands in for a finding. What decides may be at its end. */
 export const wrappedMessage = (line: ListedLine): ReturnType<typeof wrapped> =>

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { type Correlation, type IncidentsWithUnassigned, zoneLabel } from '#protocol';
 import { ASSIGN_SERVER, SET_CLOCK, SHOW_FILES } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine } from './labels.ts';
+import { withAssumedZone } from './pickLines.ts';
 import type { PickRow } from './pickRows.ts';
 
 /** Returns the quick pick rows that say what is unknown about the logs, and let the user set it. */
@@ -28,21 +29,11 @@ const unknownServerRows = (answer: Correlation, incidents: IncidentsWithUnassign
     }));
 
 /** Returns the quick pick row that names the time zone which is assumed for the starting log or a listed one. */
-function assumedZoneRow({ logs, pivot }: Correlation, listed: readonly PickRow[]): PickRow[] {
-  const listedUris = new Set(listed.flatMap(({ uri, role }) => (role === 'state' ? [] : uri)));
-  const logsWithAssumedZone = [
-    ...(pivot.zone.assumed && pivot.uri !== undefined
-      ? [{ uri: pivot.uri, node: pivot.node, zone: pivot.zone }]
-      : []),
-    ...logs.filter(
-      ({ uri, zone, landing }) =>
-        zone.assumed &&
-        listedUris.has(uri) &&
-        uri !== pivot.uri &&
-        landing !== 'unreadable' &&
-        landing !== 'no-time',
-    ),
-  ];
+function assumedZoneRow(answer: Correlation, listed: readonly PickRow[]): PickRow[] {
+  const logsWithAssumedZone = withAssumedZone(
+    answer,
+    listed.filter(({ role }) => role !== 'state'),
+  );
   const [first] = logsWithAssumedZone;
   if (!first) return [];
   const name = [first.node, fileAndLine(first.uri, undefined)].filter(Boolean).join('/');
