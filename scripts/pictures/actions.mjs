@@ -25,7 +25,7 @@ export async function captureActions(targetFolder, editor) {
     await page.setViewportSize({ width: 1366, height: 768 });
     await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
     await workbench.runCommand('Focus on Incidents View');
-    await workbench.clickTreeRow('Incidents', '#1 Full GC');
+    await workbench.clickTreeRow('Incidents', 'Full GC');
     await workbench.webview().getByRole('heading', { name: 'Evidence' }).waitFor();
     await page.mouse.move(24, 500);
     await save('incidents');

@@ -46,7 +46,7 @@ async function openFromIncident(workbench, step) {
   // VS Code drops a click on a row that is still being redrawn.
   await eventually(
     async () => {
-      await page.locator('.monaco-list-row', { hasText: '#1 ' }).click();
+      await page.locator('.monaco-list-row', { hasText: /#1$/ }).click();
       return page
         .locator('iframe.webview')
         .first()

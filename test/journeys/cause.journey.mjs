@@ -21,11 +21,7 @@ export default async (open) => {
     await eventually(workbench.statusBarText, (status) => status.includes('3 incidents'), 'the incidents');
 
     await workbench.press('Control+Alt+k');
-    await eventually(
-      workbench.pickItems,
-      ([first]) => first.label.includes('Slow fsync · server 1'),
-      'the cause',
-    );
+    await workbench.waitForFinding(/Server 1 .*fsync/);
     await assertEventually(async () => assertSections(await workbench.pickItems()));
     await workbench.screenshot('pick-sections');
     await workbench.press('Enter');

@@ -60,7 +60,7 @@ async function checkGroups(workbench) {
   await waitForTab(ROTATED);
 
   // The second jump reuses the rows of the first.
-  await jumpTo('Client GC', 'gc.log');
+  await jumpTo('s for GC', 'gc.log');
   await jumpTo(ROTATED, ROTATED);
   await waitForEditors(3);
   await workbench.clickTreeRow('Incidents', finding.label);

@@ -19,12 +19,7 @@ export default async (open) => {
   await workbench.press('Escape');
 
   await workbench.press('Control+Alt+k');
-  // The first row is the cause. The logs follow.
-  await eventually(
-    () => workbench.pickItems(),
-    ([first]) => /Full GC 12\.9 s · server 8/.test(first?.label ?? ''),
-    'the cause at the top of the list',
-  );
+  await workbench.waitForFinding(/Server 8 paused for 12\.9 s \(Full GC\)/);
   await eventually(
     workbench.visibleEditors,
     (editors) => editors.length === 2 && editors.some(({ name }) => name === 'gc.log.0.current'),

@@ -14,11 +14,7 @@ export default async (open) => {
   await eventually(workbench.statusBarText, (status) => status.includes('3 servers'), 'the servers');
 
   await workbench.press('Control+Alt+k');
-  await eventually(
-    workbench.pickItems,
-    ([first]) => first.label.includes('Client GC 6.4 s · broker-1'),
-    'the cause',
-  );
+  await workbench.waitForFinding(/broker-1 paused 6\.4 s for GC/);
   await eventually(() => workbench.isReadable('GC(8)', 1), Boolean, 'the GC pause in view');
   await workbench.screenshot('expired-session-cause');
   await workbench.press('Enter');

@@ -60,7 +60,7 @@ async function checkExport(workbench, file, text) {
   await workbench.screenshot(`${file}-hover`);
   await workbench.press('Control+Alt+k');
   await assertEventually(async () =>
-    assert.match(JSON.stringify(await workbench.pickItems()), /server 4[^]*download\.log#zk-4:\d/),
+    assert.match(JSON.stringify(await workbench.pickItems()), /server 4[^]*download\.log:\d/),
   );
   await workbench.screenshot(`${file}-pick`);
 }

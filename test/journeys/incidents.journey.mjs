@@ -18,7 +18,7 @@ export default async (open) => {
 
   const rows = await eventually(
     () => workbench.tree('Incidents'),
-    (all) => all.filter(({ label }) => label.startsWith('#')).length === 2,
+    (all) => all.filter(({ description }) => description.startsWith('#')).length === 2,
     'both incidents',
   );
   const [summary, pause, loss, ...others] = rows.filter(({ level }) => level === 1);
@@ -27,9 +27,9 @@ export default async (open) => {
     [summary.label, allLogs.label, timeline.label, unusual.label],
     ['Summary', 'All Logs', 'Timeline', 'Unusual'],
   );
-  assert.match(pause.label, /^#1 Full GC 12\.9 s · server 8$/);
-  assert.equal(pause.description, '14:17:38');
-  assert.match(loss.label, /^#2 Packet loss · server 8$/);
+  assert.match(pause.label, /^14:17:38 Full GC 12\.9 s · server 8$/);
+  assert.equal(pause.description, '#1');
+  assert.match(loss.label, /^14:42:\d\d Packet loss · server 8$/);
   const clipped = await page
     .locator('[role="tree"][aria-label="Incidents"] [aria-level="1"] .monaco-icon-label-container')
     .evaluateAll((labels) =>
@@ -38,7 +38,7 @@ export default async (open) => {
         .filter((label) => label.firstElementChild.offsetWidth > label.clientWidth)
         .map((label) => label.textContent),
     );
-  assert.deepEqual(clipped, [], 'cause and server fit the side bar');
+  assert.deepEqual(clipped, [], 'time, cause and server fit the side bar');
   const heading = page
     .locator('.pane', { has: page.locator('[aria-label="Incidents"]') })
     .locator('.message');

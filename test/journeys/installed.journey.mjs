@@ -40,11 +40,7 @@ export default async (open) => {
     await workbench.press('Escape');
     await workbench.press('Control+Alt+k');
     // The quick pick may open before the incidents are known.
-    await eventually(
-      workbench.pickItems,
-      ([first]) => first.label.includes('Full GC 12.9 s · server 8'),
-      'the cause',
-    );
+    await workbench.waitForFinding(/Server 8 paused for 12\.9 s \(Full GC\)/);
 
     const empty = await open({ extension: vsix, folder: fs.mkdtempSync(path.join(folder, 'empty-')) });
     await checkExtensionPage(empty);
@@ -94,7 +90,7 @@ async function checkSampleOpens(workbench) {
   await page.getByRole('button', { name: 'Open the Sample Incident' }).click();
   await eventually(
     () => workbench.tree('Incidents'),
-    (rows) => rows.filter(({ label }) => /^#\d+ /.test(label)).length === 2,
+    (rows) => rows.filter(({ description }) => description.startsWith('#')).length === 2,
     'both incidents',
   );
   await workbench.waitForLanguageMode('ZooKeeper Log');

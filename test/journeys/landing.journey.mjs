@@ -107,7 +107,7 @@ async function checkJumpBelow(open, folder) {
   );
 }
 
-/** Checks that every server has a row, that typing finds it, and that Next visits each before any second log. */
+/** Checks that the quiet servers share a row, that typing finds each, and that Next visits each before any second log. */
 async function checkServers(workbench) {
   const { page, press } = workbench;
   const breadcrumbs = page.locator('.editor-group-container.active .monaco-breadcrumb-item');
@@ -126,10 +126,7 @@ async function checkServers(workbench) {
       const labels = (await workbench.pickItems()).slice(0, 12).map(({ label }) => label.trim());
       // The unusual row came with the finding, so it has its place in time.
       assert.match(labels.slice(2, 5).join(), /^−10\.0 s.*,−9\.2 s.*,−1\.0 s/);
-      assert.deepEqual(
-        labels.filter((label) => label.startsWith('server')),
-        [1, 2, 3, 4, 5].map((id) => `server ${id}  zk-${id}`),
-      );
+      assert.ok(labels.includes('5 servers'), labels.join());
     });
     await page.keyboard.type(typed);
     await press('Enter');
@@ -161,7 +158,7 @@ async function checkLoneLog(open, recorded, folder) {
   const before = await workbench.editorGroups();
 
   await workbench.press('Control+Alt+k');
-  await eventually(workbench.pickItems, ([first]) => first.label.includes('· server 4'), 'the cause');
+  await workbench.waitForFinding(/Server 4 /);
   await eventually(workbench.editorGroups, (groups) => groups.length === 2, 'the preview');
   await eventually(() => workbench.isReadable(message, UPPER), Boolean, 'the starting line');
   await workbench.screenshot('landing-lone-log');

@@ -21,6 +21,7 @@ const INCIDENTS = [
   {
     id: 'first',
     cause: 'Full GC 12.9 s · server 8',
+    headline: /Server 8 paused for 12\.9 s \(Full GC\)/,
     keyLine: 'gc.log.0.current:143',
     shown: /^14:17:38\.214 … \[Full GC \(Allocation Failure\) … 12\.8713889 secs\]/,
     readable: '12.8713889 secs',
@@ -28,6 +29,7 @@ const INCIDENTS = [
   {
     id: 'second',
     cause: 'Packet loss · server 8',
+    headline: /Server 8 was cut off .*by packet loss/,
     keyLine: 'tcpmon-export.txt:7404',
     shown: /^14:42:08 .* RetransTotal=3 {3}\(\+1\)/,
     readable: 'RetransTotal=3',
@@ -69,7 +71,9 @@ async function checkCauses(workbench, files, incidents, prefix) {
   await page.setViewportSize({ width: 1366, height: 768 });
   for (const file of files) await workbench.openFile(file);
   await assertEventually(async () => {
-    const labels = (await workbench.tree('Incidents')).map(({ label }) => label);
+    const labels = (await workbench.tree('Incidents')).map(({ label, description }) =>
+      label.replace(/^[\d:]{8}/, description),
+    );
     assert.deepEqual(
       labels.filter((label) => /^#|server unknown/.test(label)),
       incidents.map(({ cause }, index) => `#${index + 1} ${cause}`),
@@ -80,14 +84,13 @@ async function checkCauses(workbench, files, incidents, prefix) {
   assert.match(hover, /myid\s+0x08\s+8[^]*timestamp[^]*counter[^]*expired 14:17:41.*Full GC/);
   await workbench.screenshot(`${prefix}-hover`);
 
-  for (const { id, cause, keyLine, shown, readable } of incidents) {
+  for (const { id, headline, keyLine, shown, readable } of incidents) {
     const { line } = event(`${id}.readTimedOut`);
     await workbench.clickText(line, 'ERROR');
     await page.mouse.move(24, 500);
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
-      const rows = await workbench.pickItems();
-      assert.equal(rows[0].label.trim(), cause);
+      const rows = await workbench.waitForFinding(headline);
       assert.ok(
         rows.some(({ description }) => description.endsWith(keyLine)),
         JSON.stringify(rows),

@@ -46,11 +46,7 @@ export default async (open) => {
     assert.match(hover, /Versions/);
     await workbench.press('Escape');
     await workbench.press('Control+Alt+k');
-    await eventually(
-      () => workbench.pickItems(),
-      ([first]) => /Freeze 13\.5 s \(probably\) · 3 servers/.test(first?.label ?? ''),
-      'the cause',
-    );
+    await workbench.waitForFinding(/froze for 13\.5 s/);
     await assertEventually(async () => {
       const rows = await workbench.pickItems();
       const others = rows.filter(({ description }) => /I\/O timeout|order 42|controller/.test(description));

@@ -91,6 +91,17 @@ export function quickInput(page) {
      */
     pickItems: () => eventually(visibleItems, (items) => items.length > 0, 'the items of a pick'),
 
+    /**
+     * Waits until the Correlate pick has a finding, in its first row or below ZooKeeper's state.
+     * @param {RegExp} headline
+     */
+    waitForFinding: (headline) =>
+      eventually(
+        visibleItems,
+        (items) => items.slice(0, 2).some(({ label }) => headline.test(label)),
+        `the finding ${headline}`,
+      ),
+
     /** @param {string} label the exact label of the item to click in the open quick pick */
     choosePickItem: (label) => choose(new RegExp(`^${escapeRegExp(label)}$`)),
 

@@ -27,7 +27,7 @@ async function assertFullWidth(workbench, title) {
 const waitForIncidents = (workbench, count) =>
   eventually(
     () => workbench.tree('Incidents'),
-    (rows) => rows.filter(({ label }) => /^#\d+ /.test(label)).length === count,
+    (rows) => rows.filter(({ description }) => description.startsWith('#')).length === count,
     'the incidents of this sample alone',
   );
 

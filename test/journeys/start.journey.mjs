@@ -105,7 +105,7 @@ async function checkCauseShown(page) {
   const { visibleEditors } = editorArea(page, quickInput(page));
   await eventually(
     () => page.locator('.quick-input-widget:visible .monaco-list-row').allInnerTexts(),
-    ([first]) => /Full GC 15\.7 s · server 4/.test(first ?? ''),
+    (rows) => rows.slice(0, 2).join().includes('Server 4 paused for 15.7 s (Full GC)'),
     'the GC pause',
     windowLimitMs,
   );
