@@ -20,7 +20,7 @@ export async function explain({ page }: Services): Promise<EditorPage | undefine
 /**
  * Returns the whole lines that the selection touches, because a partial line lacks its timestamp or message.
  */
-function selectedLines(editor: vscode.TextEditor | undefined): string | undefined {
+export function selectedLines(editor: vscode.TextEditor | undefined): string | undefined {
   if (!editor || editor.selection.isEmpty) return undefined;
   const { start, end } = editor.selection;
   const last = end.character === 0 ? end.line : end.line + 1;

@@ -6,6 +6,7 @@ export const COPY_FILTER = 'logLens.copyWiresharkFilter';
 export const SESSION_HISTORY = 'logLens.showSessionHistory';
 export const DECODE_SESSION = 'logLens.decodeSessionId';
 export const EXPLAIN = 'logLens.explain';
+export const ASK_ASSISTANT = 'logLens.askAssistant';
 export const OPEN_LINE = 'logLens.openLine';
 export const CORRELATE_TIME = 'logLens.correlateAroundTime';
 export const NEXT_LOG = 'logLens.nextCorrelatedLog';

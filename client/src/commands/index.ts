@@ -7,6 +7,7 @@ import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { addToNotes } from './addToNotes.ts';
 import { filterAllLogs, filterByTemplate, goToWarning, showAllLogs } from './allLogs.ts';
+import { askAssistant } from './askAssistant.ts';
 import { assignServer } from './assignServer.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
 import { correlateAroundTime } from './correlateAroundTime.ts';
@@ -68,6 +69,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.SESSION_HISTORY]: showSessionHistory,
   [ids.DECODE_SESSION]: decodeSessionId,
   [ids.EXPLAIN]: explain,
+  [ids.ASK_ASSISTANT]: askAssistant,
   [ids.OPEN_LINE]: openLine,
   [ids.REFRESH_NODES]: (services) => services.nodes.refresh(),
   [ids.SHOW_INCIDENTS]: showIncidents,

@@ -7,6 +7,7 @@ import {
   pageTargetOf,
 } from '#protocol';
 import {
+  ASK_ASSISTANT,
   ASSIGN_SERVER,
   COPY_INCIDENT,
   CORRELATE_INCIDENT,
@@ -15,7 +16,7 @@ import {
   SHOW_PAGE,
   SHOW_TIMELINE,
 } from '../../commands/ids.ts';
-import { findingsOf, indexOfTarget, SUMMARY } from './subjects.ts';
+import { findingsOf, indexOfTarget, promptSubjectOf, SUMMARY } from './subjects.ts';
 
 /** The commands that the bar above a page links to, besides those of the page. */
 export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
@@ -57,7 +58,8 @@ ${bar}
 export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined): string {
   if (target.is === 'files') return filesBar(target.rotatedWith !== undefined, answer);
   // An explanation is about pasted lines alone, and the other pages are not.
-  if (!answer || target.is === 'lines' || (target.is === 'session' && !answer.span)) return '';
+  if (target.is === 'lines') return `<nav>${askLink()}</nav>`;
+  if (!answer || (target.is === 'session' && !answer.span)) return '';
   const findings = findingsInTimeOrder(answer);
   const finding = target.is === 'recurrence' ? undefined : findingsOf(answer)[indexOfTarget(target, answer)];
   const index = finding ? findings.indexOf(finding) : -1;
@@ -82,9 +84,12 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
     target.is === 'summary' && link(t('Files'), SHOW_PAGE, { is: 'files' }),
     finding && !('undated' in finding) && link(t('Correlate'), CORRELATE_INCIDENT, target),
     finding && link(t('Copy'), COPY_INCIDENT, target),
+    target.is !== 'unusual' && promptSubjectOf(target, answer) && askLink(),
   ];
   return `<nav aria-label="${t('Incidents')}">${parts.filter(Boolean).join('')}</nav>`;
 }
+
+const askLink = (): string => link(t('Ask an Assistant'), ASK_ASSISTANT, { ofPage: true });
 
 /** Links to All Logs and the timeline, which open at the subject of the page. Both need logs with dates. */
 const viewLinks = (target: PageTarget, answer: IncidentsAnswer | undefined): string[] =>

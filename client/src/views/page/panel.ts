@@ -1,6 +1,13 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { type EditorPage, PAGE_COMMANDS, type PageParams, type PageTarget, requests } from '#protocol';
+import {
+  type EditorPage,
+  PAGE_COMMANDS,
+  type PageParams,
+  type PageTarget,
+  type PromptSubject,
+  requests,
+} from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';
 import { sendOpenTabs } from '../../connection/openTabs.ts';
 import { requestWithProgress } from '../../connection/serverRequests.ts';
@@ -8,7 +15,7 @@ import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { groupOutside } from '../otherLogsGroup.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
-import { needsIncidents, subjectOf, SUMMARY } from './subjects.ts';
+import { needsIncidents, promptSubjectOf, subjectOf, SUMMARY } from './subjects.ts';
 
 /** How long to wait for the logs before showing a session's decoded id alone, or only the top of a page. */
 const DRAFT_WAIT_MS = 500;
@@ -41,6 +48,13 @@ export class IncidentPage implements vscode.Disposable {
     this.#panel.reveal(this.#panel.viewColumn, keepsFocus);
     if (needsIncidents(target) && !this.#incidents.answer) await this.#incidents.refresh();
     return this.#update();
+  }
+
+  /** What to ask an assistant about, if a page with such a subject is visible. */
+  get promptSubject(): PromptSubject | undefined {
+    return this.#panel?.visible && this.#drawn
+      ? promptSubjectOf(this.#drawn, this.#incidents.answer)
+      : undefined;
   }
 
   /** Redraws the Files page if it is shown, without waiting for the incidents. */

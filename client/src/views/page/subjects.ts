@@ -4,6 +4,7 @@ import {
   otherNotes,
   type PageSubject,
   type PageTarget,
+  type PromptSubject,
 } from '#protocol';
 
 export const SUMMARY: PageTarget = { is: 'summary' };
@@ -79,6 +80,27 @@ export function subjectOf(
     return recurrence < 0 ? undefined : { answer, recurrence };
   }
   const finding = findingsOf(answer)[index];
+  if (!finding || 'kind' in finding) return finding && { incident: finding };
+  return { problem: finding, ...('at' in target && { at: target.at }) };
+}
+
+/** Returns what to ask an assistant about on a page: its lines, its finding, or the one that represents it. */
+export function promptSubjectOf(
+  target: PageTarget,
+  answer: IncidentsAnswer | undefined,
+): PromptSubject | undefined {
+  if (target.is === 'lines') return { lines: target.lines };
+  if (!answer) return undefined;
+  if (target.is === 'unusual') return promptSubjectOf(target.about ?? SUMMARY, answer);
+  const index = indexOfTarget(target, answer);
+  const recurrence =
+    target.is === 'recurrence'
+      ? answer.recurrences.find(({ incidents }) => incidents.includes(index))
+      : undefined;
+  const finding =
+    target.is === 'summary'
+      ? (leadingFinding(answer) ?? answer.problems[0])
+      : findingsOf(answer)[recurrence?.example ?? index];
   if (!finding || 'kind' in finding) return finding && { incident: finding };
   return { problem: finding, ...('at' in target && { at: target.at }) };
 }

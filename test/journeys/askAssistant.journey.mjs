@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { blockedClientLogs, COMMAND, COMPLAINT } from '../support/blockedClient.mjs';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
+import { assertThroughout, eventually } from './eventually.mjs';
+
+export const name = 'Hands the evidence to an assistant, and sends nothing';
+
+const LOG = 'shop-1/catalogue.log';
+const QUESTION = /^From this evidence about ZooKeeper/;
+const COPIED = 'Prompt copied. Paste it into your assistant.';
+
+const clipboardOf = ({ page }) => page.evaluate(() => globalThis.navigator.clipboard.readText());
+
+export default async (open) => {
+  const [folder, logs] = [createLogFolder(), blockedClientLogs()];
+  try {
+    for (const [file, text] of Object.entries(logs)) {
+      fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+      fs.writeFileSync(path.join(folder, file), text);
+    }
+    const line = logs[LOG].split('\n').findIndex((text) => text.includes(COMPLAINT)) + 1;
+    const openAtError = async (isChatDisabled) => {
+      const settings = { 'chat.disableAIFeatures': isChatDisabled };
+      const workbench = await open({ folder, openFile: LOG, line, settings });
+      await workbench.page.setViewportSize({ width: 1366, height: 768 });
+      await workbench.page.evaluate(() => globalThis.navigator.clipboard.writeText('untouched'));
+      await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the analysis');
+      return workbench;
+    };
+    const workbench = await openAtError(false);
+    await workbench.runCommand('Ask an Assistant');
+    // The oldest VS Code has the chat's command, but no chat without an extension that provides one.
+    if (!workbench.isLatest) return await assertCopied(workbench);
+    await assertUnsentInChat(workbench);
+
+    const withoutChat = await openAtError(true);
+    await withoutChat.runCommand('Ask an Assistant');
+    await assertCopied(withoutChat);
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+};
+
+async function assertCopied(workbench) {
+  await eventually(workbench.notifications, (messages) => messages.includes(COPIED), 'the message');
+  const prompt = await clipboardOf(workbench);
+  assert.match(prompt, QUESTION);
+  assert.ok(prompt.includes(COMMAND), 'the prompt has the change');
+  assert.equal(await workbench.page.locator('.interactive-session:visible').count(), 0, 'no chat is open');
+  await workbench.screenshot('ask-copied');
+}
+
+async function assertUnsentInChat(workbench) {
+  const chat = workbench.page.locator('.interactive-session:visible');
+  const input = async () =>
+    (await chat.locator('.interactive-input-editor .view-lines').allInnerTexts())
+      .join('')
+      .replaceAll('\u00a0', ' ');
+  await eventually(input, (text) => text.length > 100, "the chat's input");
+  await workbench.press('Control+Home');
+  await eventually(input, (text) => text.includes('From this evidence'), 'the start of the prompt');
+  await assertThroughout(2_000, async () => {
+    assert.ok((await input()).includes('From this evidence'), 'the prompt stays in the input');
+    assert.equal(await chat.locator('.interactive-request').count(), 0, 'nothing is sent');
+  });
+  assert.match(await chat.locator('.chat-input-toolbars').innerText(), /\bAsk\b/);
+  assert.equal(await clipboardOf(workbench), 'untouched');
+  await workbench.screenshot('ask-chat');
+}
