@@ -272,7 +272,7 @@ describe('harmless lines', () => {
             '10:01:05 INFO QuorumPeer: initLimit set to 10',
           ),
       }),
-      /session expired/,
+      /lost its session/,
     ));
 
   it('do not deny an expiry', async () => {

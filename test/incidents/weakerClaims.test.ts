@@ -124,5 +124,5 @@ it('does not tell a client that moved to list more servers', async () => {
     return (await findingAt(3, lines, { ...servers, 'zk-1/zoo.cfg': config }))?.cause.fix ?? '';
   };
   assert.match(await adviceAfter(1), /list them all/);
-  assert.equal(await adviceAfter(2), 'Fix the cause of that outage.');
+  assert.match(await adviceAfter(2), /^If this was not planned(?!.*list them all)/);
 });

@@ -14,6 +14,7 @@ import {
   isApplicationPause,
   isClientPause,
   isOnlyProcessEnd,
+  isSlowFsync,
 } from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { isSameLine, readEvidence } from '../../facts/evidence.ts';
@@ -121,7 +122,8 @@ const causesOf = cached(
           to: isOpen ? Infinity : to,
           mentioned: serversWithCause(finding, incident),
           servers: [
-            ...finding.servers,
+            // A disk that only stalled at the same time may be slow at other times too.
+            ...(isSlowFsync(finding) ? [] : finding.servers),
             ...incident.outages.flatMap(({ server, cause: own, joinFailure }) =>
               [own, joinFailure].some((other) => other && faultKey(other) === faultKey(finding))
                 ? server
@@ -151,6 +153,9 @@ export function areWarningsWorthReading(incidents: ClusterIncidents, snapshot: S
   );
 }
 
+const isWithin = (problem: Span, { from, to }: Span): boolean =>
+  problem.from >= from - USUAL_TIMING.timeoutMs && problem.to <= to + USUAL_TIMING.timeoutMs;
+
 /** Whether an incident has the same fault as a problem, at the same time and on the same server. */
 const isSameFault = (problem: Diagnosed<ProblemFinding>, cause: ExplainedSpan): boolean =>
   problem.to >= cause.from - USUAL_TIMING.timeoutMs &&
@@ -160,7 +165,8 @@ const isSameFault = (problem: Diagnosed<ProblemFinding>, cause: ExplainedSpan): 
     cause.servers.length === 0 ||
     problem.servers.some(
       (server) =>
-        cause.servers.includes(server) || (problem.count === 1 && cause.mentioned?.includes(server)),
+        cause.servers.includes(server) ||
+        ((problem.count === 1 || isWithin(problem, cause)) && cause.mentioned?.includes(server)),
     ));
 
 /** A fault is a condition of its own if it shows this often. */

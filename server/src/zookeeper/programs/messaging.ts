@@ -47,7 +47,7 @@ export const MESSAGING: readonly Program[] = [
         path: /\/brokers\/ids\/\d+$/,
         label: () => t('Broker not registered'),
         ownerId: /owner '(-?\w+)'/,
-        explain: (path, { owner, isOwnZnode } = {}) =>
+        explain: (path, { owner, isOwnerRunning, isOwnZnode } = {}) =>
           isOwnZnode
             ? [
                 t(
@@ -62,6 +62,7 @@ export const MESSAGING: readonly Program[] = [
                     path,
                     owner,
                   ),
+                  ...(isOwnerRunning ? [t('Two running brokers have the same id.')] : []),
                 ]
               : [
                   t(

@@ -11,7 +11,6 @@ import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { findForeignDeletes, type ForeignDelete, wasHeld } from '../../../facts/znodes/foreignDeletes.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import { nameOf } from '../../../workspace/rotation/rotation.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
 const MAX_NAMES = 3;
@@ -75,7 +74,10 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
   const parents = [...new Set(deletes.map(parentOf))].map((parent) => quoteLog(parent));
   const subject = cluster.ensemble.addresses.clientOf(first.deletion.session);
   const places = formatNameList(parents, MAX_NAMES);
-  const log = clientsOf(cluster).find(({ name }) => name === deleters)?.log;
+  const logName = clientsOf(cluster)
+    .find(({ name }) => name === deleters)
+    ?.log.path?.split(/[/\\]/)
+    .at(-1);
   // A client's name keeps its case.
   const actor = deleters.replace(/^session /, 'Session ');
   return {
@@ -106,10 +108,10 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
     fix: () => [
       sentences(
         t('Unless this was intended, find out why {0} deleted under {1}.', deleters, places),
-        log
+        logName
           ? t(
               'Look in its log {0} for a changed setting or a cleanup job before the first deletion.',
-              quoteLog(nameOf(log)),
+              quoteLog(logName),
             )
           : t('Look for a changed setting or a cleanup job before the first deletion.'),
       ),
