@@ -53,7 +53,7 @@ const COMMAND = 'iptables chain=INPUT protocol=tcp source=10.0.0.0/28 destinatio
 const action = lineAt(5, -9_000, COMMAND);
 const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
   ({
-    cause: {},
+    cause: { id: 'client/cut-off' },
     lines: [],
     outages: [],
     title: 'Client cut off',

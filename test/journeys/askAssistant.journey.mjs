@@ -30,7 +30,7 @@ export default async (open) => {
       return workbench;
     };
     const workbench = await openAtError(false);
-    await workbench.runCommand('Ask an Assistant');
+    await askInPick(workbench);
     // The oldest VS Code has the chat's command, but no chat without an extension that provides one.
     if (!workbench.isLatest) return await assertCopied(workbench);
     await assertUnsentInChat(workbench);
@@ -42,6 +42,27 @@ export default async (open) => {
     fs.rmSync(folder, { recursive: true });
   }
 };
+
+/** Opens the changes, and takes the first offer. */
+async function askInPick(workbench) {
+  const clickRow = (hasText) =>
+    workbench.page.locator('.quick-input-list .monaco-list-row', { hasText }).click();
+  await workbench.press('Control+Alt+k');
+  const isFold = ({ label }) => /Changes on all hosts \(\d+\)/.test(label);
+  const rows = await eventually(workbench.pickItems, (items) => items.some(isFold), 'the changes');
+  assert.match(rows[1].label, /Ask an Assistant/);
+  assert.ok(rows.filter(({ detail }) => detail).length + rows.length <= 12, 'all rows are in view');
+  await workbench.screenshot('ask-pick');
+  await clickRow('Changes on all hosts');
+  const isChange = ({ label, description }) =>
+    label.endsWith('shop-1') && description.includes('nft add rule');
+  await eventually(
+    workbench.pickItems,
+    (items) => items.slice(items.findIndex(isFold)).some(isChange),
+    'the fold to open',
+  );
+  await clickRow('Ask an Assistant');
+}
 
 async function assertCopied(workbench) {
   await eventually(workbench.notifications, (messages) => messages.includes(COPIED), 'the message');

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type Correlation, otherLogsText, pageTargetOf, visibleText } from '#protocol';
-import { OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
+import { ASK_ASSISTANT, OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
 import type { EditorLocation } from '../correlation/correlations.ts';
 import { keepRowsBeforeUpdated } from '../correlation/correlationUpdates.ts';
 import { correlationTitle } from './labels.ts';
@@ -10,7 +10,7 @@ import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
 import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
 import { groupForOtherLogs, holdSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
-import { FOLDS, initialRow, searchRows } from './pickLines.ts';
+import { FOLDS, initialRow, searchRows, withoutRepeatedChanges } from './pickLines.ts';
 import {
   CORRECT_CLOCK,
   isSelectable,
@@ -38,8 +38,15 @@ const ALL_LOGS: vscode.QuickInputButton = {
   },
 };
 
+const ASK: vscode.QuickInputButton = {
+  iconPath: new vscode.ThemeIcon('comment-discussion'),
+  get tooltip() {
+    return t('Ask an Assistant');
+  },
+};
+
 const buttonsOf = (answer: Correlation): vscode.QuickInputButton[] =>
-  pageOf(answer) ? [ALL_LOGS, SHOW_INCIDENT] : [ALL_LOGS];
+  pageOf(answer) ? [ASK, ALL_LOGS, SHOW_INCIDENT] : [ASK, ALL_LOGS];
 
 /** The delay before a row is previewed, so that holding an arrow key does not open every log. */
 const PREVIEW_DELAY_MS = 80;
@@ -76,8 +83,8 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     await moveGroupBack();
   };
   // Read the correlation only now, because it may have been updated while the editors were arranged.
-  const answer = correlations.current?.answer;
-  if (!answer) return restore().then(() => undefined);
+  if (!correlations.current) return restore().then(() => undefined);
+  const { answer, params } = correlations.current;
   const makeRoom = async (): Promise<vscode.ViewColumn> => {
     const otherColumn = await groupForOtherLogs(originLine);
     const editor = editorIn(originColumn);
@@ -103,7 +110,10 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
       ...uncomparedRows(shown),
     ];
     const found = isSearching()
-      ? [...searchRows(all.filter(isSelectable), pick.value), ...all.filter((row) => row === WORKSPACE_ROW)]
+      ? [
+          ...withoutRepeatedChanges(searchRows(all.filter(isSelectable), pick.value)),
+          ...all.filter((row) => row === WORKSPACE_ROW),
+        ]
       : all;
     return [...new Set(found)].map((row) => ({ ...row, alwaysShow: true }));
   };
@@ -161,7 +171,8 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
         unfold(accepted);
         accepted = undefined;
       } else if (accepted?.command) {
-        commandRow = accepted;
+        commandRow =
+          accepted.command === ASK_ASSISTANT ? { ...accepted, argument: { around: params } } : accepted;
         pick.hide();
       } else if (accepted?.location || accepted?.key === WORKSPACE_ROW.key) pick.hide();
       else if (accepted?.description) pick.placeholder = t('No line to open: {0}', accepted.description);
@@ -177,10 +188,12 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     });
     pick.onDidTriggerButton((button) => {
       const { incident, pivot } = correlations.current?.answer ?? answer;
-      buttonCommand =
-        button === SHOW_INCIDENT && incident
-          ? [SHOW_PAGE, pageTargetOf(incident)]
-          : [SHOW_ALL_LOGS, { around: pivot.instant, uri: pivot.uri, line: pivot.line }];
+      if (button === ASK) buttonCommand = [ASK_ASSISTANT, { around: params }];
+      else
+        buttonCommand =
+          button === SHOW_INCIDENT && incident
+            ? [SHOW_PAGE, pageTargetOf(incident)]
+            : [SHOW_ALL_LOGS, { around: pivot.instant, uri: pivot.uri, line: pivot.line }];
       pick.hide();
     });
     pick.onDidHide(() => resolve([accepted, sliceRow]));
@@ -217,7 +230,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
 }
 
 /** A longer title would take a second line. */
-const MAX_TITLE_LENGTH = 76;
+const MAX_TITLE_LENGTH = 72;
 
 /** Adds the start of the user's message to the title. */
 function titleOf(answer: Correlation): string {

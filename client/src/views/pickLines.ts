@@ -11,12 +11,18 @@ import {
   type ServerRow,
 } from '#protocol';
 import { findCopies } from '../correlation/copies.ts';
+import { ASK_KEY, changesFold, offersAssistant } from './pickOffers.ts';
 import { type VerdictRow, verdictRows, wrapped } from './pickVerdict.ts';
 
 /** The keys of the rows that open in place. */
-export const FOLDS = { lines: 'more lines', servers: 'quiet servers', logs: 'other logs' };
+export const FOLDS = {
+  lines: 'more lines',
+  changes: 'changes',
+  servers: 'quiet servers',
+  logs: 'other logs',
+};
 
-/** Twelve rows fit in a small window. The two folds take two. */
+/** Twelve rows fit in a small window. The folds of lines and logs take two. */
 const ROOM = 10;
 /** How many characters of a message are in view beside its time, its source and a button. */
 const MESSAGE_WIDTH = 48;
@@ -24,9 +30,14 @@ const MESSAGE_WIDTH = 48;
 /** Lays out a correlation so that it fits the quick pick. */
 export function pickLayout(answer: Correlation, isLate = false): CorrelationLayout {
   const { incident, nearestFinding } = answer;
+  const offers = [
+    incident ? incident.dataLoss : nearestFinding,
+    offersAssistant(answer),
+    changesFold(answer, isLate),
+  ];
   const room = verdictRows(answer).reduce(
     (left, { rest }) => left - (rest ? 2 : 1),
-    ROOM - Number(!!(incident ? incident.dataLoss : nearestFinding)),
+    ROOM - offers.filter(Boolean).length,
   );
   const except = incident?.precededBy?.flatMap(({ lines }) => lines.slice(0, 1)) ?? [];
   const layout = layOutCorrelation(answer, { room, isLate, except });
@@ -98,6 +109,8 @@ export interface SearchedRow {
   readonly names?: readonly string[];
   /** The path of its log in the workspace. */
   readonly path?: string;
+  /** For a change: all its hosts, of which the label names a few. */
+  readonly hosts?: readonly string[];
 }
 
 /**
@@ -107,9 +120,9 @@ export interface SearchedRow {
 export function searchRows<Row extends SearchedRow>(rows: readonly Row[], typed: string): Row[] {
   const words = typed.toLowerCase().trim().split(/\s+/);
   const phrase = words.join(' ');
-  const rankOf = ({ label, description = '', detail = '', names, path = '' }: Row): number => {
+  const rankOf = ({ label, description = '', detail = '', names, path = '', hosts = [] }: Row): number => {
     const own = names ? [...names, ...path.split(/[\\/]/)].map((name) => name.toLowerCase()) : [];
-    const text = [label.replace(/^\$\(\S+/, ''), `${description} ${detail}`, path, ...own]
+    const text = [label.replace(/^\$\(\S+/, ''), `${description} ${detail}`, path, ...own, ...hosts]
       .join('\n')
       .toLowerCase();
     if (own.includes(phrase)) return 0;
@@ -120,6 +133,16 @@ export function searchRows<Row extends SearchedRow>(rows: readonly Row[], typed:
   const worst = ranked[0]?.rank === 3 ? 3 : 2;
   return ranked.flatMap(({ row, rank }) => (rank <= worst ? [row] : []));
 }
+
+/** Leaves out the changes whose line another row leads to. */
+export const withoutRepeatedChanges = <Row extends RankedRow>(rows: readonly Row[]): Row[] =>
+  rows.filter(
+    ({ role, uri, location }) =>
+      role !== 'change' ||
+      !rows.some(
+        (other) => other.role !== role && other.uri === uri && other.location?.line === location?.line,
+      ),
+  );
 
 /** Formats the distance from the correlated time, short enough for a row: `−9.2 s`, `+3 ms`. */
 export function distanceText(ms: number): string {
@@ -170,7 +193,7 @@ export interface RankedRow {
   readonly uri: string;
   readonly location: { readonly line: number } | undefined;
   /** Absent for an ordinary line. */
-  readonly role?: VerdictRow['role'] | 'unusual' | 'best unusual' | 'late unusual' | 'quiet';
+  readonly role?: VerdictRow['role'] | 'unusual' | 'best unusual' | 'late unusual' | 'quiet' | 'change';
   /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
   readonly remark?: string | undefined;
   /** The command that Enter runs on the row's log, instead of opening it. */
@@ -179,7 +202,8 @@ export interface RankedRow {
 
 /**
  * Returns the row to select first: the named action, the cause, or without a finding the best unusual row. Then come
- * other lines, the row that leads to the explanation, and last the quiet logs. It is never the starting line.
+ * other lines, the row that leads to the explanation, the quiet logs, and last an assistant. It is never the
+ * starting line.
  *
  * If only open tabs were searched, the row is in one of them. Until the key lines are known, a row with a remark,
  * such as a pause at that time, comes before other lines.
@@ -205,6 +229,7 @@ export function initialRow<Row extends RankedRow>(
     withRole('late unusual') ??
     withRole('unusual') ??
     withRole('quiet') ??
-    rows.find(({ key }) => key === FOLDS.servers)
+    rows.find(({ key }) => key === FOLDS.servers) ??
+    rows.find(({ key }) => key === ASK_KEY)
   );
 }

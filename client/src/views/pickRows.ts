@@ -17,7 +17,7 @@ import {
   zoneLabel,
 } from '#protocol';
 import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
-import { SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
+import { ASK_ASSISTANT, SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
 import { gcTextFor } from './gcItem.ts';
 import { formatIcon } from './icons.ts';
@@ -32,6 +32,7 @@ import {
   shortMessage,
   wrappedMessage,
 } from './pickLines.ts';
+import { ASK_KEY, type ChangesFold, changesFold, offersAssistant } from './pickOffers.ts';
 import { type VerdictRow, verdictRows } from './pickVerdict.ts';
 
 /** A row of the quick pick of "Correlate Around This Line". */
@@ -101,10 +102,9 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
   const toRow = (line: ListedLine): PickRow => {
     const row = lineRow(line, answer);
     if (line === lateLine) return { ...row, role: 'late unusual' };
-    if (line !== bestUnusual || answer.incident) return row;
-    const { text, rest } = wrappedMessage(line);
-    const detail = rest && joined(' · ', rest, fileAndLine(line.uri, line));
-    return { ...row, role: 'best unusual', ...(detail && { description: escapeLabel(text), detail }) };
+    return line !== bestUnusual || answer.incident
+      ? row
+      : { ...wholeLineRow(line, answer), role: 'best unusual' };
   };
   const waitingRow = plainRow(
     'waiting',
@@ -139,13 +139,13 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
     return [row, ...others.map((log) => logRow(log, answer))];
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
-  const answerRows = [
-    ...verdictRows(answer).map((row) => statementRow(row, answer)),
-    ...relatedFindingRow(answer),
-  ];
+  const answerRows = [...verdictRows(answer).map((row) => statementRow(row, answer)), ...offerRows(answer)];
   // Its time is unknown when its place is reserved, so it is above the list.
   const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
-  const inTimeOrder = section(t('in time order'), listed);
+  const inTimeOrder = [
+    ...section(t('in time order'), listed),
+    ...changeRows(changesFold(answer, isLate), unfolded.has(FOLDS.changes), answer),
+  ];
   const atThisMoment = section(t('at this moment'), [
     ...serverRows,
     ...(areQuietOpen ? [] : [quietRow(quiet)]),
@@ -158,7 +158,10 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
     const rows = [...answerRows, ...unusualRows, ...inTimeOrder, ...atThisMoment];
     return rows.slice(rows.findIndex(isSelectable));
   }
-  const first = answerRows.find(({ role }) => role === 'cause') ?? answerRows[0] ?? noFindingRow(answer);
+  const first =
+    answerRows.find(({ role }) => role === 'cause') ??
+    answerRows.find(({ key }) => key !== ASK_KEY) ??
+    noFindingRow(answer);
   const others = answerRows.filter((row) => row !== first);
   // A second line would move the rows below.
   const { detail, ...oneLine } = first;
@@ -228,13 +231,41 @@ function statementRow(
   return { ...row, location, uri: at?.uri ?? '', ...(role === 'cause' && { remark: description }) };
 }
 
-/** Links to lost data, beside which a quorum would read as an all-clear. Without a finding, links to the nearest. */
-function relatedFindingRow({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
+/**
+ * Links to lost data, beside which a quorum would read as an all-clear. Without a cause, offers an assistant. Without a
+ * finding, links to the nearest.
+ */
+function offerRows(answer: Correlation): PickRow[] {
+  const { state, incident, nearestFinding, pivot } = answer;
+  const ask = offersAssistant(answer) ? [askRow()] : [];
   const { dataLoss } = incident ?? {};
-  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error')];
-  if (!state || incident || !nearestFinding) return [];
+  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error'), ...ask];
+  if (!state || incident || !nearestFinding) return ask;
   const { from, title, page } = nearestFinding;
-  return [pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
+  return [...ask, pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
+}
+
+const askRow = (): PickRow => ({
+  ...plainRow(ASK_KEY, `$(comment-discussion)  ${t('Ask an Assistant')}`),
+  description: t('prepares the evidence, and you send it'),
+  command: ASK_ASSISTANT,
+});
+
+/** Builds the fold of the changes. Its row stays above them, because it says which are missing. */
+function changeRows(fold: ChangesFold | undefined, isOpen: boolean, answer: Correlation): PickRow[] {
+  if (!fold) return [];
+  const { text, note: description, lines } = fold;
+  if (!isOpen && lines.length > 0) return [{ ...foldRow(FOLDS.changes, text), description }];
+  return [
+    {
+      ...plainRow(FOLDS.changes, `$(${lines.length > 0 ? 'chevron-down' : 'ellipsis'})  ${text}`),
+      description,
+    },
+    ...lines.map((line): PickRow => {
+      const row = wholeLineRow(line, answer);
+      return { ...row, key: `change ${row.key}`, role: 'change', hosts: line.hosts };
+    }),
+  ];
 }
 
 const pageRow = (label: string, description: string, argument: object, icon = 'book'): PickRow => ({
@@ -281,6 +312,13 @@ function lineRow(listed: ListedLine, { pivot, logs }: Correlation): PickRow {
     buttons: [OPEN_SLICE],
     ...(isUnusual && { role: 'unusual' }),
   };
+}
+
+/** Builds a row whose long message takes a second line. */
+function wholeLineRow(line: ListedLine, answer: Correlation): PickRow {
+  const { text, rest } = wrappedMessage(line);
+  const detail = rest && joined(' · ', rest, fileAndLine(line.uri, line));
+  return { ...lineRow(line, answer), ...(detail && { description: escapeLabel(text), detail }) };
 }
 
 /** A file's name that would leave no room for the message, and the two ends to keep of it. */

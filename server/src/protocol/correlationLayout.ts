@@ -53,7 +53,7 @@ export interface LayoutOptions {
   readonly except?: readonly LineLocation[];
 }
 
-const OPEN_LINES = { min: 3, max: 6 };
+const OPEN_LINES = { min: 2, max: 6 };
 /** The logs of any further servers are folded. */
 const MAX_SERVERS = 15;
 /** This many other logs are open if there are no more, or no other server to go to. */

@@ -119,7 +119,7 @@ const THEME = `
   --follower: color-mix(in srgb, var(--vscode-charts-blue) 35%, var(--vscode-editor-background));
   --still: var(--vscode-charts-red); --mark: var(--vscode-editorWarning-foreground); }
 body { max-width: 70rem; margin: 0; padding: .6rem 1.2rem .3rem; font: var(--vscode-font-size)/1.45 var(--vscode-font-family); }
-nav { float: right; display: flex; gap: 1.1em; margin: .3rem 0 0 1.5em; color: var(--soft); }
+nav { float: right; display: flex; gap: 1.1em; margin: .1rem 0 0 1.5em; color: var(--soft); }
 a { text-decoration: none; } a:hover { text-decoration: underline; } nav span a { padding: 0 .3em; }
 h1 { margin: 0 0 .6rem; font-size: 1.35em; } h2 { margin: 1.1rem 0 .2rem; font-size: 1.05em; } h3 { margin-top: .9rem; font-size: 1em; }
 p { margin: .4rem 0; } figure { margin: .7rem 0 0; } table { font-size: 1em; } th, td { padding-block: .15rem; }
