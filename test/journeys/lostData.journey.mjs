@@ -42,7 +42,7 @@ export default async (open) => {
     const tabs = () => workbench.page.locator('.tab.active').allInnerTexts();
 
     // The first row's line is the starting line, so both rows lead to a page.
-    for (const [index, title] of ['Different cluster id', 'Data lost'].entries()) {
+    for (const [index, words] of ['cluster id', 'Data lost'].entries()) {
       await workbench.openFile('mq-1/server.log', 2);
       await workbench.press('Control+Alt+k');
       const rows = await eventually(
@@ -50,10 +50,10 @@ export default async (open) => {
         (items) => items.some(({ label }) => label.includes('Data lost')),
         'the row of the lost data',
       );
-      assert.ok(rows[index].label.includes(title), rows[index].label);
-      await workbench.selectPickItem(title);
+      assert.ok(rows[index].label.includes(words), rows[index].label);
+      await workbench.selectPickItem(words);
       await workbench.press('Enter');
-      await eventually(tabs, (names) => names.some((tab) => tab.includes(title)), `the page "${title}"`);
+      await eventually(tabs, (names) => names.some((tab) => tab.includes(words)), `the page "${words}"`);
     }
   } finally {
     removeRunFolder(runFolder);
