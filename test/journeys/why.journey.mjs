@@ -28,7 +28,7 @@ export default async (open) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the extension');
     await workbench.press('Control+Alt+k');
-    const isRoot = ({ description }) => description.includes(COMMAND);
+    const isRoot = ({ description, detail }) => `${description} ${detail}`.includes(COMMAND);
     const rows = await eventually(workbench.pickItems, (items) => items.some(isRoot), 'the command');
     assert.match(rows[0].label, /ZooKeeper kept its quorum/);
     assert.match(rows.find(isRoot).label, /−20\.0 s\s+shop-1$/);
