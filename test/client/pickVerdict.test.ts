@@ -104,6 +104,12 @@ describe('quiet servers', () => {
     assert.equal(logsToVisit(answer).length, 3);
   });
 
+  it('keep their rows if only one has a log to go to', () => {
+    const pivot = { ...answerWith({}).pivot, member: { myid: 1, name: 'zk-1' } } as Correlation['pivot'];
+    const { servers, quietServers } = pickLayout(answerWith({ pivot, logs: [serverLog(2)] }));
+    assert.deepEqual([servers.length, quietServers.length], [2, 0]);
+  });
+
   it('do not include one whose log has ended, or whose clock is wrong', () => {
     const logs = [
       serverLog(1),

@@ -107,11 +107,12 @@ export function layOutCorrelation(
     ]);
     const left = keyLines.filter(({ uri, line }) => !shown.has(lineKey(uri, line)));
     const servers = groups.map((group) => serverRow(group, answer, left, shown));
-    const quiet = servers.filter(isQuiet);
+    // A fold for the starting line and one other log would only cost a key press.
+    const quiet = servers.filter((row) => isQuiet(row) && row.log).length > 1 ? servers.filter(isQuiet) : [];
     const rowCount = count + servers.length - Math.max(0, quiet.length - 1);
     return room !== undefined && rowCount > room && count > OPEN_LINES.min
       ? withLines(count - 1)
-      : { lines, shown, servers, quietServers: quiet.length > 1 ? quiet : [] };
+      : { lines, shown, servers, quietServers: quiet };
   };
   const { lines, shown, servers, quietServers } = withLines(room === undefined ? Infinity : OPEN_LINES.max);
   const isLeft = ({ uri, line }: LineLocation): boolean => !shown.has(lineKey(uri, line));
