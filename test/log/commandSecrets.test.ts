@@ -7,6 +7,7 @@ import { hasSecret, maskSecrets } from '../../server/src/log/secrets.ts';
 import { blockedClientLogs, COMMAND } from '../support/blockedClient.mjs';
 import { LogFolder } from '../support/logFolder.ts';
 import { randomFrom } from '../support/noisyLogs.mjs';
+import { withSecret } from '../support/secrets.ts';
 import { runCli } from '../support/terminal.ts';
 
 const sudo = (command: string): string => `sudo: ops : PWD=/root ; USER=root ; COMMAND=/usr/bin/${command}`;
@@ -48,7 +49,9 @@ for (const command of READABLE)
 for (const marked of [
   sudo('rabbitmqctl change_password «app» «tulip»'),
   sudo(String.raw`psql -c 'ALTER USER app WITH PASSWORD \'«tulip»\''`),
-  sudo('curl -X POST https://chat.example/«hooks/T02K/x9Qm4Lz» -o /dev/null'),
+  sudo('curl -X POST https://chat.example/«send/T02K/x9Qm4Lz» -o /dev/null'),
+  sudo('curl https://chat.example/hooks/«T02K/x9Qm4Lz»'),
+  sudo('deploy «“north”» «x9Qm4Lz»'),
   sudo('deploy --site=north --licence=«Tulip7»'),
   sudo(`sh -c 'echo «app:tulip» | chpasswd'`),
   'sudo: ops : PWD=/root ; USER=root ; ENV=SEED=«x9Qm4Lz» ; COMMAND=/usr/bin/deploy',
@@ -68,30 +71,6 @@ for (const marked of [
 
 it('the template of a command, which a filter may have stored, keeps its arguments', () =>
   assert.equal(messageTemplate({ message: sudo('deploy Build7'), fields: {} }), 'sudo ops: deploy Build7'));
-
-const LOWER = 'abcdefghijklmnopqrstuvwxyz';
-const ALPHANUMERIC = `${LOWER}${LOWER.toUpperCase()}0123456789`;
-const ALPHABETS = [LOWER, '0123456789abcdef', ALPHANUMERIC, `${ALPHANUMERIC}+/`, `${ALPHANUMERIC}!#$%&*-_.@`];
-const PLACES = [
-  '§',
-  "'§'",
-  '--seed=§',
-  '-k§',
-  'app:§',
-  'SEED=§',
-  'https://chat.example/send/§',
-  '{"a":"§"}',
-  '/srv/§',
-];
-
-/** Puts a generated secret anywhere after the program of a command. */
-function withSecret(command: string, random: (bound: number) => number): [command: string, secret: string] {
-  const alphabet = ALPHABETS[random(ALPHABETS.length)] ?? '';
-  const secret = Array.from({ length: 14 + random(27) }, () => alphabet[random(alphabet.length)]).join('');
-  const words = command.split(' ');
-  const argument = PLACES[random(PLACES.length)]?.replace('§', () => secret) ?? '';
-  return [words.toSpliced(1 + random(words.length), 0, argument).join(' '), secret];
-}
 
 it('a random secret at any position of a command is masked', () => {
   const random = randomFrom(83);

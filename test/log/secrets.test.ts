@@ -1,10 +1,39 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { hasSecret, maskSecrets } from '../../server/src/log/secrets.ts';
+import { hasSecret, maskNamedSecrets, maskSecrets } from '../../server/src/log/secrets.ts';
 import { expressionsIn, findSuperlinear, isSlow } from '../support/steps.ts';
 
-/** The secret is between « and ». */
+/** In these lists, the secret is between « and ». */
+const WEBHOOKS_AND_TOKENS = [
+  'Post "https://hooks.slack.com/services/«T01/B02/made-up»": dial tcp: i/o timeout',
+  'Max retries exceeded with url: /services/«T01AB/B02CD/x9Qm4Lz» (Caused by a timeout)',
+  String.raw`{"url":"https:\/\/hooks.slack.com\/triggers\/«E01\/x9Qm4Lz»"}`,
+  'notify?to=https%3A%2F%2Fhooks.slack.com%2Fservices%2F«T01%2Fx9Qm4Lz»',
+  'webhook_url=https://shop.webhook.office.com/webhookb2/«1a@2b/IncomingWebhook/x9Qm4Lz/3c», retrying',
+  'it logged “POST https://discord.com/api/webhooks/«12/x9Qm4Lz»”.',
+  'https://chat.googleapis.com/v1/spaces/AAA1/messages?«key=x9Qm4Lz&token=Tulip7»',
+  'Cannot reach https://events.pagerduty.com/integration/«x9Qm4Lz/enqueue».',
+  `{"routing_key":"«${'x9Qm'.repeat(8)}»","event_action":"trigger"}`,
+  'https://chat.example:8065/hooks/«x9qm4lz7k2» returned 500',
+  'https://hooks.example.net/«catch/12/x9Qm4Lz»',
+  'https://chat.example/cgi-bin/webhook/«send?key=x9Qm4Lz»',
+  'https://api.telegram.org/bot1234567:«x9Qm4Lz»/sendMessage',
+  ...['hvs', 'hvb', 'hvr'].map((kind) => `Cannot renew ${kind}.«x9Qm4Lz-madeUp»: permission denied`),
+  `Cannot renew s.«${'x9Qm'.repeat(6)}»: permission denied`,
+  'body={"set-user":{"reader":«"tulip"»}} status=401',
+  '{"set-user": {"reader" : «"tu}lip", "writer": "daisy"»}, "delete-user": ["old"]}',
+  String.raw`{"body":"{\"set-user\":{\"reader\":«\"tulip\"»}}"}`,
+  'Commands: {set-user={reader=«tulip»}}',
+  'cut off: https://«x9Qm4Lz»…',
+  'cut off: {"set-user":{"reader":«"tul…»',
+];
+
 const SECRETS: Readonly<Record<string, readonly string[]>> = {
+  "in a webhook's URL, as a Vault token and in Solr's set-user": [
+    ...WEBHOOKS_AND_TOKENS,
+    'X-Vault-Token: «tulip»',
+    '{"X-Vault-Token":«["tulip"]»}',
+  ],
   'after any separator': [
     'docker run -e ZOO_SERVER_PASSWORDS=«one,two» zookeeper',
     '-Dzookeeper.ssl.keyStore.password=«tulip» -jar x.jar',
@@ -230,6 +259,17 @@ const HARMLESS = [
   'sha256:0aB1cD2eF3gH4iJ5kL6mN7oP8qR9sT0uV1wX2yZ3a4b=',
   'ca.crt: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCg==',
   'status=200,response=ok',
+  'java.net.UnknownHostException: hooks.slack.com',
+  'Post "https://policy-webhook.system.svc:443/validate?timeout=10s": connection refused',
+  'https://git.example/shop/hooks/pre-receive',
+  'https://events.pagerduty.com/v2/enqueue',
+  'KeeperErrorCode = NoNode for /app/hooks/x9Qm4Lz and /services/billing/b7f3',
+  'routing_key=orders.created',
+  'cut off: https://zookeeper-adm…',
+  'Connecting to hvs.production.example.net:8200',
+  'o.a.z.s.NIOServerCnxnFactory2Tls and s.ContainerManagerListener - started',
+  '{"set-user-role":{"reader":["admin"]}}',
+  'Unknown operation set-user: denied',
   'http://zk-1:8080/kill?sig=TERM',
   '******* GOODBYE /10.0.0.1:41168 ********',
 ];
@@ -248,6 +288,13 @@ describe('a secret', () => {
     for (const text of HARMLESS) assert.deepEqual([maskSecrets(text), hasSecret(text)], [text, false]);
   });
 
+  it("in a webhook's URL or a token is detected, and leaves the templates of stored filters unchanged", () => {
+    for (const text of WEBHOOKS_AND_TOKENS.map((marked) => marked.replaceAll(/[«»]/g, ''))) {
+      assert.ok(hasSecret(text), text);
+      assert.equal(maskNamedSecrets(text), text.replace('token=Tulip7', 'token=***'));
+    }
+  });
+
   it('ends at the end of its line', () => {
     assert.equal(maskSecrets('password="tulip\ntoken:\nnext "line"'), 'password=***\ntoken:\nnext "line"');
   });
@@ -263,6 +310,9 @@ describe('a secret', () => {
       'digest a:',
       ' -u a -p b',
       'token set from a to ',
+      '://a/hooks/',
+      'set-user:{"',
+      'COMMAND=a “',
     ])
       assert.deepEqual(
         findSuperlinear((length) => maskSecrets(piece.repeat(length))),

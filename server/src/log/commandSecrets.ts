@@ -13,7 +13,7 @@ const BEFORE_COMMAND = [
 ].join('|');
 /** A command ends with its line, or with the quotation in one of our sentences. Its program is always shown. */
 const COMMAND = new RegExp(
-  String.raw`((?:${BEFORE_COMMAND})(?:(?<!continued\) )[\w./-]{1,200}(?=[ )”\n]|$))?)([^\n”│]*)`,
+  String.raw`((?:${BEFORE_COMMAND})(?:(?<!continued\) )[\w./-]{1,200}(?=[ )”\n]|$))?)((?:“[^\n“”│]*”|[^\n”│])*)`,
   'g',
 );
 

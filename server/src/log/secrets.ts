@@ -1,4 +1,5 @@
 import { hasCommandSecret, maskCommands } from './commandSecrets.ts';
+import { isPlainArgument } from './plainWords.ts';
 import { isAboutSecret, isClassName, isSecretName, MASK } from './secretNames.ts';
 
 export { MASK };
@@ -268,10 +269,54 @@ const FORMS: readonly SecretForm[] = [
   form(String.raw`Dumping request buffer[^:\n]{0,60}: `),
 ];
 
-/** Applies each of the {@link FORMS} in turn, and counts the secrets that were masked. */
-function maskAndCount(original: string): { readonly text: string; readonly count: number } {
+const SLASH = String.raw`(?:\\?/|%2F)`;
+const REST_OF_URL = /[^\s”"'`<>]*[^\s”"'`<>\\.,:;)\]}]/y;
+/** Slack, Teams, Discord, Google Chat and PagerDuty. Some clients log the path without the host. */
+const WEBHOOKS = [
+  String.raw`hooks\.slack(?:-gov)?\.com/(?:[a-z]{1,20}/)?|/services/(?=T[A-Z\d]{2,14}/B[A-Z\d]{2,14}/)`,
+  String.raw`/webhookb2/|outlook\.office(?:365)?\.com/webhook/`,
+  String.raw`discord(?:app)?\.com/api/(?:v\d\d?/)?webhooks/|/api/webhooks/(?=\d{15,20}/)`,
+  String.raw`/v1/spaces/[\w-]{1,40}/messages\?(?=(?:key|token|threadKey)=)`,
+  String.raw`events\.(?:eu\.)?pagerduty\.com/(?:integration|x-ere)/|/integration/(?=\w{32}/enqueue)`,
+].join('|');
+
+const isGenerated = ([, value = '']: RegExpExecArray): boolean => !isPlainArgument(value, true);
+
+/** Message templates keep these secrets, because stored filters compare them. A new form belongs here. */
+const FORMS_OUTSIDE_TEMPLATES: readonly SecretForm[] = [
+  form(WEBHOOKS.replaceAll('/', SLASH), REST_OF_URL),
+  // Any other webhook, unless the rest of its URL has only words, as that of Kubernetes has.
+  form(
+    String.raw`(?::${SLASH}{2}|\burl: (?=/))(?:[^\s"'?]{0,200}?${SLASH})?(?:hooks?\.[\w.:-]{1,100}|(?:incoming-?)?(?:web)?hooks?)${SLASH}(?=([\w/?=&%.*…\\-]{1,200}))`,
+    REST_OF_URL,
+    (match) => isGenerated(match) || match[1]?.startsWith(MASK) === true,
+  ),
+  form(String.raw`${SLASH}bot\d{6,12}:`, /[\w*…-]+/y),
+  form(String.raw`\b(?:routing|integration|service)_key${QUOTE}? ?[:=] ?${QUOTE}?`, /[a-z\d]{32}\b/iy),
+  // A token in place of a URL's user, in a line that was cut before the @.
+  form(String.raw`://(?=([\w-]{6,200})…)`, /[\w-]+/y, isGenerated),
+  // Vault's tokens. The older ones look like the abbreviated name of a logger.
+  form(String.raw`(?<![a-z\d])hv[sbr]\.`, /(?=[\w-]{0,40}[A-Z])[\w…-]{4,}|\*{3}/y),
+  form(
+    String.raw`(?<![\w.$-])[sbr]\.(?=([a-z\d]{24}(?![\w$(])|AAAAAQ[\w-]{20}))`,
+    /(?=\w{0,23}[A-Z])[\w-]+/y,
+    isGenerated,
+  ),
+  // Solr's users with their passwords, from the first password on.
+  form(
+    String.raw`\bset-user${QUOTE}? ?[:=] ?\{ {0,8}(?:${QUOTE}?[\w.@-]{1,100}${QUOTE}? ?[:=] ?)?`,
+    /(?=[\\"'])[^\n”]{3,2000}?(?=(?<=["'] {0,8})\}|[\n”]|$)|[^}\n”]+/y,
+  ),
+];
+const ALL_FORMS: readonly SecretForm[] = [...FORMS, ...FORMS_OUTSIDE_TEMPLATES];
+
+/** Applies each form in turn, and counts the secrets that were masked. */
+function maskAndCount(
+  original: string,
+  forms = ALL_FORMS,
+): { readonly text: string; readonly count: number } {
   let [text, count] = [original, 0];
-  for (const { before, value, condition } of FORMS) {
+  for (const { before, value, condition } of forms) {
     let [result, copied] = ['', 0];
     before.lastIndex = 0;
     for (let match; (match = before.exec(text));) {
@@ -291,10 +336,10 @@ function maskAndCount(original: string): { readonly text: string; readonly count
  * Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Most are found by
  * the name before them, such as `password=`, so call it before such names are changed or removed.
  */
-export const maskSecrets = (text: string): string => maskCommands(maskNamedSecrets(text));
+export const maskSecrets = (text: string): string => maskCommands(maskAndCount(text).text);
 
-/** Leaves a command's other arguments as they are. For message templates, which stored filters compare. */
-export const maskNamedSecrets = (text: string): string => maskAndCount(text).text;
+/** Masks only the {@link FORMS}. For message templates, which stored filters compare, so they must not change. */
+export const maskNamedSecrets = (text: string): string => maskAndCount(text, FORMS).text;
 
 /** A secret in a message template, in which `…` has replaced its name. */
 const MASKED_IN_TEMPLATE = /…[=:] ?\*{3}(?!\*)/;
