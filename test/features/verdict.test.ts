@@ -7,52 +7,12 @@ import { reportPageOf, reportTicketOf } from '../../server/src/features/report/p
 import { buildReport } from '../../server/src/features/report/report.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
-import {
-  FIRST_SESSION,
-  gcLogUntil,
-  javaConnects,
-  kafkaLog,
-  serversWithSessions,
-} from '../support/clientLogs.ts';
+import { javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
 import { diagnose, ensemble, type Files, follows, serverLog, starts } from '../support/diagnosis.ts';
+import { cron, pausedClient, reconnects, sudo, syslog, timesOut, unit } from '../support/hostLogs.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 import { createWorkspace } from '../support/workspace.ts';
-
-/** Writes a host's syslog from lines such as `10:01:59.500 CRON[7]: …`. By default it begins two hours earlier. */
-const syslog = (host: string, lines: readonly string[], from = '08:00:07.100'): Files => ({
-  [`${host}/syslog`]: [
-    `${from} sshd[40]: Accepted publickey for ops from 10.0.9.9 port 50000 ssh2`,
-    `${from} systemd[1]: Started chrony.service - NTP client.`,
-    ...lines,
-    '10:20:00.100 sshd[41]: Accepted publickey for ops from 10.0.9.9 port 50001 ssh2',
-  ]
-    .map((line) => `2026-03-02T${line.slice(0, 12)}+00:00 ${host} ${line.slice(13)}\n`)
-    .join(''),
-});
-const cron = (time: string, job: string): string => `${time} CRON[7]: (root) CMD (/usr/local/sbin/${job})`;
-const sudo = (time: string, command: string): string =>
-  `${time} sudo:      ops : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/${command}`;
-const unit = (time: string, verb: string, name: string): string =>
-  `${time} systemd[1]: ${verb} ${name}.service - The unit ${name}.`;
-
-const timesOut = (time: string, ms: number): string =>
-  `${time} Client session timed out, have not heard from server in ${ms}ms for session id ${FIRST_SESSION}`;
-const reconnects = (time: string): string => `${time} Opening socket connection to server zk2/10.0.0.2:2181.
-${time} Session establishment complete on server zk2/10.0.0.2:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`;
-
-/** The client on `shop1` pauses from 10:02:00 for 20 s, and loses its session. */
-const pausedClient: Files = {
-  ...serversWithSessions({
-    3: [`10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`],
-  }),
-  'shop1/orders/orders.log': kafkaLog(
-    javaConnects('10:01:00'),
-    timesOut('10:02:20.010', 20_500),
-    `10:02:20.900 Unable to reconnect to ZooKeeper service, session ${FIRST_SESSION} has expired`,
-  ),
-  'shop1/orders/gc.log': gcLogUntil('10:02:20'),
-};
 
 async function findingIn(files: Files): Promise<Incident | Problem> {
   const { incidents: all, problems } = await diagnose(files);
@@ -258,10 +218,9 @@ describe('a problem that occurred twice', () => {
     const [problem = assert.fail('no problem')] = (await incidents(await workspace.snapshot())).problems;
     const pageAt = async (at: number | undefined): Promise<string> => {
       const about = { problem, ...(at !== undefined && { at }) };
-      return (await editorPage({ about }, workspace, new AbortController())).body.replaceAll(
-        /<[^<>]*>/g,
-        ' ',
-      );
+      const { body } = await editorPage({ about }, workspace, new AbortController());
+      // The fold of the changes rightly has the earlier job.
+      return body.replace(/Changes on all hosts[^]*?<\/details>/, '').replaceAll(/<[^<>]*>/g, ' ');
     };
     const [first, last] = [await pageAt(problem.occurrenceStarts?.[0]), await pageAt(undefined)];
     assert.match(first, /paused 4\.5 s[^]*heap-report[^]*2026-03-02 10:02:00\.000[^]*Also at +10:04:00/);

@@ -38,6 +38,12 @@ const exported = HOSTILE_LINES.map(
   (text) =>
     `tcp,LocalAddr=10.255.0.141:41168,PeerAddr=10.255.0.143:2888,Hostname=${text},Process=cmd:${text};pid:1;fd:5 RetransTotal=1 1698114751\n`,
 ).join('');
+const syslog = {
+  'node8/syslog': HOSTILE_LINES.map(
+    (text, index) =>
+      `2023-10-24T10:31:${10 + index}.100+08:00 node8 sudo: ops : PWD=/ ; USER=root ; COMMAND=/usr/bin/echo ${text}\n`,
+  ).join(''),
+};
 const notes = HOSTILE_LINES.map((text) => `[root@node-43 10:31:36 ~]$ systemctl restart ${text}\n`).join('');
 
 /**
@@ -48,6 +54,7 @@ const files = {
   'node9/zookeeper.log': incident['node9/zookeeper.log'].replace(/^.*GOODBYE/m, (line) => warnings + line),
   'node8/log/gc.log': pauses,
   'node8/tcpmon-export.txt': exported,
+  ...syslog,
   'node8/changes.md': `# 2023-10-24 +08:00\n\n\`\`\`\n${notes}\`\`\`\n`,
   ...Object.fromEntries(
     names.map((name, index) => [`node9/${name}/gc.log`, pauses.split('\n')[index] ?? '']),
@@ -99,6 +106,15 @@ describe('hostile log text stays harmless in a terminal', () => {
       }
     });
 
+  it('in a prompt', async () => {
+    for (const args of [['.', '--at', AT], ['.'], ['node9/zookeeper.log']]) {
+      const options = ['--format', 'prompt', '--no-masking', '--zone', '+08:00'];
+      const { out, err } = await runCli(['correlate', ...args, ...options], { cwd: folder.path });
+      assert.match(out, /│ .*evil/, err);
+      assertVisible(out, 'prompt');
+    }
+  });
+
   it('in the output of records, which loses no character', async () => {
     const { out } = await runCli(['records', 'node9/zookeeper.log'], { cwd: folder.path, isVerbatim: true });
     assertVisible(out, 'output');
@@ -130,7 +146,13 @@ const REQUESTS_BY_DISPLAY: Readonly<
   markdown: ['textDocument/hover', ourRequests.evidence],
   page: [ourRequests.report, ourRequests.page],
   /** Shown as is. */
-  verbatim: ['textDocument/documentSymbol', 'workspace/symbol', ourRequests.ask, ourRequests.merged],
+  verbatim: [
+    'textDocument/documentSymbol',
+    'workspace/symbol',
+    ourRequests.ask,
+    ourRequests.prompt,
+    ourRequests.merged,
+  ],
   /**
    * Data that the extension escapes wherever it displays it. `test/journeys/hostile.journey.mjs` checks that.
    */
@@ -246,6 +268,8 @@ describe('hostile log text stays harmless in an editor', () => {
       ['search', { text: 'red', file: HOSTILE_LINES[0] }],
     ] as const)
       assertVisible((await ask<{ text: string }>(ourRequests.ask, { tool, input })).text, tool);
+    for (const subject of [{ around: { time: AT } }, ...answer.incidents.map((incident) => ({ incident }))])
+      assertVisible(await ask<string>(ourRequests.prompt, subject), ourRequests.prompt);
     client.dispose();
   });
 });

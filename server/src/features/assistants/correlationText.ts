@@ -1,5 +1,7 @@
 // A correlation as text for an assistant: the answer, what changed on the hosts, and each kind of warning.
 import { t } from '@vscode/l10n';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { instant } from '../../log/instant.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
@@ -14,8 +16,8 @@ import { hostChangeRows, unreadChangesText } from '../correlate/hostChanges.ts';
 import { lineBlocks, serverBlocks } from '../correlate/rowBlocks.ts';
 import { adviceBlocks, whatHappenedBlocks } from '../correlate/summary.ts';
 import { markedQuoteParts, markLogText, toAssistantRows } from '../render/assistant.ts';
-import type { Cell } from '../render/blocks.ts';
-import { locationText, outputStyleFor } from '../render/incidentBlocks.ts';
+import type { Cell, OutputBlock } from '../render/blocks.ts';
+import { locationText, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
@@ -39,8 +41,8 @@ export async function correlationText(
   reader: Reader,
 ): Promise<string> {
   const { snapshot, control, names } = context;
-  // Secrets are masked in the finished rows, where they still have their names.
-  const { shown: answer } = await prepareForDisplay(correlation, snapshot, false);
+  // Secrets are masked before a row cuts off what identifies them, and again once a row has joined its parts.
+  const { shown: answer } = await prepareForDisplay(correlation, snapshot);
   const { pivot, before: { changes } = {} } = answer;
   const at = pivot.instant;
   const style = outputStyleFor(pivot.zone.name, names.nameOf);
@@ -64,7 +66,7 @@ export async function correlationText(
     : [];
   const { nearestFirst, total } = await warningKindsAround(at, snapshot, control);
   const warnings = nearestThatFit(
-    nearestFirst.map(({ first, nearest, count, source, text, ...place }) => ({
+    inDocumentLines(nearestFirst, snapshot).map(({ first, nearest, count, source, text, ...place }) => ({
       at: first,
       text: rowText([
         formatDelta(first - at),
@@ -104,6 +106,36 @@ function nearestThatFit(
     .map(({ text }) => text);
 }
 
+const cut = (text: string, maxLength: number): string =>
+  text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+
+/** Joins a header and the rows that fit, and counts the rest. The first row may add half of `maxLength`. */
+export const fitted = (
+  header: readonly string[],
+  rows: readonly string[],
+  more: (omitted: number) => string,
+  maxLength: number,
+): string =>
+  joinWithinLimit(
+    [cut(header.filter(Boolean).join('\n'), maxLength / 2)],
+    rows.map((row, index) => (index === 0 ? cut(row, maxLength) : row)),
+    more,
+    maxLength,
+  );
+
+/** Gives the places of the actions that the verdict names. The changes may not have them. */
+function namedActionBlocks({ incident, pivot }: Correlation, style: OutputStyle): OutputBlock[] {
+  const rows = (incident?.precededBy ?? [])
+    .flatMap(({ lines }) => lines.slice(0, 1))
+    .map((line) => [
+      formatDelta(line.instant - pivot.instant),
+      line.node ?? '',
+      `(${locationText(line, style)})`,
+      { code: shortMessage(line.text) },
+    ]);
+  return [{ columns: [], rows, isDense: true }];
+}
+
 function answerText(
   context: ToolContext,
   answer: Correlation,
@@ -121,7 +153,7 @@ function answerText(
   const style = outputStyleFor(zone, context.names.nameOf);
   const layout = layOutCorrelation(answer);
   const hintAt = (tool: string): string => (reader === 'tool' ? t('the {0} tool lists them', tool) : '');
-  return joinWithinLimit(
+  return fitted(
     [
       visibleText(`${heading} (${window.reason})`),
       reader === 'tool' ? untrustedTextNote() : '',
@@ -133,6 +165,7 @@ function answerText(
     ].map(finish),
     toAssistantRows([
       ...whatHappenedBlocks(answer, style),
+      ...namedActionBlocks(answer, style),
       ...lineBlocks(layout, answer, style, hintAt('unusual')),
       ...serverBlocks(layout, style, hintAt('merge')),
       ...adviceBlocks(answer),
@@ -140,5 +173,5 @@ function answerText(
     (omitted) =>
       reader === 'tool' ? t('… {0} more. Use a smaller windowSeconds.', omitted) : t('… {0} more', omitted),
     MAX_ANSWER_LENGTH,
-  ).slice(0, MAX_TEXT_LENGTH - MAX_CHANGES_LENGTH - 2 * HEADING_LENGTH);
+  );
 }

@@ -5,6 +5,7 @@ import type { PromptSubject } from '../../protocol/assistants.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import { type Incident, otherNotes, type Problem } from '../../protocol/incidents.ts';
+import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import type { Settings } from '../../workspace/settings.ts';
@@ -17,9 +18,9 @@ import { findingEntry, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { occurrenceOf } from '../verdict/occurrence.ts';
-import { joinWithinLimit, limitedNotes } from './answerText.ts';
+import { limitedNotes } from './answerText.ts';
 import { finalCorrelation } from './correlateAnswer.ts';
-import { correlationText, MAX_TEXT_LENGTH } from './correlationText.ts';
+import { correlationText, fitted, MAX_TEXT_LENGTH } from './correlationText.ts';
 import type { ToolContext } from './toolContext.ts';
 
 const MAX_PROMPT_LENGTH = 12_000;
@@ -77,19 +78,19 @@ const withQuestion = (text: string, { masksSecrets }: Settings): string =>
     .join('\n')
     .slice(0, MAX_PROMPT_LENGTH - 1);
 
-const fitted = (header: string[], rows: readonly string[], maxLength: number): string =>
-  joinWithinLimit(header, rows, (omitted) => t('… {0} more', omitted), maxLength).slice(0, maxLength + 100);
+const moreText = (omitted: number): string => t('… {0} more', omitted);
 
 const findingsText = (blocks: readonly OutputBlock[], notes: readonly string[], settings: Settings): string =>
   fitted(
     [],
     [...toAssistantRows(blocks), ...limitedNotes(notes).map(markLogText)].map((row) => masked(row, settings)),
+    moreText,
     MAX_FINDINGS_LENGTH,
   );
 
 /** Lines without a time have nothing around them. */
 async function promptOfUndated(problem: Problem, context: ToolContext): Promise<string> {
-  const { shown } = await prepareForDisplay(problem, context.snapshot, false);
+  const { shown } = await prepareForDisplay(problem, context.snapshot);
   const entry = findingEntry(shown, outputStyleFor('UTC', context.names.nameOf));
   return withQuestion(findingsText([{ entry }], [], context.snapshot.settings), context.snapshot.settings);
 }
@@ -101,24 +102,26 @@ export async function promptOfPaste(
   settings: Settings,
   control: TaskControl = {},
 ): Promise<string> {
-  const snapshot = await snapshotOfText(name, text, settings);
-  const { shown } = await prepareForDisplay(
-    await incidents(snapshot, { isBrief: true }, control),
-    snapshot,
-    false,
+  const lines = text.trimEnd().split(/\r?\n/);
+  // No more lines than this can fit, and masking takes its time. It comes first, because a finding cuts its quotations.
+  const safeLines = withoutKeyBodies(lines, settings).map((line, index) =>
+    index < MAX_TEXT_LENGTH ? masked(line.slice(0, MAX_TEXT_LENGTH), settings) : line,
   );
+  const snapshot = await snapshotOfText(name, `${safeLines.join('\n')}\n`, settings);
+  const { shown } = await prepareForDisplay(await incidents(snapshot, { isBrief: true }, control), snapshot);
   const style = outputStyleFor(mostCommonZone(await snapshot.ensemble(control.signal)), snapshot.nameOf);
   const findings = findingsText(findingBlocks(shown, style), otherNotes(shown), settings);
-  const lines = text.trimEnd().split(/\r?\n/);
-  // No more lines than this can fit, and masking takes its time.
-  const rows = withoutKeyBodies(lines.slice(0, MAX_TEXT_LENGTH), settings).flatMap((line, index) =>
-    line.trim() === '' || (STACK_FRAME.test(line) && STACK_FRAME.test(lines[index - 1] ?? ''))
-      ? []
-      : `  ${name}:${index + 1}  ${markedQuote(masked(line.slice(0, MAX_TEXT_LENGTH), settings))}`,
-  );
+  const rows = safeLines
+    .slice(0, MAX_TEXT_LENGTH)
+    .flatMap((line, index) =>
+      line.trim() === '' || (STACK_FRAME.test(line) && STACK_FRAME.test(lines[index - 1] ?? ''))
+        ? []
+        : `  ${visibleText(name)}:${index + 1}  ${markedQuote(line)}`,
+    );
   const heading = t('The {0} lines, without further stack frames', lines.length);
+  const more = (omitted: number): string => moreText(omitted + Math.max(0, lines.length - MAX_TEXT_LENGTH));
   return withQuestion(
-    [findings, fitted([heading], rows, MAX_TEXT_LENGTH - findings.length)].join('\n').trim(),
+    [findings, fitted([heading], rows, more, MAX_TEXT_LENGTH - findings.length)].join('\n').trim(),
     settings,
   );
 }

@@ -38,10 +38,12 @@ const MAX_NAMED_HOSTS = 3;
 const MAX_MESSAGE_LENGTH = 150;
 const MAX_EXCEPTION_LENGTH = 120;
 /** How far below its message the causes of a stack trace are looked for. */
-const MAX_TRACE_LINES = 300;
+const MAX_TRACE_LINES = 2_000;
 /** A Java exception without its package, up to the end of its line. In JSON, that is escaped. */
 const EXCEPTION =
   /(?<=\b[a-z]\w{0,30}\.)[A-Z][\w$]{0,80}(?:Exception|Error)(?![\w$.(])(?::(?:[^\n\\]|\\[^n])*)?/g;
+/** A failure to clean up after the exception, and the causes of that failure. */
+const SUPPRESSED = /^\s+Suppressed: |^\t+Caused by: /;
 
 interface Kind {
   readonly occurrences: readonly Occurrence[];
@@ -108,8 +110,8 @@ async function describe({ occurrences, nearest, message }: Kind, snapshot: Snaps
       : [];
   const [whole = ''] = (record?.message ?? message.template.text).trim().split('\n', 1);
   const text = shortened(shortMessage(mask(whole)), MAX_MESSAGE_LENGTH);
-  const innermost = trace.join('\n').match(EXCEPTION)?.at(-1)?.trim() ?? '';
-  const exception = shortened(mask(innermost), MAX_EXCEPTION_LENGTH);
+  const lastCause = trace.findLast((row) => row.search(EXCEPTION) >= 0 && !SUPPRESSED.test(row)) ?? '';
+  const exception = shortened(mask(lastCause).match(EXCEPTION)?.at(-1)?.trim() ?? '', MAX_EXCEPTION_LENGTH);
   const logs = [...new Set(occurrences.map(({ dated }) => dated))];
   const serverIn = (dated: DatedLog): RosterNode | undefined =>
     isFromOtherProgram(dated.log) ? undefined : serverOf(dated, snapshot);

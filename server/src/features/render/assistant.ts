@@ -96,10 +96,17 @@ const fieldLines = (fields: Entry['fields']): string[] =>
       : [`  ${field.label}:`, ...steps.map((step, index) => `   ${index + 1}. ${step}`)];
   });
 
+/** Joins what precedes the log text of a row. A stray “ in a name would let a ” in that text end its mark. */
+function beforeLogText(parts: readonly (string | undefined)[]): string {
+  const text = parts.filter(Boolean).join('  ');
+  const closed = text.lastIndexOf('”') + 1;
+  return text.slice(0, closed) + text.slice(closed).replaceAll('“', '"');
+}
+
 /** Puts the log text of a row last, because its mark holds to the end of the line. */
 const denseLine = (row: readonly Cell[]): string =>
   [
-    ...row.filter((cell) => !isCodeCell(cell)).map(cellText),
+    beforeLogText(row.filter((cell) => !isCodeCell(cell)).map(cellText)),
     ...row.filter(isCodeCell).map(({ code }) => markedQuoteParts(code)),
   ]
     .filter(Boolean)
@@ -109,6 +116,6 @@ const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);
 
 const quoteLine = (quote: Quote): string =>
-  [quote.role, quote.time, quote.note, locationAndCount(quote), markedQuoteParts(quote.text)]
+  [beforeLogText([quote.role, quote.time, quote.note, locationAndCount(quote)]), markedQuoteParts(quote.text)]
     .filter(Boolean)
     .join('  ');

@@ -49,27 +49,37 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
   const label = labelOf(first, lines[0]?.text ?? '', snapshot.settings.masksSecrets);
   // In a syslog of several hosts, each message begins with its host.
   const source = (first.origin.isCentral && lines[0]?.text.split(' ', 1)[0]) || sourceOf(first.all, snapshot);
+  const quoted = safeToCut(lines[0] as IncidentLine, snapshot);
   return {
     kind: first.kind === 'writer' || first.message.template.kind === 'transaction' ? 'znode' : first.kind,
     instant: first.citations[0].at,
     label,
     ...((first.number ?? (first.kind === 'rate' || first.kind === 'stopped')) && { needsLabel: true }),
     source,
-    words: `${source} · ${label} · ${quoteLog(lines[0]?.text ?? '')}`,
-    text: shortText(lines[0] as IncidentLine),
+    words: `${source} · ${label} · ${quoteLog(quoted.text)}`,
+    text: shortText(quoted),
     count: members.reduce((sum, { count }) => sum + count, 0),
     lines,
   };
 }
 
+/** Masks a line that its row cuts, because the cut may remove what identifies a secret. */
+function safeToCut(line: IncidentLine, { settings }: Snapshot): IncidentLine {
+  const { text, named } = line;
+  const isCut = shortText(line).endsWith('…') || quoteLog(text).endsWith('…”');
+  if (!isCut || !settings.masksSecrets) return line;
+  return { ...line, text: maskSecrets(text), ...(named && { named: maskSecrets(named) }) };
+}
+
 /** Words a warning from an excerpt, which has nothing to be compared with. */
 export function rowOfQuote(line: IncidentLine, snapshot: Snapshot): UnusualRow {
-  const { node, myid, uri, instant, text } = line;
+  const { node, myid, uri, instant } = line;
+  const quoted = safeToCut(line, snapshot);
   const client = snapshot.ensembleIfBuilt?.clients?.find(({ id }) => id === node);
   const source =
     node === undefined ? snapshot.nameOf(uri) : (client?.name ?? formatServerList([{ node, myid }]));
   const label = t('quoted');
-  const words = `${source} · ${label} · ${quoteLog(text)}`;
+  const words = `${source} · ${label} · ${quoteLog(quoted.text)}`;
   return {
     kind: 'rare',
     instant,
@@ -77,7 +87,7 @@ export function rowOfQuote(line: IncidentLine, snapshot: Snapshot): UnusualRow {
     needsLabel: true,
     source,
     words,
-    text: shortText(line),
+    text: shortText(quoted),
     count: 1,
     lines: [line],
   };

@@ -27,6 +27,9 @@ import { syslogHostsOf } from './syslogHost.ts';
 
 export type { RosterNode };
 
+/** A host's name is shown without the marks of log text, so it must not be able to hold a sentence. */
+const HOST_NAME = /^[\p{L}\p{N}_.:%()[\]-]+$/u;
+
 /** The list of servers, with the logs, files and facts that belong to each. */
 export interface Roster {
   /** In order of their ids; those without one last. */
@@ -151,7 +154,7 @@ export async function rosterOf(
     await mapConcurrently(
       otherLogs,
       CONCURRENCY,
-      async (log) => [log.uri, await syslogHostsOf(log)] as const,
+      async (log) => [log.uri, (await syslogHostsOf(log)).filter((host) => HOST_NAME.test(host))] as const,
     ),
   );
   const stems = adoptedStems(all, copies);
