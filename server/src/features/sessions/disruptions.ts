@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { advise } from '../../advice/advise.ts';
 import { presentSentences, sentences as joinSentences } from '../../advice/step.ts';
-import { parseSessionId } from '../../zookeeper/ids.ts';
+import { formatSessionId, parseSessionId } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
 import { enclosingSpan, type Omission, omissionText } from '../../facts/omissions.ts';
@@ -158,15 +158,25 @@ export async function toProtocolDisruption(
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client, timeoutMs = USUAL_SESSION_TIMEOUT_MS } = disruption;
   const { id, kind, certainty, text, label, plainLabel = label, servers, knownBug, since = from } = cause;
-  const { sentences, headline, impact, fix, ephemerals, evidence } = await describeDisruption(
-    disruption,
-    cluster,
-  );
+  const {
+    sentences,
+    headline,
+    impact: effects,
+    fix,
+    ephemerals,
+    evidence,
+  } = await describeDisruption(disruption, cluster);
   const [outcomeText, ...details] = sentences;
   const isNamed = headline !== undefined && isWorthNaming(client, cluster);
   const brief = presentSentences([
     asFinding && isNamed ? headline : outcomeText,
     asFinding?.extent?.(isNamed),
+  ]);
+  // In a correlation, the rows have the id.
+  const lostId = isNamed && asFinding?.extent && outcome === 'expired' ? disruption.id : undefined;
+  const impact = presentSentences([
+    lostId !== undefined && t('Session {0} expired.', formatSessionId(lostId)),
+    ...effects,
   ]);
   const lines = await readEvidence(evidence, cluster, {});
   // A client sends a ping every third of its timeout.
@@ -193,7 +203,7 @@ export async function toProtocolDisruption(
     ...titleFrom(plainLabel, client?.name, label),
     words: joinSentences(...brief, ...details, ...impact),
     brief,
-    ...(impact.length > 0 && { impact: [...impact], ephemerals: [...ephemerals] }),
+    ...(impact.length > 0 && { impact, ephemerals: [...ephemerals] }),
     lines,
   };
 }

@@ -342,8 +342,7 @@ function countSentence(
         : t('This was the last of {0} similar failures.', count);
     return which ? t('This happened {1} times to {0}.', name, count) : t('This happened {0} times.', count);
   }
-  if (count === 1 && isNamed)
-    return id === undefined ? undefined : t('Session {0} expired.', formatSessionId(id));
+  if (count === 1 && isNamed) return undefined;
   if (count === 1)
     return id === undefined
       ? t('{0} lost its session.', name)
