@@ -62,10 +62,13 @@ const MAX_OPEN_LOGS = 3;
 /** Identifies a line by its number, or all that have one text. */
 const lineKey = (uri: string, line: number | string | undefined): string => `${uri} ${line}`;
 
+/** When and where a correlation starts. */
+export type PivotPlace = Pick<PivotHit, 'instant' | 'resolutionMs' | 'uri' | 'line' | 'endLine'>;
+
 /** Whether a line is in the record that a correlation starts from. */
 export const isInPivot = (
   location: LineLocation | undefined,
-  { uri, line = -1, endLine = line }: PivotHit,
+  { uri, line = -1, endLine = line }: PivotPlace,
 ): boolean =>
   location !== undefined && location.uri === uri && line <= location.line && location.line <= endLine;
 
@@ -88,7 +91,7 @@ export function layOutCorrelation(
   const known = new Set(taken);
   const isNew = ({ uri, line }: LineLocation): boolean =>
     !isInPivot({ uri, line }, pivot) && known.size < known.add(lineKey(uri, line)).size;
-  const keyLines = rankKeyLines(answer, nameOf).filter(isNew);
+  const keyLines = [...namedActions(answer), ...rankKeyLines(answer, nameOf)].filter(isNew);
   const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
     rows
       .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
@@ -167,6 +170,12 @@ const byTime = (a: ListedLine, b: ListedLine): number => a.instant - b.instant;
 
 const withoutRoutine = (log: LogHits): LogHits =>
   log.routine?.nearestOther && !log.remark ? { ...log, nearest: log.routine.nearestOther } : log;
+
+/** Lists the line of each action that the verdict names. */
+const namedActions = ({ incident, pivot }: Correlation): ListedLine[] =>
+  (incident?.precededBy ?? []).flatMap(({ hosts: [source = ''], lines }) =>
+    lines.slice(0, 1).map((line) => ({ ...line, source, title: '', deltaMs: line.instant - pivot.instant })),
+  );
 
 /** Lists the key lines, the most important first: the cause's, and then those of other logs. */
 function rankKeyLines(

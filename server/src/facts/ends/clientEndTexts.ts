@@ -24,11 +24,11 @@ export function clientEndSentence({ how, line }: ClientEnd, who: string): string
     : t('The host of {0} logged {1}.', who, quoted);
 }
 
-export function clientEndEvidence(end: ClientEnd | undefined, { name }: ClientLog): Evidence | undefined {
+export function clientEndEvidence(end: ClientEnd | undefined, { id }: ClientLog): Evidence | undefined {
   const evidence = quotedLine(
     end?.line,
     end?.how === 'error' ? t("the client's last error") : t("the client's process ended"),
     end,
   );
-  return evidence?.quote && { ...evidence, quote: { ...evidence.quote, node: name } };
+  return evidence?.quote && { ...evidence, quote: { ...evidence.quote, node: id } };
 }

@@ -19,7 +19,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
+import { burstToIncident, toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { distanceTo, listedAs, type Occurrence, occurrencesAt } from '../incidents/occurrences.ts';
 import { type FoundProblems, problemsAround } from '../incidents/problems.ts';
 import { isInconclusive } from '../sessions/expiredSessions.ts';

@@ -33,8 +33,6 @@ import { burstToIncident, toProtocolIncident } from './protocolIncident.ts';
 import { unusualInExcerpts } from './unusualInExcerpts.ts';
 import { withUndated } from './undated.ts';
 
-export { burstToIncident, toProtocolIncident };
-
 interface IncidentsOptions extends IncidentsParams {
   /** Skips the search for repeated warnings in excerpts, and in large logs whose incidents all have a cause. */
   readonly isBrief?: boolean;

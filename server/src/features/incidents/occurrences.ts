@@ -7,8 +7,7 @@ import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
 import { lossOf } from '../../facts/sessions/witnesses.ts';
 import type { Span } from '../../log/instant.ts';
-import type { PivotHit } from '../../protocol/correlation.ts';
-import { isInPivot } from '../../protocol/correlationLayout.ts';
+import { isInPivot, type PivotPlace } from '../../protocol/correlationLayout.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { titleIn } from '../../protocol/title.ts';
@@ -39,7 +38,7 @@ const ROUTINE_MS = 3_600_000;
 const moment = (at: number): Span => ({ from: at, to: at });
 
 /** The time between a pivot and a span. 0 if they overlap. */
-export const distanceTo = ({ instant, resolutionMs = 0 }: PivotHit, { from, to }: Span): number =>
+export const distanceTo = ({ instant, resolutionMs = 0 }: PivotPlace, { from, to }: Span): number =>
   Math.max(0, from - instant - resolutionMs, instant - to);
 
 export const listedAs = ({ from, title }: Problem): Required<Pick<Incident, 'listedAs'>> => ({
@@ -48,7 +47,7 @@ export const listedAs = ({ from, title }: Problem): Required<Pick<Incident, 'lis
 
 /** Finds each problem's occurrence that is nearest to a pivot. Rejects with the signal's reason. */
 export function occurrencesAt(
-  pivot: PivotHit,
+  pivot: PivotPlace,
   { problems, findings, disruptions }: FoundProblems,
   cluster: Cluster,
   control: TaskControl,
@@ -71,7 +70,7 @@ export function occurrencesAt(
 }
 
 /** Returns the index of the nearest span, or -1 if all are far away. Of two similar ones, the earlier wins. */
-function indexOfNearest(spans: readonly Span[], pivot: PivotHit): number {
+function indexOfNearest(spans: readonly Span[], pivot: PivotPlace): number {
   const costs = spans.map((span) => distanceTo(pivot, span) * (span.from > pivot.instant ? 2 : 1));
   return costs.indexOf(costs.reduce((least, cost) => Math.min(least, cost), MAX_FAILURE_GAP_MS));
 }
@@ -81,7 +80,7 @@ const isRoutine = (all: readonly Span[], { from }: Span): boolean =>
 
 async function nearestDisruption(
   occasions: readonly Occasion[],
-  pivot: PivotHit,
+  pivot: PivotPlace,
   cluster: Cluster,
 ): Promise<Occurrence | undefined> {
   const group = occasions.map(([main]) => main);
@@ -110,7 +109,7 @@ async function nearestDisruption(
 /** Narrows a problem to the lines that follow each other closely around a pivot. */
 async function nearestRun(
   finding: Diagnosed<ProblemFinding>,
-  pivot: PivotHit,
+  pivot: PivotPlace,
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Occurrence | undefined> {

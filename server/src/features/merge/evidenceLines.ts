@@ -3,7 +3,7 @@ import { cachedAsync } from '../../log/cached.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { burstToIncident, toProtocolIncident } from '../incidents/incidents.ts';
+import { burstToIncident, toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { findProblems } from '../incidents/problems.ts';
 
 /** Returns the lines that the incidents and problems of all ensembles cite. */

@@ -1,5 +1,4 @@
 import { findIncidents } from '../../incidents/incidents.ts';
-import type { PivotHit } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -27,12 +26,7 @@ export async function occurrenceOf(
       ({ from, cause, subject }) =>
         from === problem.from && cause.id === problem.cause.id && subject === problem.subject,
     );
-    const found = await occurrencesAt(
-      { instant: at } as PivotHit,
-      { ...listed, problems },
-      incidents.cluster,
-      control,
-    );
+    const found = await occurrencesAt({ instant: at }, { ...listed, problems }, incidents.cluster, control);
     const [occurrence] = await withVerdicts(
       found.slice(0, 1).map(({ incident }) => incident),
       incidents,
