@@ -47,7 +47,7 @@ describe("Correlate from an application's line", () => {
       .map((text) => text.replaceAll(/ +\(\S+\)$/gm, ''));
     assert.deepEqual(sections.slice(1, 3), [
       'What happened\n  ZooKeeper kept its quorum. 3 servers were available. The leader was server 3.',
-      `In time order\n  −20.0 s  shop-1  sudo ops: ${COMMAND}\n  … 1 more line (--all lists them)`,
+      `In time order\n  −20.0 s  shop-1  sudo ops: ${COMMAND}\n  … 1 more line (--all lists them)\n  … Changes on all hosts (2) (--all lists them)`,
     ]);
   });
 
@@ -134,7 +134,10 @@ describe("ZooKeeper's state", () => {
 
   it('names a server that was out, and later links to that finding', async () => {
     const logs = unknownCauseLogs([130]);
-    assert.match(await textAt(logs, '10:02:22'), /kept its quorum\. Out around this time: server 1\./);
+    assert.match(
+      await textAt(logs, '10:02:22'),
+      /kept its quorum\. Server 1 stopped responding[^]*\n {2}Out around this time: server 1\./,
+    );
     assert.match(
       await textAt(logs, '10:05:00'),
       /3 servers were available.*\n {2}Nearest finding: Dropped out · server 1/,
