@@ -83,7 +83,10 @@ describe('Incidents', function () {
     const [incident] = await sampleIncidents();
     await vscode.commands.executeCommand('logLens.copyIncident', { kind: 'incident', incident, timeFormat });
     const text = await vscode.env.clipboard.readText();
-    assert.match(text, /^### 2023-10-25 14:17:38\.\d{3} \+08:00 · .*\n\nServer 8 .*Full GC/);
+    assert.match(
+      text,
+      /^### 2023-10-25 14:17:38\.\d{3} \+08:00 · .*\n\nZooKeeper kept its quorum\. Server 8 .*Full GC/,
+    );
     assert.match(text, /\n\| cause \| 14:17:38\.\d{3} .* `zk-8-node-141\/gc\.log\.0\.current:\d+` \|/);
   });
 
