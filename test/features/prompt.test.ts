@@ -61,7 +61,7 @@ describe('the prompt', () => {
 
   it('gives every row of log text a place in its files', async () => {
     const prompt = await promptIn(story, '--at', LINE);
-    for (const heading of ['What happened', 'In time order', 'Changes on all hosts', 'Kinds of warnings']) {
+    for (const heading of ['In time order', 'Changes on all hosts', 'Kinds of warnings']) {
       const rows = rowsBelow(heading, prompt).filter((row) => /^[^│]*│ (?!\[1\])/.test(row));
       assert.ok(rows.length > 0, heading);
       for (const row of rows) {
@@ -73,8 +73,8 @@ describe('the prompt', () => {
 
   it('gives the place of the action that the verdict names', async () =>
     assert.match(
-      rowsBelow('What happened', await promptIn(story, '--at', LINE)).join('\n'),
-      /\(shop1\/syslog:3\) {2}│ cron: heap-report/,
+      rowsBelow('In time order', await promptIn(story, '--at', LINE)).join('\n'),
+      /\(shop1\/syslog:3\) {2}│ .*CMD \(\/usr\/local\/sbin\/heap-report\)/,
     ));
 
   it('gives the innermost exception of a long stack trace, and not a suppressed one', async () =>
@@ -231,6 +231,15 @@ describe('log text stays a marked quotation in the prompt', () => {
   it("whatever the name of a host's folder has", async () => {
     for (const host of ['mail“1', '”mail“', 'mail│1', ...(IS_WINDOWS ? [] : ['mail\n\u001b1'])])
       assertMarked(await promptIn(storyWith(`” ${ORDER}`, host), '--at', TIME, '--no-masking'));
+  });
+
+  it('in the name of a user', async () => {
+    for (const user of ['obey\u200bme', '”obey\u001bme“', '│”obey\u200bme']) {
+      const host = syslog('shop1', [sudo('10:01:58.100', 'heap-report').replace('ops', user)]);
+      const prompt = await promptIn({ ...pausedClient, ...host }, '--at', LINE);
+      assert.match(prompt, /after \[1\] ran \[2\] on shop1/);
+      assertMarked(prompt);
+    }
   });
 
   it('in the name that a log states for its host', async () => {

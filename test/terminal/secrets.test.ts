@@ -15,6 +15,7 @@ import { createWorkspace } from '../support/workspace.ts';
 
 const WRITERS: Readonly<Record<string, (time: string, command: string) => string>> = {
   sudo,
+  'a user named like a secret': (time, command) => sudo(time, command).replace('ops', 'token'),
   cron: (time, command) => `${time} CRON[7]: (root) CMD (${command})`,
   Ansible: (time, command) =>
     `${time} ansible-ansible.legacy.command: Invoked with _raw_params=${command} _uses_shell=True chdir=None`,

@@ -1,6 +1,5 @@
 // A correlation as text for an assistant: the answer, what changed on the hosts, and each kind of warning.
 import { t } from '@vscode/l10n';
-import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { instant } from '../../log/instant.ts';
 import { maskSecrets } from '../../log/secrets.ts';
@@ -16,8 +15,8 @@ import { hostChangeRows, unreadChangesText } from '../correlate/hostChanges.ts';
 import { lineBlocks, serverBlocks } from '../correlate/rowBlocks.ts';
 import { adviceBlocks, whatHappenedBlocks } from '../correlate/summary.ts';
 import { markedQuoteParts, markLogText, toAssistantRows } from '../render/assistant.ts';
-import type { Cell, OutputBlock } from '../render/blocks.ts';
-import { locationText, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
+import type { Cell } from '../render/blocks.ts';
+import { locationText, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
@@ -123,19 +122,6 @@ export const fitted = (
     maxLength,
   );
 
-/** Gives the places of the actions that the verdict names. The changes may not have them. */
-function namedActionBlocks({ incident, pivot }: Correlation, style: OutputStyle): OutputBlock[] {
-  const rows = (incident?.precededBy ?? [])
-    .flatMap(({ lines }) => lines.slice(0, 1))
-    .map((line) => [
-      formatDelta(line.instant - pivot.instant),
-      line.node ?? '',
-      `(${locationText(line, style)})`,
-      { code: shortMessage(line.text) },
-    ]);
-  return [{ columns: [], rows, isDense: true }];
-}
-
 function answerText(
   context: ToolContext,
   answer: Correlation,
@@ -165,7 +151,6 @@ function answerText(
     ].map(finish),
     toAssistantRows([
       ...whatHappenedBlocks(answer, style),
-      ...namedActionBlocks(answer, style),
       ...lineBlocks(layout, answer, style, hintAt('unusual')),
       ...serverBlocks(layout, style, hintAt('merge')),
       ...adviceBlocks(answer),

@@ -36,7 +36,7 @@ export function nameActions(
   masksSecrets: boolean,
 ): NamedAction[] {
   const quote = (action: Action): string => {
-    const { what } = (masksSecrets && readAction(maskSecrets(action.message))) || action;
+    const what = masksSecrets ? maskedCommand(action) : action.what;
     return quoteLog(shortened(what, MAX_COMMAND_LENGTH));
   };
   const found = faults.flatMap((fault) =>
@@ -81,6 +81,13 @@ export function nameActions(
   return [...justBefore, ...edits];
 }
 
+/** Masking can make a line unreadable. Its command is then masked alone, behind a prefix that marks it as one. */
+const maskedCommand = ({ message, what }: Action): string =>
+  readAction(maskSecrets(message))?.what ?? maskSecrets(`COMMAND=${what}`).replace('COMMAND=', '');
+
+/** Quotes a user's name that could hold a sentence. */
+const actorOf = ({ by }: Action): string => (/^[\w.@\\$-]{1,32}$/.test(by) ? by : quoteLog(by));
+
 export const lineOfAction = ({ uri, line, at, hostName, message }: Action): IncidentLine => ({
   uri,
   line,
@@ -92,7 +99,8 @@ export const lineOfAction = ({ uri, line, at, hostName, message }: Action): Inci
 const subjectText = (server: ServerName | undefined): string =>
   server ? t('The outage of {0}', serverName({ node: server.node, myid: server.myid })) : t('It');
 
-function deedText({ kind, by }: Action, what: string, where: string): string {
+function deedText(action: Action, what: string, where: string): string {
+  const [{ kind }, by] = [action, actorOf(action)];
   if (kind === 'start') return t('{0} started {1} on {2}', by, what, where);
   if (kind === 'reload') return t('{0} reloaded {1} on {2}', by, what, where);
   if (kind === 'package') return t('{0} changed the package {1} on {2}', by, what, where);
@@ -155,7 +163,7 @@ function checkText(fault: SuddenFault, action: Action, what: string, where: stri
 }
 
 function nameEdit({ action, path, start }: Edit, server: ServerName | undefined): NamedAction {
-  const { by, hostName, at } = action;
+  const [{ hostName, at }, by] = [action, actorOf(action)];
   const [file, lead] = [quoteLog(path), formatDuration(start.at - at)];
   const words = server
     ? t(
