@@ -24,18 +24,26 @@ export async function unusual({ size, dir, rounds, cli }) {
     const change = rows.find(isPlanted);
     const at = new Date((change?.instant ?? START) + 90_000).toISOString();
     const correlate = [cli, 'correlate', folder, '--zone', 'UTC', '--at', at];
-    const [own, lnav, around] = [[], [], []];
+    const [own, lnav, around, prompts] = [[], [], [], []];
     for (let round = 0; round < rounds; round++) {
       own.push(await measureAfresh([process.execPath, ...command]));
       around.push(await measureAfresh([process.execPath, ...correlate]));
+      prompts.push(await measureAfresh([process.execPath, ...correlate, '--format', 'prompt']));
       // Without a query, lnav would also print every line.
       if (isInstalled('lnav')) lnav.push(await measureAfresh(['lnav', '-n', '-c', ';select 1', ...logs]));
     }
-    if ([...own, ...lnav, ...around].some(({ code }) => code !== 0))
+    if ([...own, ...lnav, ...around, ...prompts].some(({ code }) => code !== 0))
       throw new Error(`${name}: a command failed`);
     const medianOf = (runs, field) => median(runs.map((run) => run[field]));
     const [label, seconds, peak] = [`${name}: \`unusual\``, medianOf(own, 'wall'), medianOf(own, 'peak')];
     const { before } = answerTo(correlate);
+    const againstUnusual = (what, runs, bound) =>
+      ratioFigure(`${name}: ${what}`, medianOf(runs, 'wall') / seconds, '`unusual`', bound, {
+        seconds: medianOf(runs, 'wall'),
+        cpuRatio: medianOf(runs, 'cpu') / medianOf(own, 'cpu'),
+        peak: medianOf(runs, 'peak'),
+        maxPeak: MAX_PEAK,
+      });
     figures.push(
       lnav.length === 0
         ? runFigure(label, seconds, peak)
@@ -46,18 +54,8 @@ export async function unusual({ size, dir, rounds, cli }) {
             maxPeak: MAX_PEAK,
           }),
       figure(`${name}: rows`, `${rows.length}`, 'has the one change', change !== undefined),
-      ratioFigure(
-        `${name}: \`correlate\` with its rows`,
-        medianOf(around, 'wall') / seconds,
-        '`unusual`',
-        0.5,
-        {
-          seconds: medianOf(around, 'wall'),
-          cpuRatio: medianOf(around, 'cpu') / medianOf(own, 'cpu'),
-          peak: medianOf(around, 'peak'),
-          maxPeak: MAX_PEAK,
-        },
-      ),
+      againstUnusual('`correlate` with its rows', around, 0.5),
+      againstUnusual('the prompt', prompts, 1.2),
       figure(
         `${name}: rows before`,
         `${before.rows.length}`,
