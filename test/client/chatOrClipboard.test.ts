@@ -11,9 +11,9 @@ async function handOver(editor: Partial<ChatHost> = {}, prompt = PROMPT) {
   const place = await toChatOrClipboard(prompt, {
     uriScheme: 'vscode',
     isChatDisabled: false,
-    runCommand: async (_command, argument) => opened.push(argument as { query: string }),
+    runCommand: (_command, argument) => Promise.resolve(opened.push(argument as { query: string })),
     chatInputs: () => opened.map(({ query }) => query),
-    copy: async (text) => void copied.push(text),
+    copy: (text) => Promise.resolve(void copied.push(text)),
     ...editor,
   });
   return { place, opened, copied };

@@ -1,6 +1,12 @@
 // What the quick pick offers besides our own answer: the changes on all hosts, and an assistant.
 import { t } from '@vscode/l10n';
-import { type Correlation, formatSpan, hostChangesText, isUnknownCause, type ListedLine } from '#protocol';
+import {
+  type Correlation,
+  hostChangesText,
+  isUnknownCause,
+  type ListedLine,
+  unreadChangesText,
+} from '#protocol';
 
 /** The key of the row "Ask an Assistant". */
 export const ASK_KEY = 'ask';
@@ -25,20 +31,11 @@ export function changesFold({ before, pivot }: Correlation, isLate: boolean): Ch
       : undefined;
   return {
     text: hostChangesText(changes),
-    note:
-      changes.readMs === undefined
-        ? ''
-        : t("The hosts' logs are large, and were read only {0} back.", formatSpan(changes.readMs)),
-    lines: changes.rows.flatMap(({ instant, hosts, source, text, lines }) =>
-      lines.slice(0, 1).map(({ named: _, ...line }) => ({
-        ...line,
-        hosts,
-        source,
-        text,
-        title: '',
-        deltaMs: instant - pivot.instant,
-        isUnusual: true as const,
-      })),
-    ),
+    note: unreadChangesText(changes).join(' '),
+    lines: changes.rows.flatMap(({ instant, hosts, source, text, lines: [first] }) => {
+      if (!first) return [];
+      const { named: _, ...line } = first;
+      return { ...line, hosts, source, text, title: '', deltaMs: instant - pivot.instant, isUnusual: true };
+    }),
   };
 }

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { IncidentLine } from './incidentLine.ts';
+import { formatSpan } from './spans.ts';
 
 /** A command, edit, package, unit or job, on every host that had it. */
 export interface HostChange {
@@ -31,3 +32,9 @@ export const hostChangesText = ({ rows, total }: HostChanges): string =>
   total > rows.length
     ? t('Changes on all hosts (the nearest {0} of {1})', rows.length, total)
     : t('Changes on all hosts ({0})', total);
+
+/** Says that older changes may be missing. */
+export const unreadChangesText = ({ readMs }: HostChanges): string[] =>
+  readMs === undefined
+    ? []
+    : [t("The hosts' logs are large, and were read only {0} back.", formatSpan(readMs))];

@@ -5,8 +5,13 @@ import { hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { maskSecrets } from '../../log/secrets.ts';
-import { type HostChange, type HostChanges, hostChangesText } from '../../protocol/hostChanges.ts';
-import { formatDelta, formatSpan } from '../../protocol/spans.ts';
+import {
+  type HostChange,
+  type HostChanges,
+  hostChangesText,
+  unreadChangesText,
+} from '../../protocol/hostChanges.ts';
+import { formatDelta } from '../../protocol/spans.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -59,12 +64,6 @@ export async function hostChangesAround(
     ...(actions.readMs < at && { readMs: actions.readMs }),
   };
 }
-
-/** Says that older changes may be missing. */
-export const unreadChangesText = ({ readMs }: HostChanges): string[] =>
-  readMs === undefined
-    ? []
-    : [t("The hosts' logs are large, and were read only {0} back.", formatSpan(readMs))];
 
 /** Lays out one row for each change, with its distance from an instant. */
 export const hostChangeRows = ({ rows }: HostChanges, at: number, style: OutputStyle): Cell[][] =>

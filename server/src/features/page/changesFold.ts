@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
-import { hostChangesText } from '../../protocol/hostChanges.ts';
+import { hostChangesText, unreadChangesText } from '../../protocol/hostChanges.ts';
 import { PAGE_COMMANDS } from '../../protocol/page.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { hostChangesAround, unreadChangesText } from '../correlate/hostChanges.ts';
+import { hostChangesAround } from '../correlate/hostChanges.ts';
 import type { OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 import { commandLink } from '../text/markdown.ts';
