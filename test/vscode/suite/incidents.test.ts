@@ -68,7 +68,7 @@ describe('Incidents', function () {
     });
     assert.match(
       page.body,
-      /^<h1>Server 8 paused for 12\.9 s \(Full GC\)<[^]*Evidence[^]*What to do[^]*<svg/,
+      /^<h1>ZooKeeper kept its quorum\. Server 8 paused for 12\.9 s \(Full GC\)<[^]*Evidence[^]*What to do[^]*<svg/,
     );
     await until('its tab', () => vscode.window.tabGroups.activeTabGroup.activeTab?.label === page.title);
     await vscode.commands.executeCommand('logLens.openEvidence', cause.at);
@@ -99,7 +99,10 @@ describe('Incidents', function () {
       page,
     );
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(page));
-    assert.match(text, /<h1>Server 8 paused for 12\.9 s \(Full GC\)[^]*<td>It rejoined after 13\.1 s/);
+    assert.match(
+      text,
+      /<h1>ZooKeeper kept its quorum\. Server 8 paused for 12\.9 s \(Full GC\)[^]*<td>It rejoined after 13\.1 s/,
+    );
     await vscode.workspace.fs.delete(page);
   });
 
