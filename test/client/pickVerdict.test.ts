@@ -59,7 +59,9 @@ const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
     title: 'Client cut off',
     effect: writes === 'yes' ? 'quorum kept · rejoined after 9 s' : 'quorum lost · no writes for 9 s',
     verdict: { state: { writes, words }, headline: 'The shop was cut off.' },
-    precededBy: [{ words: `It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, lines: [action] }],
+    precededBy: [
+      { words: `It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, hosts: ['shop-1'], lines: [action] },
+    ],
   }) as unknown as Incident;
 
 describe('the verdict in the pick', () => {

@@ -25,8 +25,15 @@ export async function askAssistant(services: Services, argument: AskArgument): P
     await sendOpenTabs(server);
     return (await server.client()).sendRequest<string>(requests.prompt, about, token);
   });
-  if (prompt !== undefined && (await toChatOrClipboard(prompt, chatHost())) === 'clipboard')
+  if (prompt === undefined) return;
+  // The chat attaches the open file by itself.
+  const showsFile = vscode.window.visibleTextEditors.some(({ viewColumn }) => viewColumn !== undefined);
+  if ((await toChatOrClipboard(prompt, chatHost())) === 'clipboard')
     void vscode.window.showInformationMessage(t('Prompt copied. Paste it into your assistant.'));
+  else if (showsFile)
+    void vscode.window.showInformationMessage(
+      t('Remove any attached log before you send. It is not masked.'),
+    );
 }
 
 /** Returns the selected lines, or else the cursor's line. */
