@@ -173,9 +173,9 @@ const withoutRoutine = (log: LogHits): LogHits =>
 
 /** Lists the line of each action that the verdict names. */
 const namedActions = ({ incident, pivot }: Correlation): ListedLine[] =>
-  (incident?.precededBy ?? []).flatMap(({ hosts: [source = ''], lines }) =>
-    lines.slice(0, 1).map((line) => ({ ...line, source, title: '', deltaMs: line.instant - pivot.instant })),
-  );
+  (incident?.precededBy ?? [])
+    .flatMap(({ lines }) => lines.slice(0, 1))
+    .map((line) => ({ ...line, source: line.node ?? '', title: '', deltaMs: line.instant - pivot.instant }));
 
 /** Lists the key lines, the most important first: the cause's, and then those of other logs. */
 function rankKeyLines(
