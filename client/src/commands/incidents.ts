@@ -18,12 +18,13 @@ export async function showIncidents({ server }: Services): Promise<void> {
 /** Correlates around the cause of an incident or problem, or its first line of evidence. */
 export async function correlateIncident(services: Services, branch: FindingRow | undefined): Promise<void> {
   if (branch?.kind !== 'incident' && branch?.kind !== 'problem') return;
-  if (branch.kind === 'problem' && branch.at !== undefined && branch.at !== branch.problem.occurrenceFrom)
-    return void (await correlateAndPick(services, { time: new Date(branch.at).toISOString() }, undefined));
+  // A problem's lines are those of one occurrence.
+  const otherOccurrence =
+    branch.kind === 'problem' && branch.at !== branch.problem.occurrenceFrom ? branch.at : undefined;
   const { cause, lines, from } = branch.kind === 'incident' ? branch.incident : branch.problem;
   const location = cause.at ?? lines[0];
-  if (location) return correlateLine(services, location);
-  await correlateAndPick(services, { time: new Date(from).toISOString() }, undefined);
+  if (location && otherOccurrence === undefined) return correlateLine(services, location);
+  await correlateAndPick(services, { time: new Date(otherOccurrence ?? from).toISOString() }, undefined);
 }
 
 /** Opens the line first, because the results are shown next to it. */
