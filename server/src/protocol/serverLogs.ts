@@ -59,7 +59,10 @@ export function groupByServer(
   writerOf: NameOf,
 ): ServerLogs[] {
   // The logs of a host belong to the server there.
-  const nameOf: NameOf = ({ writerName: _, ...writer }) => writerOf(writer);
+  const nameOf: NameOf = (named) => {
+    const { writerName: _, ...writer } = named;
+    return writerOf(writer);
+  };
   const { pivot, incident } = answer;
   const byName = new Map<string, LogHits[]>(pivot.member ? [[nameOf(pivot), []]] : []);
   const hosts = new Set([pivot, ...ranked].flatMap(({ member, node }) => (member && node) || []));
