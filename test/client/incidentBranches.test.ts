@@ -310,7 +310,7 @@ describe('the incident page', () => {
     const bar = pageBar(pageTargetOf(pause), { ...answer, incidents: [earlier, pause] });
     assert.deepEqual(
       [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, texts]) => texts),
-      ['Summary', '‹', 'All Logs', 'Timeline', 'Correlate', 'Copy'],
+      ['Summary', '‹', 'All Logs', 'Timeline', 'Correlate', 'Copy', 'Ask an Assistant'],
     );
     assert.match(bar, /2 of 2/);
   });
@@ -335,8 +335,21 @@ describe('the incident page', () => {
           />([^<]+)<\/a>/g,
         ),
       ].map(([, text]) => text);
-    assert.deepEqual(linksOf(dated), ['Summary', 'All Logs', 'Timeline', 'Correlate', 'Copy']);
-    assert.deepEqual(linksOf({ ...dated, undated: true }), ['Summary', 'All Logs', 'Timeline', 'Copy']);
+    assert.deepEqual(linksOf(dated), [
+      'Summary',
+      'All Logs',
+      'Timeline',
+      'Correlate',
+      'Copy',
+      'Ask an Assistant',
+    ]);
+    assert.deepEqual(linksOf({ ...dated, undated: true }), [
+      'Summary',
+      'All Logs',
+      'Timeline',
+      'Copy',
+      'Ask an Assistant',
+    ]);
   });
 
   it('always links to All Logs and the timeline, unless no log has dates', () => {
