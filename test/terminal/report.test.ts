@@ -40,10 +40,10 @@ describe('log-lens report', () => {
   it('writes an incident as Markdown, with its evidence and what to do', async () => {
     const { code, out, text } = await writeReport('report.md', '--incident', '1');
     assert.equal(code, 0);
-    assert.match(out, /^report\.md: Server 8 lost the connection to the leader\n/);
+    assert.match(out, /^report\.md: ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n/);
     assert.match(
       text,
-      /^# Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,
+      /^# ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,
     );
     assert.match(text, /\n- Server 8 · node8 · 10\.255\.0\.141: /);
     assert.match(text, /\n## Evidence\n[^#]*\n## What to do\n\n1\. \w/);
