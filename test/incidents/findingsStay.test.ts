@@ -86,5 +86,8 @@ it("lists the sample's expired session without the client's GC log and the trans
   const { problems } = await incidents(
     await snapshotOf({ ...Object.fromEntries(servers), 'broker-1/server.log': broker }),
   );
-  assert.match(problems.map(({ words }) => words).join(), /broker-1 lost its session.* Session 0x\w+ expired/);
+  assert.match(
+    problems.map(({ words }) => words).join(),
+    /broker-1 lost its session.* Session 0x\w+ expired/,
+  );
 });

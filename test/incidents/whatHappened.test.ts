@@ -39,7 +39,7 @@ describe('a correlation during an incident', () => {
     );
     assert.match(
       sections.get('What happened') ?? '',
-      /^ {2}Server 3 \(leader\) probably froze for 15 s\.\n {2}Impact {2}Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\. No writes were possible for 17\.3 s\./,
+      /^ {2}No writes were possible for 17\.3 s\. Server 3 \(leader\) probably froze for 15 s\.\n {2}Impact {2}Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\./,
     );
     assert.equal(sections.get('Clock skew'), undefined);
   });
@@ -131,7 +131,10 @@ describe('a correlation far from any incident', () => {
       "  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.",
     );
     const rows = sections.get('At this moment')?.split('\n') ?? [];
-    assert.match(rows[6] ?? '', /zk-7 +nothing logged from 53 s before to 2 min after .*zookeeper\.log:1\)$/);
+    assert.match(
+      rows[6] ?? '',
+      /zk-7 +nothing logged from 53 s before to 2 min after .*zk-7.zookeeper\.log\)$/,
+    );
     assert.equal(rows.length, 7);
   });
 

@@ -40,7 +40,10 @@ describe('log-lens report', () => {
   it('writes an incident as Markdown, with its evidence and what to do', async () => {
     const { code, out, text } = await writeReport('report.md', '--incident', '1');
     assert.equal(code, 0);
-    assert.match(out, /^report\.md: ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n/);
+    assert.match(
+      out,
+      /^report\.md: ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n/,
+    );
     assert.match(
       text,
       /^# ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,

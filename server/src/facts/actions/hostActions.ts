@@ -40,7 +40,7 @@ const isHostLog = (log: LogFile, snapshot: Snapshot): boolean =>
   !isFromExcerpts(log) &&
   (originOf(log.uri, snapshot).program === undefined ||
     ACTION_LOG.test(stemOf(log)) ||
-    snapshot.ensembleIfBuilt?.roster.statedHosts.has(log.uri) === true);
+    Boolean(snapshot.ensembleIfBuilt?.roster.statedHosts.get(log.uri)?.length));
 
 /**
  * Reads the actions in the hosts' logs, at least those that lead up to some instants. A log that cannot be read is
