@@ -51,8 +51,8 @@ export default async (open) => {
     await workbench.runCommand('Correlate Around a Time…');
     await eventually(
       message,
-      (text) => text.includes('The default time zone is +08:00'),
-      'the zone of all logs',
+      (text) => text.includes('The default time zone is that of the open log: +08:00'),
+      'the zone of the open log',
     );
     await workbench.screenshot('prompt-time');
     await workbench.fillInput('6:00:10.000');
