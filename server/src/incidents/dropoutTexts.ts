@@ -11,8 +11,9 @@ const hasKind = (lines: readonly LinkLine[], kind: LinkLine['kind']): boolean =>
 
 /** Says how the connections of an incident were lost, which is often all that an excerpt shows. */
 export function dropoutSentences(incident: DiagnosedIncident, simultaneous: readonly Dropout[]): string[] {
-  const { primary, outages, from, to } = incident;
-  if (outages.length > 1) return severalServersSentences(incident, simultaneous);
+  const { primary, from, to } = incident;
+  const outages = incident.outages.filter(({ lostConnections }) => lostConnections);
+  if (outages.length > 1) return severalServersSentences({ ...incident, outages }, simultaneous);
   const sentences = primary.isOwnFault
     ? primary.cause.pause
       ? [t('It dropped out of the quorum.')]
@@ -72,7 +73,9 @@ function severalServersSentences(
   const opening = timedOut
     ? t('The leader timed out waiting for {0} at the same time.', names)
     : t('{0} lost the connection to the leader at the same time.', capitalised(names));
-  return kind === 'leader-lost' && !primary.isOwnFault
+  // A leader that logged the losses was running.
+  const isLeaderSilent = dropouts.every(({ leaderLines }) => leaderLines.length === 0);
+  return kind === 'leader-lost' && !primary.isOwnFault && isLeaderSilent
     ? [
         opening,
         t(

@@ -55,7 +55,9 @@ export async function incidentEvidence(
   const connectionLines = dropoutEvidence(
     [...new Set(outages.map((outage) => outage.lostConnections ?? []))].flat(),
   );
-  const faults = [...new Set([primary, ...outages])].filter(({ isOwnFault }) => isOwnFault);
+  const faults = [...new Set([primary, ...outages])].filter(
+    ({ isOwnFault, lostConnections }) => isOwnFault || !lostConnections,
+  );
   const evidence = incident.faults
     ? incident.faults.flatMap((fault) => fault.evidence)
     : restarts

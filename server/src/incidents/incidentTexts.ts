@@ -51,7 +51,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const { primary, outages, stillOut, busiestWriter } = incident;
   const outageServers = distinctServers(outages);
   const similar = similarOutagesOf(incident);
-  const { causes, effects } = otherServerSentences(incident, similar);
+  const { causes, effects } = otherServerSentences(incident, similar, cluster);
   const others = [...causes, ...effects, joinFailureText(incident), exitDuringOutageText(incident)].filter(
     (sentence) => sentence !== undefined,
   );

@@ -25,6 +25,7 @@ import type { Snapshot } from '../workspace/snapshot.ts';
 import { type DiagnosedIncident, incidentsFrom, type GroupedIncident } from './classify.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
+import { joinToCauses } from './joinToCauses.ts';
 import { withLateNotice } from './lateLines.ts';
 import { notJoinedIncidents } from './notJoined.ts';
 import { withPlannedWork } from './plannedWork.ts';
@@ -202,11 +203,12 @@ async function analyse(
   }
   diagnosed.reverse();
   const lostRoles = diagnosed.filter((outage) => !isWait(outage));
-  const allGroups = await mapConcurrently(groupOutages(lostRoles, cluster), 1, async (group) =>
+  const joined = joinToCauses(groupOutages(lostRoles, cluster), diagnosed.filter(isWait), cluster);
+  const allGroups = await mapConcurrently(joined.groups, 1, async (group) =>
     withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
   );
   allGroups.sort((a, b) => a.from - b.from);
-  const { groups, waits } = withoutRepeats(allGroups, diagnosed.filter(isWait));
+  const { groups, waits } = withoutRepeats(allGroups, joined.waits);
   await yielder.yieldIfDue();
   const losses = await withWriters(incidentsFrom(groups, cluster), cluster);
   const incidents = [...losses, ...notJoinedIncidents(waits, cluster)];
@@ -241,6 +243,8 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
 async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
   const connections = group.outages[0]?.lostConnections;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
+  // `joinToCauses` has found the leader, or the cause.
+  if (group.outages.some(({ lostConnections }) => lostConnections !== connections)) return group;
   if (!connections || unexplained < 2 || unexplained * 2 < cluster.size) return group;
   const suspectedLeader = await diagnoseOutage(leaderOutageOf(connections, cluster), cluster);
   return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };

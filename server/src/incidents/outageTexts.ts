@@ -3,7 +3,7 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../advice/step.ts';
 import type { DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isSlowFsync } from '../diagnosis/traits.ts';
-import type { Server } from '../facts/cluster.ts';
+import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
 import { listsBy } from '../log/listsBy.ts';
@@ -37,6 +37,7 @@ export const wasRestarted = (outage: DiagnosedOutage): boolean =>
 export function otherServerSentences(
   incident: DiagnosedIncident,
   similar: readonly DiagnosedOutage[],
+  { coverage: { isSparse } }: Cluster,
 ): Record<'causes' | 'effects', string[]> {
   const { primary, kind, outages } = incident;
   const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== primary.server);
@@ -44,12 +45,14 @@ export function otherServerSentences(
   const atFault = new Set([primary, ...faults].map(({ server }) => server));
   const deposed = outages.find(
     ({ lostRole, server, cause }) =>
-      kind === 'quorum-lost' &&
+      (kind === 'quorum-lost' || (isSparse && server !== primary.server)) &&
       lostRole.role === 'leading' &&
       // A leader whose disk stalls steps down only for lack of followers.
       (!atFault.has(server) || (server !== primary.server && isSlowFsync(cause))),
   )?.server;
-  const affected = distinctServers(outages).filter((server) => !atFault.has(server) && server !== deposed);
+  // `dropoutSentences` names the learners that lost their connections together with the first.
+  const unnamed = outages.filter(({ lostConnections }) => !(lostConnections && primary.lostConnections));
+  const affected = distinctServers(unnamed).filter((server) => !atFault.has(server) && server !== deposed);
   const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
   const causes = [...repeats.values()].map(([outage = primary, ...later]) => {
     const name = capitalised(serverName(outage.server));
@@ -64,7 +67,7 @@ export function otherServerSentences(
   if (stalled.length > 0) causes.push(t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)));
   const effects = [
     deposed && t('{0} stepped down as leader.', capitalised(serverName(deposed))),
-    affected.length === 0 || primary.lostConnections
+    affected.length === 0
       ? undefined
       : primary.lostRole.role === 'leading' || kind === 'quorum-lost'
         ? t('{0} lost the leader.', capitalised(formatServerList(affected)))

@@ -257,10 +257,14 @@ export const isStray = cached((server: QuorumMember, { servers }: Cluster): bool
 
 const electedAt = ({ period }: State): number => (!period || period.beganBefore ? -Infinity : period.from);
 
+/** Whether the only known servers are those that excerpts happen to quote. */
+const hasOnlyQuotedServers = ({ coverage, ensemble, members, servers }: Cluster): boolean =>
+  coverage.isSparse && members.length === servers.length && !membershipOf(ensemble).isListed;
+
 /** Whether all voters are known. A single one that does not run standalone is rarely the whole ensemble. */
-const isSizeKnown = (cluster: Cluster): boolean =>
+export const isSizeKnown = (cluster: Cluster): boolean =>
   cluster.voters > 1
-    ? quorumsOf(cluster).isSizeKnown
+    ? quorumsOf(cluster).isSizeKnown && !hasOnlyQuotedServers(cluster)
     : cluster.servers.some((server) => periodsInRole(server, 'standalone').some(isServing));
 
 /** Joins consecutive phases that pass a test. */

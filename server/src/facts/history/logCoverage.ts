@@ -17,8 +17,8 @@ export interface LogCoverage {
   /** The server logs that are not complete. */
   readonly partial: readonly DatedLog[];
   /**
-   * The complete logs, but only if none of them shows a server taking a role. Their lines may reveal
-   * further outages.
+   * The complete logs, but only if they are excerpts, or none of them shows a server taking a role. Their lines
+   * may reveal further outages.
    */
   readonly fragments: readonly DatedLog[];
   /** False if no log shows a server starting, so that the logs may be windows cut from longer ones. */
@@ -78,12 +78,14 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
     (last ?? 0) - (first ?? 0) < MAX_EVENT_MS;
   const isFewLines =
     isShort && all.length === 1 && !showsStart && (logs.length === 0 || serverLogs.some(isOneEvent));
+  const isSparse = isFewLines || (all.length > 0 && all.every(hasGaps));
+  const fragments = showsRoles && !isSparse ? [] : others.filter((other) => !cutOff.includes(other));
   return {
     of: (uri) => byUri.get(uri) ?? 'none',
     partial: partial.map(({ datedLog }) => datedLog),
-    fragments: showsRoles ? [] : others.flatMap((other) => (cutOff.includes(other) ? [] : other.datedLog)),
+    fragments: fragments.map(({ datedLog }) => datedLog),
     showsStart,
-    isSparse: isFewLines || (all.length > 0 && all.every(hasGaps)),
+    isSparse,
   };
 }
 

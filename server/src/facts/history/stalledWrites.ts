@@ -2,8 +2,8 @@ import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import { isQuorumWithout, quorumsOf } from '../quorum.ts';
-import type { Phase } from './history.ts';
+import { isQuorumWithout } from '../quorum.ts';
+import { isSizeKnown, type Phase } from './history.ts';
 
 /** A phase, with the servers whose disks held up all writes in it. */
 export type WritePhase = Phase & { readonly stalled?: readonly Server[] };
@@ -47,7 +47,7 @@ function markStalled(phase: Phase, cluster: Cluster): WritePhase {
       ? server
       : [],
   );
-  if (stalled.length === 0 || !quorumsOf(cluster).isSizeKnown) return phase;
+  if (stalled.length === 0 || !isSizeKnown(cluster)) return phase;
   const out = states.flatMap(({ server, serving }) => (serving === 'no' ? server : []));
   if (!isQuorumWithout([...out, ...stalled], from, cluster)) return { ...phase, writes: 'no', stalled };
   // Disks often stall together, and only a server's own log would show that.

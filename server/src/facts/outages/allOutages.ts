@@ -5,6 +5,7 @@ import { outagesIn } from '../history/history.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import { findCausingPause } from '../pauses/causingPause.ts';
 import { isServedAfterExit } from '../sessions/servedAfterExit.ts';
+import { withExcerptOutages } from './excerptOutages.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
 import {
   findLostConnections,
@@ -20,7 +21,8 @@ const MAX_SERVERS = 100;
 
 /**
  * Finds the outages of all servers, sorted by their ends. The sources are ranked: roles (logged, or reported by
- * peers), stalls, lost connections, role lines in excerpts, and waits to join. Each adds only what the better ones do not show.
+ * peers), stalls, lost connections, role lines and other single lines in excerpts, and waits to join. Each adds only
+ * what the better ones do not show.
  */
 export async function findAllOutages(
   cluster: Cluster,
@@ -31,7 +33,8 @@ export async function findAllOutages(
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
     if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
-  const lost = withStatedOutages([...outages, ...outagesShownBy(unexplained, cluster)], cluster);
+  const stated = withStatedOutages([...outages, ...outagesShownBy(unexplained, cluster)], cluster);
+  const lost = await withExcerptOutages(stated, cluster);
   const all = [...lost, ...(await findWaits(lost, cluster))].map((outage): ServerOutage => {
     if (!outage.isOpen || !isServedAfterExit(cluster)) return outage;
     const { isOpen: _isOpen, ...rest } = outage;
@@ -50,11 +53,17 @@ async function isExplained(
   const learner = cluster.servers.find((server) => myid !== undefined && server.myid === myid);
   const role = learner?.coverage === 'complete' ? periodAt(learner, at)?.role : undefined;
   if (role !== undefined && role !== 'unknown' && cluster.coverage.fragments.length === 0) return true;
-  if (known.some((outage) => accountsFor(outage, dropout))) return true;
+  // In an excerpt, no other line shows which learners a leader lost.
+  const isOfLeader = ({ server, lostRole, from }: ServerOutage): boolean =>
+    cluster.coverage.isSparse &&
+    lostRole.role === 'leading' &&
+    server !== learner &&
+    at - from <= server.timeoutMs + MAX_DROPOUT_GAP_MS;
+  if (known.some((outage) => accountsFor(outage, dropout) && !isOfLeader(outage))) return true;
   // A paused server logs the loss of its role only when it resumes.
   for (const server of cluster.servers) {
     const next = known.find((outage) => outage.server === server && outage.from > at);
-    const pause = next && (await findCausingPause(next, cluster));
+    const pause = next && !isOfLeader(next) && (await findCausingPause(next, cluster));
     if (pause && accountsFor({ ...next, from: pause.from }, dropout)) return true;
   }
   return false;

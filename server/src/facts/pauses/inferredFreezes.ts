@@ -77,6 +77,8 @@ const silencesBeforeEnds = ({ periods }: Server, span: Interval): LogSilence[] =
  */
 function silenceBeforeLog(server: Server, span: Interval, cluster: Cluster): LogSilence[] {
   const [first, next] = server.periods;
+  // An excerpt begins wherever it was cut.
+  if (cluster.coverage.isSparse) return [];
   if (!first?.beganBefore || !next || next.from - first.from > server.timeoutMs || first.from < span.from)
     return [];
   const timeout = witnessBefore(first.from, server, cluster)?.trouble ?? lossSeenByNextLeader(first, cluster);

@@ -1,4 +1,4 @@
-import { type Instant, shift } from '../../log/instant.ts';
+import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
 import { leaderLinkOf } from '../links/leaderLink.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
@@ -10,6 +10,8 @@ import { witnessBefore } from '../roles/witnesses.ts';
 const MAX_FSYNC_MS = 600_000;
 /** The share of a timeout that a disk must have spent in slow fsyncs to explain it. */
 const MIN_SHARE = 0.75;
+
+export const spanOfFsync = ({ at, ms = 0 }: TroubleMessage): Interval => ({ from: shift(at, -ms), to: at });
 
 /** Finds the longest slow fsync in the timeout before `at`, if slow fsyncs filled most of that time. */
 export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | undefined {
@@ -33,6 +35,8 @@ export function findCausingSlowFsync(outage: ServerOutage, cluster: Cluster): Tr
   const { server, from, lostRole, stall } = outage;
   if (stall) return stall.fsync;
   const { leader, leaderTimeout, isOneOfSeveral } = leaderLinkOf(outage, cluster);
+  // Whoever quotes a stall beside a dropout leaves out the lines that would confirm the timeout.
+  if (cluster.coverage.isSparse && !peerReportOf(outage)) return slowFsyncBefore(from, server);
   // Whatever stops several servers at once also prolongs a running fsync.
   if (isOneOfSeveral || peerReportOf(outage)) return undefined;
   const peerTimeoutAt = witnessBefore(shift(from, NEAR_MS), server, cluster)?.trouble.at ?? -Infinity;

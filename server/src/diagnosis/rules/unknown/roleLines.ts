@@ -4,7 +4,10 @@ import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { STATE_TOLERANCE_MS } from '../../../facts/history/coverage.ts';
+import type { Message } from '../../../facts/messages/messages.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
+import { stepDownsOf } from '../../../facts/outages/excerptOutages.ts';
+import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { statedOutages } from '../../../facts/outages/statedOutages.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -17,13 +20,20 @@ export const statedElection: Rule = {
   kind: 'unknown',
   doc: {
     title: 'An excerpt shows only an election',
-    evidence: 'Lines such as `Peer state changed: looking` and `LEADING`, and none that says why.',
+    evidence:
+      'Lines such as `Not sufficient followers synced`, `Peer state changed: looking` or a long `LEADER ELECTION TOOK`, and none that says why.',
     fix: FIX,
   },
-  whyDown: (outage, cluster) =>
-    outage.stated?.lacksLoss === false
+  async whyDown(outage, cluster) {
+    const { server, lostRole, nextRole, stated } = outage;
+    const mayHaveSteppedDown = lostRole.role === 'leading' && (stated ?? cluster.coverage.isSparse);
+    const stepDowns = mayHaveSteppedDown ? await stepDownsOf(server) : [];
+    const line = stepDowns.find(({ at }) => Math.abs(at - nextRole.from) <= NEAR_MS);
+    if (line) return describeStepDown(line, outage, cluster);
+    return stated?.lacksLoss === false
       ? findingOf(outage, cluster, t('Looked for a leader'), t('looked for a leader'))
-      : undefined,
+      : undefined;
+  },
 };
 
 export const statedRole: Rule = {
@@ -41,6 +51,23 @@ export const statedRole: Rule = {
         ? findingOf(outage, cluster, t('Rejoined'), t('rejoined, possibly after a restart'))
         : findingOf(outage, cluster, t('Tried to join'), t('tried to join, possibly after a restart')),
 };
+
+function describeStepDown(line: Message, outage: ServerOutage, cluster: Cluster): Finding {
+  const verbPhrase = t('stepped down because it had too few followers');
+  const finding = findingOf(outage, cluster, t('Leader stepped down'), verbPhrase);
+  return {
+    ...finding,
+    // The fault may be with its followers.
+    isEffect: true,
+    fix: (deployment, servers) => [
+      t(
+        'Check whether the followers were running at that time. If they were, check the leader for a pause, and the network between them.',
+      ),
+      finding.fix(deployment, servers),
+    ],
+    evidence: [asEvidence(line, t('{server} {did}', { server: serverName(outage.server), did: verbPhrase }))],
+  };
+}
 
 function findingOf(outage: ServerOutage, cluster: Cluster, label: string, verbPhrase: string): Finding {
   const { server, stated } = outage;
