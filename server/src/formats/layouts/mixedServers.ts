@@ -3,9 +3,12 @@ import { LEVEL } from './loggerTextStart.ts';
 // A collector may put the lines of several servers into one file without naming their source. `[myid:N]`
 // still identifies each.
 
-/** The writer's myid in the layout, in a thread name, or in one of the few messages that state it. */
+/**
+ * The writer's myid in the layout, in a thread name, or in one of the few messages that state it. `SyncThread:0` is
+ * no id, because every standalone server has that thread.
+ */
 const MYID =
-  /(?:\[(?:myid[:=]|(?:SyncThread|CommitProcessor|FollowerRequestProcessor):|ProcessThread\(sid:)|[Mm]y id = {1,2}|quorum peer, myid=)([1-9]\d{0,18})(?![\d.])/;
+  /(?:\[(?:myid[:=]|(?:SyncThread|CommitProcessor|FollowerRequestProcessor):|ProcessThread\(sid:)|[Mm]y id = {1,2}|quorum peer, myid=)([1-9]\d{0,18}|(?<=(?:myid[:=]|id = {1,2}))0)(?![\d.])/;
 /** With fewer lines than this, the text is an excerpt, and its lines are attributed one by one. */
 const MIN_LINES = 60;
 /** The share of records that must have a myid, startup lines aside. Logback omits it on many threads. */

@@ -51,7 +51,8 @@ export const clientAhead: ExcerptRule = {
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
     const refusals = messageGroupOf(all.filter(isFarAhead));
-    return refusals && describe(refusals);
+    if (!refusals) return undefined;
+    return refusals.all.some(lacksEpoch) ? describe(refusals) : describeLag(refusals);
   },
 };
 
@@ -89,14 +90,31 @@ function describe(
   };
 }
 
+/** Describes a server that is far behind within one epoch, which is no sign of lost data. */
+function describeLag(refusals: MessageGroup): ProblemFinding {
+  const finding = describe(refusals);
+  return {
+    ...finding,
+    sentences: [
+      finding.sentences[0],
+      t('The server was behind in the same epoch, so it may only have been lagging.'),
+    ],
+    fix: () =>
+      t(
+        'Compare the Zxid that srvr reports on each server. If this one stays behind, check its log and its GC log for what holds it up.',
+      ),
+  };
+}
+
 /** Whether a client will never get in: the server has no data, or keeps refusing it. */
 const isStuck = (refusals: readonly Message[]): boolean =>
   refusals.some(({ fields }) => fields['lastZxid'] === '0x0') || outlastsLag(refusals);
 
-/**
- * Whether a client is further ahead than lag explains. A serving follower lags by a few transactions, never
- * by an epoch.
- */
-const isFarAhead = ({ fields: { clientZxid = 0, lastZxid = 0 } }: Message): boolean =>
-  BigInt(clientZxid) >> 32n > BigInt(lastZxid) >> 32n ||
-  BigInt(clientZxid) - BigInt(lastZxid) > MAX_LAG_TRANSACTIONS;
+/** Whether the server is empty, or in an older epoch than the client. A serving follower never lags that far. */
+const lacksEpoch = ({ fields: { clientZxid = 0, lastZxid = 0 } }: Message): boolean =>
+  BigInt(lastZxid) === 0n || BigInt(clientZxid) >> 32n > BigInt(lastZxid) >> 32n;
+
+/** Whether a client is further ahead than the usual lag of a follower. */
+const isFarAhead = (refusal: Message): boolean =>
+  lacksEpoch(refusal) ||
+  BigInt(refusal.fields['clientZxid'] ?? 0) - BigInt(refusal.fields['lastZxid'] ?? 0) > MAX_LAG_TRANSACTIONS;

@@ -105,7 +105,7 @@ export const roleLosses = [
     templates: ["Couldn't bind to port {port:n}", "Couldn't bind to {address}"],
     versions: '3.0 and later',
     meaning:
-      'This server cannot lead. The quorum port is already in use, or the address does not belong to this host.',
+      'This server cannot lead. It could not open its quorum port. Another process may hold it, or the address may not resolve or not belong to this host.',
     whatToCheck: 'Which process is listening on the port (`ss -ltnp`).',
     landmark: 'Cannot bind the quorum port',
     distinctive: true,

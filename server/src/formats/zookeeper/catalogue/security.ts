@@ -201,6 +201,8 @@ export const security = [
     levels: ['ERROR'],
     classes: ['ServerCnxnFactory'],
     templates: ['No JAAS configuration section named …'],
+    // A client logs the same words as a warning, and connects all the same.
+    requiresLevel: true,
     versions: '3.4.4 and later',
     meaning:
       'The JAAS file lacks the section for this server, so the server cannot start. Check the file that java.security.auth.login.config names.',
