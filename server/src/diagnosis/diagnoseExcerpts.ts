@@ -1,58 +1,74 @@
 import { type Cluster, type Server, USUAL_TIMING } from '../facts/cluster.ts';
 import { excerptsOf } from '../facts/excerpts/excerptRecords.ts';
-import { shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
+import { reachMsOf, shortExcerpts } from '../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME } from '../facts/messages/messages.ts';
 import type { WarningGroup } from '../facts/messages/repeatedWarnings.ts';
+import { clientsOf } from '../facts/sessions/clientLogs.ts';
 import type { Span } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
+import type { IncidentCause } from '../protocol/incidents.ts';
 import { askRule } from './askRule.ts';
 import { fittingBugsText } from './bugs/fittingBugs.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
+import { chooseFindings, type Claim } from './chooseFindings.ts';
 import { isExcerptRule } from './excerptRule.ts';
 import { hedged } from './hedge.ts';
 import type { Diagnosed, ProblemFinding } from './rule.ts';
-import {
-  exceptionProblems,
-  faultProblems,
-  findingsAbout,
-  type ReportedFinding,
-} from './rules/exceptions/excerptProblems.ts';
+import { exceptionProblems, faultProblems } from './rules/exceptions/excerptProblems.ts';
 import { rules } from './rules/index.ts';
 import { stallProblems } from './rules/unknown/singleStall.ts';
 import { isOnlyProcessEnd } from './traits.ts';
 
-/**
- * Diagnoses short log excerpts by their individual lines, unless an existing finding already has a known
- * cause.
- */
+/** Diagnoses short logs by their individual lines, and returns what that adds to the `reported` findings. */
 export async function diagnoseExcerpts(
   cluster: Cluster,
-  existingFindings: readonly ReportedFinding[],
+  reported: readonly (ExplainedSpan | Diagnosed<ProblemFinding>)[],
 ): Promise<Diagnosed<ProblemFinding>[]> {
-  const problems: Diagnosed<ProblemFinding>[] = [];
-  const hasCause = (at: number): boolean =>
-    !findingsAbout(at, existingFindings, cluster).every(isUnknownCause);
-  for (const server of shortExcerpts(cluster))
-    for (const rule of rules.filter(isExcerptRule)) {
+  const readings: Diagnosed<ProblemFinding>[][] = [];
+  for (const rule of rules.filter(isExcerptRule)) {
+    const problems: Diagnosed<ProblemFinding>[] = [];
+    for (const server of shortExcerpts(cluster)) {
       const problem = await askRule(rule, cluster, () => rule.inExcerpt(server, cluster));
-      if (problem && !hasCause(problem.from))
+      if (problem)
         problems.push(
           await withFittingBugs(hedged({ id: rule.id, kind: rule.kind, ...problem }), server, cluster),
         );
     }
-  problems.push(...(await exceptionProblems(cluster, [...existingFindings, ...problems])));
-  // Problems without a cause are listed only if there is nothing else.
-  const causes = problems.filter((problem) => !isUnknownCause(problem));
-  return problems.filter(
-    (problem) =>
-      causes.includes(problem) ||
-      findingsAbout(problem.from, [...causes, ...existingFindings], cluster).length === 0,
+    readings.push(problems);
+  }
+  readings.push(await exceptionProblems(cluster));
+  const chosen = chooseFindings(
+    reported,
+    readings,
+    (finding) => claimOf(finding, cluster),
+    reachMsOf(cluster),
   );
+  return readings.flat().filter((problem) => chosen.has(problem));
+}
+
+function claimOf(finding: ExplainedSpan | Diagnosed<ProblemFinding>, cluster: Cluster): Claim {
+  const { id, kind, from, to } = finding;
+  const isProblem = 'sentences' in finding;
+  const lines = finding.evidence.flatMap((line) => line ?? []);
+  return {
+    id,
+    kind,
+    certainty: isProblem ? finding.certainty : 'proven',
+    isIncident: !isProblem,
+    span: { from, to: to === Infinity ? from : to },
+    servers: finding.servers.map(({ myid, node }) => myid ?? node),
+    client:
+      finding.servers.length === 0
+        ? clientsOf(cluster).find(({ parts }) => parts.some(({ log }) => log.uri === lines[0]?.uri))?.name
+        : undefined,
+    lines,
+  };
 }
 
 /** The time and the servers that a finding accounts for. */
-export interface ExplainedSpan extends ReportedFinding {
+export interface ExplainedSpan extends Pick<IncidentCause, 'id' | 'kind'>, Span {
   readonly servers: readonly Server[];
+  readonly evidence: ProblemFinding['evidence'];
   /** Servers that an incident mentions with the same fault. That explains one occurrence on each. */
   readonly mentioned?: readonly Server[];
 }

@@ -33,10 +33,12 @@ export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 's
   readonly record: LooseRecord;
   readonly quote: TextLine;
   readonly rank: number;
-  readonly isExpiry?: boolean;
 }
 
+/** The error codes that report the state of a connection, and not the result of one request. */
 const STATES = ['AuthFailed', 'SessionExpired', 'ConnectionLoss'];
+/** What a record can show, from what says most to what says least. */
+const RANKING = ['cause', 'request', ...STATES, 'symptom'];
 const FRAME = /\bat [\w$@/.<>-]{3,300} ?\(|^\s*(?:File "|\d{1,3}[.#] )/;
 const PATH = /(?<=[\s='"([]|:2181)\/[A-Za-z_](?:[\w./:@-]{0,300}\w)?/;
 const MAX_NOTES = 3;
@@ -79,9 +81,10 @@ function diagnoseRecord(record: LooseRecord): LineFinding | undefined {
   for (const quote of messagesOf(record).reverse()) {
     const isMissing = record.level === 'ERROR' && statesMissingZnode(quote.text);
     const code = errorNamedIn(quote.text) ?? (isMissing ? errorCodeOf('NoNode') : undefined);
+    const shows = code && STATES.includes(code.name) ? code.name : 'request';
     // Applications expect most error codes, and then log them at INFO.
-    if (code && (isFailure || STATES.includes(code.name)))
-      return { ...describeCode(code, quote.text), record, quote, rank: 2 + STATES.indexOf(code.name) };
+    if (code && (isFailure || shows !== 'request'))
+      return { ...describeCode(code, quote.text), record, quote, rank: RANKING.indexOf(shows) };
   }
   const isSymptom = exception?.actor && (!exception.failure?.severity || exception.failure.check);
   return isSymptom ? describeException(exception, record) : undefined;
@@ -103,7 +106,7 @@ function describeException(exception: ExceptionReading, record: LooseRecord): Li
       line: record.line,
       text: record.message,
     },
-    rank: failure?.category ? 0 : 2 + STATES.length,
+    rank: RANKING.indexOf(failure?.category ? 'cause' : 'symptom'),
   };
 }
 
@@ -119,7 +122,6 @@ function describeCode(
     return {
       id: clientNoConnection.id,
       kind: clientNoConnection.kind,
-      isExpiry: name === 'SessionExpired',
       label,
       sentences: [text, t('These lines do not show why.')],
       fix: () => [name === 'SessionExpired' ? t(check) : sendSrvrFromClient(undefined), addServerLogs()],

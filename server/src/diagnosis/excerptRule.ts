@@ -3,7 +3,7 @@ import type { ProblemFinding, Rule } from './rule.ts';
 
 /** A rule that can also find its cause in a few pasted lines, without their context. */
 export interface ExcerptRule extends Rule {
-  /** Diagnoses a short excerpt of a server's log. Called only if no rule has found a cause in another way. */
+  /** Diagnoses a short excerpt of a server's log. `chooseFindings` decides whether that is reported. */
   inExcerpt(server: Server, cluster: Cluster): Promise<ProblemFinding | undefined>;
 }
 

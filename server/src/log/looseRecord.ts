@@ -16,6 +16,8 @@ export interface LooseRecord {
   readonly level: Level | undefined;
   /** Set if the reader of that kind of log knows it. */
   readonly writer: 'server' | 'client' | undefined;
+  /** The id of the server that wrote it, if the line has it. */
+  readonly myid: string | undefined;
   /** Set if the reader of clients knows the message, but not the error in it. */
   readonly hasUnknownError: boolean;
   /** Its row in the catalogue of ZooKeeper's messages. The meaning is translated when it is shown. */

@@ -11,8 +11,9 @@ import { findIncidents } from '../../incidents/incidents.ts';
 import { type Instant, instant, type Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LooseRecord, TextLine } from '../../log/looseRecord.ts';
-import { categoryOf, isUnknownCause } from '../../protocol/causeTraits.ts';
+import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import { uriOfText } from '../../workspace/pastedText.ts';
 import { type ShortInput, shortInputsOf, snapshotOfLines } from '../../workspace/shortInputs.ts';
@@ -20,6 +21,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
 import { isOutputOfZooKeeper } from '../../zookeeper/attachments.ts';
 import { mentionsZooKeeper } from '../../zookeeper/exceptions/namedErrors.ts';
+import { chooseProblems } from './chooseProblems.ts';
 import { toProtocolProblem } from './problems.ts';
 import { asProblem, withUndated } from './undated.ts';
 
@@ -44,47 +46,53 @@ export async function withLastPass(answer: IncidentsAnswer, context: PassContext
 const clustersOf = (snapshots: readonly Snapshot[]): Promise<Cluster[]> =>
   Promise.all(snapshots.map(async (snapshot) => (await findIncidents(snapshot)).cluster));
 
+/**
+ * Reads one input twice more, and lets `chooseProblems` decide what that adds. First the rules get each writer's
+ * lines by themselves. Then the tables of errors get each record that is left, such as `ZOO_ERROR … NoAuth`.
+ */
 async function withInput(
   answer: IncidentsAnswer,
   input: ShortInput,
   context: PassContext,
 ): Promise<IncidentsAnswer> {
   const { snapshot, span } = context;
-  const { uri, text, isNotes, isAlone } = input;
+  const { uri, text, records, isNotes, isAlone } = input;
   const clusters = await clustersOf(await snapshot.ensembles());
   const [cluster] = clusters;
   const isWholeLog = clusters.some((own) => hasServerLogs(own) && shortExcerpts(own).length === 0);
   if (!cluster || (isWholeLog && !isNotes)) return answer;
   const standIns = await clustersOf(standInsOf(snapshot).map((standIn) => standIn.snapshot));
-  const hasClients = [...clusters, ...standIns].some((own) => clientsOf(own).length > 0);
   const earlier = [...answer.incidents, ...answer.problems];
+
   // A server's message may have been joined with a line beside it, as if the text were wrapped.
   const judged = await usedLines(uri, earlier, clusters, snapshot);
   const isMissed = ({ writer, known, level, line }: LooseRecord): boolean =>
     writer === 'server' && known !== undefined && level !== 'INFO' && !judged.has(line);
-  const hasServers =
-    answer.servers > 0 && (isWholeLog || earlier.length > 0 || !input.records.some(isMissed));
-  const apart = await diagnoseApart(input, answer, { hasServers, hasClients }, context);
-  const found = [...earlier, ...apart];
-  const used = await usedLines(uri, found, clusters, snapshot);
-  const wasRead = ({ writer, lines }: LooseRecord): boolean =>
-    (writer && (apart.length > 0 || (writer === 'server' ? answer.servers > 0 : hasClients))) === true ||
-    lines.some(({ line }) => used.has(line));
-  const unused = input.records.filter(
-    (record) => !wasRead(record) || (record.hasUnknownError && found.length === 0),
+  const hasClients = [...clusters, ...standIns].some((own) => clientsOf(own).length > 0);
+  const hasServers = answer.servers > 0 && (isWholeLog || earlier.length > 0 || !records.some(isMissed));
+  const parts = [
+    hasServers ? [] : linesOf(records, 'server'),
+    ...(standIns.length > 0 ? linesOfEachServer(records) : []),
+    hasClients || earlier.length > 0 ? [] : linesOf(records, 'client'),
+    ...outputsIn(input, answer.servers === 0 && mentionsZooKeeper(text)),
+  ].filter(({ length }) => length > 0);
+  const ofParts = await mapConcurrently(parts, 1, (lines) => diagnoseApart(lines, input, context));
+
+  const apart = chooseProblems(answer, ofParts).added;
+  const used = await usedLines(uri, [...earlier, ...apart], clusters, snapshot);
+  const wasRead = { server: answer.servers + apart.length > 0, client: hasClients || apart.length > 0 };
+  const unused = records.filter(
+    ({ writer, lines, hasUnknownError }) =>
+      (hasUnknownError && earlier.length + apart.length === 0) ||
+      !((writer && wasRead[writer]) || lines.some(({ line }) => used.has(line))),
   );
-  const findings = diagnoseLines(unused, text);
-  // One line gives one finding.
-  const isKept = ({ cause }: Incident | Problem): boolean =>
-    !isUnknownCause(cause) ||
-    fileOf(cause.at?.uri ?? '') !== uri ||
-    !findings.some(
-      (own) => !isUnknownCause(own) && own.record.lines.some(({ line }) => line === cause.at?.line),
-    );
-  const added = apart.filter(isKept);
-  for (const alike of listsBy(findings, ({ label }) => label).values())
-    if (![...earlier, ...added].some((other) => covers(other, alike[0] as LineFinding)))
-      added.push(await toProblem(alike, uri, cluster, snapshot));
+  const ofLines = await mapConcurrently(
+    [...listsBy(diagnoseLines(unused, text), ({ label }) => label).values()],
+    1,
+    async (alike) => [await toProblem(alike, uri, cluster, snapshot)],
+  );
+
+  const { added, kept } = chooseProblems(answer, [...ofParts, ...ofLines]);
   const problems = added
     .filter(({ undated, from, to }) => undated ?? (from <= span.to && to >= span.from))
     .map((problem) => ({ ...problem, ensemble: cluster.ensemble.name }));
@@ -101,55 +109,41 @@ async function withInput(
   return {
     ...answer,
     ...(isAlone && { fromShortInput: true }),
-    problems: [...problems, ...answer.problems.filter(isKept)].sort((a, b) => a.from - b.from),
+    problems: [...problems, ...kept].sort((a, b) => a.from - b.from),
     notes: [...new Set([...(answer.omissions ?? []), ...explanations, ...notes])],
   };
 }
 
-/** Whether a finding says as much as a line does. A lost connection does not say that the session ended. */
-function covers({ cause, lines }: Incident | Problem, finding: LineFinding): boolean {
-  if (!isUnknownCause(finding)) return categoryOf(cause) === categoryOf(finding);
-  return !finding.isExpiry || !isUnknownCause(cause) || lines.some(({ text }) => /expir|lost/i.test(text));
+const linesOf = (records: readonly LooseRecord[], writer: LooseRecord['writer']): TextLine[] =>
+  records.flatMap((record) => (record.writer === writer ? record.lines : []));
+
+/** Splits the lines of several servers by their myid. Without dates, they were read as the log of one. */
+function linesOfEachServer(records: readonly LooseRecord[]): TextLine[][] {
+  const byMyid = listsBy(records, ({ myid }) => myid);
+  byMyid.delete(undefined);
+  return byMyid.size > 1 ? [...byMyid.values()].map((own) => linesOf(own, 'server')) : [];
 }
 
-/** Diagnoses by themselves the lines of servers, clients and scripts that other lines hid from their readers. */
+/** Returns what scripts printed, if it names ZooKeeper or `isRelevant` anyway. */
+const outputsIn = ({ outputs }: ShortInput, isRelevant: boolean): (readonly TextLine[])[] =>
+  outputs
+    .filter((lines) => isRelevant || isOutputOfZooKeeper('', lines.map(({ text }) => text).join('\n')))
+    .slice(0, MAX_OUTPUTS);
+
+/** Runs the rules on some lines of an input, as if it had no others. */
 async function diagnoseApart(
-  { uri, text, records, outputs }: ShortInput,
-  { servers, incidents, problems }: IncidentsAnswer,
-  { hasServers, hasClients }: { readonly hasServers: boolean; readonly hasClients: boolean },
+  lines: readonly TextLine[],
+  { uri, outputs }: ShortInput,
   { snapshot, diagnose }: PassContext,
 ): Promise<Problem[]> {
-  const linesOf = (writer: LooseRecord['writer']): TextLine[] =>
-    records.flatMap((record) => (record.writer === writer ? record.lines : []));
-  const isRelevant = servers === 0 && mentionsZooKeeper(text);
-  const groups = [
-    hasServers ? [] : linesOf('server'),
-    hasClients || incidents.length + problems.length > 0 ? [] : linesOf('client'),
-    ...outputs
-      .filter((lines) => isRelevant || isOutputOfZooKeeper('', lines.map((line) => line.text).join('\n')))
-      .slice(0, MAX_OUTPUTS),
-  ];
-  const found: Problem[] = [];
-  for (const lines of groups.filter(({ length }) => length > 0)) {
-    // The time of the file says nothing about the output that it quotes.
-    const apart = await snapshotOfLines(outputs.includes(lines) ? uriOfText('lines') : uri, lines, snapshot);
-    const answer = await withUndated(await diagnose(apart), apart, diagnose);
-    const outages = await Promise.all(answer.incidents.map((incident) => asProblem(incident, apart)));
-    const known = [...incidents, ...problems, ...found];
-    const isNew = ({ cause }: Problem): boolean =>
-      !known.some(
-        (other) =>
-          (other.cause.id === cause.id && ('kind' in other || other.cause.fix === cause.fix)) ||
-          other.lines.some(({ line }) => line === cause.at?.line) ||
-          // That a script saw a failure adds nothing to the failure itself.
-          (isUnknownCause(cause) && ('kind' in other || !isUnknownCause(other.cause))),
-      );
-    found.push(...[...outages, ...answer.problems].filter(isNew));
-  }
-  return found.map(({ cause, lines, ...problem }) => ({
+  // The time of the file says nothing about the output that it quotes.
+  const apart = await snapshotOfLines(outputs.includes(lines) ? uriOfText('lines') : uri, lines, snapshot);
+  const { incidents, problems } = await withUndated(await diagnose(apart), apart, diagnose);
+  const outages = await Promise.all(incidents.map((incident) => asProblem(incident, apart)));
+  return [...outages, ...problems].map(({ cause, ...problem }) => ({
     ...problem,
     cause: { ...cause, ...(cause.at && { at: { ...cause.at, uri } }) },
-    lines: lines.map((line) => ({ ...line, uri })),
+    lines: problem.lines.map((line) => ({ ...line, uri })),
   }));
 }
 

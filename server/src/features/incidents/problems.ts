@@ -118,6 +118,7 @@ const causesOf = cached(
         (incident.restarts ?? [incident]).map(({ from, to }) => ({
           id: finding.id,
           kind: finding.kind,
+          evidence: finding.evidence,
           from,
           to: isOpen ? Infinity : to,
           mentioned: serversWithCause(finding, incident),

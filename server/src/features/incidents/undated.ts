@@ -10,6 +10,7 @@ import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../pro
 import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
+import { chooseProblems } from './chooseProblems.ts';
 import { type LineNote, lineNotes } from './lineNotes.ts';
 
 /**
@@ -29,7 +30,6 @@ export async function withUndated(
     first?.undated === true &&
     standIns.some((entry) => entry.snapshot.find(first.uri));
   const dated = answer.problems.filter((problem) => !isDatedByFile(problem));
-  const knownCauseIds = new Set([...answer.incidents, ...dated].map(({ cause }) => cause.id));
   const undated: Problem[] = [];
   const notesOnLines: LineNote[] = [];
   let clientNotes: readonly string[] | undefined;
@@ -55,19 +55,19 @@ export async function withUndated(
     ];
     if (all.length === 0)
       notesOnLines.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster, isAlone)));
-    const isNewUndatedCause = ({ cause, lines }: Problem): boolean =>
-      standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated === true && !knownCauseIds.has(cause.id);
-    const firstOfEach = all
-      .filter(isNewUndatedCause)
-      .filter((problem, index, list) => list.findIndex(({ words }) => words === problem.words) === index);
+    const ofUndatedLines = all
+      .filter(({ cause, lines }) => standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated)
+      .filter((problem, index, list) => list.findIndex(({ words }) => words === problem.words) === index)
+      .map((problem) => withoutTimes(problem, standIn));
+    const { added } = chooseProblems({ incidents: answer.incidents, problems: dated }, [ofUndatedLines]);
     // Drop incidents that the stand-in does not confirm. The dated lines may show only the end of a failure
     // whose cause is on a line without a date.
-    for (const incident of firstOfEach.length > 0 ? answer.incidents : []) {
+    for (const incident of added.length > 0 ? answer.incidents : []) {
       const isFoundToo = standInAnswer.incidents.some(({ cause }) => cause.id === incident.cause.id);
       if (!isFoundToo && incident.lines.every(({ uri }) => standInSnapshot.find(uri)))
         superseded.add(incident);
     }
-    undated.push(...firstOfEach.map((problem) => withoutTimes(problem, standIn)));
+    undated.push(...added);
   }
   // If the dates are only in an unrecognised format, keep the reason for rejecting the file: it says how to
   // fix that.

@@ -6,6 +6,7 @@ import { recogniseAttachment } from '../../zookeeper/attachments.ts';
 import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
 import { reactionOn } from '../clients/programLines.ts';
 import { clientReader } from '../clients/reader.ts';
+import { myidOn } from '../detect.ts';
 import { CLICKHOUSE_KEEPER } from '../refusal.ts';
 import { knownMessageIn } from '../tolerant/messages.ts';
 import { suffixStart } from '../tolerant/prefix.ts';
@@ -103,6 +104,7 @@ function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) =
       level,
       message: first.text.trim(),
       writer: header?.writer ?? (isInServer ? 'server' : client && 'client'),
+      myid: myidOn(text),
       hasUnknownError: client?.code ? !errorCodeOf(client.code) : client?.failure === 'unstated',
       known: header?.isKnown
         ? knownMessageIn(text.slice(0, end), text.slice(end))?.classified.row

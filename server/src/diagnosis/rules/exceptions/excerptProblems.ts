@@ -26,30 +26,12 @@ import { lastAddressIn } from '../../../facts/peers/addresses.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
-import type { Span } from '../../../log/instant.ts';
 import { listsBy, only } from '../../../log/listsBy.ts';
 import { weightOf } from '../../../log/record.ts';
-import { isUnknownCause } from '../../../protocol/causeTraits.ts';
-import type { IncidentCause } from '../../../protocol/incidents.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { Diagnosed, ProblemFinding } from '../../rule.ts';
 import { EXCEPTION_RULES } from './index.ts';
 import { failedPhrase, searchForException } from './texts.ts';
-
-/** A finding that is already in the answer. */
-export type ReportedFinding = Pick<IncidentCause, 'id' | 'kind'> & Span;
-
-/** Returns the findings that are near enough to explain a line. */
-export function findingsAbout(
-  at: number,
-  findings: readonly ReportedFinding[],
-  cluster: Cluster,
-): ReportedFinding[] {
-  const reachMs = reachMsOf(cluster);
-  return findings.filter(
-    ({ from, to }) => from - reachMs <= at && at <= (to === Infinity ? from : to) + reachMs,
-  );
-}
 
 /** Whether an excerpt ends too long before another to be about the same event. */
 const endsLongBefore = (a: Excerpt, b: Excerpt, cluster: Cluster): boolean =>
@@ -57,11 +39,8 @@ const endsLongBefore = (a: Excerpt, b: Excerpt, cluster: Cluster): boolean =>
 
 type FailedRecord = ExcerptRecord & { readonly exception: ExceptionReading };
 
-/** Reports the exceptions of short excerpts that no finding explains, once for each kind of failure. */
-export async function exceptionProblems(
-  cluster: Cluster,
-  reported: readonly ReportedFinding[],
-): Promise<Diagnosed<ProblemFinding>[]> {
+/** Finds the exceptions of short excerpts, once for each kind of failure. */
+export async function exceptionProblems(cluster: Cluster): Promise<Diagnosed<ProblemFinding>[]> {
   const excerpts = (await excerptsOf(cluster)).filter(({ records }) => records.length > 0);
   return [...new Set([...excerpts, ...(await clientExcerptsOf(cluster))])].flatMap((excerpt) => {
     const { server, client } = excerpt;
@@ -70,8 +49,6 @@ export async function exceptionProblems(
       losses.some((loss) => thrownAt(loss)?.failure?.category === failure?.category);
     const failed = excerpt.records
       .filter((record) => hasFailed(record, excerpt))
-      // A server's further exceptions mostly follow from a cause that is known.
-      .filter(({ at }) => !server || findingsAbout(at, reported, cluster).every(isUnknownCause))
       // For a single server, `peerUnresolved` has judged these, in a log of any size.
       .filter((record) => cluster.servers.length > 1 || !isPeerLookup(record))
       .filter(
@@ -81,14 +58,13 @@ export async function exceptionProblems(
           ),
       );
     const causes = failed.filter((record) => record.exception.failure?.category && !isExplained(record));
-    // With several logs, the rules have compared both ends, and found the symptoms harmless.
+    // With several whole logs, the rules have compared both ends, and found the symptoms harmless.
     const near = excerpts.filter(
       (other) => !endsLongBefore(other, excerpt, cluster) && !endsLongBefore(excerpt, other, cluster),
     );
     const isAlone =
-      only(near) === excerpt &&
-      losses.length + causes.length === 0 &&
-      failed.every(({ at }) => findingsAbout(at, reported, cluster).length === 0);
+      (only(near) === excerpt || (server && cluster.coverage.isSparse)) &&
+      losses.length + causes.length === 0;
     const symptoms = failed.filter(
       ({ exception }) => !exception.failure?.severity || (client && exception.failure.check),
     );
