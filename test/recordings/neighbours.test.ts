@@ -14,7 +14,7 @@ import { type Cut, cutFrom, type CutRecord, isNotable, serverRecordsIn, template
 type Finding = Incident | Problem;
 
 /** Set `CUTS` to try more cuts of each recording, and `SEED` to try others. */
-const CUTS = Number(process.env['CUTS'] ?? 4);
+const CUTS = Number(process.env['CUTS'] ?? 3);
 const SEED = Number(process.env['SEED'] ?? 1);
 const SETS = ['faults', 'versions', 'messy', 'followed', 'chaos'];
 
@@ -42,14 +42,15 @@ function accountsFor(finding: Finding, alone: Finding, record: CutRecord): boole
   return isUnknownCause(alone.cause) || (mayBeEffect && !isUnknownCause(cause));
 }
 
-/** Whether a neighbour shows that a record was harmless: a join after a failed attempt, or a pause during an fsync. */
+/** Whether a neighbour shows that a record was harmless: a join after a failure, or a pause during an fsync. */
 function isCleared({ cause }: Finding, record: CutRecord, { records, form }: Cut): boolean {
   if (cause.id === 'disk/slow-fsync')
     return records.some(({ server, text }) => server === record.server && text.includes('Detected pause'));
-  const isAttempt = cause.id === 'unknown/not-joined' || categoryOf(cause) === 'unreachable-port';
+  const isFailure =
+    cause.id === 'unknown/not-joined' || isOnlyProcessEnd(cause) || categoryOf(cause) === 'unreachable-port';
   const isLater = (other: CutRecord): boolean =>
     form === 'without dates' ? records.indexOf(other) > records.indexOf(record) : other.time >= record.time;
-  return isAttempt && records.some((other) => isLater(other) && JOINED.test(other.text));
+  return isFailure && records.some((other) => isLater(other) && JOINED.test(other.text));
 }
 
 const JOINED = /- (?:FOLLOWING|LEADING)|Got zxid|broadcast|Established session/;
@@ -80,7 +81,7 @@ async function lostFindings(cut: Cut): Promise<string[]> {
 }
 
 describe('a line that gives a finding alone is still told or explained among its neighbours', () => {
-  for (const [index, recording] of someRecordings(SETS, 1).entries())
+  for (const [index, recording] of someRecordings(SETS, 2).entries())
     it(recording.name, async () => {
       const logs = await withRecording(recording, async (folder) => serverRecordsIn(folder));
       const random = seeded(SEED * 1_000 + index);

@@ -55,7 +55,8 @@ export interface GroupedIncident extends Interval {
 
 /** Turns groups of outages into incidents, in time order. */
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): GroupedIncident[] {
-  const reportable = groups.filter(isReportable);
+  // An excerpt may end before it shows what became of the leader.
+  const reportable = cluster.coverage.isSparse ? groups : groups.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);
   // For speed, keep only the outages that may still be open when another group begins. Of thousands, few are.
   const outages = reportable

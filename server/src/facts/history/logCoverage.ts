@@ -23,7 +23,7 @@ export interface LogCoverage {
   readonly fragments: readonly DatedLog[];
   /** False if no log shows a server starting, so that the logs may be windows cut from longer ones. */
   readonly showsStart: boolean;
-  /** True if all logs are excerpts: short with gaps, or a few lines of one process about one event. */
+  /** True if all logs are excerpts: short with gaps, or a few lines in one file about one event. */
   readonly isSparse: boolean;
 }
 
@@ -77,7 +77,7 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
   const isOneEvent = ({ facts: { first, last } }: (typeof serverLogs)[number]): boolean =>
     (last ?? 0) - (first ?? 0) < MAX_EVENT_MS;
   const isFewLines =
-    isShort && all.length === 1 && !showsStart && (logs.length === 0 || serverLogs.some(isOneEvent));
+    isShort && sizes.size === 1 && !showsStart && (logs.length === 0 || serverLogs.some(isOneEvent));
   const isSparse = isFewLines || (all.length > 0 && all.every(hasGaps));
   const fragments = showsRoles && !isSparse ? [] : others.filter((other) => !cutOff.includes(other));
   return {

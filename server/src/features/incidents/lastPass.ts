@@ -119,9 +119,14 @@ const linesOf = (records: readonly LooseRecord[], writer: LooseRecord['writer'])
 
 /** Splits the lines of several servers by their myid. Without dates, they were read as the log of one. */
 function linesOfEachServer(records: readonly LooseRecord[]): TextLine[][] {
-  const byMyid = listsBy(records, ({ myid }) => myid);
-  byMyid.delete(undefined);
-  return byMyid.size > 1 ? [...byMyid.values()].map((own) => linesOf(own, 'server')) : [];
+  const byMyid = new Map<string, TextLine[]>();
+  let myid: string | undefined;
+  for (const record of records.filter(({ writer }) => writer !== 'client')) {
+    // The exception below a message has no myid.
+    myid = record.myid ?? myid;
+    if (myid !== undefined) byMyid.set(myid, [...(byMyid.get(myid) ?? []), ...record.lines]);
+  }
+  return byMyid.size > 1 ? [...byMyid.values()] : [];
 }
 
 /** Returns what scripts printed, if it names ZooKeeper or `isRelevant` anyway. */
