@@ -3,6 +3,7 @@ import { type Cluster, isPartlyLogged, isVoter, type Server } from '../facts/clu
 import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
 import { withStalledWrites, type WritePhase } from '../facts/history/stalledWrites.ts';
+import { peerReportOf } from '../facts/outages/outages.ts';
 import { quorumsOf } from '../facts/quorum.ts';
 import { writersIn } from '../facts/storage/writes.ts';
 import { countBelow } from '../log/bisect.ts';
@@ -50,6 +51,8 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     const isQuorumUnknown =
       phases.length === 0 ||
       primary.stated !== undefined ||
+      // An excerpt may end before the leader has noticed that it lacks followers.
+      (cluster.coverage.isSparse && !primary.isOwnFault && peerReportOf(primary) !== undefined) ||
       // Every change of leader stops writes. If none stopped here, they did before this leader noticed.
       (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? STATE_TOLERANCE_MS : 0) ||
