@@ -83,7 +83,7 @@ async function lostFindings(cut: Cut): Promise<string[]> {
 describe('a line that gives a finding alone is still told or explained among its neighbours', () => {
   for (const [index, recording] of someRecordings(SETS, 2).entries())
     it(recording.name, async () => {
-      const logs = await withRecording(recording, async (folder) => serverRecordsIn(folder));
+      const logs = await withRecording(recording, (folder) => Promise.resolve(serverRecordsIn(folder)));
       const random = seeded(SEED * 1_000 + index);
       const lost: string[] = [];
       for (let count = 0; count < CUTS; count++) {
