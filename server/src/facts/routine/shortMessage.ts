@@ -23,10 +23,11 @@ export function shortMessage(message: string): string {
 }
 
 /** Removes only the host and the headers. Stored filters have templates of this text, so it must not change. */
-export function bareMessage(message: string): string {
+export function bareMessage(message: string, keepsLogger = false): string {
   const { program, text } = splitSyslogMessage(message);
   const { user, command } = commandIn(program, text);
-  const short = command ?? withoutHeader(text.replace(OWN_HEADER, '')).replace(BRACKETED_NUMBER, '');
+  const own = text.replace(OWN_HEADER, '');
+  const short = command ?? (keepsLogger ? own : withoutHeader(own)).replace(BRACKETED_NUMBER, '');
   if (program === '') return short || text;
   return user === undefined ? `${program}: ${short}` : `${program} ${user}: ${short}`;
 }

@@ -44,10 +44,10 @@ const coarseTemplate = (line: string): string => maskedWords(line.slice(0, MAX_L
  * Returns what records have in common if they differ only in numbers, ids, addresses and payloads, or in who wrote
  * them. A command or a package keeps its numbers.
  */
-export function messageTemplate(record: Message): string {
+export function messageTemplate(record: Message, keepsLogger = false): string {
   const line = messageLine(record).slice(0, MAX_COMMAND_LENGTH);
   if (record.kind !== undefined) return coarseTemplate(withoutPayloads(line));
-  const text = bareMessage(line);
+  const text = bareMessage(line, keepsLogger);
   // The names of transient units have ids.
   if (!text.startsWith('systemd: ') && isDistinctAction(line)) return maskNamedSecrets(text);
   return withoutValues(text);
@@ -81,15 +81,16 @@ export function templateTest(templates: readonly string[]): (record: Message) =>
   if (templates.length === 0) return () => false;
   const texts = new Set(templates);
   const families = indexFamilies(texts);
-  return (record) => {
-    const template = messageTemplate(record);
-    return (
-      texts.has(template) ||
-      texts.has(coarseTemplate(messageLine(record))) ||
-      ansibleTemplates(record.message.slice(0, MAX_COMMAND_LENGTH)).some((text) => texts.has(text)) ||
-      (families.size > 0 && !!families.familyOf(shapeOf(template)) && !isDistinctAction(record.message))
-    );
-  };
+  const isListed = (template: string, { message }: Message): boolean =>
+    texts.has(template) ||
+    (families.size > 0 && !!families.familyOf(shapeOf(template)) && !isDistinctAction(message));
+  // A stored template has the thread and the logger if its release did not know their layout.
+  const hasLoggers = templates.some((template) => /[[(].*[\])] /.test(template));
+  return (record) =>
+    isListed(messageTemplate(record), record) ||
+    (hasLoggers && isListed(messageTemplate(record, true), record)) ||
+    texts.has(coarseTemplate(messageLine(record))) ||
+    ansibleTemplates(record.message.slice(0, MAX_COMMAND_LENGTH)).some((text) => texts.has(text));
 }
 
 /** Counts records by template, and finds the templates that differ only in a word with many values. */

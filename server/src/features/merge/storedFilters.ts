@@ -1,4 +1,4 @@
-// Filters that an earlier release stored describe the lines of a syslog as that release read them.
+// Filters that an earlier release stored describe logs and their lines as that release read them.
 import { templateTest } from '../../facts/routine/template.ts';
 import { fileOf, isRemainder } from '../../files/partAt.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
@@ -9,8 +9,15 @@ export function storedTemplateTest(templates: readonly string[]): (item: RecordL
   if (templates.length === 0) return () => false;
   const matches = templateTest(templates);
   return (item) => {
+    const { record, lines } = item;
     const message = formerMessage(item);
-    return matches(item.record) || (message !== undefined && matches({ ...item.record, message }));
+    // The exception in a line of JSON used to be no part of its template.
+    const hasOwnException = lines.length === 1 && record.fields['exception'] !== undefined;
+    return (
+      matches(record) ||
+      (message !== undefined && matches({ ...record, message })) ||
+      (hasOwnException && matches({ ...record, fields: {} }))
+    );
   };
 }
 
@@ -30,7 +37,8 @@ export function namesLog(uris: readonly string[], uri: string, lines: readonly s
   if (uris.length === 0) return false;
   const parts = isRemainder(uri) ? readSyslogEntry(lines) : undefined;
   const former = parts ? `${fileOf(uri)}#${encodeURIComponent(`${parts.host} ${parts.tag}`)}` : uri;
-  return [uri, fileOf(uri), former].some((name) => uris.includes(name));
+  // The programs of one host in an export used to be one log.
+  return [uri, fileOf(uri), former, uri.replace(/(#.*?)%2F.*/, '$1')].some((name) => uris.includes(name));
 }
 
 /** Whether some URIs may name any record of a log. */
