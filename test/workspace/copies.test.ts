@@ -213,3 +213,29 @@ describe('finding copies', () => {
     assert.ok(long < 3 * short, `${short} and ${long} steps`);
   });
 });
+
+describe('equal lines with whole seconds', () => {
+  const packages = lines((at) => `${time(at).slice(0, 19)} upgrade lib${at}:amd64 1.0-1 1.0-2\n`, 0, 20);
+
+  for (const hosts of [
+    ['kafka1', 'kafka2'],
+    ['10.0.1.5', '10.0.1.6'],
+    ['alder', 'birch'],
+  ])
+    it(`stay with each host: ${hosts.join(', ')}`, async () =>
+      assert.deepEqual(
+        await addedBy(Object.fromEntries(hosts.map((host) => [`${host}/dpkg.log`, packages]))),
+        {},
+      ));
+
+  it('are a copy in a second download from one host', async () =>
+    assert.deepEqual(
+      Object.values(await addedBy({ 'first/alder/dpkg.log': packages, 'second/alder/dpkg.log': packages })),
+      [''],
+    ));
+
+  it('are a copy if they have a process id', async () => {
+    const log = packages.replaceAll('upgrade', 'tool[4711]: upgrade');
+    assert.deepEqual(Object.values(await addedBy({ 'alder/tool.log': log, 'birch/tool.log': log })), ['']);
+  });
+});

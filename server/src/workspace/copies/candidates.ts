@@ -1,8 +1,9 @@
 import { basename, dirname, sep } from 'node:path';
+import { folderOwnerOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { isNumbered } from '../../grouping/hostFolders.ts';
-import { CERTAIN_HOST, hostWords } from '../../grouping/hostWords.ts';
+import { CERTAIN_HOST, hostWords, withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cachedByText } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { DAY_MS } from '../../protocol/units.ts';
@@ -94,7 +95,30 @@ const areApart = (a: Candidate, b: Candidate): boolean =>
   // A myid may change, and saved output may have several.
   (differ(a.myid, b.myid) && Math.min(a.bytes.to, b.bytes.to) > 256 << 10) ||
   (fileOf(a.log.uri) === fileOf(b.log.uri) && !a.log.hasBlankedLines) ||
-  !(mayRepeat(a, b) || mayRepeat(b, a));
+  !(mayRepeat(a, b) || mayRepeat(b, a)) ||
+  (isAnonymous(a) && isAnonymous(b) && mayBePeers(a, b) && !haveOneName(a, b));
+
+/** A process id or a session id. */
+const PROCESS = /\[\d{2,10}\]|\bpid[=: ]{1,2}\d|0x[\da-f]{12}/i;
+
+/** Whether many hosts may log the same lines, as after one run of a playbook. Their times have whole seconds. */
+const isAnonymous = ({ log, myid, isSyslog, probes }: Sample): boolean =>
+  log.dialect.resolution >= 1000 && !myid && !isSyslog && !probes.some(({ key }) => PROCESS.test(key));
+
+/** Whether two files have the same name in folders of the same name, as in two downloads from one host. */
+const haveOneName = ({ log: { path: a = '' } }: Sample, { log: { path: b = '' } }: Sample): boolean =>
+  basename(a) === basename(b) && withoutCopyMark(folderOwnerOf(a)) === withoutCopyMark(folderOwnerOf(b));
+
+/** Whether two paths are like those of two servers or clients: they differ in their folder, or in a number. */
+export function mayBePeers(a: Candidate, b: Candidate): boolean {
+  const [first, second] = [a, b].map(({ log }) => withoutCopyMark(log.path ?? log.uri));
+  const pattern = (path = ''): string => basename(path).replace(/\d+|-[a-z]\b/g, '');
+  return (
+    first !== second &&
+    pattern(first) === pattern(second) &&
+    (a.place === '' || a.place !== b.place || dirname(first ?? '') === dirname(second ?? ''))
+  );
+}
 
 /** Whether a log may give way to another. A few saved lines may be too few to recognise their format. */
 export const mayRepeat = ({ log, isSyslog }: Sample, { log: other }: Sample): boolean =>

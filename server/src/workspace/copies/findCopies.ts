@@ -7,7 +7,7 @@ import { Yielder } from '../../reading/yielder.ts';
 import { withinDecompressionLimit } from '../nodes/ensemble.ts';
 import type { Settings } from '../settings.ts';
 import type { ContextOf } from '../snapshotContext.ts';
-import { type Candidate, findCandidates, mayRepeat, reachOf } from './candidates.ts';
+import { type Candidate, findCandidates, mayBePeers, mayRepeat, reachOf } from './candidates.ts';
 import { compareLogs, type Comparison, isSmall, linesOf, MANY_LINES, propertiesOf } from './compareLogs.ts';
 import { type Copies, type Copy, without } from './distinctLogs.ts';
 import { LogLines } from './logLines.ts';
@@ -210,17 +210,6 @@ async function compare(log: Candidate, other: Candidate, isWhole = false): Promi
     ).catch(() => ({ repeated: [], sharedLines: 0, hasMyid: false, isContained: false }));
   const quick = await run(MAX_MISSING);
   return isWhole && !quick.isContained && !isSmall(log) ? run() : quick;
-}
-
-/** Whether two paths are like those of two servers or clients: they differ in their folder, or in a number. */
-function mayBePeers(a: Candidate, b: Candidate): boolean {
-  const [first, second] = [a, b].map(({ log }) => withoutCopyMark(log.path ?? log.uri));
-  const pattern = (path = ''): string => basename(path).replace(/\d+|-[a-z]\b/g, '');
-  return (
-    first !== second &&
-    pattern(first) === pattern(second) &&
-    (a.place === '' || a.place !== b.place || dirname(first ?? '') === dirname(second ?? ''))
-  );
 }
 
 /** Whether the shared lines are too many for chance. Servers log many events in the same millisecond. */
