@@ -184,9 +184,21 @@ describe('the command line, given a JSON export', () => {
     const { err } = await runCli(['incidents', '.'], { cwd: path });
     assert.match(
       err,
-      /export\.json: not read: exports larger than 256 MiB are not supported\. Export one record per line/,
+      /export\.json: not read: exports larger than 256 MiB are not supported\. Export a shorter period/,
     );
   });
+});
+
+it('names the limit for a CSV export above it, instead of reading it newest first', async () => {
+  const rows = [5, 4, 3, 2, 1].map(
+    (second) => `zk-1,"2026-03-02 10:00:0${second},000 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING"\n`,
+  );
+  const { path } = new LogFolder({
+    'export.csv': `pod,message\n${rows.flatMap((row, at) => (at < 4 ? row : row.repeat(2_000))).join('')}`,
+  });
+  truncateSync(join(path, 'export.csv'), 257 * 2 ** 20);
+  const { err } = await runCli(['incidents', '.'], { cwd: path });
+  assert.match(err, /export\.csv: not read: exports larger than 256 MiB/);
 });
 
 describe('a log with its newest line first', () => {

@@ -25,7 +25,7 @@ const MIN_KNOWN_MESSAGES = 3;
 /** In other layouts, the thread and the logger are within this many characters. */
 const MAX_HEADER_LENGTH = 200;
 
-const isServerLine = (line: string): boolean =>
+export const isServerLine = (line: string): boolean =>
   KAFKA_HEADER.test(line) && line.includes(' (')
     ? SERVER_LOGGER.test(line)
     : line

@@ -1,13 +1,15 @@
+import { posix } from 'node:path';
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
-import { listsBy } from '../log/listsBy.ts';
+import { listsBy, only } from '../log/listsBy.ts';
 import { isHostProgram, readSyslogLine } from '../log/syslogHeader.ts';
 import { gcTextStart } from './gc/logCollector.ts';
 import { formats } from './index.ts';
-import { sourceFilter } from './layouts/collector.ts';
+import { sourceFilter, splitSource } from './layouts/collector.ts';
 import { dateStart, FRAME, LEVEL } from './layouts/loggerTextStart.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
+import { hidesServer } from './unparsedLines.ts';
 
 /**
  * Finds the logs that share one file. Empty if the file holds a single log.
@@ -18,10 +20,9 @@ import { genericLog } from './timed/index.ts';
 export function partsIn(head: FileHead, detected: Recognised, candidates = formats): readonly LogPart[] {
   const parts = detected.parts ?? mainProgramIn(head, detected);
   if (parts)
-    return [
-      ...parts.flatMap((part) => partsOfSource(head, part, candidates)),
-      ...otherSources(head, { ...detected, parts }, candidates),
-    ];
+    return withPlaces([...parts, ...otherSources(head, { ...detected, parts }, candidates)]).flatMap(
+      (part, at) => (at < parts.length ? partsOfSource(head, part, candidates) : part),
+    );
   if (detected.format.isGeneric) return [];
   const finder = detected.dialect.headerFinder();
   // Lines with a level belong to the detected log. Testing for a level is quicker than finding a record's
@@ -87,8 +88,26 @@ function mainProgramIn({ name, lines }: FileHead, detected: Recognised): LogPart
   return lines.every(isOwn) ? undefined : [createPart(format.id, detected, isOwn)];
 }
 
-/** With more sources than this, they are read as one log. */
-const MAX_OTHER_SOURCES = 8;
+/** Names the sources that are a program on a host. A host's only log, or its only server log, has its name. */
+function withPlaces(parts: readonly LogPart[]): LogPart[] {
+  const byHost = listsBy(parts, ({ name }) => splitSource(name).host);
+  return parts.map((part) => {
+    const { host, program } = splitSource(part.name);
+    if (program === '') return part;
+    const ofHost = byHost.get(host) ?? [];
+    const main = only(ofHost) ?? only(ofHost.filter(({ recognition }) => recognition.dialect.catalogue));
+    if (part === main) return { ...part, name: host || program };
+    const name = posix.join(host, program);
+    return {
+      ...part,
+      name,
+      path: /\.(?:log|out)\b/.test(program) ? name : `${name}/${posix.basename(program)}.log`,
+    };
+  });
+}
+
+/** With more sources than this, they are read as one log. Each is read in a pass of its own. */
+const MAX_OTHER_SOURCES = { syslog: 8, other: 64 };
 
 /**
  * Finds the logs of sources in other formats, such as a broker or an application next to the servers. The last log
@@ -108,11 +127,12 @@ function otherSources(
   const sources = [...listsBy(unclaimed, sourceOf)].filter(
     ([source, own]) => source !== '' && (!isSyslog || own.some(hasOwnHeader)),
   );
-  const programs = (sources.length > MAX_OTHER_SOURCES ? [] : sources).flatMap(([source, own]): LogPart[] => {
-    const detected = recognise(own);
-    return detected
-      ? [{ ...createPart(source, detected, sourceFilter(sourceOf, source)), isFromOwnServer: true }]
-      : [];
+  const areTooMany = sources.length > MAX_OTHER_SOURCES[isSyslog ? 'syslog' : 'other'];
+  const programs = (areTooMany ? [] : sources).flatMap(([source, own]): LogPart[] => {
+    const found = recognise(own);
+    if (!found) return [];
+    const detected = found.format.isGeneric && hidesServer(own) ? { ...found, hidesServer: true } : found;
+    return [{ ...createPart(source, detected, sourceFilter(sourceOf, source)), isFromOwnServer: true }];
   });
   const rest = unclaimed.filter(isInNone(programs));
   // A single line is no log by itself, but has its date where the other lines do.

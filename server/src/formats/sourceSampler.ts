@@ -44,7 +44,7 @@ export class SourceSampler {
   readonly #marks: readonly string[];
   readonly #sources = new Map<string, Record<SampleKind, number> & { readonly lines: string[] }>();
 
-  constructor(format: LogFormat, sourceOf: (line: string) => string) {
+  constructor(format: LogFormat | undefined, sourceOf: (line: string) => string) {
     this.#sourceOf = sourceOf;
     this.#marks = identifyingTexts(format);
   }
@@ -58,15 +58,12 @@ export class SourceSampler {
       if (!this.#sources.has(source) && this.#sources.size < MAX_SOURCES)
         this.#sources.set(source, { marked: 0, withLevel: 0, other: 0, lines: [] });
       const sample = this.#sources.get(source);
-      const kind = this.#kindOf(line);
-      if (sample && sample[kind]++ < MAX_LINES[kind]) sample.lines.push(line);
+      if (!sample) continue;
+      const isMarked = sample.marked < MAX_LINES.marked && this.#marks.some((mark) => line.includes(mark));
+      const kind = isMarked ? 'marked' : LEVEL.test(line) ? 'withLevel' : 'other';
+      if (sample[kind]++ < MAX_LINES[kind]) sample.lines.push(line);
     }
     return sourceNames;
-  }
-
-  #kindOf(line: string): SampleKind {
-    if (LEVEL.test(line)) return 'withLevel';
-    return this.#marks.some((mark) => line.includes(mark)) ? 'marked' : 'other';
   }
 
   /** The lines of all sources interleaved, so that the first lines show every prefix. */

@@ -1,7 +1,10 @@
 import { dirname, join } from 'node:path';
 import {
   CONFIGURATION_FILES,
+  detectGenericLog,
+  exportedSourceOf,
   hasKafkaLayout,
+  isExportedLog,
   HEAD_BYTES,
   headOf,
   isMostlyScriptOutput,
@@ -57,12 +60,25 @@ export async function recogniseFile(
   const isWhole = bytes.length === source.size;
   const first = await withConfiguration(await recogniseQueued(headOf(name, bytes, isWhole)), path);
   const recognition = recognitionOf(first);
+  if (name !== '' && source.size <= MAX_DECOMPRESSED_BYTES && isExportedLog(first.head))
+    return (source.unpack ?? ((use) => use(source)))((whole) => recogniseExported(first, whole));
   if (isWhole || (recognition ? !recognition.format.marks : bytes.includes(0))) return first;
   const isOneProgram = !recognition && (hasKafkaLayout(first.head) || hasSingleLogger(first.head));
   const search = isOneProgram ? searchForServer : searchAfterHead;
   if (!source.unpack) return search(first, source);
   const maxBytes = recognition?.sourceOf ? MAX_DECOMPRESSED_BYTES : recognition ? 0 : SMALL_BYTES;
   return source.size <= maxBytes ? source.unpack((whole) => search(first, whole)) : first;
+}
+
+/** Recognises every source of a converted export. Among brokers, the servers may have too few lines for samples. */
+async function recogniseExported(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
+  const lines = await linesOfSources(source, new SourceSampler(undefined, exportedSourceOf), Infinity);
+  const all = recogniseHead({ ...first.head, lines });
+  const recognised = [all, first].find(recognitionOf);
+  const generic =
+    !recognised && new Set(lines.map(exportedSourceOf)).add('').size > 2 && detectGenericLog(all.head);
+  if (!generic) return recognised ?? first;
+  return { head: all.head, verdict: { found: { ...generic, parts: [], sourceOf: exportedSourceOf } } };
 }
 
 /** Searches the rest of another program's log for the lines of a server. */
@@ -177,7 +193,11 @@ async function findMarkedLines(source: ByteSource, marks: readonly string[]): Pr
  * Samples every source in a file. Between windows of a large one that show different sources, it looks for
  * more by bisection.
  */
-async function linesOfSources(source: ByteSource, sample: SourceSampler): Promise<string[]> {
+async function linesOfSources(
+  source: ByteSource,
+  sample: SourceSampler,
+  maxWholeBytes = SMALL_BYTES,
+): Promise<string[]> {
   const yielder = new Yielder();
   const sampleAt = async (from: number, count = WINDOW_BYTES): Promise<LineSample> => {
     await yielder.yieldIfDue();
@@ -185,7 +205,7 @@ async function linesOfSources(source: ByteSource, sample: SourceSampler): Promis
     return { from, sources: [...named].sort().join('\n') };
   };
   let before = await sampleAt(0, HEAD_BYTES);
-  if (source.size <= SMALL_BYTES) {
+  if (source.size <= maxWholeBytes) {
     for (let from = HEAD_BYTES; from < source.size; from += HEAD_BYTES) await sampleAt(from, HEAD_BYTES);
     return sample.lines;
   }

@@ -1,8 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { LogFile } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
+import { alreadyRead } from '../files/passResults.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
 import { MAX_LINE_BYTES } from '../reading/text/lines.ts';
+import { shortList } from './skippedFiles.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
@@ -21,7 +23,42 @@ export function partlyReadNotes({
     if (problem !== undefined)
       notes.add(t('{0}.', t('{0}: only partly read: {1}', nameOf(fileOf(log.uri)), problem)));
   }
-  return [...notes];
+  return [...misreadNotes([...logs, ...otherLogs], nameOf), ...notes];
+}
+
+/** Names the logs with many lines that were taken for the rest of another record. */
+function misreadNotes(logs: readonly LogFile[], nameOf: Snapshot['nameOf']): string[] {
+  const noteOn = (isMeant: (log: LogFile) => boolean, write: (names: string) => string): string[] => {
+    const names = new Set(logs.filter(isMeant).map(({ uri }) => nameOf(fileOf(uri))));
+    return names.size > 0 ? [write(shortList([...names]))] : [];
+  };
+  const unparsedIn = (log: LogFile): string | undefined => alreadyRead(log, 'serverFacts')?.unparsed;
+  return [
+    ...noteOn(
+      ({ looksWrapped }) => looksWrapped === true,
+      (names) =>
+        t(
+          "The lines of {0} look wrapped by a terminal, so messages are cut off and the servers' states are not read from them. Copy the original files.",
+          names,
+        ),
+    ),
+    ...noteOn(
+      (log) => unparsedIn(log) === 'server',
+      (names) =>
+        t(
+          "Many lines of {0} have a second layout and were not read, so the servers' states are not read from them. Put each layout in its own file.",
+          names,
+        ),
+    ),
+    ...noteOn(
+      (log) => unparsedIn(log) === 'other' || log.recognition.hidesServer === true,
+      (names) =>
+        t(
+          'In {0}, the lines of a server and another program are mixed, and many were not read. Put each program in its own file, or export them with a field for the file or service.',
+          names,
+        ),
+    ),
+  ];
 }
 
 /** Looks for a block that is too long to read in full. Blocks end only where a record begins. */

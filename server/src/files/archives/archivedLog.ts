@@ -147,6 +147,7 @@ export async function openArchivedLog(
       }),
     },
     ...(isOwn && { isOwn }),
+    ...(original.looksWrapped && { looksWrapped: true }),
     ...(convertedUri !== undefined && { convertedUri }),
   });
   if (!isLog(log) && bytes.length === 0) {

@@ -3,6 +3,7 @@ import {
   beginsAsJson,
   csvTableIn,
   lastIsOlderThanFirst,
+  hasHostsFirst,
   HEAD_BYTES,
   isJsonExport,
   isJsonWithLogLines,
@@ -70,6 +71,8 @@ interface ExportCandidate {
 interface Export {
   readonly reason: string;
   readonly convertedUri?: string;
+  /** Set if it is too large to convert, and cannot be read line by line either. */
+  readonly isRefused?: boolean;
 }
 
 /** Recognises a JSON export. `first` holds some of its first bytes. Rejects with an I/O error. */
@@ -84,7 +87,11 @@ export async function jsonExportIn(file: ExportCandidate, first: Uint8Array): Pr
 
 /** Recognises a CSV export. `head` holds its first {@link HEAD_BYTES}. Rejects with an I/O error. */
 export async function csvExportIn(file: ExportCandidate, head: Uint8Array): Promise<Export | undefined> {
-  if (!CSV.matches(fileHeadOf(head))) return undefined;
+  const lines = fileHeadOf(head);
+  const table = csvTableIn(lines);
+  if (!table) return undefined;
+  if (file.source.size > MAX_BYTES && (isNewestFirst(lines) || !hasHostsFirst(table)))
+    return { reason: tooLargeText(), isRefused: true };
   return exportIn(file, CSV, (log) =>
     t('this is a CSV export, and its messages are read as the log {0}', log),
   );
@@ -138,7 +145,7 @@ export async function wholeExport(source: ByteSource): Promise<Buffer> {
 
 const tooLargeText = (): string =>
   t(
-    'exports larger than {0} are not supported. Export one record per line, oldest first',
+    'exports larger than {0} are not supported. Export a shorter period, or one host at a time',
     mebibytes(MAX_BYTES),
   );
 

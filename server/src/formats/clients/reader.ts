@@ -6,6 +6,9 @@ import { isStoreFailure } from '../../zookeeper/exceptions/securityFailures.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
 import { programsIn } from '../../zookeeper/programs/index.ts';
 import type { ClientLine, ClientReader, ParsedClientLine } from '../../log/clientEvent.ts';
+import { textsOfFields } from '../layouts/json.ts';
+import { type JsonValue, jsonValuesIn } from '../layouts/jsonLine.ts';
+import { FRAME, jsonStart } from '../layouts/loggerTextStart.ts';
 import { CLIENT_MESSAGES, CODE_WORDINGS, NETWORK_EXCEPTIONS } from './messages.ts';
 import {
   hasProgramText,
@@ -35,8 +38,27 @@ export const clientReader: ClientReader = {
     ]),
   ],
   programsIn,
-  parseLine: readClientLine,
+  parseLine: (line, below) => {
+    const values = line.endsWith('}') ? jsonValuesIn(line.slice(jsonStart(line) ?? line.length)) : undefined;
+    return values ? readJsonRecord(values, below) : readClientLine(line, below);
+  },
 };
+
+/** Reads the decoded texts of a record in JSON, up to the first line that says more than a program's reaction. */
+function readJsonRecord(values: readonly JsonValue[], below: string): ParsedClientLine | undefined {
+  let reacted: ParsedClientLine | undefined;
+  for (const text of textsOfFields(values)) {
+    const lines = text.split(/\r?\n/);
+    for (const [at, line] of lines.entries()) {
+      if (FRAME.test(line)) continue;
+      const rest = lines.length > 1 ? lines.slice(at + 1).join('\n') : below;
+      const parsed = readClientLine(line, rest);
+      if (parsed?.kind === 'reaction') reacted ??= parsed;
+      else if (parsed) return reacted?.reaction ? { ...parsed, reaction: reacted.reaction } : parsed;
+    }
+  }
+  return reacted;
+}
 
 function readClientLine(line: string, below: string): ParsedClientLine | undefined {
   if (line.endsWith(REMOTE_REPORT)) return { kind: 'routine', text: REMOTE_REPORT, isRemote: true };
@@ -128,7 +150,7 @@ interface MessageMatch {
   readonly groups: Partial<Record<string, string>>;
 }
 
-/** Finds the leftmost message on a line. A later one is part of an exception that a JSON layout appended. */
+/** Finds the leftmost message on a line. A later one is part of an exception that it quotes. */
 function firstMessageIn(
   line: string,
   below: string,

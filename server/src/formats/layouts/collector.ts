@@ -16,6 +16,18 @@ export interface UnwrappedLine {
  */
 export type LogCollector = (line: string) => UnwrappedLine;
 
+/** Names a source by its host or pod, and its file, container or service: `mq-1//var/log/kafka/server.log`. */
+export const sourceOfProgram = (host: string, program: string): string =>
+  program === '' ? host : `${host}//${program}`;
+
+/** Undoes {@link sourceOfProgram}. */
+export function splitSource(source: string): { host: string; program: string } {
+  const at = source.indexOf('//');
+  return at < 0
+    ? { host: source, program: '' }
+    : { host: source.slice(0, at), program: source.slice(at + 2) };
+}
+
 /** Removes leading NULs and a byte order mark. */
 export const plainLine: LogCollector = (line) => {
   let skipped = 0;

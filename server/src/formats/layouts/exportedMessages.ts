@@ -1,7 +1,10 @@
-import { listsBy } from '../../log/listsBy.ts';
+import type { FileHead } from '../../log/format.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
+import { sourceOfProgram, splitSource } from './collector.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
 import { areLogLines, lineOfFields, findField } from './json.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
+import { LEVEL } from './loggerTextStart.ts';
 import { mixesServers, ServerAttribution } from './mixedServers.ts';
 import { byTime, type CollectedEvent, inWrittenOrder } from './splitTraces.ts';
 
@@ -36,7 +39,7 @@ export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage |
       : fields,
   );
   if (!unwrapped) return undefined;
-  const source = unwrapped.source || otherSourceIn(fields);
+  const source = withHost(unwrapped.source, () => otherSourceIn(fields));
   const nanos = nanosIn(timeField?.text ?? '');
   if (unwrapped.collectedAt === undefined) {
     const message = { text: unwrapped.text, source, timestamp: '', time: firstTimeIn(unwrapped.text), nanos };
@@ -50,13 +53,22 @@ export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage |
   const inner = unwrapped.text.startsWith('{')
     ? messageOfFields(jsonValuesIn(unwrapped.text) ?? [])
     : undefined;
-  if (inner?.timestamp && inner.bare === undefined) return { ...inner, source: inner.source || source };
+  if (inner?.timestamp && inner.bare === undefined)
+    return {
+      ...inner,
+      source: inner.source ? withHost(inner.source, () => splitSource(source).host) : source,
+    };
   return { text: unwrapped.text, source, timestamp, time, nanos };
 }
 
 /** Reads the digits after the milliseconds of a date or a Unix timestamp. */
 export const nanosIn = (timestamp: string): number =>
   Number(/(?:^\d{10}\.?|:\d\d[.,])\d{3}(\d{1,6})/.exec(timestamp)?.[1]?.padEnd(6, '0') ?? 0);
+
+function withHost(source: string, otherHost: () => string): string {
+  const { host, program } = splitSource(source);
+  return host === '' ? sourceOfProgram(otherHost(), program) : source;
+}
 
 function otherSourceIn(fields: readonly JsonValue[]): string {
   const names = fields.map(({ name }) => name.slice(name.lastIndexOf('.') + 1).toLowerCase());
@@ -65,8 +77,8 @@ function otherSourceIn(fields: readonly JsonValue[]): string {
   return texts.find((text) => text !== '' && !/^std(?:out|err)$|.[/\\]/.test(text)) ?? '';
 }
 
-/** The maximum length of the source name that precedes each line. */
-const MAX_SOURCE_LENGTH = 120;
+/** The maximum length of the host that precedes each line. */
+const MAX_HOST_LENGTH = 120;
 
 /** A line of the converted log. */
 interface ExportedLine {
@@ -82,8 +94,27 @@ export function exportedLines(messages: readonly ExportedMessage[]): {
   lines: Iterable<ExportedLine>;
   hasStrayTraces: boolean;
 } {
-  const { events, hasStrayTraces } = inWrittenOrder(oldestFirst(inOneFormPerSource(messages)));
+  const { events, hasStrayTraces } = inWrittenOrder(
+    oldestFirst(inOneFormPerSource(withShortSources(messages))),
+  );
   return { lines: linesOf(withServersAsSources(events)), hasStrayTraces };
+}
+
+/** Names a source by its host alone, if that has no other program. */
+function withShortSources(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
+  const sources = [...new Set(messages.map(({ source }) => source))];
+  const byHost = listsBy(sources, (source) => splitSource(source).host);
+  const names = new Map(
+    sources.map((source) => {
+      const { host, program } = splitSource(source);
+      const name = host.slice(-MAX_HOST_LENGTH).replace(/[\s|]/g, '_');
+      return [source, only(byHost.get(host)) === undefined ? sourceOfProgram(name, program) : name];
+    }),
+  );
+  return messages.map((message) => {
+    const source = names.get(message.source) ?? '';
+    return source === message.source ? message : { ...message, source };
+  });
 }
 
 /** Decides once for each source whether its messages are log lines, or only a part of each. */
@@ -104,17 +135,24 @@ function inOneFormPerSource(messages: readonly ExportedMessage[]): readonly Expo
 function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine> {
   const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
   for (const { text, source, timestamp, line = NaN } of ordered) {
-    const sourcePrefix =
-      source === undefined
-        ? UNKNOWN_SERVER
-        : hasSources
-          ? `${source.slice(-MAX_SOURCE_LENGTH).replace(/[\s|]/g, '_') || '_'} | `
-          : '';
+    const sourcePrefix = source === undefined ? UNKNOWN_SERVER : hasSources ? `${source || '_'} | ` : '';
     const time = timestamp && `${timestamp} `;
     for (const [index, textLine] of text.split(/\r\n?|\n/).entries())
       if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, line, index };
   }
 }
+
+/** The prefix that {@link linesOf} gives a line, if the export has several sources and their times. */
+const EXPORTED_PREFIX = /^([^\s|]{1,250}) \| \d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z? /;
+
+/** Reads the source from that prefix. Empty if the line has none. */
+export const exportedSourceOf = (line: string): string => EXPORTED_PREFIX.exec(line)?.[1] ?? '';
+
+/** Whether all lines have that prefix. A logger may write its level there. */
+export const isExportedLog = ({ lines }: FileHead): boolean =>
+  lines.length > 1 &&
+  lines.every((line) => line === '' || EXPORTED_PREFIX.test(line)) &&
+  !LEVEL.test(exportedSourceOf(lines[0] ?? ''));
 
 /** The source is undefined if it mixes several servers and the message does not identify one. */
 type SeparatedMessage = Omit<ExportedMessage, 'source'> & { readonly source: string | undefined };
@@ -130,12 +168,11 @@ function withServersAsSources(messages: readonly ExportedMessage[]): readonly Se
     if (!mixesServers(sourceMessages.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
     const servers = new ServerAttribution();
     for (const { text } of sourceMessages) servers.add(text);
+    const { host, program } = splitSource(source);
+    const prefix = host !== '' && sources.size > 1 ? `${host}-` : '';
     for (const [index, message] of sourceMessages.entries()) {
       const server = servers.names[index];
-      separated.set(message, {
-        ...message,
-        source: server && sources.size > 1 ? `${source}-${server}` : server,
-      });
+      separated.set(message, { ...message, source: server && sourceOfProgram(prefix + server, program) });
     }
   }
   return separated.size === 0 ? messages : messages.map((message) => separated.get(message) ?? message);

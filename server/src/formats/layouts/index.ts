@@ -6,7 +6,9 @@ import {
   sourceFilter,
   type UnwrappedLine,
   plainLine,
+  sourceOfProgram,
   sourceReader,
+  splitSource,
 } from './collector.ts';
 import { withCollectorDates } from './collectorDates.ts';
 import { layoutsIn } from './configuration.ts';
@@ -144,7 +146,9 @@ function usualOffset(headers: readonly UnwrappedLine[], layout: Layout): number 
 
 /** Reduces names to the words that differ: `zk-1` and `zk-2` for `pod/zk-1/server` and `pod/zk-2/server`. */
 export function distinctNames(sourceIds: readonly string[]): string[] {
-  const words = sourceIds.map((sourceId) => sourceId.split(/[\s/]+/).filter(Boolean));
+  const sources = sourceIds.map(splitSource);
+  const words = sources.map(({ host }) => host.split(/[\s/]+/).filter(Boolean));
   const differs = (index: number): boolean => new Set(words.map((parts) => parts[index])).size > 1;
-  return words.map((parts) => parts.filter((_, index) => differs(index)).join(' ') || parts.join(' '));
+  const hosts = words.map((parts) => parts.filter((_, index) => differs(index)).join(' ') || parts.join(' '));
+  return sources.map(({ program }, at) => sourceOfProgram(hosts[at] ?? '', program));
 }

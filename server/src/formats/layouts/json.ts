@@ -1,6 +1,7 @@
+import { cachedByText } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
-import type { LogCollector, UnwrappedLine } from './collector.ts';
+import { type LogCollector, sourceOfProgram, splitSource, type UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
 
@@ -9,14 +10,17 @@ import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
  * The end of a nested name, such as `level` in `log.level`, also matches.
  */
 const FIELD_NAMES = {
-  time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|timegenerated|_realtime_timestamp)$/i,
-  level: /^(?:(?:log)?_?level|_?levelname|severity|lvl)$/i,
-  className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?)$/i,
+  time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|timegenerated|time_?unix_?nano|_realtime_timestamp)$/i,
+  level: /^(?:(?:log)?_?level|_?levelname|severity(?:[._]?text)?|lvl)$/i,
+  className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?|(?:instrumentation_?)?scope[._]?name)$/i,
   thread: /^_?thread(?:[_.]?name)?$/i,
-  message: /^(?:(?:short_|@)?message|msg|log|text|line|body|textpayload|_raw)$/i,
+  message: /^(?:(?:short_|@)?message|msg|log|text|line|body(?:\.stringvalue)?|textpayload|_raw)$/i,
   nanos: /^nanoofsecond$/i,
-  pod: /^pod(?:[_.]?name)?$/i,
-  source: /^(?:_?host(?:[_.]?name)?|@?logstream(?:name)?)$/i,
+  pod: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?pod(?:[_.@]?name)?$/i,
+  container: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?container(?:[_.@]?name)?$/i,
+  file: /^(?:(?:log[_@])?file(?:[_.@]?(?:path|name))?|path|source)$/i,
+  service: /^(?:service(?:[_.@]?name)?|job|app(?:lication)?(?:_?name)?|sourcetype|@log|loggroup(?:name)?)$/i,
+  source: /^(?:_?host(?:[_.@]?name)?|@?logstream(?:name)?)$/i,
   instance: /(?:^|\/)(?:resource_name|instance_id)$/i,
   trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
 } as const;
@@ -24,7 +28,10 @@ const FIELD_NAMES = {
 /** Whether a field with this name usually holds the log message. */
 export const isMessageName = (name: string): boolean => FIELD_NAMES.message.test(name);
 
-const MESSAGE_KEY = new RegExp(`(?:^|[". ])${FIELD_NAMES.message.source.slice(1, -1)}["=]`, 'i');
+/** Returns the names of a field as the source of a regular expression, which must ignore case. */
+export const namesOf = (field: JsonFieldName): string => FIELD_NAMES[field].source.slice(1, -1);
+
+const MESSAGE_KEY = new RegExp(`(?:^|[". ])${namesOf('message')}["=]`, 'i');
 
 /** Whether a line may have such a field. This is much quicker than parsing it. */
 export const hasMessageName = (line: string): boolean => MESSAGE_KEY.test(line);
@@ -36,18 +43,49 @@ export type JsonFieldName = keyof typeof FIELD_NAMES;
 
 /** Finds the value for one of the names above. A whole name wins over the end of a nested one. */
 export function findField(values: readonly JsonValue[], name: JsonFieldName): JsonValue | undefined {
-  const pattern = FIELD_NAMES[name];
-  const hasMatchingEnd = (path: string): boolean => {
-    const last = path.lastIndexOf('.');
-    if (last < 0) return false;
-    return (
-      pattern.test(path.slice(last + 1)) || pattern.test(path.slice(path.lastIndexOf('.', last - 1) + 1))
-    );
-  };
-  return (
-    values.find((value) => pattern.test(value.name)) ?? values.find((value) => hasMatchingEnd(value.name))
-  );
+  let nested: JsonValue | undefined;
+  for (const value of values) {
+    const match = matchesOf(value.name).get(name);
+    if (match === 'whole') return value;
+    if (match) nested ??= value;
+  }
+  return nested;
 }
+
+/** Finds the fields that a name stands for. All records of a file have the same few names. */
+const matchesOf = cachedByText((path): ReadonlyMap<string, 'whole' | 'end'> => {
+  const last = path.lastIndexOf('.');
+  const ends = last < 0 ? [] : [path.slice(last + 1), path.slice(path.lastIndexOf('.', last - 1) + 1)];
+  const matches = new Map<string, 'whole' | 'end'>();
+  for (const [field, pattern] of Object.entries(FIELD_NAMES))
+    if (pattern.test(path)) matches.set(field, 'whole');
+    else if (ends.some((end) => pattern.test(end))) matches.set(field, 'end');
+  return matches;
+});
+
+/** Tells the path of a log from other values of such a field: a host, a Java file, or the path of a request. */
+const LOG_PATH = /\.(?:log|out)\b|\/var\/log\//;
+
+/** Reads which program of its host wrote a record. A pod's files are those of its containers. */
+function programIn(values: readonly JsonValue[]): string {
+  const files = values.filter(({ text, name }) => matchesOf(name).has('file') && LOG_PATH.test(text));
+  const file = files.find(({ text }) => /[/\\]/.test(text)) ?? files[0];
+  const field =
+    findField(values, 'container') ??
+    (findField(values, 'pod') ? undefined : (file ?? findField(values, 'service')));
+  return asRelativePath(field?.text.slice(-MAX_PROGRAM_LENGTH) ?? '');
+}
+
+const MAX_PROGRAM_LENGTH = 120;
+
+/** Removes a drive, an AWS account, a rotation suffix, and all that cannot be in the prefix of a line. */
+const asRelativePath = cachedByText((text) =>
+  text
+    .replace(/^(?:\d{12}|[a-z]):|(?<=\.(?:log|out))[._-]\d[\w.-]*$/gi, '')
+    .split(/[^\w.@+=~-]+/)
+    .filter((name) => /\w/.test(name))
+    .join('/'),
+);
 
 /**
  * Learns from some lines how to extract a log line from JSON: either the text that a collector wrapped, or the
@@ -65,7 +103,7 @@ export function learnJsonCollector(lines: readonly string[]): LogCollector {
     const unwrapped = values && lineOfFields(values, wrapsLines);
     if (!unwrapped) return { text: line, columnOf: (index) => index, source: '' };
     const tag = readSyslogLine(line)?.tag;
-    return tag ? { ...unwrapped, source: `${unwrapped.source} ${tag}`.trim() } : unwrapped;
+    return tag ? { ...unwrapped, source: `${splitSource(unwrapped.source).host} ${tag}`.trim() } : unwrapped;
   };
 }
 
@@ -87,8 +125,8 @@ export function lineOfFields(
   const date = time && dateOf(time.text, Number(findField(values, 'nanos')?.text ?? 0));
   const className = findField(values, 'className');
   // The pod identifies the server best: a host may run several pods, or be the collector's own.
-  const source =
-    (findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance'))?.text ?? '';
+  const host = findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance');
+  const source = sourceOfProgram(host?.text ?? '', programIn(values));
   const isLine = ({ name, text }: JsonValue): boolean =>
     name === 'textPayload' || loggerTextStart(text) === 0 || STACK_TRACE.test(text.trimStart());
   // A collector may add a level of its own to every line.
@@ -115,6 +153,14 @@ export function lineOfFields(
     { text: message.text, value: message },
     ...traceParts(message, trace),
   ]);
+}
+
+/** Lists the texts in a record, decoded: its message with its stack trace, and then all other values. */
+export function textsOfFields(values: readonly JsonValue[]): string[] {
+  const [message, trace] = [findField(values, 'message'), findField(values, 'trace')];
+  const others = values.filter((value) => value !== message && (!message || value !== trace));
+  const parts = message ? [message, ...traceParts(message, trace)] : [];
+  return [parts.map(({ text }) => text).join(''), ...others.map(({ text }) => text)];
 }
 
 /** The stack trace below a message. GELF's full message repeats the short one before it. */

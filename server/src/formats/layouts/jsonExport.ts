@@ -1,17 +1,18 @@
 import type { FileHead } from '../../log/format.ts';
 import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
+import { namesOf } from './json.ts';
 import { createField, jsonValuesIn } from './jsonLine.ts';
 
 // Cloud consoles and CLIs export logs as one JSON document, with many lines per message. The newest message
 // often comes first.
 
 /** A message field. Elasticsearch's `fields` wraps the value in a list. */
-const MESSAGE = /"(?:textPayload|@?message|MESSAGE|msg|log|line|_raw)" ?: ?(?:\[\s{0,80})?"/g;
+const MESSAGE = new RegExp(String.raw`"${namesOf('message')}" ?: ?(?:\[\s{0,80})?"`, 'gi');
 /** A message in CloudWatch Logs Insights' list of fields, or in Loki's pair of nanoseconds and line. */
 const LISTED_MESSAGE = /"field" ?: ?"@?(?:message|log)"|\[\s{0,80}"\d{19}",\s{0,80}"/g;
 /** A string that begins with a time and a level, whatever its name. */
 const LOG_LINE = /"[^"\n]{0,40}\d\d:\d\d:\d\d[^"\n]{0,60}\b(?:DEBUG|INFO|WARN|ERROR)\b/g;
-const TIME = /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3}){0,3}\b/;
+const TIME = /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3}){0,3}\b/g;
 const MIN_MESSAGES = 3;
 /** How many lines are needed to see how a JSON document starts: `[`, `{`, and a property name. */
 const FIRST_LINES = 3;
@@ -23,7 +24,7 @@ export const beginsAsJson = (text: string): boolean => /^\s{0,80}(?:\[\s{0,80}){
 export const isJsonExport = ({ lines }: FileHead): boolean =>
   beginsAsJson(firstLines(lines).join('')) &&
   (hasSeveral(LISTED_MESSAGE, lines) || (isOneDocument(lines) && hasSeveral(MESSAGE, lines))) &&
-  lines.some((line) => TIME.test(line));
+  hasSeveral(TIME, lines);
 
 /** Whether a file is a JSON document that contains log lines, even in an unknown structure. */
 export const isJsonWithLogLines = ({ lines }: FileHead): boolean =>

@@ -8,7 +8,7 @@ type PieceKind = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'punctuation'
 /** A terminal colour code. */
 const COLOUR = '(?:\x1b\\[[\\d;]*m)';
 const PIECE = new RegExp(
-  String.raw`(${COLOUR})|([ \t]+)|(\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
+  String.raw`(${COLOUR})|([ \t]+)|((?!\d{1,3}(?:\.\d{1,3}){3})\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
   'uy',
 );
 

@@ -21,6 +21,7 @@ export interface LogFacts extends Pick<
   | 'hasMissingLines'
   | 'hasOnlyRoleLines'
   | 'isInterleaved'
+  | 'unparsed'
 > {
   readonly facts: readonly LocatedFact[];
   /** In file order, without lost peers and redundant changes. */

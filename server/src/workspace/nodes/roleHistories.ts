@@ -27,7 +27,8 @@ export function roleHistoriesOf(
   const entries = node.logs.flatMap((log) => {
     const [facts, clock] = [factsByLog.get(log.uri), clocks.get(log.uri)];
     const hasRoles = log.dialect.catalogue !== undefined;
-    if (!hasRoles || !facts || !clock) return [];
+    // `partlyReadNotes` names the logs whose lines were not understood.
+    if (!hasRoles || !facts || !clock || log.looksWrapped || facts.unparsed === 'server') return [];
     const name = nameOf(log.uri);
     const disorder = isFiltered(facts) ? undefined : disorderOf(facts, name);
     if (disorder === undefined) return roleHistoryOf(log, facts, clock, name) ?? [];
