@@ -63,6 +63,33 @@ describe('the end of a server', () => {
       /^ended\/stopped/,
     ));
 
+  const KILLED = 'main process exited, code=killed, status=9/KILL';
+  const BY_KERNEL = '10:01:02 kernel: Killed process 7300 (java), UID 997, total-vm:9000kB';
+
+  it('is a stop if its script sent SIGKILL', async () => {
+    const kill = `10:01:02 zookeeper.service: ${KILLED}`;
+    assert.match(await withSyslog(STOP, kill), /^ended\/stopped/);
+    assert.doesNotMatch(await withSyslog(kill, STOP), /^ended\/stopped/);
+  });
+
+  it('is no kill by the kernel if another unit reports that kill', async () => {
+    assert.match(await withSyslog(BY_KERNEL), /OOM killer/);
+    assert.match(await withSyslog(BY_KERNEL, `10:01:02 docker.service: ${KILLED}`), /OOM killer/);
+    assert.doesNotMatch(await withSyslog(BY_KERNEL, `10:01:02 kafka.service: ${KILLED}`), /OOM killer/);
+  });
+
+  it('is read from its own unit in the status of two', async () => {
+    const unit = (name: string, state: string): string =>
+      `● ${name}.service - A service\n   Loaded: loaded\n   Active: ${state} since Mon 2026-03-02 10:01:02 UTC; 9min ago\n\n`;
+    const withStatus = (failed: string, running: string): Promise<string> =>
+      findingsIn({
+        ...RESTARTED,
+        'zk-1/status.txt': unit(running, 'active (running)') + unit(failed, 'failed (Result: oom-kill)'),
+      });
+    assert.doesNotMatch(await withStatus('kafka', 'zookeeper'), /OOM killer/);
+    assert.match(await withStatus('zookeeper', 'kafka'), /OOM killer/);
+  });
+
   for (const line of [
     '10:01:02 Stopping hadoop-hdfs-zkfc.service - Hadoop zkfc...',
     '10:01:02 Stopping kafka.service - Kafka with ZooKeeper...',

@@ -14,6 +14,7 @@ import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.
 import { pauseUntil } from '../pauses/serverPauses.ts';
 import { nextPeriod, periodsBegunIn } from '../roles/periods.ts';
 import { lastHeardByWitness, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
+import { MIN_RUN_MS } from './unloggedRuns.ts';
 
 type JvmEnd = LineLocation & { readonly at: Instant };
 
@@ -114,6 +115,7 @@ export async function endInGcLog(
   const startedAt = periods.findLast(({ role, from }) => role === 'starting' && from <= span.from)?.from;
   let wasWriting = false;
   let showsEnds = false;
+  let hasUnloggedRun = false;
   for (const { log, clock } of gcLogs) {
     const { dialect } = log;
     if (dialect.timeBase !== 'local' && dialect.timeBase !== 'utc') continue;
@@ -123,7 +125,11 @@ export async function endInGcLog(
     // The log of an earlier or later JVM does not show how this one ended.
     const { min: first, max: last } = timeIndex.range;
     const latestStart = clock.toStamp(lostRole.from) + EXIT_MS;
-    if (first > latestStart && first <= to && ((await jvmRunOf(log))?.startedAt ?? 0) > latestStart) continue;
+    if (first > latestStart && first <= to && ((await jvmRunOf(log))?.startedAt ?? 0) > latestStart) {
+      // The server's log lacks this whole run, so its role was not that of one JVM.
+      hasUnloggedRun ||= last <= to && last - first > MIN_RUN_MS;
+      continue;
+    }
     const start = startedAt === undefined ? -Infinity : clock.toStamp(startedAt);
     if (first <= from + EXIT_MS && (last >= start || first >= start - STARTUP_MS)) wasWriting = true;
     for (const index of blocksWhere(timeIndex, (min, max) => min <= to && max >= from)) {
@@ -145,5 +151,5 @@ export async function endInGcLog(
     }
     showsEnds ||= dialect.logsShutdown === true;
   }
-  return wasWriting && showsEnds ? 'abrupt' : undefined;
+  return wasWriting && showsEnds && !hasUnloggedRun ? 'abrupt' : undefined;
 }

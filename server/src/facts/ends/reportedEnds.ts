@@ -63,8 +63,9 @@ export const reportedEndOf = cached(
       attachedReports.some(
         (other) => other.server && other.at !== undefined && other.line.text === line.text,
       );
-    const reports = [...loggedEnds.filter((report) => !isAttached(report)), ...attachedReports]
-      .filter((report) => !mayFollowEnd(report))
+    const all = [...loggedEnds.filter((report) => !isAttached(report)), ...attachedReports];
+    const reports = all
+      .filter((report) => !mayFollowEnd(report) && !isPartOfStop(report, all))
       // A JVM that shut down cleanly got SIGTERM.
       .filter(({ how }) => !end.jvmEnd || how === 'probe' || how === 'sigterm' || how === 'java-memory')
       .filter((report) => !end.jvmEnd || report.how !== 'java-memory' || loggedEnds.includes(report))
@@ -85,6 +86,18 @@ export const reportedEndOf = cached(
     return { report, reports: reports.filter(({ how }) => how === report.how), certainty };
   },
 );
+
+/** Whether a kill came during a stop that did not time out. `zkServer.sh stop` of 3.4 sends SIGKILL. */
+const isPartOfStop = (kill: EndReport, reports: readonly EndReport[]): boolean =>
+  kill.how === 'sigkill' &&
+  !reports.some(({ stop }) => stop === 'timed-out') &&
+  reports.some(
+    ({ stop, line, at, until = at }) =>
+      stop === 'requested' &&
+      line.uri === kill.line.uri &&
+      line.line < kill.line.line &&
+      !((kill.at ?? NaN) > (until ?? NaN) + REPORT_SLACK_MS),
+  );
 
 /**
  * Ranks a report by {@link END_ORDER}, lowest first. One that has no date and may be about another program ranks

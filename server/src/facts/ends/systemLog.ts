@@ -105,9 +105,10 @@ export function parseSystemdEnd(text: string): EndReport['how'] | undefined {
 
 export const unitIn = (text: string): string => /[\w@.-]{1,80}\.service/.exec(text)?.[0] ?? '';
 
-/** Units that run containers or user sessions, so that their names do not show which program was killed. */
-const GENERIC_UNIT =
-  /^(?:docker|containerd|cri|k3s|rke|kubelet|user@|ssh|supervisor|cron|rc-local|cloudera|ambari)/;
+/** Whether a unit runs containers or user sessions, so that its name does not show which program was killed. */
+export const isGenericUnit = (unit: string): boolean =>
+  /^(?:docker|containerd|cri|k3s|rke|kubelet|user@|ssh|supervisor|cron|rc-local|cloudera|ambari)/.test(unit);
+
 const STOP = /^Stopp(ing|ed) (?!\S+\.(?:scope|slice|mount|timer|socket|target)\b)(.{1,200}?)\.{0,3}$/;
 const KERNEL_KILL = /Killed process (\d+)(?:, UID \d+,)? \((java\))?/;
 
@@ -125,7 +126,7 @@ export function hostEndsIn(lines: readonly RawLine[]): HostEnd[] {
           how: 'oom-kill',
           line,
           host,
-          unit: GENERIC_UNIT.test(unit) ? '' : unit,
+          unit: isGenericUnit(unit) ? '' : unit,
           killed: { pid, isJava: java !== undefined },
         },
       ];

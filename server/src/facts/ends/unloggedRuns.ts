@@ -5,7 +5,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 
 /** A JVM that lives longer than this did more than fail to start, in ms. */
-const MIN_RUN_MS = 60_000;
+export const MIN_RUN_MS = 60_000;
 
 /**
  * Keeps only the stop of a `down` period that holds other runs or sessions. The rest is unknown, except that a

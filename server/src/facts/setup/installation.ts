@@ -1,4 +1,5 @@
 import type { Version } from '../../zookeeper/version.ts';
+import { isServerUnit } from '../ends/endReport.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { notedVersion, versionIn } from '../../workspace/notedChanges.ts';
@@ -178,8 +179,10 @@ async function launcherOf(
   // A log of errors only has no host name, but the start script may list the servers by their cluster DNS names.
   const listed = /\.([\w-]{1,63})\.svc(?:\.[\w.-]{1,100})?:\d{1,5}:\d/.exec(scriptOutput);
   if (listed) return { kind: 'pod', name: undefined, namespace: listed[1] };
-  const unit = firstMatch(await linesOf('unit-status'), /^.{0,4}?([\w@.-]{1,80})\.service\b/);
-  if (unit !== undefined && /zoo|zk/i.test(unit)) return { kind: 'systemd', unit };
+  const unit = (await linesOf('unit-status'))
+    .flatMap((line) => /^.{0,4}?([\w@.-]{1,80})\.service\b/.exec(line)?.[1] ?? [])
+    .find(isServerUnit);
+  if (unit !== undefined) return { kind: 'systemd', unit };
   // Only `zkServer.sh start` prints this. A service manager runs the server in the foreground.
   const isScript = (await linesOf('output')).some((line) => line.startsWith('Starting zookeeper ...'));
   return isScript ? { kind: 'script' } : undefined;
