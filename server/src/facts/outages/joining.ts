@@ -45,11 +45,27 @@ export async function waitsToJoin(server: Server, cluster: Cluster): Promise<Joi
   const outages = outagesOf(server);
   return coveredParts(server).flatMap((part) => {
     const wait = waitByRoles(server, part, outages);
+    if (wait && isFirstElection(wait, cluster)) return [];
     if (!wait?.isOpen || part.at(-1) === server.periods.at(-1)) return wait ?? [];
     // No log shows how this wait ended.
     const { isOpen: _isOpen, ...rest } = wait;
     return { ...rest, isEndUnknown: true };
   });
+}
+
+/** Whether a log begins in a short election that others have just been started for, and nobody served before. */
+function isFirstElection(
+  { server, from, to, isStartUnknown, isOpen }: JoinWait,
+  { servers }: Cluster,
+): boolean {
+  const isJustBefore = (period: RolePeriod | undefined): boolean =>
+    period?.role === 'starting' && period.from <= from && to - period.from < server.timeoutMs;
+  return (
+    isStartUnknown === true &&
+    !isOpen &&
+    servers.some(({ periods }) => isJustBefore(periods[0])) &&
+    servers.every(({ periods }) => (periods.find(isServing)?.from ?? Infinity) >= from)
+  );
 }
 
 /** Splits a server's roles at each time that no log covers. */

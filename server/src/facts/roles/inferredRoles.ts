@@ -92,7 +92,8 @@ class RoleInference {
         return;
       }
     }
-    if (onlyConfirms && (current || role === 'leading')) return;
+    const isNews = current && !isServing(current) && this.#hasLateLeaderLog(current.knownUntil, at);
+    if (onlyConfirms && (role === 'leading' || (current && !isNews))) return;
     if (startBound === 'earliest' && current && (current.role === 'down' || isServing(current))) return;
     // Its last vote did not show that it had won.
     const hasWon = current?.role === 'following' && current.startBound === 'latest' && role === 'leading';
@@ -121,7 +122,7 @@ class RoleInference {
   }
 
   addAbsence(observation: PeerObservation): void {
-    const { at, until = at, role, how, vote, onlyConfirms } = observation;
+    const { at, until = at, role, how, vote, onlyConfirms, reporter } = observation;
     const service = this.periods.at(-1);
     if (onlyConfirms && (!service || isServing(service))) return;
     if (service && isServing(service)) {
@@ -131,7 +132,9 @@ class RoleInference {
       if (!hasFailed) this.#searchRound = undefined;
       if (hasFailed) this.periods.pop();
       else if (vote) this.#addMissedEpoch(observation, service);
-      else if (how !== 'ended') service.knownUntil = at;
+      // A leader that drops it as a follower does not show that it was still the leader itself.
+      else if (how !== 'ended' && !(service.role === 'leading' && periodAt(reporter, at)?.role === 'leading'))
+        service.knownUntil = at;
     } else if (service) this.#checkForUnseenJoin(observation, service);
     if (vote) this.#lastVote = observation;
     if (role === 'down') this.#searchRound = undefined;
@@ -261,11 +264,16 @@ class RoleInference {
     if (!this.#mayHaveServed) outage.knownUntil = Math.max(outage.knownUntil, at);
   }
 
+  /** Whether a leader's log begins in a span, and so lacks the joins before that. */
+  #hasLateLeaderLog(from: number, to: number): boolean {
+    return this.#witnesses.some(
+      ({ periods: [first] }) => first?.role === 'leading' && from < first.from && first.from < to,
+    );
+  }
+
   /** Whether a leader served without a log, or before its log begins, and no other log would show who joined it. */
   #mayHaveJoinedUnseen({ role, knownUntil: from }: InferredPeriod, to: number): boolean {
-    const beginsLate = ({ periods: [first] }: Server): boolean =>
-      first?.role === 'leading' && from < first.from && first.from < to;
-    if (role !== 'down' && this.#witnesses.some(beginsLate)) return true;
+    if (role !== 'down' && this.#hasLateLeaderLog(from, to)) return true;
     if (isSeenOnlyByFormerLeader({ from, to }, this.#witnesses)) return true;
     if (this.#hasVotes) return false;
     const msWithout = (test: (period: RolePeriod) => boolean): number =>

@@ -25,7 +25,7 @@ export type ServerOfLog = ReadonlyMap<string, string>;
  * Finds a clock for each log, by URI. The time zone comes from the first of these that applies:
  *
  * 1. The log's own timestamps.
- * 2. The setting for the server or file.
+ * 2. The setting for the server or file, or else a message that shows UTC.
  * 3. Another log of the same server that has a UTC offset, preferably one that the server process wrote. The
  * folders or `nodes` identify the server.
  * 4. The offset in another program's log on its host, among `logs` or `otherLogs`.
@@ -51,11 +51,7 @@ async function findClocks(
   const names = nodeNames(logs);
   await yielder.yieldIfDue();
   const offsets = await readOffsets([...logs, ...otherLogs]);
-  const evidence = new ZoneEvidence(
-    logs.filter(({ recognition }) => !recognition.format.isGeneric),
-    nodes,
-    offsets,
-  );
+  const evidence = new ZoneEvidence(logs, nodes, offsets);
   const clocks = new Map<string, Clock>();
   const borrowed = new Map<LogFile, Clock>();
   for (const log of logs) {
@@ -122,6 +118,7 @@ function zoneOf(
     return { name: 'UTC', reason, assumed: false, brief: t('Unix time') };
   }
   return (
+    evidence.stated(log) ??
     (log.quoted ? undefined : evidence.inFile(log)) ??
     log.fromNeighbours?.zone ??
     evidence.fromSameServer(log) ??
@@ -167,6 +164,7 @@ class ZoneEvidence {
   readonly systemZone = assumedSystemZone();
   readonly hosts: HostZones;
   readonly #offsetLogsByNode = new Map<string, LogFile[]>();
+  readonly #seriesInUtc: ReadonlySet<string>;
   readonly #nodes: ServerOfLog;
   readonly #offsets: Offsets;
   /** Finds the time zone that logs agree on, preferring those of the server's own process. */
@@ -180,7 +178,9 @@ class ZoneEvidence {
     return zone && { ...zone, source: best[0] };
   });
 
-  constructor(logs: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets) {
+  constructor(all: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets) {
+    const logs = all.filter(({ recognition }) => !recognition.format.isGeneric);
+    this.#seriesInUtc = new Set(all.filter(({ recognition }) => recognition.statesUtc).map(rotationKey));
     this.#offsets = offsets;
     this.hosts = new HostZones(offsets);
     this.#inFile = listsBy(
@@ -201,6 +201,13 @@ class ZoneEvidence {
   /** Returns the time zone that a log's own timestamps show. */
   ownZone(log: LogFile): string | undefined {
     return writtenZone([this.#offsets.get(log) ?? []], true)?.name;
+  }
+
+  /** Returns UTC if a message in one of the log's rotated files shows it. */
+  stated(log: LogFile): FoundZone | undefined {
+    return this.#seriesInUtc.size > 0 && this.#seriesInUtc.has(rotationKey(log))
+      ? { name: 'UTC', reason: t('from the start time that the log states'), assumed: false }
+      : undefined;
   }
 
   /** Returns the time zone of another log in the same file, since one process wrote both. */

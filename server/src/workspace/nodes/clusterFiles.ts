@@ -151,7 +151,14 @@ function factsInCfg(
   const [address, port] = [values.get('clientPortAddress'), values.get('clientPort')];
   if (address && port && !isWildcard(address.value))
     facts.push(locate({ trait: 'client', value: endpoint(address.value, port.value) }, address.line));
-  for (const { id: serverId, host, quorumPort, electionPort, isObserver, client, line } of servers) {
+  // ZooKeeper ignores a single `server.N`, and runs in standalone mode. An excerpt may have lost the others.
+  const isStandalone =
+    values.has('dataDir') &&
+    servers.every((server) => server.id === servers[0]?.id) &&
+    values.get('standaloneEnabled')?.value.toLowerCase() !== 'false';
+  for (const { id: serverId, host, quorumPort, electionPort, isObserver, client, line } of isStandalone
+    ? []
+    : servers) {
     if (isObserver) facts.push(locate({ serverId, trait: 'mode', value: 'observer' }, line));
     facts.push(locate({ serverId, trait: 'quorum', value: endpoint(host, quorumPort) }, line));
     if (electionPort !== undefined)
