@@ -133,6 +133,6 @@ describe('an export of hosts that run a broker beside ZooKeeper', () => {
         out,
         /^.*\nIncomplete: In export\.csv\S*, the lines of a server and another program are mixed/,
       );
-      assert.doesNotMatch(out + err, /No incident found between/);
+      assert.doesNotMatch(out + err, /No incident found(?!.*the analysis is incomplete)/);
     });
 });
