@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
 import { listsBy, only } from '../log/listsBy.ts';
 import { isHostProgram, readSyslogLine } from '../log/syslogHeader.ts';
@@ -97,11 +96,11 @@ function withPlaces(parts: readonly LogPart[]): LogPart[] {
     const ofHost = byHost.get(host) ?? [];
     const main = only(ofHost) ?? only(ofHost.filter(({ recognition }) => recognition.dialect.catalogue));
     if (part === main) return { ...part, name: host || program };
-    const name = posix.join(host, program);
+    const name = host === '' ? program : `${host}/${program}`;
     return {
       ...part,
       name,
-      path: /\.(?:log|out)\b/.test(program) ? name : `${name}/${posix.basename(program)}.log`,
+      path: /\.(?:log|out)\b/.test(program) ? name : `${name}/${program.split('/').at(-1)}.log`,
     };
   });
 }
