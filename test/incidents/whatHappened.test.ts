@@ -126,10 +126,7 @@ describe('a correlation far from any incident', () => {
   it('says so, and has a row for each silent server', async () => {
     const sections = await sectionsOf(...moment);
     assert.deepEqual([...sections.keys()].slice(1), ['What happened', 'At this moment']);
-    assert.equal(
-      sections.get('What happened'),
-      "  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.",
-    );
+    assert.equal(sections.get('What happened'), "  ZooKeeper's state is unknown.");
     const rows = sections.get('At this moment')?.split('\n') ?? [];
     assert.match(
       rows[6] ?? '',

@@ -149,7 +149,7 @@ describe('log-lens correlate', { concurrency: 2 }, () => {
   Exception when following the leader · java.net.SocketTimeoutException: Read timed out
 
 What happened
-  ZooKeeper's state is unknown. The server logs neither show an outage nor rule one out.
+  ZooKeeper's state is unknown.
 
 GC pauses by server
   node8  no GC log covers this time: gc.log ends 32 min 32 s earlier

@@ -46,12 +46,7 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   const state = stateOf(
     'unknown',
     title,
-    [
-      ...details,
-      whyUnknown(moment, history) ??
-        (!answer.incident && t('The server logs neither show an outage nor rule one out.')),
-      transactionsText(answer),
-    ],
+    [...details, whyUnknown(moment, history), transactionsText(answer)],
     witnesses?.lost[0]?.event ?? answer.writers?.[0]?.first,
   );
   if (!witnesses) return state;
