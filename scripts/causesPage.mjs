@@ -15,7 +15,7 @@ Every incident and problem names one of these causes, with its evidence and what
 | --- | --- | --- |
 | \`proven\` | a plain statement | A line in the logs states it |
 | \`likely\` | "probably" | It is inferred, and the logs have evidence against the most similar other cause |
-| \`possible\` | "possibly", or "Cause unknown" | Other causes fit as well |
+| \`possible\` | an observation, with "Possible causes" or "Cause unknown" | Other causes fit as well. The steps are checks, unless what was observed is itself a fault. "Possibly" marks a cause that assumes whose a file is |
 
 ## Repaired faults
 
@@ -23,7 +23,7 @@ Each run of a server's process is judged by its own lines, so the cause stays wh
 
 | Fault | Counts as fixed when |
 | --- | --- |
-| One that prevents joining, such as a wrong address, certificate or myid | The server joins |
+| One that prevents joining, such as a wrong address, certificate or myid | The server joins after the servers with the fault were restarted, or it joins the same leader that it could not join before. Otherwise the steps stay |
 | A full heap, or a sync that exceeds \`initLimit\` | A later start logs a higher limit. A restart alone fixes neither |
 | Diverged data on one learner | It gets a full snapshot from the leader |
 | Any that kept out a server which has still not joined | It has run for three timeouts since a restart, without that fault |

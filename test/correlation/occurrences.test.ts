@@ -182,7 +182,10 @@ describe('a kazoo session that is older than its log', () => {
       { 1: [refusal(FIRST_SESSION)] },
       { 2: [FIRST_SESSION, '0x100007a1b2c0007'].map(refusal) },
     ])
-      assert.match((await findingAt(logsWith(refusals), 'db1/app.log:1'))?.words ?? '', /lost its session\./);
+      assert.match(
+        (await findingAt(logsWith(refusals), 'db1/app.log:1'))?.words ?? '',
+        /lost its session: the servers did not answer\./,
+      );
   });
 });
 

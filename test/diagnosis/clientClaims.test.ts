@@ -80,8 +80,8 @@ describe('a gap in a steady log', () => {
   ])
     it(`explains ${loss.slice(9, 32)}`, () =>
       checkDiagnosis('client-frozen/silent-log', log(loss, '11:01:00 Sent heartbeat 25'), {
-        certainty: 'likely',
-        words: /froze for 1\sh.*every 2\ss/,
+        certainty: 'possible',
+        words: /logged nothing for 1\sh.*every 2\ss/,
         evidence: /SUSPENDED|Unable to read/,
       }));
 
@@ -91,7 +91,7 @@ describe('a gap in a steady log', () => {
         'app/app.log.1': hbaseLog(...beats),
         'app/app.log': hbaseLog('11:00:58 State change: SUSPENDED', '11:01:00 Sent heartbeat 25'),
       }),
-      /froze for 1 h/,
+      /logged nothing for 1 h/,
     ));
 
   it('proves nothing if the application stays idle', async () => {
@@ -99,7 +99,7 @@ describe('a gap in a steady log', () => {
       ...ensemble(),
       ...log('11:00:58 State change: SUSPENDED'),
     });
-    assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /froze/);
+    assert.doesNotMatch(await said(log('11:00:58 State change: SUSPENDED')), /logged nothing/);
   });
 });
 
@@ -113,10 +113,10 @@ describe('a slow first attempt', () => {
       ].sort(),
     );
 
-  it('is probably a lookup', () =>
+  it('may be a lookup', () =>
     checkDiagnosis('dns/client-slow-start', log('10:01:15'), {
-      certainty: 'likely',
-      words: /waited 15\ss/,
+      certainty: 'possible',
+      words: /waited 15\ss.*Possible causes: a slow reverse DNS lookup/,
       evidence: /Initiating/,
     }));
   it('is not seen in a prompt one', async () => {

@@ -313,11 +313,11 @@ describe('expired sessions', () => {
         `10:01:00 INFO ZooKeeperServer: Expiring session 0x1000a00000100${10 + index}, timeout of 6000ms exceeded`,
     );
 
-  it('are blamed on the clients if there are many', () =>
+  it('are blamed on neither side if there are many', () =>
     checkDiagnosis('client-silent/many-sessions', ensemble({ 3: expiryLines(12) }), {
-      certainty: 'likely',
+      certainty: 'possible',
       servers: [],
-      words: /Their clients probably paused/,
+      words: /recorded no ping.*Possible causes: a client .* or a server or host/,
       evidence: /Expiring session/,
     }));
 
@@ -378,7 +378,7 @@ describe('a burst of writes before a dropout', () => {
   it('is a possible cause', () =>
     checkDiagnosis('overload/write-burst', withEarlierWrites(20), {
       certainty: 'possible',
-      words: /possibly because of a write burst/,
+      words: /just after a burst of writes/,
       evidence: /setData/,
     }));
 

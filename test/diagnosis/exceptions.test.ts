@@ -362,8 +362,8 @@ describe('the times in a paste', () => {
           .join(''),
       );
     assert.match(await silences(95_210, 97_940), /client paused or froze/);
-    assert.match(await silences(734_500), /froze.*possibly/);
-    assert.doesNotMatch(await silences(800_002), /client paused or froze/);
+    assert.match(await silences(734_500), /12 min 15 s without an answer.*Possible causes: a pause/);
+    assert.doesNotMatch(await silences(800_002), /client paused or froze|a pause of the client/);
     assert.doesNotMatch(await silences(26_668, 26_671), /client paused or froze/);
     assert.doesNotMatch(await silences(20_004, 26_671), /client paused or froze/);
   });

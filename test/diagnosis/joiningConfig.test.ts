@@ -23,7 +23,7 @@ describe('configuration', () => {
     await checkDiagnosis('duplicate-id/myid', restarted([warning]), {
       certainty: 'possible',
       servers: [1],
-      words: /same myid \(1\)/,
+      words: /own id \(1\).*Possible causes: two servers with the same myid/,
       evidence: /our own ID/,
     });
     await checkNoDiagnosis('duplicate-id/myid', restarted(repeated(dropsConnection(3))));

@@ -117,7 +117,7 @@ describe('a server whose log ends before its leader times out', () => {
     checkDiagnosis('frozen/still-silent', endingAt('10:00:59.500'), {
       certainty: 'possible',
       servers: [1],
-      words: /froze or its host went down/,
+      words: /Possible causes: a frozen process, or a host that went down/,
       evidence: /Read timed out/,
       fix: /thread dump/,
     }));

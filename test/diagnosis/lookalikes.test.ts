@@ -135,9 +135,9 @@ describe('an old address in DNS', () => {
       restarted(...cannotFollow(SERVER_3_QUORUM_ADDRESS, NO_ANSWER, vote(3, 'LEADING'))),
       {
         certainty: 'possible',
-        words: /a firewall or an old address/,
+        words: /Possible causes: .*old address.*firewall/,
         evidence: /connecting to/,
-        fix: /^Check that 10\.0\.0\.3:2888 is the current address of server 3/,
+        fix: /^Check in the log of the server at 10\.0\.0\.3:2888/,
       },
     ));
 });
@@ -220,7 +220,7 @@ describe('a wrong address in a server.N line', () => {
       ),
       {
         certainty: 'possible',
-        words: /own address may also be/,
+        words: /leads back to this server/,
         evidence: /our own ID/,
         fix: /^Compare the myid files/,
       },
@@ -245,7 +245,7 @@ describe('a server that cannot join', () => {
     });
     await checkDiagnosis('tls/quorum-handshake', handshakes('Remote host terminated the handshake'), {
       certainty: 'possible',
-      words: /TLS settings differ or a proxy/,
+      words: /different TLS settings, or a proxy/,
       evidence: /terminated/,
       fix: /^Look for these connections/,
     });
@@ -367,16 +367,18 @@ describe('a slow server', () => {
       },
       {
         certainty: 'possible',
-        words: /overloaded, or waited for a slow disk/,
+        words: /an overload, or a slow disk/,
         evidence: /Outstanding/,
         fix: /slow disk/,
       },
     ));
 
-  it('probably has a slow disk if a pasted excerpt shows several slow fsyncs', () =>
+  it('probably has a slow disk if a pasted excerpt shows five slow fsyncs', () =>
     checkDiagnosis(
       'disk/slow-fsync',
-      { 'paste.log': serverLog(1, ...['10:01:00', '10:01:10', '10:01:20'].map(fsync)) },
+      {
+        'paste.log': serverLog(1, ...['10:01:00', '10:01:10', '10:01:20', '10:01:30', '10:01:40'].map(fsync)),
+      },
       { certainty: 'likely', words: /probably/, evidence: /3000ms/ },
     ));
 
@@ -427,7 +429,7 @@ describe('a slow server', () => {
       problems.map(({ cause }) => [cause.id, cause.certainty]),
       [['jvm-pause/application', 'possible']],
     );
-    assert.match(problems[0]?.words ?? '', /for a GC or because its host froze/);
+    assert.match(problems[0]?.words ?? '', /a GC pause, or a host that froze/);
   });
 });
 

@@ -235,7 +235,12 @@ describe('a reconfiguration', () => {
         1: [losesLeader('10:01:20')],
         2: [reconfigures('10:01:00'), runs('10:05:00')],
       }),
-      { certainty: 'possible', servers: [1], words: /possibly removed/, evidence: /Restarting Leader/ },
+      {
+        certainty: 'possible',
+        servers: [1],
+        words: /Possible causes: its removal/,
+        evidence: /Restarting Leader/,
+      },
     ));
 
   it('ends the incident of a server that had failed before', async () => {

@@ -189,12 +189,19 @@ describe('election connections that are reset', () => {
 
   it('point to a proxy, unless the peer logged the connection requests', async () => {
     const expected = {
-      words: /by a proxy or service mesh/,
+      words: /a proxy or service mesh/,
       evidence: /Connection reset/,
-      fix: /quorumListenOnAllIPs/,
     };
-    await checkDiagnosis('network/proxy', server2Log, { certainty: 'possible', ...expected });
-    await checkDiagnosis('network/proxy', withPeer(), { certainty: 'likely', ...expected });
+    await checkDiagnosis('network/proxy', server2Log, {
+      certainty: 'possible',
+      ...expected,
+      fix: /^Look for these connections/,
+    });
+    await checkDiagnosis('network/proxy', withPeer(), {
+      certainty: 'likely',
+      ...expected,
+      fix: /quorumListenOnAllIPs/,
+    });
     const received = TIMES.map(
       (time) => `${time} INFO QuorumCnxManager$Listener: Received connection request from /10.0.0.2:50000`,
     );

@@ -30,7 +30,7 @@ describe('a few pasted lines', () => {
   it('are enough to find a host name that does not resolve', async () => {
     const expected = {
       certainty: 'possible',
-      words: /could not resolve zk2\.test, possibly/,
+      words: /could not resolve zk2\.test\..*Possible causes: a DNS fault/,
       evidence: /UnknownHost/,
     } as const;
     await checkDiagnosis('dns/peer-unresolved', pasted(cannotDial('10:00:00', UNKNOWN_HOST)), expected);
@@ -147,7 +147,7 @@ describe('logs that begin late', () => {
         `10:00:${second} INFO JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 1200 ms, total pause: info level: 1, warn level: 0\nNo GCs detected`,
     );
     await checkDiagnosis('cpu-starved/short-pauses', pasted(runs('10:00:00'), ...pauses), {
-      certainty: 'likely',
+      certainty: 'possible',
       words: /too little CPU/,
       evidence: /Detected pause/,
     });

@@ -238,11 +238,11 @@ describe('pauses that cause no outage', () => {
   const frequent = ['10:02:10', '10:02:13', '10:02:15', '10:02:19', '10:02:22', '10:02:24'];
   const inGc = "GC pool 'G1 Young Generation' had collection(s): count=1 time=1150ms";
 
-  it('are CPU starvation if they are frequent and no GC ran', async () => {
+  it('may be CPU starvation if they are frequent and no GC ran', async () => {
     await checkDiagnosis('cpu-starved/short-pauses', reported(frequent), {
-      certainty: 'likely',
+      certainty: 'possible',
       servers: [2],
-      words: /too little CPU\. It froze 6 times without a GC/,
+      words: /froze 6 times without a GC.*too little CPU/,
       evidence: /Detected pause/,
     });
     await checkNoDiagnosis('cpu-starved/short-pauses', reported(frequent, inGc));
@@ -338,7 +338,7 @@ it('two fsyncs are a possible disk stall if one outlasts the timeout, but a sing
   const long = fsync('10:01:30', 14_000);
   await checkDiagnosis('disk/slow-fsync', ensemble({ 3: [long, fsync('10:01:40', 4_000)] }), {
     certainty: 'possible',
-    words: /Two fsyncs on server 3 took up to 14 s/,
+    words: /2 fsyncs on server 3 took 1 s or more, the longest 14 s/,
     evidence: /14000ms/,
   });
   await checkNoDiagnosis('disk/slow-fsync', ensemble({ 3: [long] }));

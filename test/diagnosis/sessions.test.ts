@@ -132,7 +132,7 @@ describe('a client that was cut off', () => {
     checkDiagnosisOfSession('client-link/cut', cutOff, {
       certainty: 'possible',
       outcome: 'expired',
-      words: /cut off/,
+      words: /the servers did not answer.*a network fault/,
       evidence: /2001ms/,
       fix: /Add the servers' logs/,
     }));
@@ -147,7 +147,7 @@ describe('a client that was cut off', () => {
     await checkDiagnosisOfSession(
       'server-paused/same-host',
       { ...expired, ...local },
-      { certainty: 'possible', outcome: 'expired', words: /host stalled/, evidence: /2001ms/ },
+      { certainty: 'possible', outcome: 'expired', words: /or of the whole host/, evidence: /2001ms/ },
     );
     await checkNoDiagnosisOfSession('server-paused/same-host', { ...expired, ...cutOff });
   });
@@ -175,9 +175,9 @@ describe("in the servers' logs alone", () => {
 
   it('a paused client cannot be distinguished from one that was cut off', () =>
     checkDiagnosisOfSession('client-silent/session', expired, {
-      certainty: 'likely',
+      certainty: 'possible',
       outcome: 'expired',
-      words: /paused or cut off/,
+      words: /no ping was recorded.*a pause of the client, a network fault, or a server/,
       evidence: /Invalid session/,
       fix: /client's log/,
     }));

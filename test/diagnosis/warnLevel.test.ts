@@ -89,7 +89,7 @@ describe('the diagnosis of a leader that logs at level WARN and whose followers 
     await checkDiagnosis('network/leader-cut-off', noticing('10:01:10.500', TIMED_OUT), {
       certainty: 'possible',
       servers: [3],
-      words: /cut off from its followers, or all servers froze/,
+      words: /lost contact with its followers.*a freeze of all servers/,
       evidence: /Read timed out/,
     });
     await checkNoDiagnosis('network/leader-cut-off', noticing('10:01:10.500'));
@@ -237,7 +237,7 @@ describe('slow fsyncs at level WARN', () => {
   const possibly = {
     ...probably,
     certainty: 'possible',
-    words: /too little CPU/,
+    words: /short of CPU/,
     command: /vmstat/,
   } as const;
 
@@ -248,7 +248,7 @@ describe('slow fsyncs at level WARN', () => {
     checkDiagnosis('disk/slow-fsync', warnLevelLogs({ 1: fsyncs.slice(2) }), {
       ...probably,
       certainty: 'possible',
-      words: /possibly/,
+      words: /Possible causes/,
     }));
 
   it('may be freezes if the process logged only as it resumed', () =>

@@ -214,7 +214,7 @@ describe('pasted lines of a server', () => {
     const failure =
       line('ERROR', 'ZooKeeperServerMain', 'Unable to start AdminServer, exiting abnormally') +
       'org.apache.zookeeper.server.admin.AdminServer$AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands\n';
-    assert.match(await explained(failure), /possibly because port 8080 was in use/);
+    assert.match(await explained(failure), /Possible causes: a port in use.*port 8080/s);
     assert.doesNotMatch(
       await explained(`${failure}Caused by: java.lang.IllegalStateException: no key\n`),
       /in use/,

@@ -91,7 +91,7 @@ it('shows the unreachable address for a server that ran with wrong ports until a
   const incidents = await outputOf(join(FIXTURES, 'wrongPorts'));
   assert.match(
     incidents,
-    /Server 1 could not reach servers 2 and 3 \(connection refused\), possibly because .* The fault was fixed/,
+    /Server 1 could not reach servers 2 and 3 \(connection refused\)\. The cause is not proven/,
   );
   assert.match(
     incidents,

@@ -131,5 +131,8 @@ it('does not say that the quorum was kept if a follower slept through a change o
 it('a cause that several servers share is stated in the plural', async () => {
   const files = reductionsOf(filesOfRun('reconfig'), 400 + RECORDED_RUNS.indexOf('reconfig'));
   const answer = await incidents(await snapshotOf(files['only zk1'] ?? {}));
-  assert.match(answer.incidents.map(({ words }) => words).join(' '), /Servers 2 and 3 were possibly removed/);
+  assert.match(
+    answer.incidents.map(({ words }) => words).join(' '),
+    /Servers 2 and 3 dropped out after a reconfiguration/,
+  );
 });

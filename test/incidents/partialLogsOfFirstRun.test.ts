@@ -42,11 +42,5 @@ checkPartialLogs('first', [
     'Server 5 (leader) and server 2 probably paused or froze for up to about 10 s',
   ],
   ['a follower is restarted', '19:02', [3], 15, 'Server 3 stopped or crashed'],
-  [
-    'a follower is frozen for good',
-    '20:44',
-    [1],
-    14,
-    'Server 1 stopped responding and logging, possibly because it froze',
-  ],
+  ['a follower is frozen for good', '20:44', [1], 14, 'Server 1 stopped responding and logging.'],
 ]);

@@ -42,7 +42,7 @@ async function descriptionsOf(
 describe('a standalone server keeps its role but is unavailable', () => {
   it('while its disk stalls', async () => {
     assert.deepEqual(await descriptionsOf([fsync('02:00', 1_500), fsync('05:30', 30_000)]), [
-      'The server stalled for 30 s in fsync (slow disk). The incident was over after 30 s.',
+      'The server stalled for 30 s in fsync. The cause is not proven. Possible causes: a slow disk, or a process or host that was paused, suspended or short of CPU. The incident was over after 30 s.',
     ]);
   });
 

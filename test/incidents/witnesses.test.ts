@@ -165,7 +165,7 @@ describe('the problems of several clients', () => {
     const [problem] = await problemsOf(brokers(MOVED, cutOff('10:02:01')));
     assert.match(
       problem?.words ?? '',
-      /mq2 was cut off .* lost its session\..* mq1 also lost a connection\.$/,
+      /mq2 lost its session: the servers did not answer\..* mq1 also lost a connection\.$/,
     );
   });
 
@@ -179,8 +179,14 @@ describe('the problems of several clients', () => {
   it('do not point to servers whose logs show no fault', async () => {
     const [problem, ...more] = await problemsOf({ ...serversWithSessions(), ...allCutOff });
     assert.deepEqual(more, []);
-    assert.match(problem?.words ?? '', /^mq1, mq2 and mq3 lost their sessions\. mq1 was cut off/);
-    assert.match(problem?.brief.join(' ') ?? '', /^mq1, mq2 and mq3 lost their sessions\. Cause: .*cut off/);
+    assert.match(
+      problem?.words ?? '',
+      /^mq1, mq2 and mq3 lost their sessions\. mq1 lost its session: the servers did not answer/,
+    );
+    assert.match(
+      problem?.brief.join(' ') ?? '',
+      /^mq1, mq2 and mq3 lost their sessions\. Observed: No answer/,
+    );
   });
 
   it('stay apart at different times, and for a client that paused', async () => {
@@ -254,10 +260,10 @@ describe('a line on another host', () => {
   };
 
   it("has a client's lost connection as its finding until that is over", async () => {
-    assert.match((await correlate(files, 'web1/shop.log:1')).incident?.title ?? '', /cut off/);
+    assert.match((await correlate(files, 'web1/shop.log:1')).incident?.title ?? '', /No answer/);
     const { incident, nearestFinding } = await correlate(files, 'web1/shop.log:2');
     assert.equal(incident, undefined);
-    assert.match(nearestFinding?.title ?? '', /cut off/);
+    assert.match(nearestFinding?.title ?? '', /No answer/);
   });
 
   it("has no link to it minutes later, as the client's own line has", async () => {

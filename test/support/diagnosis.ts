@@ -4,6 +4,7 @@ import type { Certainty, IncidentCause, IncidentsAnswer } from '../../server/src
 import { namesMissingIn } from './adviceNames.ts';
 import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { checkDataSafety } from './dataSafety.ts';
+import { checkGuess } from './guesses.ts';
 import { LogFolder } from './logFolder.ts';
 import { padLogs } from './padding.ts';
 import { runCli } from './terminal.ts';
@@ -80,7 +81,10 @@ export async function diagnose(
   assert.ok(out.startsWith('{'), err);
   assert.doesNotMatch(out, /The check for \S+ failed/);
   const answer = JSON.parse(out) as IncidentsAnswer;
-  for (const { cause } of [...answer.incidents, ...answer.problems]) checkDataSafety(cause.id, cause.steps);
+  for (const finding of [...answer.incidents, ...answer.problems]) {
+    checkDataSafety(finding.cause.id, finding.cause.steps);
+    checkGuess(finding);
+  }
   return answer;
 }
 
@@ -110,7 +114,9 @@ export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expe
   const { cause, words, lines } = finding;
   assert.equal(cause.certainty, expected.certainty);
   assert.match(words, expected.words);
-  if (cause.certainty !== 'proven') assert.match(words, /probably|possibly|Cause.* unknown/i);
+  if (cause.certainty === 'likely') assert.match(words, /probably|Cause.* unknown/i);
+  if (cause.certainty === 'possible' && id.startsWith('unknown/'))
+    assert.match(words, /possibly|Cause.* unknown/i);
   for (const text of [finding.title, finding.brief?.[0] ?? ''])
     assert.doesNotMatch(text, /(?:probably|possibly).*(?:probably|possibly)/, 'Add the text to hedgedTexts.');
   assert.match(lines.map(({ text }) => text).join('\n'), expected.evidence);

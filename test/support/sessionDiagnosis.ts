@@ -3,6 +3,7 @@ import type { Certainty } from '../../server/src/protocol/incidents.ts';
 import type { SessionAnswer, SessionOutcome } from '../../server/src/protocol/session.ts';
 import { FIRST_SESSION } from './clientLogs.ts';
 import type { Files } from './diagnosis.ts';
+import { checkGuess } from './guesses.ts';
 import { LogFolder } from './logFolder.ts';
 import { runCli } from './terminal.ts';
 
@@ -14,7 +15,9 @@ export async function explainSession(files: Files): Promise<SessionAnswer> {
     cwd: folder.path,
   });
   assert.ok(out.startsWith('{'), err);
-  return JSON.parse(out) as SessionAnswer;
+  const answer = JSON.parse(out) as SessionAnswer;
+  for (const disruption of answer.disruptions ?? []) checkGuess(disruption);
+  return answer;
 }
 
 interface Expected {
@@ -37,7 +40,7 @@ export async function checkDiagnosisOfSession(id: string, files: Files, expected
   const { cause, outcome, words, lines } = disruption;
   assert.deepEqual([cause.certainty, outcome], [expected.certainty, expected.outcome]);
   assert.match(words, expected.words);
-  if (cause.certainty !== 'proven') assert.match(words, /probably|possibly|unknown/);
+  if (cause.certainty === 'likely') assert.match(words, /probably/);
   assert.match(lines.map(({ text }) => text).join('\n'), expected.evidence);
   assert.match(cause.fix ?? '', expected.fix ?? /\w/);
 }

@@ -32,7 +32,7 @@ export interface MatchedError {
 
 /** The parts of a finding that a rule supplies for its error. `certainty` defaults to `proven`. */
 export type ErrorTexts = Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'fix'> &
-  Partial<Pick<Finding, 'certainty' | 'hedgedTexts' | 'evidence' | 'prevention'>>;
+  Partial<Pick<Finding, 'certainty' | 'guess' | 'hedgedTexts' | 'evidence' | 'prevention'>>;
 
 /** The definition of a rule for a cause that a single fatal error states. */
 interface ErrorRule extends Pick<Rule, 'id' | 'kind' | 'doc'>, RuleTraits {

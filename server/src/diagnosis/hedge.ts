@@ -4,12 +4,17 @@ import type { Cluster } from '../facts/cluster.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
-import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from './rule.ts';
+import type { Diagnosed, Finding, Guess, ProblemFinding, SessionFinding } from './rule.ts';
 
-/** Adds "probably" or "possibly" to the texts of an unproven finding, apart from its `hedgedTexts`. */
+/**
+ * Limits what a finding claims to what its evidence supports. A guess says what was observed. Any other unproven
+ * finding gains "probably" or "possibly" in its texts, apart from its `hedgedTexts`.
+ */
 export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
-  finding: Diagnosed<Result>,
+  claim: Diagnosed<Result>,
 ): Diagnosed<Result> {
+  if (claim.guess && claim.certainty === 'possible') return asObserved(claim, claim.guess);
+  const finding = claim.guess ? { ...claim, guess: undefined } : claim;
   const { certainty, label, plainLabel, hedgedTexts = [] } = finding;
   // An unknown cause claims nothing, so it needs no adverb.
   if (certainty === 'proven' || isUnknownCause(finding)) return finding;
@@ -33,6 +38,20 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
   return Object.assign({}, finding, texts);
 }
 
+/** Replaces a cause by what was observed, and its repair by checks. */
+function asObserved<Result extends Finding | ProblemFinding | SessionFinding>(
+  finding: Result,
+  { suspects, checks = finding.fix, ...texts }: Guess,
+): Result {
+  const doubts =
+    suspects === undefined ? [] : [t('The cause is not proven.'), t('Possible causes: {0}.', suspects)];
+  const details =
+    'sentences' in finding
+      ? { sentences: [...finding.sentences, ...doubts] }
+      : doubts.length > 0 && { detail: sentences(finding.detail, ...doubts) };
+  return Object.assign({}, finding, texts, details, { fix: checks });
+}
+
 /** Lowers a finding to `possible` if it rests on an assumption about whose a file is, and states that assumption. */
 export function withAssumption<Result extends Finding | ProblemFinding | SessionFinding>(
   finding: Result,
@@ -49,7 +68,9 @@ export function withAssumption<Result extends Finding | ProblemFinding | Session
       ? { sentences: [...finding.sentences, assumption.text] }
       : { detail: sentences(finding.detail, assumption.text) };
   const hedgedTexts = finding.certainty === 'proven' ? [] : finding.hedgedTexts;
-  return Object.assign({}, finding, texts, { certainty: 'possible', hedgedTexts });
+  // The doubt is about whose the lines are, and not about the cause that they show.
+  const guess = finding.certainty === 'possible' ? finding.guess : undefined;
+  return Object.assign({}, finding, texts, { certainty: 'possible', hedgedTexts, guess });
 }
 
 /** Puts the adverb into a verb phrase: `probably froze`, `was probably cut off`. */

@@ -1,11 +1,11 @@
 import { t } from '@vscode/l10n';
 import { afterNewStart } from '../advice/repaired.ts';
-import type { Cluster, Server } from '../facts/cluster.ts';
+import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
 import { formatServerTime, serverName } from '../facts/names.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { gotFurther, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
-import { leadershipOverlaps } from '../facts/roles/leaders.ts';
+import { leaderDuring, leadershipOverlaps } from '../facts/roles/leaders.ts';
 import { nextPeriod, periodsBegunIn } from '../facts/roles/periods.ts';
 import { configLine } from '../facts/setup/settings.ts';
 import type { Diagnosed, Finding, Repair } from './rule.ts';
@@ -27,6 +27,8 @@ export function withRepair(
       ...finding,
       fix: () => t('Later starts failed differently. Come back to this only if it happens again.'),
     };
+  // Joining proves nothing about a fault that is only a guess, unless that made a start fail.
+  if (finding.guess && failedStarts(outage).length === 0) return finding;
   const repair = outage.isOpen
     ? repairBeforeLastRun(finding, run, outage)
     : repairByJoining(finding, outage, cluster);
@@ -43,32 +45,32 @@ export function withRepair(
   return { ...finding, repair, evidence: logEvidence.length > 0 ? logEvidence : finding.evidence };
 }
 
-/** Finds the repair of a fault that prevents joining: the server joined later. */
+/**
+ * Finds the repair of a fault that prevents joining. The join alone proves none, because the server may no
+ * longer need the peer that it failed with. What failed must have succeeded on the same servers.
+ */
 function repairByJoining(
   finding: Diagnosed<Finding>,
   outage: ServerOutage,
   cluster: Cluster,
 ): Repair | undefined {
   const { server, to, isEndUnknown, stall } = outage;
-  const { servers } = finding;
   const { blocksJoining, needsRestart, dependsOnLeader } = traitsOf(finding);
   if (isEndUnknown || stall || !blocksJoining) return undefined;
+  const peers = finding.servers.filter(({ node }) => node !== server.node);
   const isRestarted = (other: Server): boolean =>
     periodsBegunIn(other, 'starting', { from: outage.from + server.timeoutMs, to }).length > 0;
-  const mayBeReconfigured = [server, ...servers].some(isRestarted) || failedStarts(outage).length > 0;
-  if (needsRestart && !mayBeReconfigured) return undefined;
-  // After a change of leader, joining proves no repair: the server no longer needs the peer or port that it
-  // could not reach.
-  const leaders = new Set([
-    ...leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : [])),
-    // The winner of an election that nobody could reach never had a quorum.
-    ...(dependsOnLeader && finding.certainty === 'proven'
-      ? cluster.members.filter((other) => periodsBegunIn(other, 'leading', outage).length > 0)
-      : []),
-  ]);
-  const isUntouched = (other: Server): boolean =>
-    other.node !== server.node && periodsBegunIn(other, 'starting', outage).length === 0;
-  if (leaders.size > 1 && (dependsOnLeader || servers.some(isUntouched))) return undefined;
+  const wasRestarted = [server, ...peers].some(isRestarted) || failedStarts(outage).length > 0;
+  if (needsRestart && !wasRestarted) return undefined;
+  const isBack = (peer: Server): boolean =>
+    periodsBegunIn(peer, 'starting', { from: outage.from, to: Infinity }).some((start) =>
+      peer.periods.some((period) => isServing(period) && period.from >= start.from && period.to >= to),
+    );
+  const leader = onlyLeaderDuring(outage, cluster);
+  const isProven =
+    (wasRestarted && !dependsOnLeader && peers.every(isBack)) ||
+    (leader !== undefined && peers.every(({ node }) => node === leader.node));
+  if (!isProven) return undefined;
   return {
     at: to,
     text: t(
@@ -77,6 +79,16 @@ function repairByJoining(
       formatServerTime(server, to),
     ),
   };
+}
+
+/** Returns the leader that a server first could not join, and then did. */
+function onlyLeaderDuring(outage: ServerOutage, cluster: Cluster): Server | undefined {
+  // The winner of an election that nobody could reach never had a quorum, so its role has to be counted.
+  const winners = cluster.members.filter((other) => periodsBegunIn(other, 'leading', outage).length > 0);
+  const leaders = leadershipOverlaps(outage, cluster).flatMap(({ leader, ms }) => (ms > 0 ? leader : []));
+  return new Set([...winners, ...leaders]).size === 1
+    ? leaderDuring(outage, outage.server.timeoutMs, cluster)
+    : undefined;
 }
 
 /**

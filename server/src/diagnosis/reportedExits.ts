@@ -8,7 +8,7 @@ import { serverName } from '../facts/names.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { serverSentence } from './errorRule.ts';
-import type { Finding, ProblemFinding, Rule } from './rule.ts';
+import type { Finding, Guess, ProblemFinding, Rule } from './rule.ts';
 
 /** The parts of a finding that a rule supplies for a reported process exit. */
 export type EndTexts = Pick<
@@ -50,6 +50,7 @@ export function fromEndReports(
       return {
         ...texts,
         certainty: end.certainty,
+        guess: guessAbout(texts.verbPhrase),
         servers: [server],
         plannedRestart: 'no',
         evidence: [...reportEvidence(end.reports, title), ...(texts.evidence ?? [])],
@@ -83,15 +84,17 @@ export function fromEndReports(
           prevention,
           evidence = [],
         } = await describe({ ...report, at: to }, name, cluster);
+        const guess = guessAbout(verbPhrase);
         problems.push({
           certainty: !report.isAboutZooKeeper ? 'possible' : isInferred ? 'likely' : 'proven',
+          guess,
           servers: server ? [server] : [],
           ...(!server && pod && { subject: pod.name }),
           label,
           fix,
           repair,
           prevention,
-          sentences: [serverSentence(name, verbPhrase), detail],
+          sentences: [serverSentence(name, report.isAboutZooKeeper ? verbPhrase : guess.verbPhrase), detail],
           from,
           to,
           // Reports within 5 s of each other are about the same exit.
@@ -104,6 +107,18 @@ export function fromEndReports(
       }
       return problems;
     },
+  };
+}
+
+/** Builds the guess for a report about a Java process that may be another than ZooKeeper. */
+function guessAbout(reported: string): Guess & Pick<Finding, 'verbPhrase'> {
+  const verbPhrase = t('stopped logging, and a Java process on its host {0}', reported);
+  return {
+    label: t('Java process ended'),
+    verbPhrase,
+    verbPhraseForAll: () => t('stopped logging, and Java processes on their hosts ended'),
+    text: verbPhrase,
+    checks: () => t('Check whether that process was ZooKeeper: compare its process id and its user.'),
   };
 }
 

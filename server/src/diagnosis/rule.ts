@@ -10,7 +10,7 @@ import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../p
 /** What holds for every finding of a rule. A trait that is not set does not hold. `traits.ts` reads them. */
 export interface RuleTraits {
   /**
-   * No server can join with this fault, so a later join proves it fixed. Not for a full heap or a slow sync,
+   * No server can join with this fault, so a later join can prove it fixed. Not for a full heap or a slow sync,
    * which come back after a restart, nor for damage that a server takes over with its leader's snapshot.
    */
   readonly blocksJoining?: true;
@@ -80,8 +80,13 @@ type RuleResult<Result> = Promise<Result | undefined> | Result | undefined;
 
 /** The fields of every finding. Texts are translated, and quote log text only through `quoteLog`. */
 interface BaseFinding {
-  /** `proven` if a line states it, `likely` if it is the only reasonable inference, `possible` if others remain. */
+  /**
+   * `proven` if a line states the cause. `likely` if a second, independent line supports it, such as one that
+   * shows the other side running. A quiet log is no such line. Otherwise `possible`, which needs a `guess`.
+   */
   readonly certainty: Certainty;
+  /** What is said instead if the cause is only `possible`. The engine removes it from all other findings. */
+  readonly guess?: Guess | undefined;
   /** The texts that say "probably" or "possibly" themselves. If it is unproven, the engine adds that to the others. */
   readonly hedgedTexts?: readonly ('label' | 'text' | 'verbPhrase' | 'verbPhraseForAll' | 'sentences')[];
   /** Where the operator has to act. */
@@ -103,6 +108,17 @@ interface BaseFinding {
   readonly repair?: Repair | undefined;
   /** What is still worth doing after a repair. */
   readonly prevention?: Advice | undefined;
+}
+
+/**
+ * The form of a finding whose cause nothing supports. Its texts state only what was observed, and its steps
+ * only check. The fields that it lacks are those of the finding, which must then keep to the same limits.
+ */
+export interface Guess extends Partial<Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'text'>> {
+  /** The causes that fit, as a list of nouns: `a firewall, or a host that is down`. They follow the details. */
+  readonly suspects?: string;
+  /** The steps that tell the suspects apart. They replace `fix`. */
+  readonly checks?: Advice;
 }
 
 /** Evidence that a fault was fixed. */

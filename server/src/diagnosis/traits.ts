@@ -98,6 +98,10 @@ export const isClientPause = (cause: Cause): boolean => traitsOf(cause).stall ==
 export const isOrdinaryForClients = (cause: Pick<Cause, 'id'>): boolean =>
   traitsOf(cause).isOrdinaryForClients === true;
 
+/** Whether sessions expired, and nothing shows on which side the pings were lost. */
+export const isOnlyMissingPings = (cause: Cause & Pick<IncidentCause, 'certainty'>): boolean =>
+  categoryOf(cause) === 'client-silent' && cause.certainty === 'possible';
+
 export const isOrderlyClose = ({ id }: Cause): boolean => id === closedCleanly.id;
 
 /** Whether a network fault is the cause, or the cause is unknown. */

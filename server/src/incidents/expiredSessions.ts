@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { diagnoseExpiries } from '../diagnosis/diagnose.ts';
 import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
 import type { Cluster } from '../facts/cluster.ts';
-import { historyOf } from '../facts/history/history.ts';
+
 import { messagesOf } from '../facts/messages/messages.ts';
 import { keepNewest } from '../facts/omissions.ts';
 import { resetBefore } from '../facts/sessions/aftermath.ts';
@@ -12,8 +12,6 @@ import type { Interval } from '../log/instant.ts';
 /** Many sessions that expired at once although no server dropped out. */
 export interface ExpiredSessions extends ExpiryBurst {
   readonly cause: Diagnosed<Finding>;
-  /** Whether the logs show every server as available at that time. */
-  readonly wereAllServing: boolean;
 }
 
 /** Only this many of the latest bursts are analysed. */
@@ -42,9 +40,6 @@ export async function findExpiredSessions(
       diagnosed.push({
         ...burst,
         cause: await diagnoseExpiries(burst, cluster),
-        wereAllServing: historyOf(cluster)
-          .at(burst.from)
-          .states.every(({ serving }) => serving === 'yes'),
       });
   return diagnosed;
 }

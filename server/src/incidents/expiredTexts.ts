@@ -13,14 +13,7 @@ const texts = (...brief: string[]): Pick<IncidentTexts, 'words' | 'brief'> => ({
 });
 
 /** The texts for many sessions that expired outside any known outage. */
-export function expiredTexts({
-  count,
-  from,
-  to,
-  server,
-  cause,
-  wereAllServing,
-}: ExpiredSessions): IncidentTexts {
+export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions): IncidentTexts {
   if (cause.pause)
     return {
       ...texts(
@@ -36,14 +29,14 @@ export function expiredTexts({
       ...effectFields(t('{0} sessions expired', count), t('no server dropped out')),
     };
   const span = to - from < 1_000 ? t('within a second') : t('within {0}', formatDuration(to - from));
+  const brief = [
+    t('{0} sessions expired {1}.', count, span),
+    t('{0} {1}.', capitalised(serverName(server)), cause.verbPhrase),
+  ];
   return {
-    ...texts(
-      wereAllServing
-        ? t('{0} sessions expired {1} while all servers were available.', count, span)
-        : t('{0} sessions expired {1}.', count, span),
-      t('Their clients {0}.', cause.verbPhrase),
-    ),
+    brief,
+    words: sentences(...brief, cause.detail),
     ...titleFrom(t('Expired sessions'), undefined, t('{0} sessions expired', count)),
-    ...effectFields(span, wereAllServing && t('all servers available')),
+    ...effectFields(span),
   };
 }

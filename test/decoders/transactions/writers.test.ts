@@ -74,7 +74,7 @@ describe('a burst of writes', () => {
   it('is the cause if the logs show no other', async () => {
     assert.match(
       await run('incidents'),
-      /Server 2 lost the connection to the leader, possibly because of a write burst/,
+      /Server 2 lost the connection to the leader, just after a burst of writes/,
     );
   });
 

@@ -102,7 +102,7 @@ describe('a follower that drops out again and again', () => {
 
   it('did not freeze if it reacts a moment late on a link that keeps failing', async () => {
     const summary = await summaryOf(logsOf(200, [isCutOff(1), freezes(1), isCutOff(1)]));
-    assert.match(summary, /^Server 1 dropped out 3 times.* Cause: Network timeout or freeze \(possibly\)\./);
+    assert.match(summary, /^Server 1 dropped out 3 times.* Observed: Timeout\./);
   });
 
   it('is not cleared of a slow fsync by a missing warning', async () => {

@@ -4,6 +4,7 @@ import { shift } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { isFromExcerpts } from '../../files/logFile.ts';
 import { ALL_TIME, messagesOf } from '../messages/messages.ts';
+
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { hasRecordIn } from '../pauses/logSilences.ts';
 import { gcPausesOf } from '../pauses/serverPauses.ts';
@@ -42,36 +43,22 @@ export const stallDuring = async (
   );
 
 /**
- * How much is ignored at each end of an fsync, in ms. A freeze that interrupts it may begin a little later,
- * and end a little earlier.
+ * How much is ignored at each end of an fsync: a tenth of it, and at least this many ms. A freeze that
+ * interrupts it may begin a little later, and end a little earlier.
  */
 const EDGE_MS = 250;
 
-/**
- * Whether some slow fsyncs could be process freezes that the logs hide. A line or a GC in the middle of an
- * fsync shows that the process was running.
- */
-export async function mayBeHiddenFreezes(
+/** The number of slow fsyncs that freezes cannot explain, since each would have to strike during an fsync. */
+export const MIN_SLOW_FSYNCS = 5;
+
+/** Whether some slow fsyncs were due to the disk, and not to freezes of the process. */
+export const showsSlowDisk = async (
   fsyncs: readonly TroubleMessage[],
   server: Server,
   cluster: Cluster,
-): Promise<boolean> {
-  if (!isLoneStall(server, cluster) && !(await hidesShortPauses(server, cluster))) return false;
-  const gcLogs = server.gcLogs.filter(({ log }) => ['local', 'utc'].includes(log.dialect.timeBase));
-  const logs = [...server.logs, ...gcLogs];
-  const shortestMs = fsyncs.reduce((shortest, { ms = 0 }) => Math.min(shortest, ms), Infinity);
-  for (const { at, ms = 0 } of fsyncs) {
-    // A longer fsync may span two freezes, with a moment of activity between them.
-    if (ms >= 2 * shortestMs - EDGE_MS) continue;
-    if (await hasRecordIn(logs, { from: shift(at, EDGE_MS - ms), to: shift(at, -EDGE_MS) })) return false;
-  }
-  return true;
-}
-
-/** Whether a server had only one slow fsync, and the logs of peers that could show a freeze are missing. */
-const isLoneStall = ({ troubles }: Server, { servers, voters }: Cluster): boolean =>
-  servers.length < Math.max(2, voters) &&
-  troubles.filter(({ category }) => category === 'disk-slow').length === 1;
+): Promise<boolean> =>
+  (fsyncs.length >= MIN_SLOW_FSYNCS && !(await hidesShortPauses(server, cluster))) ||
+  ranDuringFsync(fsyncs, server);
 
 /** Whether a server logs at level WARN. The pause monitor reports freezes below 10 s at level INFO. */
 async function hidesShortPauses(server: Server, { ensemble: { roster } }: Cluster): Promise<boolean> {
@@ -80,4 +67,18 @@ async function hidesShortPauses(server: Server, { ensemble: { roster } }: Cluste
     // A log whose only warnings are slow fsyncs was filtered, so it does not show the log level.
     (await messagesOf(server, 'warnings', ALL_TIME)).some(({ kind }) => kind !== 'fsync-slow')
   );
+}
+
+/** Whether a line or a GC in the middle of some fsync shows that the process ran, and was not frozen. */
+async function ranDuringFsync(fsyncs: readonly TroubleMessage[], server: Server): Promise<boolean> {
+  const gcLogs = server.gcLogs.filter(({ log }) => ['local', 'utc'].includes(log.dialect.timeBase));
+  const logs = [...server.logs, ...gcLogs];
+  const shortestMs = fsyncs.reduce((shortest, { ms = 0 }) => Math.min(shortest, ms), Infinity);
+  for (const { at, ms = 0 } of fsyncs) {
+    // A longer fsync may span two freezes, with a moment of activity between them.
+    if (ms >= 2 * shortestMs - EDGE_MS) continue;
+    const edgeMs = Math.max(EDGE_MS, ms / 10);
+    if (await hasRecordIn(logs, { from: shift(at, edgeMs - ms), to: shift(at, -edgeMs) })) return true;
+  }
+  return false;
 }

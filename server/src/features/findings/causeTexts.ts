@@ -18,13 +18,18 @@ export function networkVerdict(faults: readonly Fault[]): { certainty: Certainty
   if (label && faults[0]) return { label, certainty: faults[0].certainty };
   return faults.some((fault) => isNetworkFault(fault) && fault.certainty !== 'possible')
     ? { certainty: 'likely', label: t('{0} ({1})', t('Network fault'), t('probably')) }
-    : { certainty: 'possible', label: t('{0} ({1})', t('Network fault'), t('possibly')) };
+    : { certainty: 'possible', label: t('Lost connections') };
 }
 
-/** States the causes of some incidents. Only proven causes are tallied, because guesses do not add up. */
+/** States the causes of some incidents. Only proven causes are tallied, and a guess is no cause. */
 export function causeSentences(incidents: readonly Incident[]): (string | false)[] {
   const total = countDropouts(incidents);
-  const faults = incidents.flatMap(faultsOf).filter((fault) => !hasNoCause(fault));
+  const all = incidents.flatMap(faultsOf).filter((fault) => !hasNoCause(fault));
+  // Evidence of one network fault also supports the other failed links of the series.
+  const isNetworkShown = all.some((fault) => isNetworkFault(fault) && fault.certainty === 'likely');
+  const faults = all.filter(
+    (fault) => fault.certainty !== 'possible' || (isNetworkShown && isNetworkFault(fault)),
+  );
   if (faults.length === 0) return [t('Cause unknown.')];
   const proven = faults.filter(({ certainty }) => certainty === 'proven');
   const guesses = faults.filter(({ certainty }) => certainty !== 'proven');

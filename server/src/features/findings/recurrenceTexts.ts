@@ -117,10 +117,14 @@ export function recurrenceTexts(
       ...(areAlike && !verdict && !isUnknownCause(cause)
         ? [
             !areFreezes &&
-              t(
-                'Cause: {0}.',
-                kind === 'sessions-expired' && !isJvmPause(cause) && !isFreeze(cause) ? cause.words : label,
-              ),
+              (cause.certainty === 'possible'
+                ? t('Observed: {0}.', label)
+                : t(
+                    'Cause: {0}.',
+                    kind === 'sessions-expired' && !isJvmPause(cause) && !isFreeze(cause)
+                      ? cause.words
+                      : label,
+                  )),
           ]
         : causeSentences(incidents)),
       aggravationText(incidents),

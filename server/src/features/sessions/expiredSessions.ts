@@ -273,7 +273,9 @@ async function describeLast(
     ),
   ].map(([label, members]) =>
     namesOf(members) === namesOf(occasion)
-      ? t('Cause: {0}.', label)
+      ? members[0]?.cause.guess
+        ? t('Observed: {0}.', label)
+        : t('Cause: {0}.', label)
       : t('{0}: {1}.', namesOf(members), label),
   );
   const brief =

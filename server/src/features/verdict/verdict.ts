@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
-import { isOfClients, losesData } from '../../diagnosis/traits.ts';
+import { isOfClients, isOnlyMissingPings, losesData } from '../../diagnosis/traits.ts';
 import { type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { onlyReads } from '../../facts/actions/action.ts';
 import { actionsAt, SLACK_MS, wasObserved } from '../../facts/actions/justBefore.ts';
@@ -114,6 +114,8 @@ function stateOf(
   if ('outages' in finding && finding.outages.length > 0)
     return finding.alsoSeen.some(losesData) ? undefined : finding.verdict?.state;
   if (behind?.verdict?.state?.writes === 'no') return behind.verdict.state;
+  // A server that stalls records no pings either, and its quiet log would pass for a quorum.
+  if (isOnlyMissingPings(cause)) return undefined;
   const isOfClient = clientIn(finding, cluster) !== undefined;
   if (!isOfClient && !isOfClients(cause) && !suddenFaultOf(cause)) return undefined;
   const from = startOf(finding);

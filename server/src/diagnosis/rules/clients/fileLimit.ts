@@ -69,6 +69,8 @@ async function findFileLimitIn(server: Server, span: Interval): Promise<Finding 
   const name = serverName(server);
   return {
     certainty: fatal ? 'proven' : 'possible',
+    // The limit needs a repair even if it did not take the server out.
+    guess: { verbPhrase: t('was out while it was at its limit of open files') },
     servers: [server],
     label: t('Too many open files'),
     verbPhrase: t('failed because it reached its limit of open files'),

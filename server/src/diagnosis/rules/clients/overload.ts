@@ -1,4 +1,6 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../advice/deployment.ts';
+import type { Steps } from '../../../advice/step.ts';
 import { queryServer } from '../../../advice/inspect.ts';
 import { supports } from '../../../advice/names.ts';
 import { quotedLine } from '../../../facts/attachments/attachments.ts';
@@ -48,19 +50,42 @@ export const overload: Rule = {
         const values = [capitalised(name), outstanding.value, formatSpan(Math.round(latencyMs))];
         const text = mayBeDisk
           ? t(
-              '{0} was possibly overloaded, or waited for a slow disk, when its metrics were collected: {1} requests were outstanding, and the average latency was {2}.',
+              '{0} had {1} outstanding requests when its metrics were collected, and the average latency was {2}.',
               ...values,
             )
           : t(
               '{0} was probably overloaded when its metrics were collected: {1} requests were outstanding, and the average latency was {2}.',
               ...values,
             );
+        const checkDisk = (deployment: Deployment): Steps =>
+          supports(deployment, 'zk_avg_fsynctime', [server])
+            ? t('If that rate is normal, check zk_avg_fsynctime for a slow disk.')
+            : mayBeDisk &&
+              t(
+                'If that rate is normal, look for "fsync-ing the write ahead log" in the log, which shows a slow disk.',
+              );
         return [
           {
             from: at,
             to: at,
             count: 1,
             certainty: mayBeDisk ? 'possible' : 'likely',
+            guess: {
+              label: t('Requests queued'),
+              suspects: t('an overload, or a slow disk'),
+              checks: (deployment) => [
+                queryServer(
+                  deployment,
+                  [server],
+                  'cons',
+                  t(
+                    'Find the client of {0} whose requests are queued, and check whether its rate is normal.',
+                    name,
+                  ),
+                ),
+                checkDisk(deployment),
+              ],
+            },
             servers: [server],
             label: t('Overload'),
             hedgedTexts: ['sentences'],
@@ -78,13 +103,7 @@ export const overload: Rule = {
                     'cons',
                     t('Find the client of {0} whose requests are queued, and limit its rate.', name),
                   ),
-              supports(deployment, 'zk_avg_fsynctime', [server])
-                ? t('If that rate is normal, check zk_avg_fsynctime for a slow disk.')
-                : (server.logs.length === 0 ||
-                    server.troubles.some(({ category }) => category === 'disk-slow')) &&
-                  t(
-                    'If that rate is normal, look for "fsync-ing the write ahead log" in the log, which shows a slow disk.',
-                  ),
+              checkDisk(deployment),
               t('It worked if fewer than ten requests are outstanding.'),
             ],
             evidence: [

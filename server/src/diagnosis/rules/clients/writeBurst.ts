@@ -12,7 +12,7 @@ export const writeBurst: Rule = {
     title: 'A burst of writes',
     evidence:
       'Nothing else explains the outage, and the transaction log shows one session writing more in the second before it than all sessions did in ten seconds earlier.',
-    fix: 'Limit the write rate or the size of the requests of that client.',
+    fix: 'Check the write rate and the size of the requests of that client.',
   },
   async sharedCause(outages, cluster) {
     const outage = firstAtFault(outages);
@@ -24,11 +24,11 @@ export const writeBurst: Rule = {
     return {
       outage,
       certainty: 'possible',
+      guess: { suspects: t('that burst, or a fault that these logs lack') },
       servers: [outage.server],
       label: t('Write burst'),
-      verbPhrase: t('{0}, possibly because of a write burst', verbPhrase),
-      hedgedTexts: ['verbPhrase'],
-      fix: () => t('Limit the write rate or the request size of session {0}.', clientText(writer)),
+      verbPhrase: t('{0}, just after a burst of writes', verbPhrase),
+      fix: () => t('Check the write rate and the request sizes of session {0}.', clientText(writer)),
       evidence,
       ...(isEffect && { isEffect }),
     };

@@ -256,13 +256,15 @@ async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {
   return [
     {
       certainty: 'possible',
+      guess: {},
       from: at,
       to: at,
       count: 1,
       servers: [server],
-      label: t('Data lost'),
+      label: t('Transactions discarded'),
       sentences: [
-        t('{0} discarded transactions that were possibly committed.', capitalised(serverName(server))),
+        t('{0} discarded transactions.', capitalised(serverName(server))),
+        t('The logs do not show whether they had been committed.'),
         t(
           'It had reached zxid {0}, but the leader was elected with {1}, after {2} had lost or failed to load its data.',
           zxidOf(loser),
@@ -270,7 +272,6 @@ async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {
           serverName(replaced),
         ),
       ],
-      hedgedTexts: ['sentences'],
       fix: () => [
         t(
           'Copy version-2 on {0} to another disk now. Its transaction logs may still have those writes.',

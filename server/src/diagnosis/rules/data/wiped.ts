@@ -23,11 +23,11 @@ export const dataWiped = errorRule({
     if (!error || !wasAvailableBefore(error)) return undefined;
     return {
       certainty: 'possible',
-      label: t('Data directory emptied'),
-      verbPhrase: t('lost its myid file, possibly because its data directory was emptied or is not mounted'),
-      verbPhraseForAll: () =>
-        t('lost their myid files, possibly because their data directories were emptied or are not mounted'),
-      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
+      // The missing file needs a repair in each case, and the procedure for data is safe in each.
+      guess: { suspects: t('a data directory that was emptied or is not mounted, or a changed dataDir') },
+      label: t('myid lost'),
+      verbPhrase: t('lost its myid file'),
+      verbPhraseForAll: () => t('lost their myid files'),
       fix: (deployment, servers) =>
         ifStillOut(deployment, servers, (out, opening) =>
           dataProcedure(

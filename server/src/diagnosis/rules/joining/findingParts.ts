@@ -7,14 +7,14 @@ import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import type { PeerAddress } from '../../../facts/peers/addresses.ts';
+import { type PeerAddress, showAddress } from '../../../facts/peers/addresses.ts';
 import type { Dial } from '../../../facts/peers/dials.ts';
 import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import type { Listener } from '../../../facts/peers/peers.ts';
 import { leaderDuring } from '../../../facts/roles/leaders.ts';
 import { settingsOf } from '../../../facts/setup/settings.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import type { Finding } from '../../rule.ts';
+import type { Finding, Guess } from '../../rule.ts';
 
 /**
  * Quotes the last of some similar lines as evidence, with their count on the same server. `title` receives
@@ -101,6 +101,11 @@ export const handshakeVerbPhrase = (outage: ServerOutage, reason: string): strin
 export const handshakeEvidence = (lines: readonly Message[]): Evidence | undefined =>
   lastLineEvidence(lines, (name) => t('Failed handshake on {0}', name));
 
+export const lookInPeerLogs = (): string =>
+  t(
+    'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
+  );
+
 export const openPortsFix =
   (from: Server, address: PeerAddress): Advice =>
   () => [
@@ -109,6 +114,28 @@ export const openPortsFix =
     ),
     checkPort(from, address),
   ];
+
+/** Builds the guess for connections that failed, if nothing shows that the other end was there to accept them. */
+export const connectionGuess = (
+  from: Server,
+  address: PeerAddress,
+): Required<Pick<Guess, 'label' | 'suspects' | 'checks'>> => ({
+  label: t('No connection to port {0}', address.port),
+  suspects: t('a peer that was down or stalled, a wrong or old address, a network fault, or a firewall'),
+  checks: () => [
+    t(
+      'Check in the log of the server at {0} whether it was running at that time, and had that address.',
+      showAddress(address),
+    ),
+    {
+      ...checkPort(from, address),
+      text: t(
+        'Test the port from {0}. Only the leader listens on the quorum port. If a listening port cannot be reached, check the route and the firewalls.',
+        serverName(from),
+      ),
+    },
+  ],
+});
 
 /**
  * Adds advice for Kubernetes if the hosts may be pods. By default, a pod's name resolves only while the pod

@@ -2,16 +2,18 @@ import { t } from '@vscode/l10n';
 import type { Server } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
 import { type PeerAddress, showAddress } from '../../../facts/peers/addresses.ts';
+import type { Guess } from '../../rule.ts';
 
-/**
- * Returns the caveat that NAT could also explain a peer that is dialed at one address but listens on another.
- */
-export const natSentence = (): string => t('A blocked port behind NAT or a port mapping looks the same.');
-
-/** Asks the operator to rule out NAT before correcting an address. */
-export const natCheck = (dialed: PeerAddress, peer: Server): string =>
-  t(
-    'Check whether {0} is meant to be forwarded to {1}. If it is, repair the forwarding or the firewall, and skip the other steps.',
-    showAddress(dialed),
-    serverName(peer),
-  );
+/** Builds the guess for a peer that is dialed at one address but listens on another, as it also does behind NAT. */
+export const natGuess = (dialed: PeerAddress, peer: Server): Guess => ({
+  label: t('No connection to port {0}', dialed.port),
+  verbPhrase: t('could not join after failed connections to {0}', showAddress(dialed)),
+  verbPhraseForAll: () => t('could not join after failed connections'),
+  suspects: t('a wrong or old address, or a blocked port behind NAT or a port mapping'),
+  checks: () =>
+    t(
+      'Check whether {0} is meant to be forwarded to {1}. If it is, check the forwarding and the firewall. If not, check the server.N line and DNS.',
+      showAddress(dialed),
+      serverName(peer),
+    ),
+});

@@ -49,9 +49,10 @@ async function findPossibleRemoval(outage: ServerOutage, cluster: Cluster): Prom
   return (
     change && {
       certainty: 'possible',
+      guess: { suspects: t('its removal from the ensemble, or an unrelated stop') },
       servers: [outage.server],
-      label: t('Reconfiguration'),
-      verbPhrase: t('was removed by a reconfiguration and then stopped'),
+      label: t('Out after reconfiguration'),
+      verbPhrase: t('dropped out after a reconfiguration'),
       fix: () =>
         t(
           'Check whether the newest zoo.cfg.dynamic.* still lists {0}. If it does not, nothing is wrong.',

@@ -75,15 +75,14 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
       to,
       count: 1,
       certainty: 'possible',
+      // If they are meant to be one ensemble, what was observed is the fault, whatever its cause.
+      guess: {
+        suspects: t('a zoo.cfg without the server.N lines, or servers that are meant to be separate'),
+      },
       servers,
       label: t('All servers standalone'),
-      sentences: [
-        t(
-          'Each of {0} ran standalone with its own data, possibly because zoo.cfg lacks the server.N lines.',
-          formatServerList(servers),
-        ),
-      ],
-      hedgedTexts: ['sentences'],
+      sentences: [t('Each of {0} ran standalone with its own data.', formatServerList(servers))],
+
       fix: formEnsemble,
       evidence: await Promise.all(lines),
     },
@@ -104,13 +103,17 @@ async function findingOf(
   return {
     // Without the other servers' logs, the ensemble may have been dissolved on purpose.
     certainty: availableOthers.length > 0 ? 'proven' : 'possible',
+    guess: {
+      label: t('Standalone mode'),
+      verbPhrase: t('started in standalone mode instead of joining the ensemble'),
+      suspects: t('lost server.N lines (split brain), or an intended change'),
+    },
     servers: [server],
     label: t('Split brain (standalone)'),
     verbPhrase: t('started in standalone mode instead of joining the ensemble (split brain)'),
-    detail:
-      availableOthers.length > 0
-        ? t('Its writes do not reach {0}.', formatServerList(availableOthers))
-        : t('It may also have been made standalone on purpose.'),
+    ...(availableOthers.length > 0 && {
+      detail: t('Its writes do not reach {0}.', formatServerList(availableOthers)),
+    }),
     fix: (deployment) => [
       availableOthers.length === 0 &&
         t('Check whether the other servers still run and list {0}. If they do not, nothing is wrong.', name),

@@ -75,3 +75,6 @@ export async function findCapturedFailure(
 
 /** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
 export const cutOffFromLeader = (): string => t('were cut off from the leader');
+
+/** The same for guesses, which must not claim a cut link. */
+export const lostContactWithLeader = (): string => t('lost contact with the leader');

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
+import type { Advice } from '../../../advice/step.ts';
 import { isVoter, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -8,7 +9,7 @@ import { silencesOf } from '../../../facts/pauses/serverPauses.ts';
 import { isQuorum } from '../../../facts/quorum.ts';
 import { type Instant, type Interval, shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
-import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
+import { cutOffFromLeader, lostContactWithLeader, keptRunning } from './brokenLink.ts';
 import { connectionReset } from './reset.ts';
 
 export const leaderCutOff: Rule = {
@@ -35,15 +36,10 @@ export const leaderCutOff: Rule = {
     return {
       certainty: 'possible',
       servers: [server],
-      label: t('Network timeout or freeze'),
-      verbPhrase: t('was cut off from its followers, or all servers froze (both sides timed out)'),
-      fix: (deployment) => [
-        t('Check the network link and the firewall of the host of {0}.', serverName(server)),
-        t(
-          'If they were fine, check what the servers share, such as a hypervisor or storage, for a freeze at that time.',
-        ),
-        capturePackets(deployment, [server]),
-      ],
+      guess: { suspects: suspects() },
+      label: t('Timeout'),
+      verbPhrase: observed(),
+      fix: checksOf(server),
       evidence: [],
     };
   },
@@ -79,22 +75,24 @@ export const leaderCutOff: Rule = {
     )?.cause;
     const mayAllHaveFrozen =
       !provenCause && (await areAllSilent(cluster.servers, { from: since, to: cutOff[0].from }));
+    const hasOwnLabel = leader.cause.kind === 'network' && !leader.cause.guess;
     return {
       outage: leader,
       effects: outages.filter((outage) => outage.cause.kind === 'network' || timedOut.includes(outage)),
       certainty: provenCause ? 'proven' : mayAllHaveFrozen ? 'possible' : 'likely',
       servers: [leader.server],
-      label: leader.cause.kind === 'network' ? leader.cause.label : t('Network timeout'),
-      hedgedTexts: leader.cause.kind === 'network' && leader.cause.certainty !== 'proven' ? ['label'] : [],
-      verbPhrase: mayAllHaveFrozen
-        ? t('was cut off from its followers, or all servers froze (none logged anything)')
-        : t('was cut off from its followers (both sides timed out)'),
+      guess: {
+        label: t('Timeout'),
+        verbPhrase: observed(),
+        verbPhraseForAll: lostContactWithLeader,
+        suspects: suspects(),
+        checks: checksOf(leader.server),
+      },
+      label: hasOwnLabel ? leader.cause.label : t('Network timeout'),
+      hedgedTexts: hasOwnLabel && leader.cause.certainty !== 'proven' ? ['label'] : [],
+      verbPhrase: t('was cut off from its followers (both sides timed out)'),
       verbPhraseForAll: cutOffFromLeader,
-      text: mayAllHaveFrozen
-        ? t(
-            'the leader and its followers timed out waiting for each other; no server logged anything, so all may have frozen',
-          )
-        : t('the leader and its followers timed out waiting for each other'),
+      text: t('the leader and its followers timed out waiting for each other'),
       fix: (deployment) => [
         t('Check the network link and the firewall of the host of {0}.', serverName(leader.server)),
         !provenCause && capturePackets(deployment, [leader.server]),
@@ -104,6 +102,20 @@ export const leaderCutOff: Rule = {
     };
   },
 };
+
+const observed = (): string => t('lost contact with its followers (both sides timed out)');
+
+const suspects = (): string => t("a fault of the leader's network link, or a freeze of all servers");
+
+const checksOf =
+  (leader: Server): Advice =>
+  (deployment) => [
+    t('Check the network link and the firewall of the host of {0}.', serverName(leader)),
+    t(
+      'If they were fine, check what the servers share, such as a hypervisor or storage, for a freeze at that time.',
+    ),
+    capturePackets(deployment, [leader]),
+  ];
 
 /** The servers on which a leader timed out at about one time, even if they have ended since. */
 function timedOutAround(at: Instant, leader: Server, servers: readonly Server[]): Server[] {

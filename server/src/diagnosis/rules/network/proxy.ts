@@ -45,6 +45,16 @@ export const proxy: Rule = {
       const peerName = t('server {0}', myid);
       return {
         certainty: peerView === 'nothing' || sidecar ? 'likely' : 'possible',
+        guess: {
+          label: t('Election connection closed'),
+          verbPhrase: t('got no votes from {0}', peerName),
+          suspects: t('a proxy or service mesh, or a peer that closes the connections itself'),
+          checks: () =>
+            t(
+              'Look for these connections in the log of {0}. If they never arrived, check whether a proxy or service mesh handles the quorum and election ports.',
+              peerName,
+            ),
+        },
         servers: peer ? [server, peer] : [server],
         label: t('Proxy or service mesh'),
         verbPhrase: t('was cut off from {0} by a proxy or service mesh', peerName),

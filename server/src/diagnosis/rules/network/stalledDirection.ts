@@ -10,7 +10,7 @@ import { atOnceMs } from '../../../facts/pauses/inferredFreezes.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { cutOffFromLeader, keptRunning } from './brokenLink.ts';
+import { lostContactWithLeader, keptRunning } from './brokenLink.ts';
 
 /** A running server logs a closed connection within this time of the other end closing it, in ms. */
 const LOG_CLOSE_MS = 500;
@@ -33,14 +33,16 @@ export const stalledDirection: Rule = {
     return {
       certainty: 'possible',
       servers: [outage.server],
-      label: t('Packets lost one way'),
-      verbPhrase: t(
-        'dropped out, possibly because packets from {0} to {1} were lost (MTU or a one-way filter)',
-        from,
-        to,
-      ),
-      hedgedTexts: ['verbPhrase'],
-      verbPhraseForAll: cutOffFromLeader,
+      guess: {
+        suspects: t(
+          'lost packets from {0} to {1} (MTU or a one-way filter), or a blocked sending thread',
+          from,
+          to,
+        ),
+      },
+      label: t('Timeout'),
+      verbPhrase: t('dropped out after no data from {0} reached {1}', from, to),
+      verbPhraseForAll: lostContactWithLeader,
       detail: t('Both were running: {0} timed out, and {1} noticed that at once.', to, from),
       fix: (deployment) => [
         pingLargePackets(sender, receiver, cluster),

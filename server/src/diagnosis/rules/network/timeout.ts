@@ -5,7 +5,7 @@ import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
+import { cutOffFromLeader, findTimedOutLink, lostContactWithLeader } from './brokenLink.ts';
 
 /** A leader answers a vote at once. A later answer may only show that the network was back, in ms. */
 const REPLY_MS = 2_000;
@@ -35,9 +35,10 @@ export const networkTimeout: Rule = {
       return {
         certainty: 'possible',
         servers: [outage.server],
-        label: t('Network timeout or freeze'),
-        verbPhrase: t('was cut off from {0}, or frozen (only the leader timed out)', leader),
-        verbPhraseForAll: cutOffFromLeader,
+        guess: { suspects: t('a network fault, or a freeze of {0}', name) },
+        label: t('Timeout'),
+        verbPhrase: t('lost contact with {0} (only the leader timed out)', leader),
+        verbPhraseForAll: lostContactWithLeader,
         text: t('{0} timed out waiting for {1}', leader, name),
         fix: (deployment) => [
           t('Check the network between {0} and {1}, and the host of {0} for a freeze.', name, leader),

@@ -53,15 +53,16 @@ function findPauses(client: ClientLog): ProblemFinding[] {
     to: last.at,
     count: pauses.length,
     certainty: longest.isGc ? 'proven' : 'possible',
+    guess: { suspects: t('a GC pause, or a host that froze') },
     servers: [],
     subject: name,
     label: t('Application pause'),
     sentences: [
       longest.isGc
         ? t('The JVM of {0} paused for {1} (GC).', who, duration)
-        : t('The JVM of {0} paused for {1}, possibly for a GC or because its host froze.', who, duration),
+        : t('The JVM of {0} paused for {1}.', who, duration),
     ],
-    hedgedTexts: ['sentences'],
+
     fix: (deployment) => [
       t("Check the application's GC log, and whether its host swaps or is short of CPU."),
       nameSessionTimeout(client.knownProgram, deployment),

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { verifyLogsAreClean } from '../../../advice/inspect.ts';
+
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { serverName } from '../../../facts/names.ts';
+import { capitalised, serverName } from '../../../facts/names.ts';
 import {
   inSeries,
   longestOf,
@@ -22,7 +22,7 @@ export const cpuStarved: Rule = {
       'The pause monitor (`jvm.pause.monitor=true`) reports five or more pauses without a GC, which together take a tenth of the time.',
     lookalike:
       'Frequent GC pauses, for which the pause monitor lists a GC. Swapping also keeps the process off the CPU, and shows in `vmstat`.',
-    fix: 'Raise the CPU limit of the container, or move other load off the host. `nr_throttled` in `cpu.stat`, and steal time and swapping in `vmstat`, show which it is.',
+    fix: 'Check `nr_throttled` in `cpu.stat`, and steal time and swapping in `vmstat`. They show whether the CPU limit of the container or other load on the host is the cause.',
   },
   problems: async ({ servers }) => (await Promise.all(servers.map(findStarvation))).flat(),
 };
@@ -37,28 +37,27 @@ async function findStarvation(server: Server): Promise<ProblemFinding[]> {
       ...spanOfPauses(pauses),
       count: pauses.length,
       longestStallMs: longest.to - longest.from,
-      certainty: 'likely',
+      certainty: 'possible',
+      guess: { suspects: t('too little CPU, swapping, or a host that was suspended') },
       servers: [server],
-      label: t('CPU starvation'),
+      label: t('Repeated freezes'),
       sentences: [
-        t('The process of {0} probably got too little CPU.', name),
         t(
-          'It froze {0} times without a GC, for {1} in total.',
+          '{0} froze {1} times without a GC, for {2} in total.',
+          capitalised(name),
           pauses.length,
           formatDuration(totalMs(pauses)),
         ),
       ],
-      hedgedTexts: ['sentences'],
       fix: () => [
         {
           text: t(
-            'Raise the CPU limit of {0}, or move other load off its host. Check nr_throttled in cpu.stat, and steal time and swapping in vmstat.',
+            'Check whether {0} reaches its CPU limit (nr_throttled in cpu.stat), and check steal time and swapping in vmstat.',
             name,
           ),
           command: 'vmstat 5 3',
           servers: [server],
         },
-        verifyLogsAreClean(),
       ],
       evidence: [
         asEvidence(

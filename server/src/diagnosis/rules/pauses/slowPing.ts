@@ -62,6 +62,10 @@ export const slowPing: Rule = {
     );
     return {
       certainty: explainsTimeout ? 'likely' : 'possible',
+      guess: {
+        verbPhrase: t('dropped out after slow ping replies (up to {0})', duration),
+        verbPhraseForAll: () => t('dropped out after slow ping replies'),
+      },
       servers: [server],
       label: t('Slow pings'),
       verbPhrase: t('dropped out because of slow ping replies (up to {0})', duration),

@@ -58,9 +58,10 @@ async function describe(steps: readonly SlowStep[], server: Server): Promise<Fin
   const check = await checkStall(server, { from: before.at, to: after.at });
   return {
     certainty: steps.length > 1 ? 'likely' : 'possible',
+    guess: { label: t('Slow step'), suspects: t('a stall, or lines that are missing in between') },
     servers: [server],
     label: t('Stall'),
-    verbPhrase: t('stalled'),
+    verbPhrase: steps.length > 1 ? t('stalled') : t('logged two steps {0} apart', formatDuration(ms)),
     detail: sentences(
       t('It took {0} from {1} to {2}. Such steps normally take milliseconds.', formatDuration(ms), from, to),
       steps.length > 1 &&

@@ -39,11 +39,10 @@ export const stillSilent: Rule = {
     return {
       certainty: 'possible',
       servers: [server],
-      label: t('Frozen or host down'),
-      verbPhrase: t('stopped responding and logging, possibly because it froze or its host went down'),
-      verbPhraseForAll: () =>
-        t('stopped responding and logging, possibly because they froze or their hosts went down'),
-      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
+      guess: { suspects: t('a frozen process, or a host that went down') },
+      label: t('Not responding'),
+      verbPhrase: t('stopped responding and logging'),
+      verbPhraseForAll: () => t('stopped responding and logging'),
       fix: (_, servers) => [
         checkKernelLog(
           t(

@@ -37,6 +37,7 @@ export const sessionAuth: Rule = {
     const reason = thrown && exceptionTexts(thrown, 'client');
     return {
       certainty: failure ? 'proven' : 'possible',
+      guess: { text: t('a client failed to authenticate on its server one timeout earlier') },
       servers: [],
       label: t('Client authentication failed'),
       text: t('the client failed to authenticate'),

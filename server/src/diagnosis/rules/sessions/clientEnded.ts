@@ -129,23 +129,29 @@ async function findEnd(
     hasLogEnded ||
     hasRestarted ||
     cluster.servers.filter(({ logs }) => logs.length > 0).length >= cluster.voters;
+  const findWhatEnded = syslog
+    ? askWhatRan(t('Look for what ended the client around this time in {0}.', syslog.label))
+    : t('Find out why the client process ended (OOM killer, kill -9, crash).');
   return {
     certainty: hasRestarted || (hangUp && isKnownGone) ? 'likely' : 'possible',
+    guess: {
+      label: t('Client did not return'),
+      text: hangUp
+        ? t('its connection was closed, and no new one was logged')
+        : t('the client stopped logging and sending pings'),
+      suspects: t('a client that ended or froze, or a proxy or firewall that closed its connection'),
+      checks: () => [
+        t(
+          "Check whether the client's process kept running. If it did, check what lies between it and the servers.",
+        ),
+        findWhatEnded,
+      ],
+    },
     servers: [],
     label: t('Client ended'),
     text: t('the client ended without closing its session'),
     ...(hasLogEnded && { detail: t('Its log ends before the expiry.') }),
-    ...(!isKnownGone && { detail: t('A proxy or firewall may also have closed its connection.') }),
-    fix: () => [
-      !isKnownGone &&
-        t(
-          "Check whether the client's process kept running. If it did, check what lies between it and the servers.",
-        ),
-      syslog
-        ? askWhatRan(t('Look for what ended the client around this time in {0}.', syslog.label))
-        : t('Find out why the client process ended (OOM killer, kill -9, crash).'),
-      closeAtShutdown(),
-    ],
+    fix: () => [findWhatEnded, closeAtShutdown()],
     evidence,
   };
 }

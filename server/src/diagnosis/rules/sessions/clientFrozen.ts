@@ -75,6 +75,13 @@ export const clientFrozen: Rule = {
     const summary = mayBeGc ? t('the client paused or froze') : t('the client froze');
     return {
       certainty,
+      guess: {
+        label: t('Noticed late'),
+        text: line.ms
+          ? t('the client reported {0} without an answer', formatDuration(line.ms))
+          : t('the client learned of it right after its connection closed'),
+        suspects: t('a pause of the client or its host, or a network fault'),
+      },
       servers: [],
       ...(since !== undefined && { since }),
       label: mayBeGc ? t('Client paused or frozen') : t('Client frozen'),

@@ -2,7 +2,9 @@ import { isOverLoopback } from '../../../facts/sessions/attempts.ts';
 import { t } from '@vscode/l10n';
 import { clientEvidence, expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { hasRecordIn } from '../../../facts/pauses/logSilences.ts';
 import { isOnlyLoss, isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
+import { instant } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 
 export const clientLink: Rule = {
@@ -12,7 +14,7 @@ export const clientLink: Rule = {
   doc: {
     title: 'The client was cut off from the servers',
     evidence:
-      'The client gives up its connection on time, so it was running. Its attempts on other servers time out too, while the servers are available.',
+      'The client gives up its connection on time, so it was running. Its attempts on other servers time out too, while a server logs and no outage shows.',
     lookalike:
       "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
@@ -28,6 +30,12 @@ export const clientLink: Rule = {
     const hasServerLogs = cluster.servers.some(({ periods }) => (periods[0]?.from ?? Infinity) <= loss.at);
     // Without the session timeout, nothing shows that the client gave up on time, and so was not paused.
     if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
+    // A server that expires the session on time was running too.
+    const dueAt = disruption.from + (disruption.timeoutMs ?? 0) + disruption.tickMs;
+    const wasServerRunning = await hasRecordIn(
+      cluster.servers.flatMap(({ logs }) => logs),
+      { from: disruption.from, to: instant(Math.max(timeouts.at(-1)?.at ?? attempt.at, dueAt)) },
+    );
     const mayBeLeader = !hasServerLogs && !(await isOnlyLoss(loss, cluster));
     const fix = (): string =>
       isSharedByHosts(disruption, cluster)
@@ -38,7 +46,12 @@ export const clientLink: Rule = {
             "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
           );
     return {
-      certainty: onOtherServer && hasServerLogs ? 'likely' : 'possible',
+      certainty: onOtherServer && wasServerRunning ? 'likely' : 'possible',
+      guess: {
+        label: t('No answer from the servers'),
+        text: t('the servers did not answer'),
+        suspects: t('a network fault between the client and the servers, or servers that stalled'),
+      },
       servers: [],
       label: t('Client cut off'),
       text: t('the client was cut off from the servers'),

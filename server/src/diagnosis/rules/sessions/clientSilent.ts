@@ -1,7 +1,17 @@
 import { t } from '@vscode/l10n';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { expiryEvidence, expiryOf, refusalOf } from '../../../facts/sessions/disruption.ts';
+import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
+
+export const silenceSuspects = (): string =>
+  t('a client that ended or paused, a network fault, or a server or host that stalled');
+
+/** A server that stalls records no pings either, and need not log that. */
+export const checkServerSide = (): string =>
+  t(
+    'Check the GC log and the host of the leader or standalone server for a pause, a suspend or a clock step.',
+  );
 
 export const clientSilent: Rule = {
   id: 'client-silent/session',
@@ -11,7 +21,7 @@ export const clientSilent: Rule = {
   doc: {
     title: 'The servers received nothing from the client',
     evidence:
-      "`Expiring session` with no sign of trouble on the servers. A later `Invalid session` shows that the client was alive. The servers' logs cannot distinguish a paused client from a cut link.",
+      "`Expiring session` with no sign of trouble on the servers. A later `Invalid session` shows that the client was alive. The servers' logs cannot distinguish a paused client from a cut link, or from a stall of their own.",
     lookalike:
       "A client that ended, whose socket closes before the expiry. A pause and a cut link are both named, and the client's log decides.",
     fix: "Add the client's log and its GC log.",
@@ -20,14 +30,19 @@ export const clientSilent: Rule = {
     if (!expiryOf(disruption) || disruption.events.length > 0) return undefined;
     const refusal = refusalOf(disruption);
     return {
-      certainty: 'likely',
+      certainty: 'possible',
+      guess: {
+        suspects: refusal
+          ? t('a pause of the client, a network fault, or a server or host that stalled')
+          : silenceSuspects(),
+      },
       isSymptom: true,
       servers: [],
-      label: t('Client silent'),
-      text: refusal
-        ? t('the client was paused or cut off')
-        : t('the client ended, was paused or was cut off'),
-      fix: () =>
+      label: t('No ping'),
+      text: disruption.timeoutMs
+        ? t('no ping was recorded for {0}', formatDuration(disruption.timeoutMs))
+        : t('no ping was recorded in time'),
+      fix: () => [
         disruption.client && disruption.client.span.to >= disruption.to
           ? t(
               "The client's log has no failure of this session. Check the client's host for a pause or a network fault.",
@@ -36,9 +51,9 @@ export const clientSilent: Rule = {
             ? t(
                 "The client's log has no failure of this session. Check that it covers this time, and check the client's host for a pause or a network fault.",
               )
-            : t(
-                "Add the client's log and its GC log. The servers' logs cannot show why a client was silent.",
-              ),
+            : t("Add the client's log and its GC log. The servers' logs cannot show why no ping arrived."),
+        checkServerSide(),
+      ],
       evidence: [expiryEvidence(disruption), asEvidence(refusal, t('the client came back too late'))],
     };
   },

@@ -8,7 +8,7 @@ import {
 } from '../../../facts/sessions/clientSilence.ts';
 import { clientEvidence, expiryEvidence } from '../../../facts/sessions/disruption.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
-import type { Rule } from '../../rule.ts';
+import type { Guess, Rule } from '../../rule.ts';
 import { withReactions } from '../../withReactions.ts';
 import { clientProblem } from '../clientLog/clientProblem.ts';
 
@@ -37,10 +37,11 @@ export const clientSuspended: Rule = {
     const silence = await silenceEndingAt(loss, client, timeoutMs);
     if (!silence || (await findCausingGcPauses(disruption, cluster)).length > 0) return undefined;
     return {
-      certainty: 'likely',
+      certainty: 'possible',
+      guess: guess(),
       servers: [],
       since: silence.from,
-      label: t('Client paused or frozen'),
+      label: t('Gap in the client log'),
       text: causeText(silence),
       detail: gapText(silence),
       fix,
@@ -57,8 +58,9 @@ export const clientSuspended: Rule = {
         silences.map(({ loss }) => loss),
         t('the client runs again'),
         () => ({
-          certainty: 'likely',
-          label: t('Client paused or frozen'),
+          certainty: 'possible',
+          guess: guess(),
+          label: t('Gap in the client log'),
           sentences: [t('The client lost its connection: {0}.', causeText(first)), gapText(first)],
           fix,
         }),
@@ -69,10 +71,12 @@ export const clientSuspended: Rule = {
 };
 
 const causeText = ({ from, to }: ClientSilence): string =>
-  t('{0} for {1}', t('the client paused or froze'), formatDuration(to - from));
+  t('the client logged nothing for {0}', formatDuration(to - from));
+
+const guess = (): Guess => ({ suspects: t('a client that was paused or suspended, or a clock step') });
 
 const gapText = ({ usualMs }: ClientSilence): string =>
-  t('It logged nothing in that time, and before that at least every {0}.', formatDuration(usualMs));
+  t('Before that, it had logged at least every {0}.', formatDuration(usualMs));
 
 const fix = (): string =>
   t(

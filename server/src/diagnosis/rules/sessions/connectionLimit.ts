@@ -25,6 +25,13 @@ export const connectionLimit: Rule = {
     const matchesOnlyByTime = client?.address === undefined;
     return {
       certainty: matchesOnlyByTime ? 'possible' : 'proven',
+      guess: {
+        text: t('a host was refused for maxClientCnxns ({0}) at that time', Number(first.fields['limit'])),
+        checks: () =>
+          t(
+            "Check that the refused address is that of the client's host. If it is, look for an application there that leaks connections.",
+          ),
+      },
       servers: [],
       label: t('Too many connections'),
       text: t("the client's host had reached maxClientCnxns ({0})", Number(first.fields['limit'])),
@@ -32,7 +39,6 @@ export const connectionLimit: Rule = {
         detail: t('The refusal matches only by its time, and may be that of another client.'),
       }),
       fix: () => [
-        matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
         t(
           "Find the application on the client's host that opens connections without closing them. Raise maxClientCnxns only if that many clients really share the address.",
         ),

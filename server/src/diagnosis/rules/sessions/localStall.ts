@@ -22,8 +22,9 @@ export const localStall: Rule = {
     return {
       certainty: 'possible',
       servers: [],
-      label: t('Server or host stalled'),
-      text: t('the server or the whole host stalled'),
+      guess: { suspects: t('a stall of the server, or of the whole host') },
+      label: t('No answer from the server'),
+      text: t('the server did not answer'),
       detail: t('The client connects over loopback, and got no answer twice.'),
       fix: () => [
         t(

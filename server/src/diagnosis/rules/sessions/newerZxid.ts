@@ -28,6 +28,8 @@ export const newerZxid: Rule = {
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     return {
       certainty: isExact ? 'proven' : matchesOnlyByTime ? 'possible' : 'likely',
+      // Its steps hold whichever client was refused.
+      guess: { text: t('a server refused a client with a newer zxid at that time') },
       servers: [...new Set(messages.map(({ server }) => server))],
       label: t('Client ahead of the server'),
       text: t('the client has seen a newer zxid than the servers have'),

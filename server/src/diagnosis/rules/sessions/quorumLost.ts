@@ -99,9 +99,9 @@ function findAllRefusing(disruption: Disruption, { servers }: Cluster): SessionF
   return {
     certainty: 'possible',
     servers: [],
-    label: t('No quorum'),
-    text: t('the ensemble was down or had no quorum'),
-    detail: t('Several servers refused or closed the connections of the client.'),
+    guess: { suspects: t('an ensemble that was down or had no quorum, or a proxy or firewall') },
+    label: t('Refused by the servers'),
+    text: t('several servers refused or closed its connections'),
     fix: () => t("Add the servers' logs. They show why the servers did not accept the client."),
     evidence: [
       lossEvidence(disruption),

@@ -49,11 +49,9 @@ export const sessionRequestTooLarge: Rule = {
     return {
       ...common,
       certainty: 'possible',
-      text: t('a request exceeded jute.maxbuffer'),
-      detail: t(
-        'The servers accepted the session and closed the connection {0} times in a row.',
-        closes.length,
-      ),
+      guess: { suspects: t('a request above jute.maxbuffer, or a proxy that closes the connections') },
+      label: t('Connections closed'),
+      text: t('its connection was accepted and closed {0} times in a row', closes.length),
       fix: () => t("Add the servers' logs. If a request was too large, they have a Len error with its size."),
       evidence: [lossEvidence(disruption)],
     };

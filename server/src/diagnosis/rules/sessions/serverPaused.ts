@@ -77,9 +77,10 @@ function findSilentServer(disruption: Disruption): SessionFinding | undefined {
   return {
     certainty: 'possible',
     servers: server ? [server] : [],
-    label: t('Server paused or frozen'),
-    text: t('{0} paused or froze', name),
-    detail: t('It did not answer, but the next server did. A broken link to that one server looks the same.'),
+    guess: { suspects: t('a pause or freeze of that server, or a broken link to it') },
+    label: t('No answer from the server'),
+    text: t('{0} did not answer', name),
+    detail: t('The next server did.'),
     fix: () => t('Check the log and the GC log of {0}, and the network between it and the client.', name),
     evidence: [
       lossEvidence(disruption),

@@ -32,24 +32,17 @@ export const slowStart: Rule = {
         starts.flatMap((start) => start.complaints),
         title,
         () => ({
-          certainty: isWithoutLogin ? 'likely' : 'possible',
-          label: t('Slow name lookup'),
-          sentences: isWithoutLogin
-            ? [
-                t(
-                  'The client waited {0} before it tried to connect, probably for a reverse DNS lookup.',
-                  delay,
-                ),
-                t('The application had no connection meanwhile.'),
-              ]
-            : [
-                t(
-                  'The client waited {0} before it tried to connect, possibly for a reverse DNS lookup or a Kerberos login.',
-                  delay,
-                ),
-                t('The application had no connection meanwhile.'),
-              ],
-          hedgedTexts: ['sentences'],
+          certainty: 'possible',
+          guess: {
+            suspects: isWithoutLogin
+              ? t('a slow reverse DNS lookup, or a pause of the client')
+              : t('a slow reverse DNS lookup or Kerberos login, or a pause of the client'),
+          },
+          label: t('Slow client start'),
+          sentences: [
+            t('The client waited {0} before it tried to connect.', delay),
+            t('The application had no connection meanwhile.'),
+          ],
           fix: () => [
             lookUpHosts(
               t("On the client's host, check how long a lookup of the server's address takes."),

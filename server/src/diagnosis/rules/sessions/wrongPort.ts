@@ -24,6 +24,12 @@ export const wrongPort: Rule = {
     const ports = [...new Set(found.listeners.map(({ value }) => splitAddress(value).port))].join(t(', '));
     return {
       certainty: found.wasRunning ? 'likely' : 'possible',
+      guess: {
+        label: t('Refused on another port'),
+        text: t('{0} refused the connection', targetNames(attempts)),
+        suspects: t('a wrong port in the connect string, or a proxy or other ensemble that is down'),
+        checks: () => t('Check the port in the connect string, and what should listen on it.'),
+      },
       servers: [],
       label: t('Wrong port'),
       text: t('{0} has the wrong port', targetNames(attempts)),

@@ -39,18 +39,24 @@ export const duplicateId: Rule = {
     const mayConnectToItself = serversWithSameId.length === 0 && !hasIdChanged;
     return {
       certainty: signCount > 1 ? 'proven' : mayConnectToItself ? 'possible' : 'likely',
+      guess: {
+        label: t('Connection with own id'),
+        verbPhrase: t('got a connection with its own id ({0})', id),
+        verbPhraseForAll: () => t('got connections with their own ids'),
+        suspects: t(
+          "two servers with the same myid, or a peer's server.N line that leads back to this server",
+        ),
+        checks: () =>
+          t(
+            'Compare the myid files of all servers: each needs the N of its own server.N line. If no two are equal, check which server.N line of a peer leads back to this server.',
+          ),
+      },
       servers: [server, ...serversWithSameId.filter(({ periods }) => !periods.some(isServing))],
       label: t('Duplicate myid'),
       verbPhrase: t('ran with the same myid ({0}) as another server', id),
       verbPhraseForAll: () => t('ran with the same myid ({0})', id),
-      ...(serversWithSameId.length > 0
-        ? { detail: t('These logs show myid {0}: {1}.', id, nodes) }
-        : !hasIdChanged && { detail: t("Its own address may also be in another server's server.N line.") }),
+      ...(serversWithSameId.length > 0 && { detail: t('These logs show myid {0}: {1}.', id, nodes) }),
       fix: (deployment, servers) => [
-        mayConnectToItself &&
-          t(
-            'Compare the myid files of all servers. If no two are equal, leave them, and correct the server.N line of a peer that leads back to this server.',
-          ),
         writeMyid(deployment, servers),
         t(
           'In Docker, change ZOO_MY_ID too. It only creates a missing file, so it does not correct this one.',

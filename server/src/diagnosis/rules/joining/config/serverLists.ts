@@ -121,6 +121,8 @@ export const serverLists: Rule = {
       .map((line) => line.server);
     return {
       certainty: listsDiffer && isShownInLogs ? 'proven' : isShownInLogs ? 'likely' : 'possible',
+      // Different lists need a repair even if they did not keep this server out.
+      guess: { verbPhrase: t('could not join, and has another server list than its peers') },
       servers: [...new Set([server, ...rejectingServers])],
       label: t('Server lists differ'),
       verbPhrase: t('could not join because the servers have different server lists'),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { editServerLines } from '../../../../advice/members.ts';
 import { checkServing, restart } from '../../../../advice/restart.ts';
-import { sentences } from '../../../../advice/step.ts';
+
 import type { Cluster, Server } from '../../../../facts/cluster.ts';
 import { capitalised, serverName } from '../../../../facts/names.ts';
 import type { ServerOutage } from '../../../../facts/outages/outages.ts';
@@ -19,7 +19,7 @@ import { isSameNetwork } from '../../../../facts/peers/sightings.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
 import type { Finding, Rule } from '../../../rule.ts';
 import { configEvidence, dialEvidence, lastLineEvidence, listenerEvidence } from '../findingParts.ts';
-import { natCheck, natSentence } from '../nat.ts';
+import { natGuess } from '../nat.ts';
 
 /**
  * Returns the election address in a server's own zoo.cfg. It is needed if the log begins after the server's
@@ -62,20 +62,18 @@ export const wrongAddress: Rule = {
       const mayBeNat = !isSameNetwork(ip, address.ip) && !isListedElsewhere(dial, actual, cluster);
       return {
         certainty: mayBeNat ? 'possible' : 'likely',
+        guess: natGuess(address, peer),
         servers: [server],
         label: t('Wrong peer address'),
         verbPhrase: t('could not join because of a wrong address in zoo.cfg'),
-        detail: sentences(
-          t(
-            '{0} is expected at {1}, but listens on {2}.',
-            capitalised(serverName(peer)),
-            showAddress(address),
-            showAddress(actual),
-          ),
-          mayBeNat && natSentence(),
+        detail: t(
+          '{0} is expected at {1}, but listens on {2}.',
+          capitalised(serverName(peer)),
+          showAddress(address),
+          showAddress(actual),
         ),
+
         fix: (deployment) => [
-          mayBeNat && natCheck(address, peer),
           editServerLines(
             deployment,
             [server],

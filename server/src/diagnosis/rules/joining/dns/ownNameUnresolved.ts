@@ -102,6 +102,16 @@ export const ownNameUnresolved: ExcerptRule = {
     return (
       last && {
         certainty: elapsedMs(dials) >= server.timeoutMs ? 'proven' : 'possible',
+        guess: {
+          label: t('Name not resolved'),
+          verbPhrase: t('did not join, and {0} could not resolve its host name', serverName(last.server)),
+          checks: () =>
+            lookUpHosts(
+              t('Check whether that name resolves on all servers.'),
+              last.address.name ? [last.address.name] : [],
+              [last.server],
+            ),
+        },
         servers: [server],
         label,
         verbPhrase: t(

@@ -10,7 +10,7 @@ import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
-import type { Rule } from '../../../rule.ts';
+import type { Guess, Rule } from '../../../rule.ts';
 import { configEvidence, dialEvidence, podNameNote } from '../findingParts.ts';
 
 export const peerUnresolved: Rule = {
@@ -35,23 +35,21 @@ export const peerUnresolved: Rule = {
     const isLong = elapsedMs(dials) >= server.timeoutMs;
     const werePeersUp = dials.some(({ peer, at }) => isRunning(peer, at));
     const peers = peersOf(dials);
+    const hosts = [...new Set(dials.flatMap(({ address }) => address.name ?? []))];
 
     return {
       certainty: isLong && werePeersUp ? 'proven' : 'possible',
+      guess: guessAbout(hosts),
       servers: [server],
       label: t('DNS failure'),
       verbPhrase:
-        isLong && werePeersUp && peers.length > 0
+        peers.length > 0
           ? peers.length > 1
             ? t('could not resolve the host names of {0} (DNS)', formatServerList(peers))
             : t('could not resolve the host name of {0} (DNS)', formatServerList(peers))
-          : t('could not resolve the host names of its peers, {0} because of a DNS fault', t('possibly')),
-      hedgedTexts: ['verbPhrase'],
+          : t('could not resolve the host names of its peers'),
       verbPhraseForAll: () => t('could not resolve the host names of their peers (DNS)'),
-      ...(!werePeersUp && {
-        detail: t('The peers may also have been down: a stopped pod has no DNS record.'),
-      }),
-      fix: fixFor([...new Set(dials.flatMap(({ address }) => address.name ?? []))], werePeersUp),
+      fix: fixFor(hosts),
       evidence: [dialEvidence(dials), configEvidence(server, last.peer, cluster)],
     };
   },
@@ -66,30 +64,39 @@ export const peerUnresolved: Rule = {
       {
         ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
+        guess: guessAbout([host]),
         label: t('DNS failure'),
-        sentences: [
-          t(
-            '{0} could not resolve {1}, possibly because of a DNS fault.',
-            capitalised(serverName(server)),
-            host,
-          ),
-          t('That peer may also have been down: a stopped pod has no DNS record.'),
-        ],
-        hedgedTexts: ['sentences'],
-        fix: fixFor([host], false),
+        sentences: [t('{0} could not resolve {1}.', capitalised(serverName(server)), host)],
+        fix: fixFor([host]),
       },
     ];
   },
 };
 
+const guessAbout = (hosts: readonly string[]): Guess => ({
+  label: t('Name not resolved'),
+  suspects: t('a DNS fault, a wrong name in a server.N line, or a stopped pod, which has no DNS record'),
+  checks: (deployment, servers) => [
+    t('Check whether those peers were running.'),
+    lookUpHosts(
+      sentences(
+        t(
+          'Check the server.N lines, and whether these names resolve on {0} (DNS or /etc/hosts): {1}.',
+          formatTargets(deployment, servers),
+          hosts.join(t(', ')),
+        ),
+        podNameNote(deployment, hosts),
+      ),
+      hosts,
+      servers,
+    ),
+  ],
+});
+
 /** The advice lists all host names, because a server may need each for a quorum, or to reach the leader. */
 const fixFor =
-  (hosts: readonly string[], werePeersUp: boolean): Advice =>
+  (hosts: readonly string[]): Advice =>
   (deployment, servers) => [
-    !werePeersUp && {
-      text: t('Check whether those peers were running. If they were not, start them first.'),
-      isStart: true,
-    },
     lookUpHosts(
       sentences(
         t(

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { lookUpHosts } from '../../../../advice/inspect.ts';
 import { checkServing, restart } from '../../../../advice/restart.ts';
-import { sentences } from '../../../../advice/step.ts';
+
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { dialsToLivePeers } from '../../../../facts/peers/dials.ts';
@@ -9,7 +9,7 @@ import { persists, elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { isSameNetwork, sightingOf } from '../../../../facts/peers/sightings.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence } from '../findingParts.ts';
-import { natCheck, natSentence } from '../nat.ts';
+import { natGuess } from '../nat.ts';
 
 export const staleAddress: Rule = {
   id: 'dns/stale-address',
@@ -51,6 +51,7 @@ export const staleAddress: Rule = {
       const isProven = hasMoved && current.line.server === peer && elapsedMs(stale) >= server.timeoutMs;
       return {
         certainty: isProven ? 'proven' : mayBeNat ? 'possible' : 'likely',
+        guess: natGuess(address, peer),
         servers: [server],
         label: t('Stale DNS address'),
         verbPhrase:
@@ -58,19 +59,16 @@ export const staleAddress: Rule = {
             ? t('kept using an old address of {0} (DNS)', serverName(peer))
             : t('got no votes, because {0} kept using its old address (DNS)', serverName(server)),
         verbPhraseForAll: () => t('could not join, because a host name resolved to an old address (DNS)'),
-        detail: sentences(
-          t(
-            'On {0}, {1} resolves to {2}, but {3} is at {4}.',
-            serverName(server),
-            name,
-            ip,
-            serverName(peer),
-            current.ip,
-          ),
-          mayBeNat && natSentence(),
+        detail: t(
+          'On {0}, {1} resolves to {2}, but {3} is at {4}.',
+          serverName(server),
+          name,
+          ip,
+          serverName(peer),
+          current.ip,
         ),
+
         fix: (deployment) => [
-          mayBeNat && natCheck(address, peer),
           lookUpHosts(
             t(
               'Make {0} resolve to {1} on {2}: check /etc/hosts, DNS caches and networkaddress.cache.ttl of the JVM.',

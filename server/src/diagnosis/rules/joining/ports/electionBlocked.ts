@@ -8,7 +8,13 @@ import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning, listenerOf, isListening } from '../../../../facts/peers/peers.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectedServers, listenerEvidence, openPortsFix } from '../findingParts.ts';
+import {
+  connectionGuess,
+  dialEvidence,
+  suspectedServers,
+  listenerEvidence,
+  openPortsFix,
+} from '../findingParts.ts';
 
 export const electionBlocked: Rule = {
   id: 'unreachable-port/election',
@@ -45,18 +51,24 @@ export const electionBlocked: Rule = {
     const mayBeWrongAddress =
       listener?.address.ip !== undefined && ![WILDCARD, last.address.ip].includes(listener.address.ip);
     const isLikely = werePeersRunning && !mayBeWrongAddress && elapsedMs(dials) >= server.timeoutMs;
-    const reason = isLikely ? t('probably because of a firewall') : t('possibly because of a firewall');
+    const observed =
+      outgoing.length === 0
+        ? t('could not be reached on its election port {0}', port)
+        : t('could not reach the election port {0} of {1}', port, formatServerList(peers));
+    const observedForAll = (): string => t('could not reach their peers on the election port {0}', port);
     return {
       certainty: isLikely ? 'likely' : 'possible',
+      guess: {
+        ...connectionGuess(last.server, last.address),
+        verbPhrase: observed,
+        verbPhraseForAll: observedForAll,
+      },
       servers: suspectedServers(outage, peers, cluster),
       label: t('Port {0} blocked', port),
-      verbPhrase:
-        outgoing.length === 0
-          ? t('could not be reached on its election port {0}, {1}', port, reason)
-          : t('could not reach the election port {0} of {1}, {2}', port, formatServerList(peers), reason),
-      verbPhraseForAll: () => t('could not reach their peers on the election port {0}, {1}', port, reason),
+      verbPhrase: t('{0}, probably because of a firewall', observed),
+      verbPhraseForAll: () => t('{0}, probably because of a firewall', observedForAll()),
       hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
-      detail: werePeersRunning ? t('Both ends were running.') : t('The hosts may also have been down.'),
+      ...(werePeersRunning && { detail: t('Both ends were running.') }),
       fix: openPortsFix(last.server, last.address),
       evidence: [dialEvidence(dials), listenerEvidence(listener)],
     };
@@ -66,21 +78,17 @@ export const electionBlocked: Rule = {
     const address = failures && lastAddressIn(failures.first.text);
     if (!address) return [];
     const { server } = failures.first;
+    const { label, checks, suspects } = connectionGuess(server, address);
     return [
       {
         ...problemFields(failures, t('{0} could not connect', serverName(server))),
         certainty: 'possible',
-        label: t('Port {0} blocked', address.port),
+        guess: { suspects },
+        label,
         sentences: [
-          t(
-            '{0} could not reach a peer at {1}, possibly because of a firewall.',
-            capitalised(serverName(server)),
-            showAddress(address),
-          ),
-          t('That host may also have been down, or have a new address.'),
+          t('{0} could not reach a peer at {1}.', capitalised(serverName(server)), showAddress(address)),
         ],
-        hedgedTexts: ['sentences'],
-        fix: openPortsFix(server, address),
+        fix: checks,
       },
     ];
   },

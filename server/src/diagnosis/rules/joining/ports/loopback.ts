@@ -103,13 +103,21 @@ export const loopback: ExcerptRule = {
     if (!lines || !address || !isLoopback(address.ip) || peers.some(({ ip }) => isLoopback(ip)))
       return undefined;
     const name = serverName(server);
+    const isLikely = peers.length > 0 || (address.name !== undefined && !isLoopback(address.name));
     return {
       ...problemFields(lines, t('{0} listened on {1}', name, showAddress(address))),
-      certainty:
-        peers.length > 0 || (address.name !== undefined && !isLoopback(address.name)) ? 'likely' : 'possible',
+      certainty: isLikely ? 'likely' : 'possible',
+      guess: {
+        checks: () =>
+          t(
+            'If the servers are on different hosts, check why its own server.N line resolves to that address (/etc/hosts).',
+          ),
+      },
       label: t('Listening on loopback'),
       sentences: [
-        t('{0} cannot be reached by its peers.', capitalised(name)),
+        isLikely
+          ? t('{0} cannot be reached by its peers.', capitalised(name))
+          : t('{0} listened on loopback only.', capitalised(name)),
         t(
           'Its election port is bound to a loopback address ({0}), which works only if all servers are on one host.',
           showAddress(address),

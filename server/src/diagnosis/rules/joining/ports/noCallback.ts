@@ -47,15 +47,14 @@ export const noCallback: Rule = {
       };
     return {
       certainty: 'possible',
+      guess: {
+        suspects: t('an election port that the peers cannot reach, or a wrong myid, address or TLS setting'),
+      },
       servers: [server],
       label: t('No connection from peers'),
-      verbPhrase: t(
-        'reached {0} but got no connection back, possibly because its election port is unreachable',
-        formatServerList(peers),
-      ),
-      verbPhraseForAll: () =>
-        t('got no connection back from their peers, possibly because their election ports are unreachable'),
-      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
+      verbPhrase: t('reached {0} but got no connection back', formatServerList(peers)),
+      verbPhraseForAll: () => t('got no connection back from their peers'),
+
       fix: (deployment, servers) => [
         t(
           'Check that the other servers can reach the election port of {0}, and that its myid, address and TLS settings match their zoo.cfg. Their logs show why they do not connect.',

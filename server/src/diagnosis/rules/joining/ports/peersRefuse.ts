@@ -21,6 +21,8 @@ import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
 
+const anySuspect = (): string => t('ZooKeeper not running there, or listening on another address');
+
 export const peersRefuse: ExcerptRule = {
   id: 'unreachable-port/refused',
   kind: 'network',
@@ -44,22 +46,15 @@ export const peersRefuse: ExcerptRule = {
     const wereRunning = peers.every((peer) => isRunning(peer, last.at));
     return {
       certainty: 'possible',
+      guess: {
+        suspects: wereRunning
+          ? t('ZooKeeper listening on another address there, or a firewall')
+          : anySuspect(),
+      },
       servers: peers,
-      label: t('Peers not listening'),
-      verbPhrase: wereRunning
-        ? t(
-            'could not reach {0} (connection refused), possibly because ZooKeeper listened on another address there',
-            formatServerList(peers),
-          )
-        : t(
-            'could not reach {0} (connection refused), possibly because ZooKeeper was not running there',
-            formatServerList(peers),
-          ),
-      verbPhraseForAll: () =>
-        t(
-          'could not reach their peers (connection refused), possibly because nothing listened on those addresses',
-        ),
-      hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
+      label: t('Refused by peers'),
+      verbPhrase: t('could not reach {0} (connection refused)', formatServerList(peers)),
+      verbPhraseForAll: () => t('could not reach their peers (connection refused)'),
       fix: (deployment) => [
         findListener(
           t(
@@ -93,16 +88,13 @@ export const peersRefuse: ExcerptRule = {
       ...problemFields(refused, t('{0} could not reach {1}', name, peers)),
       certainty: 'possible',
       servers: [],
-      label: t('Peers not listening'),
+      guess: { suspects: anySuspect() },
+      label: t('Refused by peers'),
       sentences: [
-        t(
-          '{0} could not reach the election port of {1} (connection refused), possibly because ZooKeeper was not running there, or listened on another address.',
-          capitalised(name),
-          peers,
-        ),
+        t('{0} could not reach the election port of {1} (connection refused).', capitalised(name), peers),
         t('While servers start one after the other, this is normal.'),
       ],
-      hedgedTexts: ['sentences'],
+
       fix: () => [
         findListener(
           t(

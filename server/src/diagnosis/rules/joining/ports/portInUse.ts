@@ -40,15 +40,30 @@ export const portInUse: Rule = {
     const portText = port === undefined ? t('one of its ports') : t('port {0}', port);
     return {
       ...failedStartFields(errors, outage, configEvidence(server, key, cluster)),
-      ...(explicitErrors.length === 0 && { certainty: 'possible' }),
+      ...(explicitErrors.length === 0 && {
+        certainty: 'possible',
+        guess: {
+          label: t('AdminServer failed'),
+          verbPhrase: t('could not start its AdminServer'),
+          verbPhraseForAll: () => t('could not start their AdminServers'),
+          suspects: t('a port in use, or an address that the host does not have'),
+          checks: (deployment, servers) =>
+            findListener(
+              t(
+                'Read the "Caused by" below that error, and check whether another process uses {0} ({1}).',
+                portText,
+                settingName(deployment, servers, 'admin.serverPort'),
+              ),
+              port,
+              servers,
+            ),
+        },
+      }),
       label: t('Port in use'),
-      verbPhrase:
-        explicitErrors.length === 0
-          ? t('could not start its AdminServer, possibly because {0} was in use', portText)
-          : isAdmin
-            ? t('could not start its AdminServer, because {0} was in use', portText)
-            : t('could not listen on {0}, which was in use', portText),
-      hedgedTexts: ['verbPhrase'],
+      verbPhrase: isAdmin
+        ? t('could not start its AdminServer, because {0} was in use', portText)
+        : t('could not listen on {0}, which was in use', portText),
+
       verbPhraseForAll: () => t('could not listen on a port that was in use'),
       fix: (deployment, servers) => [
         isAdmin

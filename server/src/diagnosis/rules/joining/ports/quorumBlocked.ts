@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { Server } from '../../../../facts/cluster.ts';
+import { periodAt, type Server } from '../../../../facts/cluster.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { showAddress } from '../../../../facts/peers/addresses.ts';
 import { type Dial, dialsOf } from '../../../../facts/peers/dials.ts';
@@ -13,11 +13,18 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
+
 import { bisect } from '../../../../log/bisect.ts';
 import { cached } from '../../../../log/cached.ts';
 import { listsBy } from '../../../../log/listsBy.ts';
 import type { Rule } from '../../../rule.ts';
-import { dialEvidence, suspectedServers, lastLineEvidence, openPortsFix } from '../findingParts.ts';
+import {
+  connectionGuess,
+  dialEvidence,
+  suspectedServers,
+  lastLineEvidence,
+  openPortsFix,
+} from '../findingParts.ts';
 
 /** Whether the peer hung in an fsync. A leader that steps down then has closed its port, but still votes as one. */
 const isInFsync = ({ peer, at }: Dial): boolean => {
@@ -43,7 +50,7 @@ export const quorumBlocked: Rule = {
     evidence:
       'Votes arrive on the election port, but connections to the quorum port (usually 2888) keep failing.',
     lookalike:
-      "A host name that resolves to an old address. That remains possible unless the leader's log shows it at the address that was dialed.",
+      "A leader that stalled, or a host name that resolves to an old address. A firewall is named only if the leader's own log shows it at that address, or if connections time out until the log ends while its votes arrive.",
     fix: 'Open the quorum port between all servers. Only the leader listens on it, so test against the leader.',
   },
   async whyNotJoined(outage, cluster) {
@@ -87,37 +94,32 @@ export const quorumBlocked: Rule = {
     if (!(didVotesArrive || wasElectedAgain) || hasConnected || isWholeHostUnreachable) return undefined;
     // A host name may resolve to an old address, and a refused connection may be due to a wrong port.
     const isRightHost = !address.name || (await listenerOf(peer, last.at))?.address.ip === address.ip;
-    const isProven = isRightHost && last.failure === 'blocked' && isRunning(peer, last.at) === true;
+    const isBlocked = last.failure === 'blocked';
+    const isProven = isRightHost && isBlocked && isRunning(peer, last.at) === true;
+    // A leader that stalls has closed its port, while its old votes still arrive.
+    const wasPortOpen = isBlocked
+      ? didVotesArrive && neverJoined(outage)
+      : peer !== undefined &&
+        isRunning(peer, last.at) === true &&
+        periodAt(peer, last.at)?.role === 'leading';
     const leader = peer ? serverName(peer) : t('the leader');
+    const observed = t('could not reach the quorum port {0} of {1}', address.port, leader);
     return {
-      certainty: isProven ? 'proven' : isRightHost ? 'likely' : 'possible',
+      certainty: isProven ? 'proven' : isRightHost && wasPortOpen ? 'likely' : 'possible',
+      guess: { ...connectionGuess(server, address), verbPhrase: observed },
       servers: suspectedServers(outage, [peer], cluster),
       label: t('Port {0} blocked', address.port),
       verbPhrase: isProven
-        ? t('could not reach the quorum port {0} of {1}', address.port, leader)
-        : isRightHost
-          ? t(
-              'could not reach the quorum port {0} of {1}, probably because of a firewall or a wrong address',
-              address.port,
-              leader,
-            )
-          : t(
-              'could not reach the quorum port {0} of {1}, possibly because of a firewall or an old address in DNS',
-              address.port,
-              leader,
-            ),
+        ? observed
+        : t(
+            'could not reach the quorum port {0} of {1}, probably because of a firewall or a wrong address',
+            address.port,
+            leader,
+          ),
       hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: () => t('could not reach the quorum port {0} of the leader', address.port),
       detail: t('Votes still passed on the election port.'),
-      fix: (deployment, servers) => [
-        !isRightHost &&
-          t(
-            'Check that {0} is the current address of {1}. If it is not, correct DNS or the server.N line instead of the firewall.',
-            showAddress(address),
-            leader,
-          ),
-        openPortsFix(server, address)(deployment, servers),
-      ],
+      fix: openPortsFix(server, address),
       evidence: [
         dialEvidence(dials),
         lastLineEvidence(laterVotes, (name) => t('{0} still received votes on the election port', name)),

@@ -3,6 +3,7 @@ import { formatTargets } from '../../../../advice/deployment.ts';
 import { editServerLines } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { changeSetting } from '../../../../advice/settings.ts';
+import { serverName } from '../../../../facts/names.ts';
 import { WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { unansweredCalls } from '../../../../facts/peers/dials.ts';
 import { joinLogOf } from '../../../../facts/peers/joinLog.ts';
@@ -38,6 +39,17 @@ export const wildcard: Rule = {
     if ((entry?.host ?? listener?.address.ip) !== WILDCARD) return undefined;
     return {
       certainty: entry ? 'likely' : 'possible',
+      guess: {
+        label: t('No connection from peers'),
+        verbPhrase: t('listened on 0.0.0.0, and got no connection back from its peers'),
+        verbPhraseForAll: () => t('got no connection back from their peers'),
+        suspects: t('0.0.0.0 in its own server.N line, or an election port that the peers cannot reach'),
+        checks: () =>
+          t(
+            'Check whether the own server.N line of {0} says 0.0.0.0. This version needs the real address there, with quorumListenOnAllIPs=true.',
+            serverName(server),
+          ),
+      },
       servers: [server],
       label: t('Wildcard address'),
       verbPhrase: t('got no votes because its own server.N line says 0.0.0.0'),

@@ -1,11 +1,13 @@
 import { t } from '@vscode/l10n';
+import type { Deployment } from '../../../../advice/deployment.ts';
 import { listCertificates } from '../../../../advice/inspect.ts';
 import { restart } from '../../../../advice/restart.ts';
+import type { Steps } from '../../../../advice/step.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, errorSentence, handshakeEvidence } from '../findingParts.ts';
+import { configEvidence, errorSentence, handshakeEvidence, lookInPeerLogs } from '../findingParts.ts';
 
 export const certificateRejected: Rule = {
   id: 'tls/quorum-certificate-rejected',
@@ -30,8 +32,22 @@ export const certificateRejected: Rule = {
     // Only an alert shows which end refused.
     const owner = alerts.length > 0 ? last.server : outage.server;
     const isUnsure = alerts.length === 0 && aborted.length === 0;
+    const listCertificate = (deployment: Deployment): Steps =>
+      listCertificates(
+        deployment,
+        [owner],
+        'ssl.quorum.keyStore.location',
+        t('List the certificate in ssl.quorum.keyStore.location of {0}.', serverName(owner)),
+      );
     return {
       certainty: alerts.length > 0 ? 'proven' : isUnsure ? 'possible' : 'likely',
+      guess: {
+        label: t('TLS handshake failed'),
+        verbPhrase: t('lost its connections during the TLS handshake'),
+        verbPhraseForAll: () => t('failed their TLS handshakes'),
+        suspects: t('a certificate that the peers reject, or a proxy that closes the connections'),
+        checks: (deployment) => [lookInPeerLogs(), listCertificate(deployment)],
+      },
       servers: [owner],
       label: t('Certificate rejected'),
       verbPhrase:
@@ -40,18 +56,8 @@ export const certificateRejected: Rule = {
           : t('rejected the TLS certificate of {0}', serverName(owner)),
       verbPhraseForAll: () => t("rejected each other's TLS certificates"),
       ...(alerts.length > 0 && { detail: errorSentence(last) }),
-      ...(isUnsure && { detail: t('A proxy that closes the connections looks the same.') }),
       fix: (deployment) => [
-        isUnsure &&
-          t(
-            'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
-          ),
-        listCertificates(
-          deployment,
-          [owner],
-          'ssl.quorum.keyStore.location',
-          t('List the certificate in ssl.quorum.keyStore.location of {0}.', serverName(owner)),
-        ),
+        listCertificate(deployment),
         t(
           'Replace it if it has expired, if its CA is not in the truststores of the peers, or if it does not name its host.',
         ),

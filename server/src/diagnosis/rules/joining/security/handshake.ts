@@ -3,7 +3,7 @@ import { restartChangedServers } from '../../../../advice/restart.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { fullText } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { suspectedServers, errorSentence, handshakeEvidence } from '../findingParts.ts';
+import { suspectedServers, errorSentence, handshakeEvidence, lookInPeerLogs } from '../findingParts.ts';
 
 /** Errors that mean that the two ends have no protocol or cipher suite in common. */
 const MISMATCH =
@@ -27,30 +27,26 @@ export const handshakeFailed: Rule = {
     const isMismatch = lines.some((line) => MISMATCH.test(fullText(line)));
     return {
       certainty: isMismatch ? 'likely' : 'possible',
+      guess: {
+        verbPhrase: t('failed the TLS handshake with its peers'),
+        verbPhraseForAll: () => t('failed their TLS handshakes'),
+        suspects: t('different TLS settings, or a proxy that closes the connections'),
+        checks: () => [
+          lookInPeerLogs(),
+          t('Compare sslQuorum and the ssl.quorum protocols, cipher suites and stores of all servers.'),
+        ],
+      },
       servers: suspectedServers(
         outage,
         lines.map(({ peer }) => peer),
         cluster,
       ),
       label: t('TLS handshake failed'),
-      verbPhrase: isMismatch
-        ? t('failed the TLS handshake with its peers, probably because their TLS settings differ')
-        : t(
-            'failed the TLS handshake with its peers, possibly because their TLS settings differ or a proxy closes the connections',
-          ),
-      verbPhraseForAll: () =>
-        isMismatch
-          ? t('failed their TLS handshakes, probably because their TLS settings differ')
-          : t(
-              'failed their TLS handshakes, possibly because their TLS settings differ or a proxy closes the connections',
-            ),
+      verbPhrase: t('failed the TLS handshake with its peers, probably because their TLS settings differ'),
+      verbPhraseForAll: () => t('failed their TLS handshakes, probably because their TLS settings differ'),
       hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: errorSentence(last),
       fix: (deployment, servers) => [
-        !isMismatch &&
-          t(
-            'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
-          ),
         t(
           'Compare sslQuorum and the ssl.quorum protocols, cipher suites and stores of all servers. Change those that are out to match the quorum. The logs of the peers may show the reason.',
         ),

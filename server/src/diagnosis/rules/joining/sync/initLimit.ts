@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { unavailableAmong } from '../../../../advice/deployment.ts';
-import { restart, restartIfChanged } from '../../../../advice/restart.ts';
+import { restart } from '../../../../advice/restart.ts';
 import { changeSetting, settingName } from '../../../../advice/settings.ts';
+import type { Advice } from '../../../../advice/step.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
@@ -69,6 +70,13 @@ export const initLimitExceeded: ExcerptRule = {
           : abandoned.length > 0 || lost.length > 1
             ? 'likely'
             : 'possible',
+      guess: {
+        label: t('Sync failed'),
+        verbPhrase: t('lost the leader while it was getting a snapshot'),
+        verbPhraseForAll: () => t('lost the leader while they were syncing'),
+        suspects: suspects(),
+        checks,
+      },
       servers: [learner],
       label: t('Sync exceeded initLimit'),
       verbPhrase:
@@ -120,27 +128,26 @@ export const initLimitExceeded: ExcerptRule = {
     return {
       ...problemFields(repeats, t('The sync ended on {0}', name)),
       certainty: 'possible',
-      label: t('Sync exceeded initLimit'),
-      sentences: [
-        t(
-          '{0} timed out while the leader and its followers were joining, possibly because tickTime × initLimit is too short for them to load and sync their data.',
-          capitalised(name),
-        ),
-      ],
-      hedgedTexts: ['sentences'],
-      fix: (deployment) => [
-        t(
-          'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',
-        ),
-        t(
-          'If loading or syncing the data took that long, raise {0} on all servers.',
-          settingName(deployment, 'all', 'initLimit'),
-        ),
-        restartIfChanged(deployment),
-      ],
+      guess: { suspects: suspects() },
+      label: t('Timeout while joining'),
+      sentences: [t('{0} timed out while the leader and its followers were joining.', capitalised(name))],
+      fix: checks,
     };
   },
 };
+
+const suspects = (): string =>
+  t('a sync that takes longer than tickTime × initLimit, a paused server, or a network fault');
+
+const checks: Advice = (deployment) => [
+  t(
+    'Add the logs of the other servers. They show whether one was loading a large snapshot, was paused, or could not reach the quorum port.',
+  ),
+  t(
+    'Check whether loading and syncing the data takes longer than tickTime × {0}.',
+    settingName(deployment, 'all', 'initLimit'),
+  ),
+];
 
 /** Whether a server timed out before the end of a sync, where initLimit applies and not syncLimit. */
 async function isJoinTimeout(message: Message): Promise<boolean> {
