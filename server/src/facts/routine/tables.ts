@@ -1,5 +1,6 @@
 // The table of messages, and all questions to it. A large log is counted in full only for Unusual. Until then, a
 // question gets the table of the part that it is about, within the limits here.
+import { fitsRawSamples } from '../../files/captures/dataFilesAround.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
@@ -205,8 +206,10 @@ export async function* messagesBefore(
   const wantedUpTo = new Map(
     lengthsMs.map((ms) => [ms, joinSpans(windows.filter(({ from, to }) => Math.round(to - from) <= ms))]),
   );
+  // The ordinary minutes lie in most data files, and the samples of a few seconds each already exceed MAX_LOG_BYTES.
+  const skipsRawSamples = !fitsRawSamples(logs.map(({ log }) => log));
   for (const dated of logs) {
-    if (planned.length === MAX_LOGS) {
+    if (planned.length === MAX_LOGS || (skipsRawSamples && dated.log.decoded?.samples)) {
       skipped.add(dated);
       continue;
     }

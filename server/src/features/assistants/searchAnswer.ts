@@ -1,13 +1,13 @@
 import { t } from '@vscode/l10n';
 import { printedForms, printedZxids } from '../../zookeeper/ids.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { fitsRawSamples } from '../../files/captures/dataFilesAround.ts';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
-import { fitsRawSamples } from '../merge/rawSamples.ts';
 import { asWrittenNotes, withFilter } from '../merge/recordFilter.ts';
 import { allDatedLogs, hasDates, toMergeSource } from '../merge/sources.ts';
 import { markedQuote } from '../render/assistant.ts';

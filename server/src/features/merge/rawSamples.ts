@@ -1,19 +1,11 @@
 import { t } from '@vscode/l10n';
-import { withDataFilesAround } from '../../files/captures/dataFilesAround.ts';
-import type { LogFile } from '../../files/logFile.ts';
+import { fitsRawSamples, withDataFilesAround } from '../../files/captures/dataFilesAround.ts';
 import type { Span } from '../../log/instant.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 
-/** How much raw tcpmon data is merged. It decodes to up to 700 times as much text. */
-const MAX_RAW_BYTES = 4 << 20;
-
 const isRaw = ({ log }: DatedLog): boolean => log.decoded?.samples !== undefined;
 const fits = (logs: readonly DatedLog[]): boolean => fitsRawSamples(logs.map(({ log }) => log));
-
-/** Whether the raw tcpmon data among some logs can be decoded in seconds. */
-export const fitsRawSamples = (logs: readonly LogFile[]): boolean =>
-  logs.reduce((sum, { decoded, size }) => sum + (decoded?.samples ? size : 0), 0) <= MAX_RAW_BYTES;
 
 /**
  * Limits raw tcpmon data to what can be merged in seconds: all of it, the data files around a time, or none.

@@ -17,6 +17,12 @@ const MAX_WHOLE_BYTES = 256 << 10;
 const DATA_FILE_MARGIN_MS = 2_000;
 /** Of many data files, one in this many is read first, to find the part that matters. */
 const STRIDE = 12;
+/** How much raw tcpmon data is decoded as a whole. It gives up to 700 times as much text. */
+const MAX_RAW_BYTES = 4 << 20;
+
+/** Whether the raw tcpmon data among some logs can be decoded in seconds. */
+export const fitsRawSamples = (logs: readonly LogFile[]): boolean =>
+  logs.reduce((sum, { decoded, size }) => sum + (decoded?.samples ? size : 0), 0) <= MAX_RAW_BYTES;
 
 /**
  * Replaces each tcpmon backup, and each folder of data files, with the data files that may have samples in a
