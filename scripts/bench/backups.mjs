@@ -7,23 +7,22 @@ import { START, writeWeeks } from './weeksLog.mjs';
 
 /** tcpmon begins a new data file after 1,000 records, and writes three a second. */
 const SECONDS_PER_FILE = 333;
-const CLIENTS = 30;
 /** The leader retransmits for this long before it times out, in seconds. */
 const LOSS_SECONDS = 10;
 
 /**
  * Writes a day of five server logs with four outages, and a tcpmon backup of each host. The backups cover the
- * first `share` of the day. Needs zstd and tar.
+ * first `share` of the day. Needs zstd and tar. backups.d.mts explains the options.
  */
-export function writeBackups(folder, share) {
-  const outages = writeWeeks(folder, { size: 1e6, hours: 24, files: 2, outages: 4 });
-  const files = Math.ceil((share * 86_400) / SECONDS_PER_FILE);
+export function writeBackups(folder, share, { hours = 24, clients = 30, keepsLeader, isUnpacked } = {}) {
+  const outages = writeWeeks(folder, { size: 1e6, hours, files: 2, outages: 4, keepsLeader });
+  const files = Math.ceil((share * hours * 3_600) / SECONDS_PER_FILE);
   for (const id of SERVERS) {
     const cwd = join(folder, `zk-${id}`);
     const members = SERVERS.map((other) => `server.${other}=10.0.0.${other}:2888:3888\n`).join('');
     writeFileSync(join(cwd, 'zoo.cfg'), `tickTime=2000\nsyncLimit=5\nclientPort=2181\n${members}`);
     mkdirSync(join(cwd, 'db'), { recursive: true });
-    const framesAt = rawDataOfServer(id, CLIENTS);
+    const framesAt = rawDataOfServer(id, clients);
     for (let file = 0; file < files; file++) {
       const first = START / 1000 + file * SECONDS_PER_FILE;
       const seconds = Array.from({ length: SECONDS_PER_FILE }, (_, index) => first + index);
@@ -32,9 +31,10 @@ export function writeBackups(folder, share) {
       );
       const path = join(cwd, 'db', `tcpmon-dataf-${file + 1}`);
       // The file that is still being written is not compressed.
-      if (file === files - 1) writeFileSync(path, input);
+      if (isUnpacked || file === files - 1) writeFileSync(path, input);
       else execFileSync('zstd', ['-1', '-qf', '--zstd=wlog=23', '-o', `${path}.zst`], { input });
     }
+    if (isUnpacked) continue;
     execFileSync('tar', ['-cf', `tcpmon-db-zk-${id}.tar`, 'db'], { cwd });
     rmSync(join(cwd, 'db'), { recursive: true });
   }

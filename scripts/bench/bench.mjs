@@ -23,6 +23,7 @@ import { znodes } from './znodes.mjs';
 import { captures, transactions } from './binaryFiles.mjs';
 import {
   backups,
+  brokers,
   clientFloods,
   copies,
   dropouts,
@@ -30,6 +31,7 @@ import {
   firstIncidents,
   followUp,
   otherPrograms,
+  recurrence,
   rotated,
   small,
   storm,
@@ -44,6 +46,8 @@ const PARTS = {
   storm,
   dropouts,
   backups,
+  recurrence,
+  brokers,
   'client-floods': clientFloods,
   copies,
   incidents: firstIncidents,

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeBackups } from './backups.mjs';
+import { writeBrokers } from './brokers.mjs';
 import { clientFlood } from './clientFlood.mjs';
 import { otherProgramLog } from './otherPrograms.mjs';
 import { outagesIn, SERVERS, stormLog } from './stormLog.mjs';
@@ -69,14 +70,27 @@ export function weeksFolder(options, dir = join(tmpdir(), 'log-lens-bench')) {
 }
 
 /** Generates a day of server logs once, with tcpmon backups that cover a share of it. */
-export function backupsFolder(share, dir = join(tmpdir(), 'log-lens-bench')) {
-  const folder = join(dir, `${GENERATION}-backups-${share}`);
+export function backupsFolder(share, dir = join(tmpdir(), 'log-lens-bench'), options = {}) {
+  const folder = join(dir, [GENERATION, 'backups', share, ...Object.entries(options).flat()].join('-'));
   if (!existsSync(folder)) {
     process.stderr.write(`writing ${folder}\n`);
-    writeBackups(`${folder}-unfinished`, share);
+    writeBackups(`${folder}-unfinished`, share, options);
     renameSync(`${folder}-unfinished`, folder);
   }
   warmPageCache(SERVERS.map((id) => join(folder, `zk-${id}`, `tcpmon-db-zk-${id}.tar`)));
+  return folder;
+}
+
+/** Generates the hourly logs of three Kafka brokers once. See `writeBrokers` for the options. */
+export function brokersFolder(options, dir = join(tmpdir(), 'log-lens-bench')) {
+  const folder = join(dir, [GENERATION, 'brokers', ...Object.entries(options).flat()].join('-'));
+  if (!existsSync(folder)) {
+    process.stderr.write(`writing ${folder}\n`);
+    writeBrokers(`${folder}-unfinished`, options);
+    renameSync(`${folder}-unfinished`, folder);
+  }
+  const names = readdirSync(folder, { recursive: true }).filter((name) => name.includes('.log'));
+  warmPageCache(names.map((name) => join(folder, name)));
   return folder;
 }
 

@@ -15,11 +15,11 @@ const peer = (id) => `QuorumPeer[myid=${id}](plain=${host(id)}:2181)(secure=disa
  * Lists the outages in a period, which are the same in every server's log. `server` is the one that fails,
  * `leader` is the leader before the outage, and `next` the leader after it.
  */
-export function outagesIn(start, hours, everyMs = OUTAGE_EVERY_MS) {
+export function outagesIn(start, hours, everyMs = OUTAGE_EVERY_MS, keepsLeader = false) {
   const outages = [];
   let leader = 5;
   for (let at = start + HOUR_MS / 2; at < start + hours * HOUR_MS - 60_000; at += everyMs) {
-    const next = outages.length % 3 === 2 ? 1 + ((leader + 1) % 5) : leader;
+    const next = outages.length % 3 === 2 && !keepsLeader ? 1 + ((leader + 1) % 5) : leader;
     outages.push({ at, leader, next, server: next === leader ? 1 + (leader % 5) : leader });
     leader = next;
   }

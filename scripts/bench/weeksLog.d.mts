@@ -8,6 +8,8 @@ export interface WeeksOptions {
   readonly hours?: number;
   /** Ten by default. */
   readonly outages?: number;
+  /** Makes every outage a dropout of the same follower. */
+  readonly keepsLeader?: boolean;
   /** The number of rotated files of each server. */
   readonly files?: number;
   /** Compresses all files but the newest. */

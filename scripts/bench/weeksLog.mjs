@@ -36,9 +36,9 @@ function sessionLines(id, serial, isDebug) {
 /** Writes the logs of five healthy, busy servers and returns their outages. weeksLog.d.mts explains the options. */
 export function writeWeeks(
   folder,
-  { size, hours = 21 * 24, files = 10, outages: count = 10, gzip, debugServer, clockError },
+  { size, hours = 21 * 24, files = 10, outages: count = 10, gzip, debugServer, clockError, keepsLeader },
 ) {
-  const outages = outagesIn(START, hours, (hours * HOUR_MS - HOUR_MS / 2) / count);
+  const outages = outagesIn(START, hours, (hours * HOUR_MS - HOUR_MS / 2) / count, keepsLeader);
   const perFile = Math.ceil(size / BYTES_PER_SESSION / files);
   for (const id of SERVERS) {
     const roles = roleLines(id, START, outages);

@@ -7,6 +7,7 @@ import { isInstalled, measure, shellQuote } from './commands.mjs';
 import { MAX_PEAK, median, megabytes, ratioFigure, runFigure } from './figures.mjs';
 import {
   backupsFolder,
+  brokersFolder,
   clientFloodFolder,
   consoleCopyFolder,
   manyCopiesFolder,
@@ -122,6 +123,47 @@ export async function backups(run) {
     ...(run.against ? [row(otherSeconds, 'the other build', 0.2)] : []),
     row(part.seconds, 'a tenth of the data files', 2),
   ];
+}
+
+/** Times `incidents` on dropouts that recur beside tcpmon backups, against the same number of different outages. */
+export async function recurrence(run) {
+  const [recurring, different] = [{ keepsLeader: true }, {}].map((options) =>
+    backupsFolder(1, run.dir, options),
+  );
+  checkCount(run, recurring, 4);
+  const [{ cpu, otherCpu, ...whole }] = await medianRuns(run, [['incidents', recurring]]);
+  const [apart] = await medianRuns({ ...run, against: undefined }, [['incidents', different]]);
+  const row = (baselineCpu, baseline, maxRatio) =>
+    ratioFigure('A recurrence beside a day of backups: CPU time', cpu / baselineCpu, baseline, maxRatio, {
+      ...whole,
+      maxPeak: MAX_PEAK,
+    });
+  return [
+    ...(run.against ? [row(otherCpu, 'the other build', 1.2)] : []),
+    row(apart.cpu, 'different outages', 1.5),
+  ];
+}
+
+/** Times `incidents` on the hourly files of Kafka brokers, without retries and with days of them. */
+export async function brokers(run) {
+  const figures = [];
+  for (const [days, downDays, maxPeak] of [
+    [28, 0, MAX_PEAK],
+    [28, 4, MAX_PEAK],
+    [44, 40, 500e6],
+  ]) {
+    const folder = brokersFolder({ hours: 24 * days, downHours: 24 * downDays }, run.dir);
+    // A build that keeps every retry runs out of memory on the largest.
+    const against = maxPeak === MAX_PEAK ? run.against : undefined;
+    const [{ seconds, peak, cpu, otherCpu }] = await medianRuns({ ...run, against }, [['incidents', folder]]);
+    const label = `Three brokers, ${days} days in hourly files, ${downDays} of retries: \`incidents\``;
+    const note = otherCpu ? `, CPU ${(cpu / otherCpu).toFixed(2)} × the other build` : '';
+    figures.push({
+      ...runFigure(label, seconds, peak, note),
+      ...(peak > 0 && { goal: `≤ ${megabytes(maxPeak)}`, isReached: peak <= maxPeak }),
+    });
+  }
+  return figures;
 }
 
 /** Times `incidents` on thousands of copies, and on a large log with the copy from its console. */
