@@ -1,3 +1,4 @@
+import { ZERO } from '../../log/ascii.ts';
 import { cachedByText } from '../../log/cached.ts';
 import type { DayOrder } from '../../log/format.ts';
 import { englishMonth, monthNamed } from '../../protocol/times/monthNames.ts';
@@ -35,6 +36,9 @@ const OFFSET = String.raw`(?: ?Z\b| ?[+-]\d\d:?\d\d\b|[+-][01]\d(?![\w:.-])| (?:
 const TIME_AND_OFFSET = TIME + OFFSET;
 const TIME_FIELDS =
   /(\d\d?):(\d\d):(\d\d)(?:[.,:](\d{1,9}))?(?: ([AP])M)?(?: ?(Z|UTC|GMT)| ?([+-])(\d\d):?(\d\d)?)?/;
+
+/** A valid time with milliseconds and nothing else, which is read without building strings. */
+const USUAL_TIME = /^(?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d[.,]\d{3}$/;
 
 /** Returns the number of a month, or 0 if it is unknown. A name in any language may start as the English one. */
 export const monthOf = cachedByText(
@@ -97,6 +101,12 @@ function midnightOf(year: number, month: number, day: number): number {
 
 /** Parses a time of day, with its UTC offset if one is written. */
 function parseTime(day: number, timeText: string): ParsedDate {
+  if (USUAL_TIME.test(timeText)) {
+    const pairAt = (at: number): number =>
+      10 * timeText.charCodeAt(at) + timeText.charCodeAt(at + 1) - 11 * ZERO;
+    const ms = 10 * pairAt(9) + timeText.charCodeAt(11) - ZERO;
+    return { wall: day + (pairAt(0) * 3600 + pairAt(3) * 60 + pairAt(6)) * 1000 + ms };
+  }
   const match = TIME_FIELDS.exec(timeText);
   if (!match || Number.isNaN(day)) return NO_DATE;
   const hour = Number(match[1]);
