@@ -9,3 +9,6 @@ export const MIN_CONFIDENCE = 0.5;
 export function isRecognised(recognition: Recognition): recognition is Recognised {
   return recognition.confidence >= MIN_CONFIDENCE && recognition.dialect !== undefined;
 }
+
+/** The format of a file, or each format's reason for rejecting it, the most confident first. */
+export type FormatVerdict = { readonly found: Recognised } | { readonly refusals: readonly Recognition[] };

@@ -14,6 +14,7 @@ import {
   SourceSampler,
   SERVER_MARKS,
   type FormatVerdict,
+  verdictInSeries,
   verdictOn,
 } from '../formats/detect.ts';
 import type { FileHead } from '../log/format.ts';
@@ -99,7 +100,9 @@ let queueTail: Promise<unknown> = Promise.resolve();
  * hover.
  */
 function recogniseQueued(head: FileHead): Promise<RecognisedFile> {
-  const file = queueTail.then(() => queueYielder.yieldIfDue()).then(() => recogniseHead(head));
+  const file = queueTail
+    .then(() => queueYielder.yieldIfDue())
+    .then(() => ({ head, verdict: verdictInSeries(head, verdictOn) }));
   queueTail = file.catch(() => undefined);
   return file;
 }

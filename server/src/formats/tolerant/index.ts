@@ -52,11 +52,19 @@ const MIN_SAMPLED_LINES = 30;
 const SAMPLES = 6;
 const SERVER_WORD = /zookeeper\.server|\.z\.s\.|myid|Quorum|Learner|ServerCnxn|ZooKeeperServer/;
 
+const assumedOther = new WeakSet<readonly string[]>();
+
+/** Makes {@link isOfOtherProgram} accept a text of any length, because the other files of its log show that. */
+export const assumeOtherProgram = (lines: readonly string[]): void => void assumedOther.add(lines);
+
 /**
  * Whether a long text names no class of a server, and a sample of its lines has no message of one.
  * A folder may have hundreds of such files, and searching each line for a server's message is slow.
  */
-export const isOfOtherProgram = cached((lines: readonly string[]): boolean => {
+export const isOfOtherProgram = (lines: readonly string[]): boolean =>
+  assumedOther.has(lines) || showsOtherProgram(lines);
+
+const showsOtherProgram = cached((lines: readonly string[]): boolean => {
   if (lines.some((line) => SERVER_WORD.test(line))) return false;
   const timed = lines.filter((line) => line.length <= MAX_LINE_LENGTH && /\d:\d\d:\d\d/.test(line));
   if (timed.length < MIN_SAMPLED_LINES) return false;
