@@ -19,6 +19,8 @@ export function planReading(log: LogFile, options: PassOptions): void {
   optionsByLog.set(log, { ...planned, ...options, ...(hasBegun && { share: planned?.share }) });
 }
 
+export const plannedReading = (log: LogFile): PassOptions => optionsByLog.get(log) ?? {};
+
 /**
  * Runs a pass over a log once for each state of its file, and caches the result. Rejects with the signal's
  * reason or an I/O error.

@@ -1,3 +1,5 @@
+import type { Stamp } from './instant.ts';
+
 export type ClientLibrary = 'Java' | 'Curator' | 'kazoo' | 'C' | 'Go' | 'ClickHouse';
 
 export type ClientEventKind =
@@ -109,6 +111,8 @@ export interface ClientLine {
   readonly state?: 'CONNECTED' | 'SUSPENDED' | 'RECONNECTED' | 'LOST' | 'READ_ONLY';
   /** Whether a reported pause was a GC; absent if the line does not show that. */
   readonly isGc?: boolean;
+  /** The later failures that a failed attempt stands for, as pairs: how many lines and how many ms after it. */
+  readonly repeats?: Int32Array;
 }
 
 /** A client line as it was parsed. */
@@ -126,6 +130,14 @@ export interface ParsedClientLine extends ClientLine {
   readonly program?: string;
   /** True if the exception below the line was read as a part of it. */
   readonly hasException?: true;
+}
+
+/** A client line with its position and time. */
+export interface DatedClientLine extends ParsedClientLine {
+  /** 0-based. */
+  readonly line: number;
+  /** The timestamp of its record. */
+  readonly stamp: Stamp;
 }
 
 /** Reads the lines of a ZooKeeper client inside an application's log. */

@@ -15,7 +15,7 @@ import { ALL_TIME } from './messages.ts';
 export interface CountedLines {
   /** The server, or the name of the client. Undefined if several servers may share the log. */
   readonly writer: Pick<Server, 'node' | 'myid' | 'isUnnamed'> | undefined;
-  readonly lines: readonly CountedLine[];
+  readonly lines: Iterable<CountedLine>;
   /** Set if a limit left out lines before this instant. */
   readonly unreadUntil?: number | undefined;
 }

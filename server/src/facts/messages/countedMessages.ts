@@ -4,8 +4,9 @@ import { DISK_FULL, MAX_DISK_FULL } from '../../log/clientEvent.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
+import { withRepeats } from '../../workspace/clients/repeats.ts';
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
-import type { ClientLog, ClientNotice } from '../sessions/clientLogs.ts';
+import type { ClientLog } from '../sessions/clientLogs.ts';
 import type { MessageKind, ScannedException } from './logMessage.ts';
 
 type RecordText = Pick<LogRecord, 'message' | 'fields' | 'causes'>;
@@ -25,7 +26,7 @@ export interface CountedLine extends LineLocation {
 export type CountedMessage = { readonly id: string; readonly label: (variant: string) => string } & (
   | ServerMessage
   | { readonly gcOf: 'servers' | 'clients' }
-  | { readonly linesOf: (client: ClientLog) => readonly CountedLine[] }
+  | { readonly linesOf: (client: ClientLog) => Iterable<CountedLine> }
 );
 
 export interface ServerMessage {
@@ -72,8 +73,8 @@ const kind = (
   ...more,
 });
 
-export const refusalsOf = ({ events }: ClientLog): ClientNotice[] =>
-  events.filter(({ failure }) => failure === 'refused');
+export const refusalsOf = ({ events }: ClientLog): Iterable<CountedLine> =>
+  withRepeats(events.filter(({ failure }) => failure === 'refused'));
 
 /** Finds the records in which a program gives up with an error of ZooKeeper. */
 function fatalErrorsOf({ reactions, notices }: ClientLog): CountedLine[] {
@@ -137,7 +138,8 @@ export const COUNTED: readonly CountedMessage[] = [
   {
     id: 'client-timeout',
     // The client's lines about one timeout are one event.
-    linesOf: ({ events }) => events.filter(({ text }) => text.includes('have not heard from server')),
+    linesOf: ({ events }) =>
+      withRepeats(events.filter(({ text }) => text.includes('have not heard from server'))),
     label: () => t('Client: {0}', quoteLog('have not heard from server')),
   },
   kind('peer-unreachable', () => t('Cannot open channel')),

@@ -6,6 +6,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cluster } from '../cluster.ts';
 
 export type { ClientEvent, ClientSession } from '../../workspace/clients/clientSessions.ts';
+export { countWithRepeats } from '../../workspace/clients/repeats.ts';
 export type { ClientLog, ClientNotice };
 
 /** Whether a log of any server is present. Without one, a client's own lines are the only evidence. */

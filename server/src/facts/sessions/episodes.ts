@@ -1,5 +1,6 @@
 import type { ClientEventKind } from '../../log/clientEvent.ts';
 import { instant, type Interval } from '../../log/instant.ts';
+import { lastTimeOf } from '../../workspace/clients/repeats.ts';
 import { isStalledTransfer } from './attempts.ts';
 import type { ClientEvent, ClientSession } from './clientLogs.ts';
 import { READ_TIMEOUT_SHARE } from './disruption.ts';
@@ -36,7 +37,9 @@ const MAX_BACKOFF_FACTOR = 4;
 interface GrowingEpisode {
   readonly events: ClientEvent[];
   recovery?: ClientEvent | undefined;
-  lastFailure: ClientEvent;
+  lastFailureAt: number;
+  /** When the repeats of its failures end. */
+  retriedUntil: number;
   longestGapMs: number;
 }
 
@@ -52,10 +55,16 @@ export function episodesOf({ events, negotiatedMs = 0 }: ClientSession): Episode
       last.events.push(event);
       last.recovery = event.kind === 'established' ? event : undefined;
       if (!FAILURES.has(event.kind)) continue;
-      last.longestGapMs = Math.max(last.longestGapMs, event.at - last.lastFailure.at);
-      last.lastFailure = event;
+      last.longestGapMs = Math.max(last.longestGapMs, event.at - last.lastFailureAt);
+      last.lastFailureAt = Math.max(last.retriedUntil, lastTimeOf(event));
+      if (event.repeats) last.retriedUntil = last.lastFailureAt;
     } else if (FAILURES.has(event.kind))
-      episodes.push({ events: [event], lastFailure: event, longestGapMs: 0 });
+      episodes.push({
+        events: [event],
+        lastFailureAt: lastTimeOf(event),
+        retriedUntil: -Infinity,
+        longestGapMs: 0,
+      });
     else if (event.kind === 'closed') break;
   }
   const lastConnected = events.findLast(
@@ -72,7 +81,7 @@ export function episodesOf({ events, negotiatedMs = 0 }: ClientSession): Episode
 }
 
 function continues(
-  { events, recovery, lastFailure, longestGapMs }: GrowingEpisode,
+  { events, recovery, lastFailureAt, longestGapMs }: GrowingEpisode,
   event: ClientEvent,
   timeoutMs: number,
 ): boolean {
@@ -86,7 +95,7 @@ function continues(
   if (FAILURES.has(kind) && /^(?:connecting|socket-established)$/.test(events.at(-1)?.kind ?? ''))
     return true;
   const maxGapMs = Math.max(MAX_FAILURE_GAP_MS + timeoutMs, MAX_BACKOFF_FACTOR * longestGapMs);
-  return at - ms - lastFailure.at <= maxGapMs;
+  return at - ms - lastFailureAt <= maxGapMs;
 }
 
 /** How long the client had received nothing when it closed its connection, in ms. */

@@ -1,9 +1,11 @@
 import { formatSessionId } from '../../zookeeper/ids.ts';
-import { bisect } from '../../log/bisect.ts';
+import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
+import { lastTimeOf, withRepeats } from '../../workspace/clients/repeats.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, type MessageKind, messagesOf, messagesWith } from '../messages/messages.ts';
+import { joinSpans } from '../routine/tablePart.ts';
 import type { Disruption } from './disruption.ts';
 
 /** How far apart a client and a server may log the same event on a connection, in ms. */
@@ -79,16 +81,25 @@ export async function messagesAboutClient(
   const all = await messagesDuring(disruption, cluster, kinds);
   const sockets = new Set(events.flatMap((event) => event.client ?? []));
   const id = disruption.id ? formatSessionId(disruption.id) : '';
-  const exactMatches = all.filter(
-    (message) => message.fields['sessionId'] === id || sockets.has(addressOf(message)),
-  );
-  if (exactMatches.length > 0) return { messages: exactMatches, isExact: true };
-  const inOrder = all.length > 0 ? events.toSorted((a, b) => a.at - b.at) : [];
-  const isSameTime = ({ at }: Message): boolean => {
-    const event =
-      inOrder[bisect(inOrder.length, (index) => (inOrder[index]?.at ?? 0) > at + SAME_MOMENT_MS) - 1];
-    return event !== undefined && at <= event.at + event.resolutionMs + SAME_MOMENT_MS;
-  };
+  const isExact = (message: Message): boolean =>
+    message.fields['sessionId'] === id || sockets.has(addressOf(message));
+  const exactMatches = all.filter(isExact);
+  if (exactMatches.length > 0) {
+    // The ports of repeated attempts are not kept.
+    const runs = joinSpans(
+      events.flatMap((event) => (event.repeats ? { from: event.at, to: lastTimeOf(event) } : [])),
+    );
+    const found = new Set(exactMatches.map(({ kind }) => kind));
+    const isRepeat = (message: Message): boolean =>
+      found.has(message.kind) &&
+      addressOf(message).startsWith(`${client?.address}:`) &&
+      runs.some(({ from, to }) => from - SAME_MOMENT_MS <= message.at && message.at <= to + SAME_MOMENT_MS);
+    return { messages: all.filter((message) => isExact(message) || isRepeat(message)), isExact: true };
+  }
+  const times = Float64Array.from(all.length > 0 ? withRepeats(events) : [], ({ at }) => at).sort();
+  const resolutionMs = events[0]?.resolutionMs ?? 0;
+  const isSameTime = ({ at }: Message): boolean =>
+    countBelow(times, at + SAME_MOMENT_MS + 1) > countBelow(times, at - resolutionMs - SAME_MOMENT_MS);
   const isOwn = (message: Message): boolean => {
     const address = addressOf(message);
     if (client?.address === undefined || address === '') return isSameTime(message);

@@ -7,8 +7,10 @@ import type { Span } from '../../log/instant.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { stampBefore } from '../../reading/records/nearbyHeaders.ts';
+import { lastTimeOf } from '../../workspace/clients/repeats.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
+import { joinSpans } from '../routine/tablePart.ts';
 import { type ClientEvent, type ClientLog, clientsOf, isUnnamedClient } from './clientLogs.ts';
 import { type Disruption, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { type Episode, episodesOf, FAILURES, MAX_FAILURE_GAP_MS } from './episodes.ts';
@@ -209,21 +211,27 @@ const sessionBoundsOf = cached(({ sessions, notices }: ClientLog) => {
 const sortedTimes = (lines: readonly { readonly at: number }[]): Float64Array =>
   Float64Array.from(lines, ({ at }) => at).sort();
 
+/** Returns when a client logged errors, in order and apart. A run of retries is one span. */
 const errorTimesOf = cached(({ events, notices }: ClientLog) =>
-  sortedTimes(
-    [...events, ...notices].filter(
-      ({ kind, code, state }) =>
-        FAILURES.has(kind) ||
-        kind === 'not-connected' ||
-        state === 'SUSPENDED' ||
-        code === 'ConnectionLoss' ||
-        code === 'SessionExpired',
-    ),
+  joinSpans(
+    [...events, ...notices]
+      .filter(
+        ({ kind, code, state }) =>
+          FAILURES.has(kind) ||
+          kind === 'not-connected' ||
+          state === 'SUSPENDED' ||
+          code === 'ConnectionLoss' ||
+          code === 'SessionExpired',
+      )
+      .map((line) => ({ from: line.at, to: lastTimeOf(line) })),
   ),
 );
 
-const hasErrorsNear = ({ from, to }: Span, client: ClientLog, marginMs = WITNESS_MS): boolean =>
-  countBelow(errorTimesOf(client), to + marginMs) > countBelow(errorTimesOf(client), from - marginMs);
+function hasErrorsNear({ from, to }: Span, client: ClientLog, marginMs = WITNESS_MS): boolean {
+  const times = errorTimesOf(client);
+  const next = times[bisect(times.length, (index) => (times[index]?.to ?? 0) >= from - marginMs)];
+  return next !== undefined && next.from < to + marginMs;
+}
 
 /** Whether a client may have logged the same loss in a time zone that is not known. */
 function mayShare({ event, client: loser }: Loss, client: ClientLog): boolean {

@@ -88,16 +88,19 @@ export async function findLogExtent(cluster: Cluster): Promise<LogExtent[]> {
   const lastLines = await mapConcurrently(listed, 1, lastLineOf);
   const ends = lastLines.flatMap(({ at }) => at ?? []);
   const end = ends.length > 0 && listed.length === members.length ? Math.max(...ends) : Infinity;
-  const later = clients.flatMap(refusalsOf).filter(({ at }) => at > end);
+  const refusedLater = { count: 0, to: end };
+  for (const client of end < Infinity ? clients : [])
+    for (const { at } of refusalsOf(client)) {
+      if (at > end) refusedLater.count++;
+      refusedLater.to = Math.max(refusedLater.to, at);
+    }
   return [
     {
       ensemble: ensemble.name,
       from: Math.min(...spans.map(({ from }) => from)),
       to: Math.max(...spans.map(({ to }) => to)),
       lastLines,
-      ...(later.length > 0 && {
-        refusedLater: { count: later.length, to: later.reduce((last, { at }) => Math.max(last, at), end) },
-      }),
+      ...(refusedLater.count > 0 && { refusedLater }),
     },
   ];
 }

@@ -16,6 +16,7 @@ import type { Correlation } from '../../protocol/correlation.ts';
 import type { Incident, LineLocation } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { SessionOutcome } from '../../protocol/session.ts';
+import { lastTimeOf, onlyAt } from '../../workspace/clients/repeats.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import {
   toProtocolDisruption,
@@ -161,11 +162,15 @@ export async function costliest<Found extends Disruption>(
 function withoutPastOutages(disruption: Disruption, at: number, cluster: Cluster): Disruption {
   const causes = findCausingOutages(disruption, cluster);
   const over = Math.max(...causes.map(({ to }) => to)) + NEAR_MS;
-  const start = disruption.events.findIndex((event) => event.at > over && FAILURES.has(event.kind));
-  const first = disruption.events[start];
+  // The first failure after the outages may be a repeat of an earlier one.
+  const later = disruption.events
+    .flatMap((event) => (lastTimeOf(event) > over && onlyAt(event, (time) => time > over)) || [])
+    .sort((a, b) => a.at - b.at);
+  const start = later.findIndex(({ kind }) => FAILURES.has(kind));
+  const first = later[start];
   if (causes.length === 0 || !first || first.at > at || first.kind.startsWith('expir')) return disruption;
   const outages = disruption.outages.filter(({ to }) => to > over);
-  return { ...disruption, from: first.at, events: disruption.events.slice(start), outages };
+  return { ...disruption, from: first.at, events: later.slice(start), outages };
 }
 
 /** Gives a disruption the form of an incident, in which every view of a correlation shows it. */

@@ -3,9 +3,10 @@ import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import type { ClientLines } from '../../passes/clientLines.ts';
+import { type ClientLines, MAX_LINES } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
+import { newestFirst } from '../rotation/sharedLimits.ts';
 
 /** One log with lines of a ZooKeeper client. `findProcesses` joins those of one process. */
 export interface ApplicationFiles {
@@ -24,6 +25,8 @@ export interface ApplicationFiles {
 const MAX_TOTAL_BYTES = 2 ** 30;
 const MAX_COMPRESSED_BYTES = 4 << 20;
 const CONCURRENCY = 2;
+/** Fewer bytes cannot hold too many lines. */
+const MIN_LIMITED_BYTES = 100 * MAX_LINES;
 
 const ZOOKEEPER_NAME = /zookeeper|(?:^|[^a-z])(?:zk|zoo)(?![a-z])/i;
 const SERVER_FILE = /\/(?:myid|zoo\.cfg|zookeeper\.properties)$/;
@@ -105,14 +108,29 @@ async function readClientLogs(
     .filter(({ dialect }) => dialect.clients)
     .sort((a, b) => a.size - b.size)
     .filter((log) => readAll || isAffordable(log));
-  const results = await mapConcurrently(candidates, CONCURRENCY, async (log) => ({
-    log,
-    // An unreadable log is reported by the answers that need it.
-    ...(await readOnce(log, 'clientLines').catch(() => ({ lines: [] }))),
-  }));
-  return results
+  const series = [...listsBy(candidates, (log) => `${folderOf(log)}\n${stemOf(log)}`).values()];
+  const parts = (await mapConcurrently(series, CONCURRENCY, readRotated)).flat();
+  const byLog = new Map(parts.map((part) => [part.log, part]));
+  return candidates
+    .flatMap((log) => byLog.get(log) ?? [])
     .map((result) => (logs.length > 1 && !result.log.quoted ? withoutRemoteErrors(result) : result))
     .filter(({ lines }) => lines.length > 0);
+}
+
+/** Reads the files of one log from the newest on, until they have as many lines as a single file may. */
+async function readRotated(files: readonly LogFile[]): Promise<ApplicationFiles['parts']> {
+  const mayExceed = files.reduce((sum, { size }) => sum + size, 0) > MIN_LIMITED_BYTES;
+  const parts: ApplicationFiles['parts'][number][] = [];
+  let count = 0;
+  for (const log of mayExceed ? await newestFirst(files) : files) {
+    // An unreadable log is reported by the answers that need it.
+    const part = { log, ...(await readOnce(log, 'clientLines').catch((): ClientLines => ({ lines: [] }))) };
+    count += part.lines.length;
+    const isFull = mayExceed && count > 2 * MAX_LINES && parts.length + 1 < files.length;
+    if (isFull) return [...parts, { ...part, droppedUntil: part.droppedUntil ?? part.lines[0]?.stamp }];
+    parts.push(part);
+  }
+  return parts;
 }
 
 /** Drops the errors of other processes. A paste or a single log keeps them, because they are what is asked about. */

@@ -1,7 +1,7 @@
 import { programAmong } from '../../zookeeper/programs/index.ts';
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
-import { readOnce } from '../../files/passResults.ts';
+import { plannedReading, planReading, readOnce } from '../../files/passResults.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
@@ -20,6 +20,7 @@ import { type ClientEvent, type ClientSession, trackSessions } from './clientSes
 import type { ApplicationFiles } from './findApplications.ts';
 import type { NamedProcess } from './nameClients.ts';
 import { withFaults } from './programFaults.ts';
+import { lastTimeOf, onlyAt } from './repeats.ts';
 
 type Part = DatedLog & ClientLines;
 
@@ -127,6 +128,8 @@ async function datedParts(
   const all = await mapConcurrently(parts, 1, async (part): Promise<Part[]> => {
     const dated = byUri.get(part.log.uri);
     if (!dated?.log.dialect.restamp) return dated ? [{ ...part, ...dated }] : [];
+    // With the same options, the same lines are kept.
+    planReading(dated.log, plannedReading(part.log));
     const restamped = await readOnce(dated.log, 'clientLines').catch(() => undefined);
     const own = new Set(part.lines.map(({ line }) => line));
     return restamped
@@ -157,24 +160,28 @@ function withRemainder(known: ClientNotice[], other: ClientNotice[]): ClientNoti
   // A syslog makes a record of each line of an exception, so the kinds of a library's events may differ.
   const keyOf = (line: ClientNotice): string =>
     line.library && !isNotice(line) ? line.library : `${line.kind} ${line.code} ${line.reaction}`;
-  const times = new Map(
-    Array.from(listsBy(known, keyOf), ([key, lines]) => [
-      key,
-      Float64Array.from(lines, ({ at }) => at).sort(),
-    ]),
-  );
+  const periods = new Map(Array.from(listsBy(known, keyOf), ([key, lines]) => [key, periodsOf(lines)]));
   const established = new Set(
     known.flatMap(({ kind, session }) => (kind === 'established' ? [session] : [])),
   );
-  const added = other.filter((line) => {
-    const own = times.get(keyOf(line)) ?? [];
-    return (
-      (line.kind === 'established' && !established.has(line.session)) ||
-      countBelow(own, line.at - CLOCK_TOLERANCE_MS) === countBelow(own, line.at + CLOCK_TOLERANCE_MS)
-    );
+  const added = other.flatMap((line) => {
+    if (line.kind === 'established' && !established.has(line.session)) return line;
+    const own = periods.get(keyOf(line)) ?? periodsOf([]);
+    return onlyAt(line, (at) => !isNear(own, at)) ?? [];
   });
   return added.length === 0 ? known : [...known, ...added].sort((a, b) => a.at - b.at);
 }
+
+/** The sorted times at which some lines begin, and at which their repeats end. */
+type Periods = Readonly<Record<'starts' | 'ends', Float64Array>>;
+
+const periodsOf = (lines: readonly ClientNotice[]): Periods => ({
+  starts: Float64Array.from(lines, ({ at }) => at).sort(),
+  ends: Float64Array.from(lines, lastTimeOf).sort(),
+});
+
+const isNear = ({ starts, ends }: Periods, at: number): boolean =>
+  countBelow(starts, at + CLOCK_TOLERANCE_MS) > countBelow(ends, at - CLOCK_TOLERANCE_MS);
 
 const rotationsIn = cached((byUri: ReadonlyMap<string, DatedLog>) =>
   listsBy([...byUri.values()], ({ log }) => rotationKey(log)),

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { Evidence } from '../../../facts/evidence.ts';
 import { addressesOf, type FailedAttempt } from '../../../facts/sessions/attempts.ts';
+import { countWithRepeats } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence, type Disruption, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 
@@ -28,5 +29,5 @@ export function attemptEvidence(
   title: string,
 ): (Evidence | undefined)[] {
   const first = clientEvidence(attempts[0], disruption, title);
-  return [first && { ...first, count: attempts.length }, lossEvidence(disruption)];
+  return [first && { ...first, count: countWithRepeats(attempts) }, lossEvidence(disruption)];
 }

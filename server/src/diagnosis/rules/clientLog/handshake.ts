@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { sendSrvrFromClient } from '../../../advice/clients.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
+import { countWithRepeats } from '../../../facts/sessions/clientLogs.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -27,8 +28,8 @@ export const clientHandshake: Rule = {
     const [first] = attempts;
     if (!first || (closed.length === 0 && disruption.events[0]?.kind === 'read-timeout')) return undefined;
     // A server that starts after a long absence closes a connection or two before it serves.
-    const refusals = allAttempts.filter(({ how }) => how === 'refused');
-    if (disruption.outcome === 'survived' && refusals.length > MAX_REFUSALS_PER_CLOSE * attempts.length)
+    const refusals = countWithRepeats(allAttempts.filter(({ how }) => how === 'refused'));
+    if (disruption.outcome === 'survived' && refusals > MAX_REFUSALS_PER_CLOSE * countWithRepeats(attempts))
       return undefined;
     const targets = targetNames(attempts);
     return {
