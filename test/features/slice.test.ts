@@ -98,8 +98,43 @@ describe('a slice of a large log', () => {
     const byte = Buffer.byteLength(LINES.slice(0, 9_000).join('\n')) + 1;
     const byByte = await requestSlice(client, { source, at: { byte } });
     assert.deepEqual([byByte.line, byByte.uri], [9_000, answer.uri]);
-    const shown = `(lines ${(fromLine + 1).toLocaleString('en-US')}–${toLine.toLocaleString('en-US')})`;
-    assert.ok(decodeURIComponent(answer.uri).includes(`/node1/zookeeper.log ${shown}?`), answer.uri);
+    assert.equal(answer.lineCount, LINES.length);
+  });
+
+  it('has the server, the time as the log writes it, and the place in its title', async () => {
+    const everyMinute = (line: (date: string, index: number) => string): string =>
+      Array.from({ length: 5_000 }, (_, index) =>
+        line(new Date(Date.UTC(2023, 9, 24, 10, index)).toISOString().slice(0, 19), index),
+      ).join('');
+    const folder = new LogFolder({
+      'node1/zookeeper.log': LARGE_LOG,
+      'node2/zookeeper.log': zookeeperLine('10:20:00,000', 'LOOKING'),
+      'node3/gc.log': everyMinute((date) => gcLog(`${date}.000+0800`)),
+      'node4/gc.log': everyMinute(
+        (_, index) => `${index}.000: [GC (Allocation Failure)  10K->1K(20K), 0.0010000 secs]\n`,
+      ),
+    });
+    const client = await editorWith({ folders: [folder] });
+    const titleAt = async (file: string, line: number): Promise<string | undefined> => {
+      const { uri } = await requestSlice(client, { source: folder.uri(file), at: { line } });
+      return decodeURIComponent(new URL(uri).pathname).split('/').at(-1);
+    };
+    assert.deepEqual(
+      [
+        await titleAt('node1/zookeeper.log', 9_000),
+        await titleAt('node1/zookeeper.log', LINES.length),
+        await titleAt('node2/zookeeper.log', 0),
+        await titleAt('node3/gc.log', 0),
+        await titleAt('node4/gc.log', 0),
+      ],
+      [
+        'zookeeper.log (node1, 2023-10-24 10:14–10:15, at 45%)',
+        'zookeeper.log (node1, 2023-10-24 10:31–10:33, at 100%)',
+        'zookeeper.log (node2, line 1)',
+        'gc.log (node3, 2023-10-24 10:00–10-25 00:29 +08:00, at 0%)',
+        'gc.log (node4, lines 1–1,507, at 0%)',
+      ],
+    );
   });
 
   it('steps to both ends of the log without gaps, and marks the ends', async () => {

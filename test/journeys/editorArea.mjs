@@ -20,7 +20,8 @@ export function editorArea(page, input) {
   const pointAt = async (lineNumber, text, part) => {
     let line = await findLine(lineNumber, text);
     for (let attempt = 0; attempt < 20 && !line?.[part]; attempt++) {
-      if (attempt % 5 === 0) await input.goToLine(lineNumber, lastColumnOf(line, text));
+      if (attempt % 5 === 0)
+        await input.goToLine(lineNumber + (await linesAboveSlice()), lastColumnOf(line, text));
       // The compact view shows hidden text once the cursor moves sideways in it.
       if (attempt % 10 === 7 && text && line) await page.keyboard.press('ArrowLeft');
       if (attempt % 5 === 4) await scrollDownFromTop();
@@ -31,6 +32,14 @@ export function editorArea(page, input) {
     throw new Error(
       `Cannot point at ${JSON.stringify(text ?? '')} in line ${lineNumber}: ${line?.text ?? 'no such line'}`,
     );
+  };
+
+  /** Go to Line takes the numbers of the whole log in a slice, whose start is in its editor's URI. */
+  const linesAboveSlice = async () => {
+    const uris = await page
+      .locator(activeEditor)
+      .evaluateAll((editors) => editors.map(({ dataset }) => dataset.uri));
+    return Number(/fromLine%22%3A(\d+)/.exec(uris.join())?.[1] ?? 0);
   };
 
   /** Moves the text down a little, because sticky scroll may cover a line at the top edge. */

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
-import { eventually } from './eventually.mjs';
+import { assertThroughout, eventually } from './eventually.mjs';
 
-export const name = 'Shows logs of 11 and 60 MB in a remote window, without the large-file prompt';
+export const name = 'Shows logs of 11 and 60 MB in a remote window, instead of the large-file prompt';
 
 export default async (open) => {
   const folder = createLogFolder();
@@ -14,13 +14,14 @@ export default async (open) => {
     assert.ok(bytes > 11e6 && bytes < 20e6, `${bytes} bytes`);
     const largerBytes = writeLog(folder, 'zk-3', 650_000);
     assert.ok(largerBytes > 60e6, `${largerBytes} bytes`);
+    fs.writeFileSync(path.join(folder, 'words.log'), 'Call the plumber\n'.repeat(700_000));
     // Undefined leaves the setting out, so that VS Code's own limit applies.
     const settings = { 'workbench.editorLargeFileConfirmation': undefined };
     const workbench = await open({ folder, settings, openFile: 'zk-1/zookeeper.log', line: 120 });
     const { page } = workbench;
     const placeholder = page.locator('.monaco-editor-pane-placeholder:visible');
     const tabName = () => workbench.activeTab().then((tab) => tab?.name ?? '');
-    const isSlice = (tab) => /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/.test(tab);
+    const isSlice = (tab) => /^zookeeper\.log \(.+, at \d+%\)$/.test(tab);
     await workbench.waitForLanguageMode('ZooKeeper Log');
 
     // The quick pick lists the smaller log first, and the larger one second.
@@ -51,6 +52,17 @@ export default async (open) => {
       await workbench.screenshot(`remote-landing-${node}`);
       assert.equal(await placeholder.count(), 0);
     }
+
+    // VS Code's page for a file that it refuses to show has the button, if that file is a log.
+    const button = page.locator('.editor-group-container.active [aria-label^="Open a Slice Here"]');
+    await workbench.runCommand('Close All Editors');
+    await workbench.chooseFile(path.join(folder, 'zk-3/zookeeper.log'));
+    await placeholder.waitFor();
+    await button.click();
+    await eventually(tabName, isSlice, 'the slice that the button opens');
+    await workbench.chooseFile(path.join(folder, 'words.log'));
+    await placeholder.waitFor();
+    await assertThroughout(1_500, async () => assert.equal(await button.count(), 0));
   } finally {
     fs.rmSync(folder, { recursive: true });
   }

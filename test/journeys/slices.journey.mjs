@@ -4,8 +4,9 @@ import path from 'node:path';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 
-export const name =
-  'Correlates from the line numbers of a file above 50 MB, and opens it and raw data in slices';
+export const name = 'Correlates and searches in a log of 60 MB, and opens it and raw data in slices';
+
+const isSlice = (tab) => /^zookeeper\.log \(.+, 2023-10-25 [\d:–]+, at \d+%\)$/.test(tab);
 
 export default async (open) => {
   const folder = createLogFolder();
@@ -13,6 +14,13 @@ export default async (open) => {
     writeLogs(folder);
     const workbench = await open({ folder, settings: { 'logLens.correlate.scope': 'open' } });
     const tabName = () => workbench.activeTab().then((tab) => tab?.name ?? '');
+    const { page } = workbench;
+    const waitForLine = (number) =>
+      eventually(
+        workbench.statusBarText,
+        (text) => text.includes(`Line ${number} of zookeeper.log`),
+        `line ${number} of the whole log`,
+      );
 
     // Open the small log first: it activates the extension, which adds the menu items for the large log.
     await workbench.openFile('zk-2/zookeeper.log', 3);
@@ -23,6 +31,7 @@ export default async (open) => {
     });
     await workbench.press('Escape');
     await workbench.openFile('zk-1/zookeeper.log', 120);
+    await page.locator('.notification-toast', { hasText: /\d MB is too large for highlighting/ }).waitFor();
     await openMenu(workbench, 120, 'Correlate Around This Line');
     await workbench.screenshot('line-number-menu');
     await chooseFromMenu(workbench, 'Correlate Around This Line');
@@ -45,27 +54,15 @@ export default async (open) => {
       'the way back to the large log',
     );
 
-    // The line number menu of the large log opens a slice: an editor with only the lines around that one.
-    await workbench.goToLine(300_000);
-    await openMenu(workbench, 300_000, 'Open Around This Time');
-    await chooseFromMenu(workbench, 'Open Around This Time');
-    await eventually(tabName, (tab) => /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/.test(tab), 'the slice');
-    await workbench.waitForLanguageMode('ZooKeeper Log');
-    await eventually(
-      workbench.statusBarText,
-      (text) => text.includes('Line 300,000 of zookeeper.log'),
-      'the line of the whole log',
-    );
-    const { line } = await workbench.cursorPosition();
-    assert.ok(line < 20_000, `line ${line} of the slice`);
-    const hover = await workbench.hoverText(line, '06:49:59', /UTC/);
-    assert.match(hover, /2023-10-25 06:49:59\.990/);
-    await workbench.waitUntilStill();
-    await workbench.screenshot('slice-hover');
-    await workbench.press('Escape');
-
-    // Correlating from the slice starts at the cursor's line, which has another number in the whole log.
+    // After a Search hit in the plain tab, the key opens a slice at that line, and correlates.
+    await workbench.press('Control+Shift+f');
+    await page.locator('.search-view textarea').first().fill('06:49:59,990');
+    await workbench.press('Enter');
+    await page.locator('.search-view .linematch').first().click();
+    await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 300_000, 'the hit');
+    await workbench.press('Control+1');
     await workbench.press('Control+Alt+k');
+    await page.locator('.quick-input-title', { hasText: 'Around 06:49:59.990' }).waitFor();
     await assertEventually(async () => {
       const landing = (await workbench.pickItems()).find(({ label }) => label.endsWith('server 1 (zk-2)'));
       assert.match(landing?.description ?? '', /zookeeper\.log/);
@@ -82,12 +79,46 @@ export default async (open) => {
     await workbench.waitUntilStill();
     await workbench.screenshot('slice-correlated');
     await workbench.press('Control+Alt+h');
-    await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'the way back to the slice');
+    await eventually(tabName, isSlice, 'the way back to the slice');
     await workbench.press('Control+j');
+
+    // The slice has hovers, and only the line numbers of the whole log.
+    await workbench.waitForLanguageMode('ZooKeeper Log');
+    await waitForLine('300,000');
+    const numbers = page.locator('.editor-group-container.active .margin .line-numbers:visible');
+    assert.equal(await numbers.count(), 0, 'no numbers that count from the start of the slice');
+    const { line } = await workbench.cursorPosition();
+    assert.ok(line < 20_000, `line ${line} of the slice`);
+    const hover = await workbench.hoverText(line, '06:49:59', /UTC/);
+    assert.match(hover, /2023-10-25 06:49:59\.990/);
+    await workbench.waitUntilStill();
+    await workbench.screenshot('slice-hover');
+    await workbench.press('Escape');
+
+    // Find, Go to Line and the key for the end act on the whole log.
+    await workbench.press('Control+f');
+    await page.getByPlaceholder('A text or a /pattern/').fill('MARKED');
+    for (const [key, number, remark] of [
+      ['Enter', '20,001', ' Continued from the start.'],
+      ['Enter', '200,001', ''],
+      ['Shift+F3', '20,001', ''],
+    ]) {
+      await workbench.press(key);
+      await page
+        .locator('.quick-input-widget')
+        .getByText(`Line ${number} of 600,000.${remark}`, { exact: true })
+        .first()
+        .waitFor();
+      await waitForLine(number);
+    }
+    await workbench.screenshot('slice-find');
+    await workbench.press('Escape');
+    await workbench.press('Control+End');
+    await waitForLine('600,000');
 
     // A code lens at each end of a slice opens the adjacent slice.
     const first = await tabName();
-    await workbench.goToLine(1);
+    await workbench.goToLine(600_001 - (await workbench.cursorPosition()).line);
     await eventually(
       () => lensTitles(workbench),
       (titles) => titles.includes('Earlier'),
@@ -96,18 +127,14 @@ export default async (open) => {
     await workbench.waitUntilStill();
     await workbench.screenshot('slice-start');
     await workbench.page.locator('.codelens-decoration a', { hasText: 'Earlier' }).first().click();
-    await eventually(
-      tabName,
-      (tab) => tab !== first && /^zookeeper\.log \(lines/.test(tab),
-      'the slice before',
-    );
+    await eventually(tabName, (tab) => tab !== first && isSlice(tab), 'the slice before');
     await workbench.runCommand('Show in the Whole Log');
     await eventually(tabName, (tab) => tab === 'zookeeper.log', 'the whole log');
 
     // Searching from a slice also finds lines outside it.
     await openMenu(workbench, await lineInView(workbench), 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
-    await eventually(tabName, (tab) => /^zookeeper\.log \(lines/.test(tab), 'a slice again');
+    await eventually(tabName, isSlice, 'a slice again');
     await workbench.runCommand('Search or Filter All Logs…');
     await workbench.page.getByPlaceholder('Type a text').fill('marked');
     await workbench.page.locator('.quick-input-title', { hasText: 'Enter searches' }).waitFor();
@@ -196,7 +223,7 @@ function writeLogs(folder) {
   const line = (index) =>
     `${new Date(start + index * 10).toISOString().slice(0, 23).replace('.', ',')} [myid:] - INFO  [SyncThread:1:FileTxnLog@${index % 900}] - Creating new log file: log.${(index + 0x11100000).toString(16)}${marked.has(index) ? ' marked' : ''}\n`;
   for (const [node, count] of [
-    ['zk-1', 520_000],
+    ['zk-1', 600_000],
     ['zk-2', 2_000],
   ]) {
     fs.mkdirSync(path.join(folder, node));

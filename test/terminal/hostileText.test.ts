@@ -192,6 +192,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     'textDocument/semanticTokens/range',
     ourRequests.clientText,
     ourRequests.slice,
+    ourRequests.find,
     ourRequests.recordText,
     ourRequests.noteEntry,
     bundleRequests.close,

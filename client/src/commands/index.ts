@@ -25,6 +25,7 @@ import {
 } from './hoverLinks.ts';
 import { copyIncident, correlateIncident, showIncidents } from './incidents.ts';
 import { goBack, stepThroughLogs } from './jump.ts';
+import { atCursor, openSliceHere } from './largeLog.ts';
 import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
@@ -33,6 +34,7 @@ import { saveReport, saveReportAbout } from './saveReport.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
 import { showInTimeline, showTimeline } from './showTimeline.ts';
+import { copyLogPath, goToEnd, goToLineInLog } from './wholeLog.ts';
 
 /** The argument from a code lens at either end of a slice, or from a button in its editor title. */
 type SliceEndArgument = { readonly uri: string; readonly line: number } | vscode.Uri | undefined;
@@ -61,6 +63,14 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.EARLIER]: (services, argument: SliceEndArgument) => stepSlice(services, 'earlier', argument),
   [ids.LATER]: (services, argument: SliceEndArgument) => stepSlice(services, 'later', argument),
   [ids.SHOW_IN_WHOLE_LOG]: (services, argument: SliceEndArgument) => showInWholeLog(services, argument),
+  [ids.OPEN_SLICE]: openSliceHere,
+  [ids.FIND]: (services) => services.find.show(),
+  [ids.FIND_NEXT]: (services) => services.find.step(false),
+  [ids.FIND_PREVIOUS]: (services) => services.find.step(true),
+  [ids.GO_TO_LINE]: goToLineInLog,
+  [ids.GO_TO_START]: (services) => goToEnd(services, 'start'),
+  [ids.GO_TO_END]: (services) => goToEnd(services, 'end'),
+  [ids.COPY_PATH]: copyLogPath,
   [ids.OPEN_BUNDLE]: (services, uri?: vscode.Uri, all?: vscode.Uri[]) => openLogBundle(services, uri, all),
   [ids.CLOSE_BUNDLE]: (services, branch?: BundleBranch) => closeLogBundle(services, branch),
   [ids.FIND_REFERENCES]: (_services, argument: PositionArgument) => findReferencesAt(argument),
@@ -84,16 +94,18 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.SHOW_FILES]: (services) => showPage(services, { is: 'files' }),
   [ids.OPEN_EVIDENCE]: openEvidence,
   [ids.SHOW_TIMELINE]: showTimeline,
-  [ids.SHOW_IN_TIMELINE]: (services, argument: LineArgument) => showInTimeline(services, argument),
-  [ids.SHOW_ALL_LOGS]: showAllLogs,
-  [ids.FILTER_LOGS]: filterAllLogs,
+  [ids.SHOW_IN_TIMELINE]: atCursor(showInTimeline),
+  [ids.SHOW_ALL_LOGS]: atCursor(showAllLogs),
+  [ids.FILTER_LOGS]: atCursor(filterAllLogs),
   [ids.HIDE_LIKE]: (services, argument: LineArgument) => filterByTemplate(services, 'unlike', argument),
-  [ids.ONLY_LIKE]: (services, argument: LineArgument) => filterByTemplate(services, 'like', argument),
+  [ids.ONLY_LIKE]: atCursor((services, argument: LineArgument) =>
+    filterByTemplate(services, 'like', argument),
+  ),
   [ids.UNDO_FILTER]: (services) => services.allLogs.undo(),
   [ids.GROW_ALL_LOGS]: (services, side: 'earlier' | 'later') => services.allLogs.grow(side),
   [ids.NEXT_WARNING]: (services) => goToWarning(services, 'later'),
   [ids.PREVIOUS_WARNING]: (services) => goToWarning(services, 'earlier'),
-  [ids.ADD_TO_NOTES]: addToNotes,
+  [ids.ADD_TO_NOTES]: atCursor(addToNotes),
   [ids.TOGGLE_FOLLOW]: (services) => services.follow.toggle(),
   [ids.TOGGLE_COMPACT]: (services) => services.compact.toggle(),
   [ids.TOGGLE_WORD_WRAP]: (services) => services.compact.toggleWordWrap(),

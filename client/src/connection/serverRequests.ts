@@ -7,6 +7,7 @@ import {
   type CorrelateParams,
   type BeforeParams,
   type Correlation,
+  type FindParams,
   type IncidentsAnswer,
   type LogHits,
   type MembersParams,
@@ -130,10 +131,11 @@ export const requestMerged = (
 export function requestWithProgress<Answer>(
   server: ServerProcess,
   method: string,
-  params: MergedParams | PageParams,
+  params: MergedParams | PageParams | FindParams,
   cancel: vscode.CancellationTokenSource,
+  title = t('Reading logs…'),
 ): Promise<Answer | undefined> {
-  return withProgress(t('Reading logs…'), async (token, report) => {
+  return withProgress(title, async (token, report) => {
     token.onCancellationRequested(() => cancel.cancel());
     await sendOpenTabs(server);
     const client = await server.client();

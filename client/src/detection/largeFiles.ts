@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 
-const MIB = 1024 * 1024;
+/** VS Code calls this a megabyte. */
+export const MIB = 1024 * 1024;
 
 /** Above this size, VS Code hides a file from extensions, so it has no hover, colours or marks. */
 const MAX_EXTENSION_BYTES = 50 * MIB;
@@ -11,25 +12,29 @@ const REMOTE_CONFIRMATION_BYTES = 10 * MIB;
 export const isLarge = (uri: vscode.Uri, bytes: number): boolean =>
   bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
 
-/** Whether a log of this size opens as a slice, a read-only part of it. */
-export function opensAsSlice(uri: vscode.Uri, bytes: number): boolean {
-  const mode = vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice');
-  return mode === 'slice' && isLarge(uri, bytes);
-}
+export const prefersSlices = (): boolean =>
+  vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice') === 'slice';
 
-/** Whether a tab of this file shows its text, instead of VS Code's confirmation prompt. */
-export function tabShowsText(uri: vscode.Uri, bytes: number): boolean {
-  const isLoaded = vscode.workspace.textDocuments.some(
-    (document) => document.uri.toString() === uri.toString(),
+/** Whether a log of this size opens as a slice, a read-only part of it. */
+export const opensAsSlice = (uri: vscode.Uri, bytes: number): boolean =>
+  prefersSlices() && isLarge(uri, bytes);
+
+/** Whether extensions have the text of a file. */
+export const hasDocument = (uri: vscode.Uri): boolean =>
+  vscode.workspace.textDocuments.some((document) => document.uri.toString() === uri.toString());
+
+/** Whether VS Code has the text of a file. This command loads nothing, and fails without the text. */
+export const isLoaded = (uri: vscode.Uri): Thenable<boolean> =>
+  vscode.commands.executeCommand('vscode.executeCodeLensProvider', uri).then(
+    () => true,
+    () => false,
   );
-  return isLoaded || bytes <= confirmationLimit(uri);
-}
 
 /**
  * Returns the size in bytes above which VS Code asks before it opens a file: the user's limit, or else the
  * default.
  */
-function confirmationLimit(uri: vscode.Uri): number {
+export function confirmationLimit(uri: vscode.Uri): number {
   const limit = vscode.workspace
     .getConfiguration('workbench', uri)
     .inspect<number>('editorLargeFileConfirmation');

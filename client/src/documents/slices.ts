@@ -14,7 +14,7 @@ import {
 } from '#protocol';
 import { withProgress } from '../connection/serverRequests.ts';
 import type { ServerProcess } from '../connection/languageClient.ts';
-import { isLarge, opensAsSlice, tabShowsText } from '../detection/largeFiles.ts';
+import { hasDocument, isLarge, opensAsSlice } from '../detection/largeFiles.ts';
 import { setLogLanguage } from '../detection/logLanguage.ts';
 import { openDocument, type OpenOptions } from '../navigation/openDocument.ts';
 
@@ -127,8 +127,8 @@ export class Slices implements vscode.Disposable {
   }
 
   /**
-   * Chooses the document for a line of a log: an open tab, else the log itself, or a new slice if the log is
-   * too large.
+   * Chooses the document for a line of a log: an open tab, else the log itself, or a slice if the log is too
+   * large.
    */
   async documentFor(location: LogLine): Promise<DocumentLine> {
     if (location.uri.scheme === SLICE_SCHEME) return location;
@@ -138,23 +138,29 @@ export class Slices implements vscode.Disposable {
     const line = byte === undefined ? location.line : await this.#lineAt(uri, byte);
     const lineInLog = { uri, line };
     const logInfo = await this.requestLogInfo(uri).catch(() => undefined);
-    const tabs = tabsOf(uri);
-    if (tabs.some(({ slice }) => slice === undefined) && tabShowsText(uri, logInfo?.bytes ?? 0))
-      return lineInLog;
-    const tab = tabs.find(({ slice }) => slice && slice.fromLine <= line && line < slice.toLine);
-    if (tab?.slice) return { uri: tab.uri, line: line - tab.slice.fromLine, viewColumn: tab.viewColumn };
-    // An unreadable file is left to the editor, which shows its own error.
-    if (!logInfo) return lineInLog;
-    if (logInfo.isText && !opensAsSlice(uri, logInfo.bytes)) {
-      // VS Code refuses a file that it takes for binary.
-      await this.#loadWholeLog(uri, logInfo).catch(() => undefined);
-      return lineInLog;
-    }
-    const answer = await this.request({ source: uri.toString(), at: { line } });
+    const isSliced = logInfo && (!logInfo.isText || opensAsSlice(uri, logInfo.bytes));
+    const hasTab = tabsOf(uri).some(({ slice }) => slice === undefined);
+    if (hasTab && (hasDocument(uri) || !isSliced)) return lineInLog;
+    if (isSliced || openSliceWith(lineInLog)) return this.sliceFor(lineInLog);
+    // An unreadable file is left to the editor, which shows its own error. So is one that it takes for binary.
+    if (logInfo) await this.#loadWholeLog(uri, logInfo).catch(() => undefined);
+    return lineInLog;
+  }
+
+  /** Returns an open slice with a line of a log, or else a new one. Rejects if the user cancels. */
+  async sliceFor(location: LogLine): Promise<DocumentLine> {
+    const open = openSliceWith(location);
+    if (open) return open;
+    const answer = await this.request({ source: location.uri.toString(), at: { line: location.line } });
     if (!answer) throw new vscode.CancellationError();
-    const slice = vscode.Uri.parse(answer.uri);
-    await this.loadDocument(slice, answer.languageId);
-    return { uri: slice, line: line - answer.slice.fromLine };
+    const uri = vscode.Uri.parse(answer.uri);
+    await this.loadDocument(uri, answer.languageId);
+    return { uri, line: answer.line - answer.slice.fromLine };
+  }
+
+  /** Whether a slice of this log was shown lately. */
+  hasSliceOf(log: vscode.Uri): boolean {
+    return [...this.#infos.values()].some(({ slice }) => isSameFile(vscode.Uri.parse(slice.source), log));
   }
 
   dispose(): void {
@@ -225,6 +231,11 @@ export function slicesInTabs(): vscode.Uri[] {
   return textTabs()
     .map(({ uri }) => uri)
     .filter(({ scheme }) => scheme === SLICE_SCHEME);
+}
+
+function openSliceWith({ uri, line }: LogLine): DocumentLine | undefined {
+  const tab = tabsOf(uri).find(({ slice }) => slice && slice.fromLine <= line && line < slice.toLine);
+  return tab?.slice && { uri: tab.uri, line: line - tab.slice.fromLine, viewColumn: tab.viewColumn };
 }
 
 /** Returns the tabs that show a log or slices of it. */

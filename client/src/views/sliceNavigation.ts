@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { SLICE_SCHEME, sourceUriOf, visibleText, formatCount } from '#protocol';
+import { parseSliceUri, SLICE_SCHEME, sourceUriOf, visibleText, formatCount } from '#protocol';
 import { EARLIER, FILTER_LOGS, LATER, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
+import { activeFile } from '../connection/openTabs.ts';
 import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../documents/slices.ts';
 
 /**
@@ -29,6 +30,8 @@ export function registerSliceNavigation(slices: Slices): vscode.Disposable {
     changed,
     item,
     watchLogs(slices),
+    markPartialSlice(slices),
+    hideLineNumbers(),
     slices.onDidChange(() => changed.fire()),
     vscode.window.onDidChangeActiveTextEditor(showLineNumber),
     vscode.window.onDidChangeTextEditorSelection(showLineNumber),
@@ -43,6 +46,42 @@ export function registerSliceNavigation(slices: Slices): vscode.Disposable {
       },
     ),
   );
+}
+
+/** Sets the context key that gives the keys of Find and Go to Line to the whole log. */
+function markPartialSlice(slices: Slices): vscode.Disposable {
+  const update = (): void => {
+    const uri = activeFile();
+    const info = uri && slices.get(uri);
+    void vscode.commands.executeCommand(
+      'setContext',
+      'logLens.showsSlice',
+      !!info && !(info.isStart && info.isEnd),
+    );
+  };
+  return vscode.Disposable.from(
+    slices.onDidChange(update),
+    vscode.window.onDidChangeActiveTextEditor(update),
+    vscode.window.tabGroups.onDidChangeTabs(update),
+  );
+}
+
+/**
+ * Hides the gutter's numbers where they are not those of the log. It takes a style, because `editor.options` would
+ * stay with the next file of the group, and cannot be reset in one above 50 MB.
+ */
+function hideLineNumbers(): vscode.Disposable {
+  const style = vscode.window.createTextEditorDecorationType({
+    isWholeLine: true,
+    outline: 'none; .monaco-editor:has(&) > .overflow-guard > .margin .line-numbers { visibility: hidden }',
+  });
+  const update = (): void => {
+    for (const editor of vscode.window.visibleTextEditors)
+      if (parseSliceUri(editor.document.uri.toString())?.fromLine)
+        editor.setDecorations(style, [new vscode.Range(0, 0, editor.document.lineCount, 0)]);
+  };
+  update();
+  return vscode.Disposable.from(style, vscode.window.onDidChangeVisibleTextEditors(update));
 }
 
 function lenses(

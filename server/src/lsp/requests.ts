@@ -5,7 +5,7 @@ import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../
 import { hasClientText } from '../files/clientText.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
-import { cutSlice } from '../features/slices/slice.ts';
+import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timeline, timelineLine } from '../features/timeline/timeline.ts';
 import {
@@ -16,6 +16,7 @@ import {
   type CorrelateParams,
   type EnsembleChoice,
   type EvidenceParams,
+  type FindParams,
   type LogDisplayInfoParams,
   type RecogniseParams,
   requests as customRequests,
@@ -148,6 +149,12 @@ export const requests: Readonly<Record<string, Request>> = {
   ),
   [customRequests.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
     sliceState(editor.workspace, params, signal),
+  ),
+  [customRequests.find]: request(({ editor, connection }, params: FindParams, signal) =>
+    findFromSlice(editor.workspace, params, {
+      signal,
+      progress: shareReporter(connection, params.progressToken),
+    }),
   ),
   [customRequests.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
     logDisplayInfo(editor.workspace, params, signal),

@@ -1,4 +1,5 @@
 import type { Slice } from './documentUris.ts';
+import type { TextPattern } from './merged.ts';
 
 /**
  * The position to cut a slice around: a 0-based line, the byte offset of a hit without a line, or a time. A
@@ -27,6 +28,8 @@ export interface SliceAnswer {
   text: string;
   /** 0-based line of the log that was asked for, or that is nearest to the time asked for. */
   line: number;
+  /** The number of lines in the whole log. */
+  lineCount: number;
   /** How far `line` is from the requested time, as text for the user: `0.6 s before`. */
   words?: string;
   /** Set if that distance is outside the window of a correlation. */
@@ -38,6 +41,26 @@ export interface SliceAnswer {
   isEnd: boolean;
   /** Sentences about this text for the user. */
   notes: string[];
+}
+
+/** Asks for the next match in the whole log of a slice. */
+export interface FindParams {
+  slice: string;
+  pattern: TextPattern;
+  /** Where the search starts: a 0-based line of the log, and a column. */
+  from: { line: number; character: number };
+  isBackwards?: boolean;
+  /** Receives the share of the log that has been searched. */
+  progressToken?: string;
+}
+
+export interface FindAnswer {
+  /** A 0-based line of the log, and the columns in it. Absent if nothing matches. */
+  match?: { line: number; start: number; end: number };
+  /** Set if the search reached one end of the log, and continued at the other. */
+  hasWrapped?: true;
+  /** Set if a line was too long for a slice, so that only its beginning was searched. */
+  hasLongLines?: true;
 }
 
 export interface SliceStateParams {

@@ -5,9 +5,21 @@ import { knownEvent, logUri, openLog } from './incident';
 interface Manifest {
   readonly contributes: {
     readonly commands: readonly { command: string; title: string; category: string }[];
-    readonly keybindings: readonly { command: string; key: string; mac?: string }[];
+    readonly keybindings: readonly { command: string; key: string; when: string }[];
   };
 }
+
+/** The commands that do the job of one of VS Code's, and so have its keys. All but the first do that in a slice. */
+const STAND_INS: Readonly<Record<string, RegExp>> = {
+  'logLens.toggleWordWrap': /^editor\.action\.toggleWordWrap$/,
+  'logLens.findInLog': /^actions\.find$/,
+  'logLens.findNextInLog': /nextMatchFindAction$/,
+  'logLens.findPreviousInLog': /previousMatchFindAction$/,
+  'logLens.goToLineInLog': /gotoLine$/,
+  'logLens.goToStartOfLog': /^cursorTop$/,
+  'logLens.goToEndOfLog': /^cursorBottom$/,
+  'logLens.copyPathOfLog': /copyFilePath$|copyPathOfActiveFile$/,
+};
 
 describe('Commands', () => {
   const extension = vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens');
@@ -29,10 +41,16 @@ describe('Commands', () => {
     assert.ok(pairs.length > 300, `${pairs.length} default keys`);
     const others = pairs.filter(([, , command]) => !command?.startsWith('logLens.'));
     const taken = new Map(others.map(([, key, command]) => [key, command]));
-    for (const { key, command } of manifest.contributes.keybindings) {
-      // This key is passed on to the command that it has in VS Code.
-      if (command === 'logLens.toggleWordWrap')
-        assert.ok(others.some((pair) => pair[1] === key && pair[2] === 'editor.action.toggleWordWrap'));
+    for (const { key, command, when } of manifest.contributes.keybindings) {
+      const original = STAND_INS[command];
+      if (original && command !== 'logLens.toggleWordWrap')
+        for (const alternative of when.replace(/\([^()]*\)/, '').split('||'))
+          assert.match(alternative, /logLens\.(?:showsSlice|findsInLog)|== '?log-lens-slice/);
+      if (original && !key.includes('cmd'))
+        assert.ok(
+          others.some((pair) => pair[1] === key && original.test(pair[2] ?? '')),
+          key,
+        );
       else assert.equal(taken.get(key), undefined, key);
     }
   });

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import type { Correlation } from '#protocol';
+import type { Correlation, Slice } from '#protocol';
 import { hoverAt, knownEvent, logUri, openLog, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
@@ -81,7 +81,7 @@ describe('Slices of a log above 50 MB', function () {
     return editor;
   }
 
-  it("open read-only around a line, with the log's language and the line range in the title", async () => {
+  it("open read-only around a line, with the log's language and the time and place in the title", async () => {
     const started = Date.now();
     const { document } = await openAround(400_000);
     console.log(
@@ -89,10 +89,13 @@ describe('Slices of a log above 50 MB', function () {
     );
     assert.equal(document.languageId, 'zookeeper-log');
     assert.ok(document.getText().length > 1.8e6 && document.getText().length < 2.3e6);
-    assert.match(tabOf(document.uri)?.label ?? '', /^zookeeper\.log \(lines [\d,]+–[\d,]+\)$/);
+    assert.match(
+      tabOf(document.uri)?.label ?? '',
+      /^zookeeper\.log \(.+, 2023-10-25 14:0\d–14:0\d, at 6\d%\)$/,
+    );
     assert.equal(vscode.workspace.fs.isWritableFileSystem(SCHEME), false);
-    const first = /lines ([\d,]+)–/.exec(document.uri.path)?.[1]?.replaceAll(',', '');
-    assert.equal(document.lineAt(0).text, line(Number(first) - 1));
+    const { fromLine } = JSON.parse(document.uri.query) as Slice;
+    assert.equal(document.lineAt(0).text, line(fromLine));
   });
 
   it('answer hovers, symbols and correlations with the original file and line', async () => {
@@ -146,6 +149,63 @@ describe('Slices of a log above 50 MB', function () {
     const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;
     assert.ok(input instanceof vscode.TabInputText);
     assert.equal(input.uri.fsPath, large.fsPath);
+  });
+
+  it("open at the cursor of the plain tab, and leave the user's breakpoints as they were", async () => {
+    const at = (index: number): vscode.Location => new vscode.Location(large, new vscode.Position(index, 0));
+    const describeBreakpoints = (): string[] =>
+      vscode.debug.breakpoints
+        .filter((breakpoint) => breakpoint instanceof vscode.SourceBreakpoint)
+        .map(({ location, enabled, condition, hitCondition, logMessage }) =>
+          [location.range.start.line, enabled, condition, hitCondition, logMessage].join(),
+        )
+        .sort();
+    vscode.debug.addBreakpoints([
+      new vscode.SourceBreakpoint(at(300_000), false, 'a > 1', '3', 'note'),
+      new vscode.SourceBreakpoint(at(7)),
+    ]);
+    const before = describeBreakpoints();
+    const openFrom = async (index: number, languageId?: string): Promise<void> => {
+      await vscode.commands.executeCommand('vscode.open', large, {
+        selection: at(index).range,
+        preview: true,
+      });
+      // The language changes, although the call fails for a hidden file.
+      if (languageId)
+        await assert.rejects(async () =>
+          vscode.languages.setTextDocumentLanguage({ uri: large } as vscode.TextDocument, languageId),
+        );
+      await run('openSliceHere');
+      assert.equal(slice().document.lineAt(slice().selection.active.line).text, line(index));
+      assert.deepEqual(describeBreakpoints(), before);
+      assert.ok(tabOf(large), 'the plain tab stays');
+    };
+    try {
+      await openFrom(300_000);
+      // Only a breakpoint that VS Code itself has again can be toggled off a second time.
+      const removed: vscode.Breakpoint[] = [];
+      const listener = vscode.debug.onDidChangeBreakpoints((change) => removed.push(...change.removed));
+      await openFrom(300_000);
+      listener.dispose();
+      assert.equal(removed[0]?.condition, 'a > 1');
+      await openFrom(100_000);
+      await openFrom(500_000, 'log');
+    } finally {
+      vscode.debug.removeBreakpoints(vscode.debug.breakpoints);
+    }
+  });
+
+  it("go to the ends of the whole log, and copy the log's own path", async () => {
+    await openAround(300_000);
+    for (const [command, index] of [
+      ['goToEndOfLog', RECORDS - 1],
+      ['goToStartOfLog', 0],
+    ] as const) {
+      await run(command);
+      assert.equal(slice().document.lineAt(slice().selection.active.line).text, line(index));
+    }
+    await run('copyPathOfLog');
+    assert.equal(await vscode.env.clipboard.readText(), large.fsPath);
   });
 
   it('stop at the start and the end of the log', async () => {

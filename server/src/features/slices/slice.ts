@@ -4,13 +4,21 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { resolveTime } from '../../correlation/resolveTime.ts';
 import { defaultsOfLog } from '../../correlation/timeDefaults.ts';
 import { isLog, type LogFile, orGenericLog, readingProblem } from '../../files/logFile.ts';
+import { findInText } from '../../files/slices/findInText.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
 import { lineOfHit, readSliceText, sizeOf } from '../../files/slices/sliceText.ts';
+import { PatternError } from '../../files/textMatcher.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
 import { instant, type Instant, stamp } from '../../log/instant.ts';
 import type { Landing } from '../../protocol/correlation.ts';
 import { type Slice, parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
-import type { SliceAnswer, SliceParams, SlicePosition } from '../../protocol/slice.ts';
+import type {
+  FindAnswer,
+  FindParams,
+  SliceAnswer,
+  SliceParams,
+  SlicePosition,
+} from '../../protocol/slice.ts';
 import { formatCount } from '../../protocol/units.ts';
 import { readAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
@@ -39,20 +47,9 @@ export async function cutSlice(
   params: SliceParams,
   control: TaskControl = {},
 ): Promise<SliceAnswer> {
-  const requestedSlice = 'slice' in params ? parseSliceUri(params.slice) : undefined;
-  const tooLong = requestedSlice && requestedSlice.toByte - requestedSlice.fromByte > 2 * MAX_BYTES;
-  if ('slice' in params && (!requestedSlice || tooLong))
-    throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
-  const source = requestedSlice?.source ?? ('source' in params ? params.source : '');
-  const log = orGenericLog(await workspace.catalogue.find(source));
-  const name = workspace.shownPath(source);
-  if (!isLog(log)) {
-    throw new CannotAnswer(t('{0}: {1}.', name, unusableReason(log)));
-  }
-  try {
-    if (requestedSlice) await checkSlice(requestedSlice, log, name, control.signal);
+  return withLog(workspace, params, control, async (log, source, requestedSlice) => {
     if (requestedSlice && !('step' in params))
-      return await buildAnswer(workspace, log, requestedSlice, { line: requestedSlice.fromLine }, control);
+      return buildAnswer(workspace, log, requestedSlice, { line: requestedSlice.fromLine }, control);
     const bytes = Math.min(MAX_BYTES, Math.max(MIN_BYTES, params.bytes ?? DEFAULT_BYTES));
     const target =
       'at' in params
@@ -64,9 +61,37 @@ export async function cutSlice(
     const range = await log.read((from) =>
       cutAround(from, timeIndex, { ...target, line, bytes }, control.signal),
     );
-    return await buildAnswer(workspace, log, { source, ...range }, { ...target, line }, control);
+    return buildAnswer(workspace, log, { source, ...range }, { ...target, line }, control);
+  });
+}
+
+/** Answers `logLens/find`. Rejects like {@link cutSlice}. */
+export const findFromSlice = (
+  workspace: Workspace,
+  params: FindParams,
+  control: TaskControl,
+): Promise<FindAnswer> => withLog(workspace, params, control, (log) => findInText(log, params, control));
+
+/** Calls `use` with the log that a request names, if it still has the text of the slice. Words its errors. */
+async function withLog<Answer>(
+  workspace: Workspace,
+  params: { readonly slice: string } | { readonly source: string },
+  control: TaskControl,
+  use: (log: LogFile, source: string, slice: Slice | undefined) => Promise<Answer>,
+): Promise<Answer> {
+  const slice = 'slice' in params ? parseSliceUri(params.slice) : undefined;
+  if ('slice' in params && (!slice || slice.toByte - slice.fromByte > 2 * MAX_BYTES))
+    throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
+  const source = slice?.source ?? ('source' in params ? params.source : '');
+  const log = orGenericLog(await workspace.catalogue.find(source));
+  const name = workspace.shownPath(source);
+  if (!isLog(log)) throw new CannotAnswer(t('{0}: {1}.', name, unusableReason(log)));
+  try {
+    if (slice) await checkSlice(slice, log, name, control.signal);
+    return await use(log, source, slice);
   } catch (error) {
     control.signal?.throwIfAborted();
+    if (error instanceof PatternError) throw new CannotAnswer(error.message);
     if (error instanceof CannotAnswer || (error as NodeJS.ErrnoException).code === undefined) throw error;
     throw new CannotAnswer(t('{0}: cannot be read: {1}.', name, readingProblem(error)));
   }
@@ -155,7 +180,7 @@ async function instantOf(
 }
 
 /**
- * Returns the name of the server that a decoded binary file belongs to, for the slice's title. All servers
+ * Returns the name of the server that a log belongs to, for the slice's title. All servers
  * use the same file names, and VS Code shows no folder in a slice's tab.
  */
 async function serverOf(workspace: Workspace, log: LogFile): Promise<string | undefined> {
@@ -181,14 +206,13 @@ async function buildAnswer(
   const isStart = fromByte === 0;
   const timeIndex = await log.timeIndex(control);
   const isEnd = toByte >= sizeOf(timeIndex);
-  const decoded = log.decoded !== undefined;
-  const server = decoded ? await serverOf(workspace, log) : undefined;
   return {
-    uri: sliceUri(cut, sliceTitle(cut, { whole: isStart && isEnd, decoded, server })),
+    uri: sliceUri(cut, sliceTitle(cut, log, timeIndex, await serverOf(workspace, log))),
     slice: cut,
     languageId: log.recognition.format.languageId,
     text,
     line,
+    lineCount: timeIndex.lines[timeIndex.count] ?? 0,
     ...(words === undefined ? {} : { words }),
     ...(isFar ? { isFar } : {}),
     isText: log.decoded === undefined,

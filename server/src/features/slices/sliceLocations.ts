@@ -33,10 +33,7 @@ export async function toSliceLocations(
       );
       const { sum } = await log.read((source) => readSliceText(source, sliceRange, control.signal));
       const slice = { source: log.uri, ...sliceRange, sum };
-      uri = sliceUri(
-        slice,
-        sliceTitle(slice, { whole: false, decoded: true, server: serverNameOf(log, snapshot) }),
-      );
+      uri = sliceUri(slice, sliceTitle(slice, log, timeIndex, serverNameOf(log, snapshot)));
     }
     const toSlicePosition = ({ character }: { character: number }): { line: number; character: number } => ({
       line: line - sliceRange.fromLine,

@@ -1,0 +1,124 @@
+import { t } from '@vscode/l10n';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { BUNDLE_SCHEME, type LogDisplayInfo, requests } from '#protocol';
+import { OPEN_SLICE } from '../commands/ids.ts';
+import { LANGUAGES, type ServerProcess } from '../connection/languageClient.ts';
+import type { Slices } from '../documents/slices.ts';
+import { escapeNotification } from '../views/labels.ts';
+import { isBesideServerLogs } from './clientLogs.ts';
+import { confirmationLimit, hasDocument, isLarge, isLoaded, MIB, opensAsSlice } from './largeFiles.ts';
+
+/** The tab of a small file has its document after this time. */
+const DELAY_MS = 300;
+/** Only a file with such a name is worth starting the server for. */
+const LOG_NAME = /log|\.out|\.txt|messages|tcpmon/i;
+/** How often a file is checked while it loads. One that VS Code takes for binary never does. */
+const MAX_CHECKS = 200;
+const STATE_KEY = 'hasOpenedSlice';
+
+/** Returns the file of a tab whose text VS Code hides from extensions, or has not loaded. */
+export function hiddenFileOf(tab: vscode.Tab | undefined): vscode.Uri | undefined {
+  const uri = tab?.input instanceof vscode.TabInputText ? tab.input.uri : undefined;
+  return uri && ['file', BUNDLE_SCHEME].includes(uri.scheme) && !hasDocument(uri) ? uri : undefined;
+}
+
+const visibleHiddenFiles = (): vscode.Uri[] =>
+  vscode.window.tabGroups.all.flatMap(({ activeTab }) => hiddenFileOf(activeTab) ?? []);
+
+/**
+ * Offers a slice for each visible log that is too large for extensions. The context keys `logLens.largeLogs` and
+ * `logLens.otherLargeFiles` list the paths of such tabs, for the title button and the keys.
+ */
+export class LargeLogs implements vscode.Disposable {
+  readonly #server: ServerProcess;
+  readonly #slices: Slices;
+  readonly #state: vscode.Memento;
+  /** The answers about files that were opened before the server ran, by uri. */
+  readonly #earlyInfos = new Map<string, Promise<LogDisplayInfo | undefined>>();
+  readonly #announced = new Set<string>();
+  readonly #subscriptions: vscode.Disposable;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(server: ServerProcess, slices: Slices, state: vscode.Memento) {
+    this.#server = server;
+    this.#slices = slices;
+    this.#state = state;
+    const updateSoon = (): void => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => void this.#update(), DELAY_MS);
+    };
+    updateSoon();
+    this.#subscriptions = vscode.Disposable.from(
+      vscode.window.tabGroups.onDidChangeTabs(updateSoon),
+      vscode.workspace.onDidOpenTextDocument(updateSoon),
+      server.onDidSyncDocuments(updateSoon),
+    );
+  }
+
+  /** Ends the notices for good, because the user knows the button now. */
+  async stopAnnouncing(): Promise<void> {
+    await this.#state.update(STATE_KEY, true);
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timer);
+    this.#subscriptions.dispose();
+  }
+
+  async #update(): Promise<void> {
+    const timer = this.#timer;
+    const files = visibleHiddenFiles();
+    const sizes = await Promise.all(files.map((uri) => this.#sizeIfLargeLog(uri)));
+    if (timer !== this.#timer) return;
+    const [largeLogs, otherLargeFiles]: [string[], string[]] = [[], []];
+    for (const [index, uri] of files.entries()) {
+      const bytes = sizes[index];
+      // VS Code's `resourcePath` is `fsPath` for local files, and `path` for all others.
+      (bytes === undefined ? otherLargeFiles : largeLogs).push(uri.fsPath, uri.path);
+      if (bytes !== undefined) void this.#announce(uri, bytes);
+    }
+    for (const [key, paths] of Object.entries({ largeLogs, otherLargeFiles }))
+      void vscode.commands.executeCommand('setContext', `logLens.${key}`, paths);
+  }
+
+  /** Another program's log counts only beside server logs, as a small one does. */
+  async #sizeIfLargeLog(uri: vscode.Uri): Promise<number | undefined> {
+    const { languageId, bytes = 0 } = (await this.#requestInfo(uri)) ?? {};
+    if (languageId === undefined || !isLarge(uri, bytes)) return undefined;
+    return LANGUAGES.includes(languageId) || (await isBesideServerLogs(this.#server)) ? bytes : undefined;
+  }
+
+  async #requestInfo(uri: vscode.Uri): Promise<LogDisplayInfo | undefined> {
+    const params = { uri: uri.toString() };
+    if (this.#server.started) return this.#server.requestIfRunning(requests.showing, params);
+    if (LOG_NAME.test(path.posix.basename(uri.path)) && !this.#earlyInfos.has(params.uri))
+      this.#earlyInfos.set(params.uri, this.#server.requestUnnoticed(requests.showing, params));
+    return this.#earlyInfos.get(params.uri);
+  }
+
+  /** Shows the notice once for each log, unless the user has come from a slice of it, or wants whole files. */
+  async #announce(uri: vscode.Uri, bytes: number): Promise<void> {
+    const isKnown = this.#state.get(STATE_KEY) === true || this.#announced.has(uri.toString());
+    if (isKnown || this.#slices.hasSliceOf(uri) || !opensAsSlice(uri, bytes)) return;
+    this.#announced.add(uri.toString());
+    // A notice would be gone again before the text appears.
+    for (
+      let check = 0;
+      check < MAX_CHECKS && bytes <= confirmationLimit(uri) && !(await isLoaded(uri));
+      check++
+    )
+      await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
+    if (!visibleHiddenFiles().some((file) => file.toString() === uri.toString())) {
+      this.#announced.delete(uri.toString());
+      return;
+    }
+    const message = t(
+      '{0} is too large for highlighting and hovers. They work in a slice of {1}.',
+      `${Math.round(bytes / MIB)} MB`,
+      path.posix.basename(uri.path),
+    );
+    if (await vscode.window.showInformationMessage(escapeNotification(message), t('Open a Slice Here')))
+      await vscode.commands.executeCommand(OPEN_SLICE, uri);
+  }
+}
