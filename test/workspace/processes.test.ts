@@ -244,3 +244,33 @@ describe('the names of single logs', () => {
       );
   });
 });
+
+describe("a file's name", () => {
+  const clientsOf = async (first: string, second: string): Promise<string[]> => {
+    const { clients = [] } = await (
+      await open({ [first]: kafkaLog(START), [second]: kafkaLog(OTHER_START) })
+    ).ensemble();
+    return clients.map(({ name }) => name).sort();
+  };
+
+  for (const nameOf of [
+    (host: string) => `server.log.${host}`,
+    (host: string) => `kafka_20260302_${host}.log`,
+  ])
+    it(`does not join the clients of two hosts: ${nameOf('mq-01')}`, async () =>
+      assert.match((await clientsOf(nameOf('mq-01'), nameOf('mq-02'))).join('|'), /mq-01.*\|.*mq-02/));
+
+  for (const older of [
+    'server.log.old',
+    'server.log.02-Mar-2026',
+    'server.log.2026-03-02-AM',
+    'server.log.2026-03-02-09',
+    'server-2026-03-02T09-00-00.000.log',
+    'server-previous.log',
+  ])
+    it(`joins an older file: ${older}`, async () =>
+      assert.equal((await clientsOf(`mq/${older}`, 'mq/server.log')).length, 1));
+
+  it("does not put a numbered client on a server's host", async () =>
+    assert.doesNotMatch((await clientsOf('server-1.log', 'server-2.log')).join(), /zk-/));
+});

@@ -28,6 +28,7 @@ export interface CollectedFile {
   readonly activity?: Activity | undefined;
   /** The host that every line of a syslog names. */
   readonly host?: string | undefined;
+  readonly isFromClient?: boolean;
   readonly jvm?: JvmEvidence | undefined;
 }
 

@@ -70,7 +70,7 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
   yield [inFolder ?? (name && servers.onHost(name)), 'folder'];
   yield [servers.find('id', valuesOf(facts, 'myid')[0]), 'myid'];
   yield [host && servers.namedIn(host), 'host', host];
-  yield [servers.numberedIn(fileName), 'name'];
+  yield [servers.numberedIn(fileName, file.isFromClient && host === undefined), 'name'];
   if (jvm?.match) yield [servers.find('file', jvm.match.path), jvm.match.by, jvm.match.value];
   if (file.kind === 'other' && !file.facts.some(({ serverId }) => serverId))
     yield [servers.below(folder), 'folder'];

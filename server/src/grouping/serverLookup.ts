@@ -95,8 +95,10 @@ export class ServerLookup {
   }
 
   /** Returns the server whose myid a name such as `zk8` states, unless the hosts are numbered otherwise. */
-  numberedIn(name: string): Group | undefined {
-    const id = only(hostWords(name).flatMap((word) => myidIn(word) ?? []));
+  numberedIn(name: string, isFromClient = false): Group | undefined {
+    // Brokers and applications are numbered too, as in `server-1.log`.
+    const words = hostWords(name).filter((word) => !isFromClient || word.startsWith('z'));
+    const id = only(words.flatMap((word) => myidIn(word) ?? []));
     return this.#isNumberedByMyid ? this.find('id', id) : undefined;
   }
 

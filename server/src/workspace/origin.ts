@@ -11,7 +11,7 @@ import { only } from '../log/listsBy.ts';
 import type { DatedLog } from './clocks/datedLogs.ts';
 import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';
-import { otherProgramsIn, rotationStem } from './nodes/nodeNames.ts';
+import { otherProgramsIn, rotationStem, writerStem } from './nodes/nodeNames.ts';
 import { isOnlyServerId, processName } from './processName.ts';
 
 export { withoutDomain };
@@ -114,7 +114,8 @@ export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): read
   });
 }
 
-const fileNameOf = ({ path = '' }: LogFile): string => rotationStem(withoutArchiveExtension(basename(path)));
+const fileNameOf = (log: LogFile): string =>
+  (isFromOtherProgram(log) ? writerStem : rotationStem)(withoutArchiveExtension(basename(log.path ?? '')));
 
 /** Returns a log's file name without its extensions and rotation suffix. */
 export const stemOf = (log: LogFile): string => fileNameOf(log).replace(/\.(?:log|out|txt|jsonl?)$/i, '');

@@ -1,11 +1,12 @@
 import { basename, join } from 'node:path';
+import { withoutArchiveExtension } from '../../files/archives/bundleName.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type ClientLines, MAX_LINES } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { rotationStem } from '../nodes/nodeNames.ts';
+import { writerStem } from '../nodes/nodeNames.ts';
 import { newestFirst } from '../rotation/sharedLimits.ts';
 
 /** One log with lines of a ZooKeeper client. `findProcesses` joins those of one process. */
@@ -142,7 +143,7 @@ function withoutRemoteErrors<Log extends ClientLines>(log: Log): Log {
 
 const folderOf = ({ path, uri }: LogFile): string => (path === undefined ? uri : serverFolderOf(path));
 
-const stemOf = ({ path, uri }: LogFile): string => rotationStem(basename(path ?? uri));
+const stemOf = ({ path, uri }: LogFile): string => writerStem(withoutArchiveExtension(basename(path ?? uri)));
 
 /** Splits a file name into words: `kafkaServer-gc.log` gives `kafka`, `server` and `gc`. */
 const wordsOf = (name: string): string[] =>

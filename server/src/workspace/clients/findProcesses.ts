@@ -20,8 +20,8 @@ type Sources = ApplicationFiles[];
 
 /** What Kafka writes beside its server.log. */
 const KAFKA_LOG = /^(?:kafkaServer|controller|state-change|log-cleaner|kafka-(?:request|authorizer))$/;
-/** What a program adds to the name of its log for its errors or its console. */
-const STREAM_SUFFIX = /(?:-\d{4,5}-console|[._-](?:err|error|console|stdout|stderr))$/;
+/** What a program adds to the name of its log for its errors or its console, or a user for a pod's previous run. */
+const STREAM_SUFFIX = /(?:-\d{4,5}-console|[._-](?:err|error|console|stdout|stderr|previous))$/;
 
 /**
  * Decides which logs one process wrote: those that share a session, records, or a name such as `store.log` and

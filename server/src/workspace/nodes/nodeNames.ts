@@ -66,10 +66,17 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
  * Returns the suffix after a log's extension, unless it is a rotation number or date: `node1` for
  * `gc.log.node1`.
  */
-const suffixOf = (path: string): string | undefined =>
-  /\.(?:log|out)\.(?!(?:old|bak|backup|orig|prev|save|copy|current|part|start|txt|gz)\d*$)([a-z][\w-]*)$/i.exec(
-    basename(path),
-  )?.[1];
+function suffixOf(path: string): string | undefined {
+  const suffix = /\.(?:log|out)\.([a-z][\w-]*)$/i.exec(basename(path))?.[1];
+  return suffix === undefined || ROTATION_WORD.test(suffix) ? undefined : suffix;
+}
+
+/** The words that loggers and people add to an older file of one writer. */
+const ROTATION_WORD =
+  /^(?:(?:old|bak|backup|orig|prev|previous|save|copy|current|part|start|tmp|txt|gz|pid)-?\d*|[\da-f]{6,})$/i;
+/** The parts of a date, as in `02-Mar-2026` or `2026-03-02-AM`. */
+const DATE_WORD =
+  /^(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?|[ap]m|utc|[wz])[\d-]*$/i;
 
 /**
  * Finds the suffixes that identify servers, by folder. There must be several, each on several kinds of log,
@@ -137,3 +144,19 @@ export const rotationStem = cachedByText((name) =>
     .replace(/(^|\/)log\.[0-9a-f]{1,16}$/, '$1log')
     .replace(/\.\d+$/, ''),
 );
+
+/**
+ * Like {@link rotationStem}, but keeps a word in the suffix, which may name the writer. Both `server.log.mq-01` and
+ * `server_20261231_mq-01.log` give `server-mq-01.log`.
+ */
+export const writerStem = cachedByText((name) => {
+  const stem = rotationStem(name);
+  const [, base = stem, extension = ''] = /^(.+)(\.(?:log|out))$/i.exec(stem) ?? [];
+  const suffix = name.slice(base.length).replace(/\.(?:log|out)\b|\d{4}-\d\d-\d\d(?:T\d+)?/gi, '.');
+  const words = suffix.match(/(?<![a-z\d])(?:[a-z][a-z\d]*(?:-[a-z\d]+)*|\d{1,3}(?:\.\d{1,3}){3})/gi) ?? [];
+  const own =
+    name.startsWith(base) && /^[._-]/.test(suffix)
+      ? words.filter((word) => !ROTATION_WORD.test(word) && !DATE_WORD.test(word))
+      : [];
+  return own.length > 0 && stem !== 'log' ? [base, ...own].join('-') + extension : stem;
+});

@@ -175,6 +175,7 @@ export async function rosterOf(
       ...placeOf(file, folderOwnerOf(file.path ?? sep) || undefined, settings),
       kind: 'other',
       host: only(hosts.get(file.uri)),
+      isFromClient: clientUris.has(file.uri),
       facts: file.facts ?? [],
     })),
   ];
