@@ -81,9 +81,12 @@ export async function slowStepsAt(outage: ServerOutage, cluster: Cluster): Promi
 
 function slowStepsIn(all: readonly ExcerptRecord[]): SlowStep[] {
   const threads = listsBy(all, ({ fields }) => fields['thread']);
+  // The threads of the next process have the same names.
+  const spansStart = ({ before, after }: SlowStep): boolean =>
+    all.some(({ kind, at }) => kind === 'process-started' && before.at < at && at <= after.at);
   const slow = [...threads.values()]
     .flatMap((records) => gapsIn(records.filter(isStep)))
-    .filter(isInOrder)
+    .filter((step) => isInOrder(step) && !spansStart(step))
     .sort((a, b) => a.before.at - b.before.at);
   const last = slow.at(-1)?.after;
   if (!last || slow.length < 2) return slow.filter(({ ms }) => ms <= MAX_SINGLE_GAP_MS);
