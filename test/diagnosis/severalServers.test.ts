@@ -183,6 +183,35 @@ describe('a single line claims no more than it shows', () => {
     await check(refusal('0x0'), /lost its data/);
   });
 
+  it("is read if it is the only one of its server, beside another server's", () =>
+    check([...refusal('0x0'), serverLog(1, timedOut('10:00:20'))], /^newer-zxid/, /Server 1 dropped out/));
+
+  it('does not call the quorum port taken if its name is unresolved', () =>
+    check(
+      [serverLog(2, "10:00:00 ERROR Leader: Couldn't bind to zk-2.example.com/<unresolved>:2888")],
+      /^dns\/own-name-unresolved/,
+    ));
+
+  it('tells of a connection with the own id, also on a server that has joined', () =>
+    check(
+      [
+        serverLog(
+          1,
+          '10:00:00 WARN Follower: Got zxid 0x100000001 expected 0x1',
+          '10:00:12 WARN QuorumCnxManager: We got a connection request from a server with our own ID. This should be either a configuration error, or a bug.',
+        ),
+      ],
+      /^duplicate-id\/myid: Server 1 got a connection with its own id/,
+    ));
+
+  it('does not take a restart for a slow step', async () => {
+    const stopping = '10:00:00 INFO RequestThrottler: Shutting down';
+    const start = '10:00:19 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg';
+    const looking = '10:00:20 INFO QuorumPeer: LOOKING';
+    assert.match((await findingsIn(serverLog(3, stopping, looking))).join(), /slow-steps/);
+    assert.doesNotMatch((await findingsIn(serverLog(3, stopping, start, looking))).join(), /slow-steps/);
+  });
+
   it("does not take a client's JAAS warning for a failed start", async () => {
     const warning =
       "March 2nd 2026, 10:00:00.000\tWARN\torg.apache.zookeeper.ClientCnxn\tSASL configuration failed: javax.security.auth.login.LoginException: No JAAS configuration section named 'Client' was found in specified JAAS configuration file: '/etc/jaas.conf'. Will continue connection to Zookeeper server without SASL authentication, if\n";

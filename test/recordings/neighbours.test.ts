@@ -30,7 +30,9 @@ const STEP_DOWN = /Shutdown called[^]*followers/;
 function accountsFor(finding: Finding, alone: Finding, record: CutRecord): boolean {
   const { cause, words, lines } = finding;
   if (STEP_DOWN.test(record.text) && isUnknownCause(alone.cause))
-    return /stepped down/.test(words) || ('firstWasLeader' in finding && !isUnknownCause(cause));
+    return (
+      /stepped down|lost its followers/.test(words) || ('firstWasLeader' in finding && !isUnknownCause(cause))
+    );
   const causes = [cause, ...('alsoSeen' in finding ? finding.alsoSeen : [])];
   if (!isUnknownCause(cause) && causes.some((own) => categoryOf(own) === categoryOf(alone.cause)))
     return true;
@@ -63,8 +65,8 @@ async function lostFindings(cut: Cut): Promise<string[]> {
   const together = await findingsIn(cut);
   const lost: string[] = [];
   for (const record of cut.records.filter(isNotable)) {
-    // A duration decides whether a line is a finding.
-    const key = `${cut.form} ${/took|pause/i.test(record.text) ? record.text : templateOf(record)}`;
+    // A duration or a zxid decides whether a line is a finding.
+    const key = `${cut.form} ${/took|pause|seen zxid/i.test(record.text) ? record.text : templateOf(record)}`;
     const all = findingsAlone.get(key) ?? (await findingsIn({ ...cut, records: [record] }));
     findingsAlone.set(key, all);
     for (const alone of all)

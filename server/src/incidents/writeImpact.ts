@@ -53,6 +53,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       primary.stated !== undefined ||
       // An excerpt may end before the leader has noticed that it lacks followers.
       (cluster.coverage.isSparse && !primary.isOwnFault && peerReportOf(primary) !== undefined) ||
+      (cluster.coverage.isSparse && noWrites.atLeastMs === 0 && noWrites.atMostMs > 0) ||
       // Every change of leader stops writes. If none stopped here, they did before this leader noticed.
       (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? STATE_TOLERANCE_MS : 0) ||

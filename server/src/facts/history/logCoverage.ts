@@ -53,7 +53,9 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
     (facts.hasOnlyRoleLines && !isStandalone(facts)) ||
     // A few warnings by themselves may be the complete log of a failed start.
     (facts.hasOnlyWarnings && (serverLogs.length > 1 || hasLostLink(facts))) ||
-    ((facts.hasOnlyWarnings || (datedLog.log.size < MAX_MATCH_BYTES && serverLogs.length === 1)) &&
+    ((facts.hasOnlyWarnings ||
+      isFromExcerpts(datedLog.log) ||
+      (datedLog.log.size < MAX_MATCH_BYTES && serverLogs.length === 1)) &&
       ensemble.memberOf(datedLog.log.uri)?.periods.length === 0) ||
     // grep prints no separator for a file with a single match.
     (hasGrepOutput && datedLog.log.size < MAX_MATCH_BYTES && hasLostLink(facts) && !hasStart(facts));

@@ -3,12 +3,28 @@ import { writeMyid } from '../../../../advice/members.ts';
 import { restart } from '../../../../advice/restart.ts';
 import { isServing } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
+import { ALL_TIME, messagesOf } from '../../../../facts/messages/messages.ts';
+import { capitalised, serverName } from '../../../../facts/names.ts';
 import { isSuperseded, neverJoined, joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { claimedId, findServersWithSameId } from '../../../../facts/peers/sightings.ts';
-import type { Rule } from '../../../rule.ts';
+import type { ExcerptRule } from '../../../excerptRule.ts';
+import { messageGroupOf, problemFields } from '../../../repeats.ts';
+import type { Guess } from '../../../rule.ts';
 import { lastLineEvidence } from '../findingParts.ts';
 
-export const duplicateId: Rule = {
+const guessFor = (id: number | string) =>
+  ({
+    label: t('Connection with own id'),
+    verbPhrase: t('got a connection with its own id ({0})', id),
+    verbPhraseForAll: () => t('got connections with their own ids'),
+    suspects: t("two servers with the same myid, or a peer's server.N line that leads back to this server"),
+    checks: () =>
+      t(
+        'Compare the myid files of all servers: each needs the N of its own server.N line. If no two are equal, check which server.N line of a peer leads back to this server.',
+      ),
+  }) satisfies Guess;
+
+export const duplicateId: ExcerptRule = {
   id: 'duplicate-id/myid',
   kind: 'unknown',
   blocksJoining: true,
@@ -20,6 +36,20 @@ export const duplicateId: Rule = {
     lookalike:
       'A `server.N` line of a peer that leads back to the server itself, which causes the same warning. The ids in the other logs, or the `myid` files, decide.',
     fix: "Write the N of its own `server.N` line into the `myid` file of each server, and [restart](#restart) those that changed. Docker's `ZOO_MY_ID` only creates a missing file, so change both.",
+  },
+  async inExcerpt(server) {
+    const warnings = messageGroupOf(await messagesOf(server, ['duplicate-myid'], ALL_TIME));
+    if (!warnings) return undefined;
+    const guess = guessFor(server.myid ?? '?');
+    const text = t('{0} got a connection with its own id', serverName(server));
+    return {
+      ...problemFields(warnings, text),
+      certainty: 'possible',
+      guess,
+      label: guess.label,
+      sentences: [t('{0} {1}.', capitalised(serverName(server)), guess.verbPhrase)],
+      fix: guess.checks,
+    };
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
@@ -39,18 +69,7 @@ export const duplicateId: Rule = {
     const mayConnectToItself = serversWithSameId.length === 0 && !hasIdChanged;
     return {
       certainty: signCount > 1 ? 'proven' : mayConnectToItself ? 'possible' : 'likely',
-      guess: {
-        label: t('Connection with own id'),
-        verbPhrase: t('got a connection with its own id ({0})', id),
-        verbPhraseForAll: () => t('got connections with their own ids'),
-        suspects: t(
-          "two servers with the same myid, or a peer's server.N line that leads back to this server",
-        ),
-        checks: () =>
-          t(
-            'Compare the myid files of all servers: each needs the N of its own server.N line. If no two are equal, check which server.N line of a peer leads back to this server.',
-          ),
-      },
+      guess: guessFor(id),
       servers: [server, ...serversWithSameId.filter(({ periods }) => !periods.some(isServing))],
       label: t('Duplicate myid'),
       verbPhrase: t('ran with the same myid ({0}) as another server', id),

@@ -60,7 +60,7 @@ export const ownNameUnresolved: ExcerptRule = {
   },
   async inExcerpt(server) {
     const errors = await messagesSinceLastJoin(server, ['quorum-port-taken']);
-    const unresolved = messageGroupOf(filterByPattern(errors, /Unresolved ?[Aa]ddress/));
+    const unresolved = messageGroupOf(filterByPattern(errors, /Unresolved ?[Aa]ddress|<unresolved>/));
     if (!unresolved) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
