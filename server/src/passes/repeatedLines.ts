@@ -1,5 +1,7 @@
-import { LF, TAB } from '../log/ascii.ts';
-import type { ParsedClientLine } from '../log/clientEvent.ts';
+import { LF, TAB, ZERO } from '../log/ascii.ts';
+import type { DatedClientLine, ParsedClientLine } from '../log/clientEvent.ts';
+import { stamp } from '../log/instant.ts';
+import { MINUTE_MS } from '../protocol/units.ts';
 
 const TIME = /\d\d:\d\d:\d\d(?:[.,]\d{1,9})?/;
 const TIMES = new RegExp(TIME, 'g');
@@ -27,6 +29,57 @@ export class RepeatedLines {
     if (this.#known.size >= MAX_REMEMBERED) this.#known.clear();
     if (parsed && isReusable(parsed)) this.#known.set(key, parsed);
     return parsed;
+  }
+}
+
+/** The minutes, seconds and milliseconds of a time. */
+const WITHIN_HOUR = /(?<=\d\d:)[0-5]\d:[0-5]\d[.,]\d{3}(?!\d)/;
+const [WITHIN_HOUR_LENGTH, MAX_TIME_COLUMN] = [9, 120];
+/** The start of a line with a time and a level, in either order. No exception goes on in it. */
+const NEXT_RECORD =
+  /\n(?:[^\n\t]{0,40}?\d:\d\d:\d\d[^\n]{0,100}?\b(?:INFO|WARN|ERROR|DEBUG)\b|(?:INFO|WARN|ERROR|DEBUG)\b[^\n]{0,100}?\d:\d\d:\d\d)/;
+
+/** A record that a logger wrote, without what changes within an hour. */
+export interface HourlyRecord {
+  readonly key: string;
+  /** Its time since the full hour. */
+  readonly ms: number;
+}
+
+/** Splits the record at the start of a text. Undefined if its time or its end is not plain to see. */
+export function hourlyRecordIn(text: string): HourlyRecord | undefined {
+  const at = text.slice(0, MAX_TIME_COLUMN).search(WITHIN_HOUR);
+  const end = at < 0 ? -1 : text.search(NEXT_RECORD);
+  if (end <= at) return undefined;
+  const digit = (offset: number): number => text.charCodeAt(at + offset) - ZERO;
+  const seconds = digit(0) * 600 + digit(1) * 60 + digit(3) * 10 + digit(4);
+  return {
+    key: text.slice(0, at) + text.slice(at + WITHIN_HOUR_LENGTH, end),
+    ms: seconds * 1000 + digit(6) * 100 + digit(7) * 10 + digit(8),
+  };
+}
+
+/** Knows the attempts to connect that came before in the same hour. Not even their dates need to be parsed. */
+export class RepeatedAttempts {
+  readonly #known = new Map<string, { first: DatedClientLine; hour: number; linesBelow: number }>();
+
+  /** `linesBelow` were read as a part of the line. */
+  add({ key, ms }: HourlyRecord, first: DatedClientLine, linesBelow: number): void {
+    const hour = first.stamp - ms;
+    if (this.#known.size >= MAX_REMEMBERED) this.#known.clear();
+    // With a second time in the record, either may be its timestamp.
+    if (hour % MINUTE_MS === 0 && isReusable(first) && !TIME.test(key))
+      this.#known.set(key, { first, hour, linesBelow });
+  }
+
+  find({ key, ms }: HourlyRecord, line: number): { dated: DatedClientLine; linesBelow: number } | undefined {
+    const known = this.#known.get(key);
+    return (
+      known && {
+        dated: { ...known.first, line, stamp: stamp(known.hour + ms) },
+        linesBelow: known.linesBelow,
+      }
+    );
   }
 }
 

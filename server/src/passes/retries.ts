@@ -41,6 +41,10 @@ function roleOf({ kind, code, reaction }: DatedClientLine): Role | undefined {
   return code === 'ConnectionLoss' ? 'complaint' : ROLES[kind];
 }
 
+/** Whether a line is a part of an attempt to connect, and says nothing else. */
+export const isAttemptLine = (line: DatedClientLine): boolean =>
+  !line.isRemote && (roleOf(line) === 'start' || roleOf(line) === 'failure');
+
 /** The lines of one attempt, as positions in the list of all lines. */
 interface Attempt {
   readonly lines: number[];
