@@ -73,7 +73,7 @@ describe('a client that logs only its failures', () => {
 describe('an explained incident', () => {
   it('does not hide the same fault on another server', async () => {
     const text = await textOf(besideIncident(SLOW_DISK), 'incidents');
-    assert.match(text, /^1 incident · 1 problem .*Server 1 stalled.*The disk of server 2 is probably slow/);
+    assert.match(text, /^1 incident · 1 problem .*Server 1 stalled.*4 fsyncs on server 2 took/);
   });
 
   it('does not hide a later stall or later warnings', async () => {
@@ -97,7 +97,7 @@ describe('correlate', () => {
       (files['zk-3/zookeeper.log'] ?? '').split('\n').findIndex((text) => text.includes('6100ms')) + 1;
     assert.match(
       await textOf(files, 'correlate', '--at', `zk-3/zookeeper.log:${line}`),
-      /What happened ZooKeeper kept its quorum\. The disk of server 3/,
+      /What happened ZooKeeper kept its quorum\. 4 fsyncs on server 3/,
     );
     assert.doesNotMatch(await textOf(files, 'correlate', '--at', '2026-03-02T10:03:30Z'), /The disk of/);
   });

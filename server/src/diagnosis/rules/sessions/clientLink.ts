@@ -14,7 +14,7 @@ export const clientLink: Rule = {
   doc: {
     title: 'The client was cut off from the servers',
     evidence:
-      'The client gives up its connection on time, so it was running. Its attempts on other servers time out too, while a server logs and no outage shows.',
+      'The client gives up its connection on time, so it was running. Its attempts on other servers time out too, while a server logs without an outage, or other clients stay connected.',
     lookalike:
       "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
@@ -36,7 +36,9 @@ export const clientLink: Rule = {
       cluster.servers.flatMap(({ logs }) => logs),
       { from: disruption.from, to: instant(Math.max(timeouts.at(-1)?.at ?? attempt.at, dueAt)) },
     );
-    const mayBeLeader = !hasServerLogs && !(await isOnlyLoss(loss, cluster));
+    // Other clients that kept their connections show that the servers answered.
+    const isAlone = await isOnlyLoss(loss, cluster);
+    const mayBeLeader = !hasServerLogs && !isAlone;
     const fix = (): string =>
       isSharedByHosts(disruption, cluster)
         ? t(
@@ -46,7 +48,7 @@ export const clientLink: Rule = {
             "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
           );
     return {
-      certainty: onOtherServer && wasServerRunning ? 'likely' : 'possible',
+      certainty: onOtherServer && (wasServerRunning || isAlone) ? 'likely' : 'possible',
       guess: {
         label: t('No answer from the servers'),
         text: t('the servers did not answer'),
