@@ -204,7 +204,8 @@ function firstOffset(group: readonly DateMatch[], style: DateStyle): number | un
 }
 
 function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateStyle): DatePosition {
-  const { before, start, text: example } = first;
+  const { before, start } = first;
+  const example = detached(first.text);
   // In a syslog, the word after the date is a host.
   const offset = style.isYearless ? undefined : firstOffset(group, style);
   const zoneAbbreviation = !style.isYearless && group.every(zoneOf) ? zoneOf(first) : undefined;
@@ -221,7 +222,7 @@ function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateSt
     isYearless,
     offset,
     zoneAbbreviation,
-    ...(order && { dayOrder: { name: order, example: firstValid, first: stamp(firstWall) } }),
+    ...(order && { dayOrder: { name: order, example: detached(firstValid), first: stamp(firstWall) } }),
     hasFractions: group.some(({ text }) => /:\d\d(?:[.,]\d|:\d{3})/.test(text)),
     find(line) {
       const plain = withoutLeadingColours(line);
@@ -240,6 +241,9 @@ function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateSt
     },
   };
 }
+
+/** Copies a part of a line, which would keep the whole head of its file in memory. */
+const detached = (text: string): string => Buffer.from(text).toString();
 
 const LEAP_YEAR_MS = 366 * 86_400_000;
 
