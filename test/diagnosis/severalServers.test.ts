@@ -52,6 +52,7 @@ describe('a leader that loses its quorum in a paste', () => {
     await check([serverLog(3, stepDown('10:00:20'))], STEPPED_DOWN);
     await check([serverLog(3, probe('10:00:10'), stepDown('10:00:20'))], STEPPED_DOWN);
     await check([serverLog(3, elected('10:00:10', 'LEADING', 200), stepDown('10:00:20'))], STEPPED_DOWN);
+    await check([serverLog(3, elected('10:00:10', 'LEADING', 200), stepDown('10:00:40'))], STEPPED_DOWN);
   });
 
   it('is one finding with the followers that it lost', async () => {

@@ -112,7 +112,10 @@ function remainderOf(wait: JoinWait, known: readonly ServerOutage[]): JoinWait[]
   const reported = own.findLast((outage) => peerReportOf(outage) && haveOverlap(outage, wait));
   if (reported && (reported.isOpen || to - reported.to < server.timeoutMs)) return [];
   const rest = { ...wait, from: reported?.to ?? from };
-  if (isNotableWait(rest) && own.every((outage) => isOpen && outage.isEndUnknown)) return [rest];
+  // A server that stepped down had joined, even if an excerpt lacks the line that says so.
+  const mayBeAttempt = (outage: ServerOutage): boolean | undefined =>
+    isOpen && outage.isEndUnknown && outage.lostRole.role !== 'leading';
+  if (isNotableWait(rest) && own.every(mayBeAttempt)) return [rest];
   // Errors are ignored if the server joined soon afterwards.
   return !isOpen && !isEndUnknown && to - rest.from < 2 * server.timeoutMs
     ? []
