@@ -48,11 +48,7 @@ export default async (open) => {
     await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 120, 'the same moment');
     await workbench.screenshot('large-file-landing');
     await workbench.press('Control+Alt+h');
-    await eventually(
-      workbench.cursorPosition,
-      (cursor) => cursor?.line === 120,
-      'the way back to the large log',
-    );
+    await waitForLine('120');
 
     // After a Search hit in the plain tab, the key opens a slice at that line, and correlates.
     await workbench.press('Control+Shift+f');
@@ -60,6 +56,7 @@ export default async (open) => {
     await workbench.press('Enter');
     await page.locator('.search-view .linematch').first().click();
     await eventually(workbench.cursorPosition, (cursor) => cursor?.line === 300_000, 'the hit');
+    await page.locator('[aria-label^="Open a Slice Here"]').waitFor();
     await workbench.press('Control+1');
     await workbench.press('Control+Alt+k');
     await page.locator('.quick-input-title', { hasText: 'Around 06:49:59.990' }).waitFor();

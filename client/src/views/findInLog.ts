@@ -52,10 +52,8 @@ export class FindInLog implements vscode.Disposable {
     box.onDidHide(() => {
       this.#box = undefined;
       box.dispose();
-      void vscode.commands.executeCommand('setContext', 'logLens.findsInLog', false);
     });
     box.show();
-    await vscode.commands.executeCommand('setContext', 'logLens.findsInLog', true);
     // VS Code's widget may still be open from another tab, and would count the matches of the slice alone.
     await vscode.commands.executeCommand('closeFindWidget');
   }

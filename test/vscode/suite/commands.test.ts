@@ -45,7 +45,7 @@ describe('Commands', () => {
       const original = STAND_INS[command];
       if (original && command !== 'logLens.toggleWordWrap')
         for (const alternative of when.replace(/\([^()]*\)/, '').split('||'))
-          assert.match(alternative, /logLens\.(?:showsSlice|findsInLog)|== '?log-lens-slice/);
+          assert.match(alternative, /logLens\.showsSlice|== '?log-lens-slice/);
       if (original && !key.includes('cmd'))
         assert.ok(
           others.some((pair) => pair[1] === key && original.test(pair[2] ?? '')),
