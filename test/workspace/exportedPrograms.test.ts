@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { allLogs } from '../../server/src/features/merge/allLogs.ts';
 import {
   FIRST_SESSION,
   javaConnects,
@@ -119,6 +120,19 @@ describe('an export of hosts that run a broker beside ZooKeeper', () => {
 
   it('has each broker without the servers', async () =>
     assert.deepEqual(await programsIn(byFile(inOrder(brokers()))), CLIENTS));
+
+  it('keeps the meaning of a filter that names a pod, which was one log', async () => {
+    const sidecar = eventsOf('app-1', 'proxy', kafkaLog(...rolled(3)));
+    const events = [...SERVERS, ...sidecar, ...eventsOf('app-1', 'shop', kafkaLog(...rolled(4)))];
+    const files = csv('pod,container', ({ host, program }) => `${host},${program}`)(inOrder(events));
+    const snapshot = await createWorkspace(new LogFolder(files)).snapshot();
+    const logs = snapshot.otherLogs.slice(0, 1).map(({ uri }) => uri.replace(/%2F\w+$/, ''));
+    const { rows } = await allLogs(snapshot, { filter: { logs } });
+    assert.equal(
+      rows.reduce((sum, { flood }) => sum + (flood?.count ?? 1), 0),
+      7,
+    );
+  });
 
   it('names hosts that are addresses', async () => {
     const events = SERVERS.map((event) => ({ ...event, host: event.host.replace('mq-', '10.0.0.') }));

@@ -67,7 +67,7 @@ export function looksWrapped({ lines }: FileHead, { dialect, repaired, standIn }
       !isHeader(rest) &&
       isHeader(lines[at - 1] ?? '')
     )
-      rests.add(rest.replace(/\w*\d\w*/g, '0'));
+      rests.add(rest.replace(/\d\w*/g, '0'));
   }
   return rests.size >= MIN_BROKEN_MESSAGES;
 }

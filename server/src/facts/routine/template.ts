@@ -85,7 +85,7 @@ export function templateTest(templates: readonly string[]): (record: Message) =>
     texts.has(template) ||
     (families.size > 0 && !!families.familyOf(shapeOf(template)) && !isDistinctAction(message));
   // A stored template has the thread and the logger if its release did not know their layout.
-  const hasLoggers = templates.some((template) => /[[(].*[\])] /.test(template));
+  const hasLoggers = templates.some((template) => /[\])] /.test(template));
   return (record) =>
     isListed(messageTemplate(record), record) ||
     (hasLoggers && isListed(messageTemplate(record, true), record)) ||

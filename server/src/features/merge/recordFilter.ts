@@ -19,7 +19,7 @@ import { countedRecords, type CountedRecords, hasLineIn } from './countedRecords
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
 import { hasLabelIn, logsOfServer, type MergeSource, withCopies } from './sources.ts';
-import { mayNameLog, namesLog, storedTemplateTest } from './storedFilters.ts';
+import { mayNameLog, namesLog, storedTemplateTest, withSplitLogs } from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 
 /** How much a search parses of the logs in whose bytes it cannot find the text as shown. */
@@ -37,7 +37,14 @@ export async function withFilter<Result>(
     const { hidesRoutine, pinned = [] } = options;
     const evidence = hidesRoutine ? await evidenceLines(snapshot) : [];
     const counted = options.counted && (await countedRecords(options.counted.id, snapshot));
-    filter = new RecordFilter({ ...options, pinned: [...pinned, ...evidence] }, logs, snapshot, counted);
+    const uris = logs.map(({ log }) => log.uri);
+    const named = { logs: withSplitLogs(options.logs, uris), notLogs: withSplitLogs(options.notLogs, uris) };
+    filter = new RecordFilter(
+      { ...options, ...named, pinned: [...pinned, ...evidence] },
+      logs,
+      snapshot,
+      counted,
+    );
     return await use(filter);
   } catch (error) {
     throw error instanceof PatternError ? new CannotAnswer(error.message) : error;

@@ -37,9 +37,14 @@ export function namesLog(uris: readonly string[], uri: string, lines: readonly s
   if (uris.length === 0) return false;
   const parts = isRemainder(uri) ? readSyslogEntry(lines) : undefined;
   const former = parts ? `${fileOf(uri)}#${encodeURIComponent(`${parts.host} ${parts.tag}`)}` : uri;
-  // The programs of one host in an export used to be one log.
-  return [uri, fileOf(uri), former, uri.replace(/(#.*?)%2F.*/, '$1')].some((name) => uris.includes(name));
+  return [uri, fileOf(uri), former].some((name) => uris.includes(name));
 }
+
+/** Replaces the URI of a host in an export by those of its programs, which used to be one log. */
+export const withSplitLogs = (stored: readonly string[] = [], present: readonly string[]): string[] =>
+  stored.flatMap((uri) =>
+    present.includes(uri) ? uri : [uri, ...present.filter((other) => other.startsWith(`${uri}%2F`))],
+  );
 
 /** Whether some URIs may name any record of a log. */
 export const mayNameLog = (uris: readonly string[], uri: string): boolean =>
