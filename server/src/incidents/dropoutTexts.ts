@@ -79,7 +79,7 @@ function severalServersSentences(
     ? [
         opening,
         t(
-          'If no other follower stayed connected, the leader itself probably stopped, paused or was cut off.',
+          'If no other follower stayed connected, check whether the leader itself stopped, paused or was cut off.',
         ),
       ]
     : [opening];
