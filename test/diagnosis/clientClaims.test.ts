@@ -272,7 +272,7 @@ describe('harmless lines', () => {
             '10:01:05 INFO QuorumPeer: initLimit set to 10',
           ),
       }),
-      /lost its session/,
+      /pasted lost session 0x100007a1b2c0001/,
     ));
 
   it('do not deny an expiry', async () => {

@@ -48,7 +48,9 @@ function asObserved<Result extends Finding | ProblemFinding | SessionFinding>(
   const details =
     'sentences' in finding
       ? { sentences: [...finding.sentences, ...doubts] }
-      : doubts.length > 0 && { detail: sentences(finding.detail, ...doubts) };
+      : doubts.length > 0
+        ? { detail: sentences(finding.detail, ...doubts) }
+        : {};
   return Object.assign({}, finding, texts, details, { fix: checks });
 }
 
