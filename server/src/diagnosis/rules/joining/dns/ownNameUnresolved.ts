@@ -60,7 +60,10 @@ export const ownNameUnresolved: ExcerptRule = {
   },
   async inExcerpt(server) {
     const errors = await messagesSinceLastJoin(server, ['quorum-port-taken']);
-    const unresolved = messageGroupOf(filterByPattern(errors, /Unresolved ?[Aa]ddress|<unresolved>/));
+    // With quorumListenOnAllIPs, the line has an unresolved name although another address was bound.
+    const unresolved = messageGroupOf(
+      filterByPattern(errors, /Unresolved ?[Aa]ddress|<unresolved>(?![^]*BindException)/),
+    );
     if (!unresolved) return undefined;
     const verbPhrase = t('could not resolve its own host name (DNS), so it could not open its port');
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
