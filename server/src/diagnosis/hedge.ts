@@ -48,10 +48,8 @@ function asObserved<Result extends Finding | ProblemFinding | SessionFinding>(
   const details =
     'sentences' in finding
       ? { sentences: [...finding.sentences, ...doubts] }
-      : doubts.length > 0
-        ? { detail: sentences(finding.detail, ...doubts) }
-        : {};
-  return Object.assign({}, finding, texts, details, { fix: checks });
+      : doubts.length > 0 && { detail: sentences(finding.detail, ...doubts) };
+  return Object.assign({}, finding, texts, { ...details, fix: checks });
 }
 
 /** Lowers a finding to `possible` if it rests on an assumption about whose a file is, and states that assumption. */
