@@ -60,7 +60,7 @@ export default async (open) => {
         if (rows.length > 0) places.add(rows.findIndex(({ separator }) => separator === 'at this moment'));
         return rows;
       },
-      ([first]) => first?.label.includes('client ended'),
+      ([first]) => first?.label.includes('its connection was closed, and no new one was logged'),
       'the reason for the expiry',
     );
     assert.deepEqual([...places], [1], 'the servers stay below the first row');

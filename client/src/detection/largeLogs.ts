@@ -92,7 +92,13 @@ export class LargeLogs implements vscode.Disposable {
   async #requestInfo(uri: vscode.Uri): Promise<LogDisplayInfo | undefined> {
     const params = { uri: uri.toString() };
     if (this.#server.started) return this.#server.requestIfRunning(requests.showing, params);
-    if (LOG_NAME.test(path.posix.basename(uri.path)) && !this.#earlyInfos.has(params.uri))
+    if (!LOG_NAME.test(path.posix.basename(uri.path))) return undefined;
+    // A small file has no document either while it loads, and must start no server.
+    const bytes = await vscode.workspace.fs.stat(uri).then(
+      ({ size }) => size,
+      () => 0,
+    );
+    if (isLarge(uri, bytes) && !this.#earlyInfos.has(params.uri))
       this.#earlyInfos.set(params.uri, this.#server.requestUnnoticed(requests.showing, params));
     return this.#earlyInfos.get(params.uri);
   }
