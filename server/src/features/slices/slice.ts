@@ -23,6 +23,7 @@ import { formatCount } from '../../protocol/units.ts';
 import { readAround } from '../../reading/around/neighbourhood.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
 import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
 import { checkSlice, unusableReason } from './sliceOrigin.ts';
 import { serverNameOf, sliceTitle } from './sliceTitle.ts';
@@ -108,6 +109,8 @@ interface SliceTarget {
   readonly line: number;
   readonly words?: string;
   readonly isFar?: true;
+  /** The snapshot in which a time was resolved. A request takes only one. */
+  readonly snapshot?: Snapshot;
 }
 
 const FAR_LANDINGS: ReadonlySet<Landing> = new Set<Landing>(['silent', 'ends-before', 'starts-after']);
@@ -162,6 +165,7 @@ async function resolvePosition(
   });
   return {
     line: nearest.line,
+    snapshot,
     ...(landing === 'exact' ? {} : { words: explanation }),
     ...(FAR_LANDINGS.has(landing) ? { isFar: true } : {}),
   };
@@ -197,7 +201,7 @@ async function buildAnswer(
   workspace: Workspace,
   log: LogFile,
   range: SliceRange & { readonly source: string },
-  { line, words, isFar }: SliceTarget,
+  { line, words, isFar, snapshot }: SliceTarget,
   control: TaskControl,
 ): Promise<SliceAnswer> {
   const { source, fromByte, toByte, fromLine, toLine } = range;
@@ -206,8 +210,9 @@ async function buildAnswer(
   const isStart = fromByte === 0;
   const timeIndex = await log.timeIndex(control);
   const isEnd = toByte >= sizeOf(timeIndex);
+  const server = snapshot ? serverNameOf(log, snapshot) : await serverOf(workspace, log);
   return {
-    uri: sliceUri(cut, sliceTitle(cut, log, timeIndex, await serverOf(workspace, log))),
+    uri: sliceUri(cut, sliceTitle(cut, log, timeIndex, server)),
     slice: cut,
     languageId: log.recognition.format.languageId,
     text,
