@@ -15,12 +15,19 @@ const DELAY_MS = 300;
 const LOG_NAME = /log|\.out|\.txt|messages|tcpmon/i;
 /** How often a file is checked while it loads. One that VS Code takes for binary never does. */
 const MAX_CHECKS = 200;
+/** A file that has not loaded after this many checks is large, or waits for the user's confirmation. */
+const SMALL_FILE_CHECKS = 10;
 const STATE_KEY = 'hasOpenedSlice';
 
 /** Returns the file of a tab whose text VS Code hides from extensions, or has not loaded. */
 export function hiddenFileOf(tab: vscode.Tab | undefined): vscode.Uri | undefined {
   const uri = tab?.input instanceof vscode.TabInputText ? tab.input.uri : undefined;
   return uri && ['file', BUNDLE_SCHEME].includes(uri.scheme) && !hasDocument(uri) ? uri : undefined;
+}
+
+async function waitUntilLoaded(uri: vscode.Uri, maxChecks: number): Promise<void> {
+  for (let check = 0; check < maxChecks && !(await isLoaded(uri)); check++)
+    await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
 }
 
 const visibleHiddenFiles = (): vscode.Uri[] =>
@@ -94,11 +101,8 @@ export class LargeLogs implements vscode.Disposable {
     if (this.#server.started) return this.#server.requestIfRunning(requests.showing, params);
     if (!LOG_NAME.test(path.posix.basename(uri.path))) return undefined;
     // A small file has no document either while it loads, and must start no server.
-    const bytes = await vscode.workspace.fs.stat(uri).then(
-      ({ size }) => size,
-      () => 0,
-    );
-    if (isLarge(uri, bytes) && !this.#earlyInfos.has(params.uri))
+    await waitUntilLoaded(uri, SMALL_FILE_CHECKS);
+    if (!hasDocument(uri) && !this.#earlyInfos.has(params.uri))
       this.#earlyInfos.set(params.uri, this.#server.requestUnnoticed(requests.showing, params));
     return this.#earlyInfos.get(params.uri);
   }
@@ -109,12 +113,7 @@ export class LargeLogs implements vscode.Disposable {
     if (isKnown || this.#slices.hasSliceOf(uri) || !opensAsSlice(uri, bytes)) return;
     this.#announced.add(uri.toString());
     // A notice would be gone again before the text appears.
-    for (
-      let check = 0;
-      check < MAX_CHECKS && bytes <= confirmationLimit(uri) && !(await isLoaded(uri));
-      check++
-    )
-      await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
+    if (bytes <= confirmationLimit(uri)) await waitUntilLoaded(uri, MAX_CHECKS);
     if (!visibleHiddenFiles().some((file) => file.toString() === uri.toString())) {
       this.#announced.delete(uri.toString());
       return;
