@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { openDesktop } from './editor/desktop.mjs';
+import { ensureDependencies } from './dependencies.mjs';
 import { ensureVsCodeServer } from './editor/installServer.mjs';
 import { SetupError, findOnPath } from './editor/programs.mjs';
 import { cacheFolder, projectRoot, isServerSupported, startView } from './editor/releases.mjs';
@@ -12,8 +12,8 @@ import sample from './editor/startView/sample.cjs';
 
 const help = `npm start [-- FOLDER… [OPTIONS]]
 
-Builds the extension and opens VS Code with it on FOLDER, or on the sample incident. The Incidents view
-lists what happened to the cluster; for FOLDER, the timeline opens as well.
+Installs missing dependencies, builds the extension, and opens VS Code on FOLDER or on the sample incident.
+The Incidents view lists what happened to the cluster; for FOLDER, the timeline opens as well.
 
   --editor code   desktop VS Code (code or codium on PATH) instead of the embedded one in your browser
   --port N        port of the embedded VS Code (default: any free port)
@@ -45,6 +45,7 @@ async function start(args) {
     return 0;
   }
   const folders = positionals.length > 0 ? positionals.map(existingFolder) : [sample.folder];
+  ensureDependencies();
   if (!values['no-build']) await build();
   // The extension in editor/startView reads this to distinguish a new start from a window reload.
   process.env.LOG_LENS_START = String(Date.now());
@@ -95,6 +96,12 @@ async function build() {
   const child = spawn(process.execPath, [path.join(projectRoot, 'scripts/build.mjs')], { stdio: 'inherit' });
   const code = await new Promise((resolve) => child.on('exit', resolve));
   if (code !== 0) throw new SetupError('The build failed.');
+}
+
+async function openDesktop(folders) {
+  // This module imports a package, which an empty clone has only after the installation.
+  const desktop = await import('./editor/desktop.mjs');
+  return desktop.openDesktop(folders);
 }
 
 async function serve(folders, port, openBrowser) {
