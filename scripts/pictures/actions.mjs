@@ -39,6 +39,8 @@ export async function captureActions(targetFolder, editor) {
 
     await workbench.runCommand('View: Close All Editors');
     await workbench.openFile(LEADER_LOG, TIMEOUT_LINE);
+    await workbench.waitForLanguageMode('ZooKeeper Log');
+    await eventually(() => workbench.isReadable(SESSION, 0), Boolean, 'the compact view');
     await workbench.press('Control+Alt+k');
     await workbench.pickItems();
     // Moves the mouse off the quick pick, whose tooltip would cover the first rows.
