@@ -394,6 +394,15 @@ describe('log-lens records', { concurrency: 2 }, () => {
     assert.equal(err, 'code 0\n');
   });
 
+  it('keeps its exit code when its warnings go to the closed pipe too', NEEDS_SHELL, async () => {
+    const big = new LogFolder({
+      'zookeeper.log': zookeeperLine('10:32:31,666', 'word '.repeat(200)).repeat(2_000),
+    });
+    // The warning about the assumed time zone follows the output.
+    const { err } = await shell('(log_lens merge . 2>&1; echo "code $?" >&2) | head -1', { cwd: big.path });
+    assert.equal(err, 'code 0\n');
+  });
+
   it('exits with 2 and says why if a file is not a log, but prints the other records', async () => {
     const { code, out, err } = await runCli(['records', 'notes.md', 'node8/zookeeper.log'], {
       cwd: incident.path,
