@@ -16,6 +16,7 @@ function run({ args, cwd, zone, stdin = new Uint8Array() }) {
   }
   Object.defineProperty(process, 'stdin', { value: Readable.from([Buffer.from(stdin)]), configurable: true });
   process.argv = [process.execPath, cli, ...args];
+  process.exitCode = undefined;
   process.env.TZ = zone;
   process.chdir(cwd);
   // The command has ended when a process of its own would exit.
@@ -26,6 +27,7 @@ function run({ args, cwd, zone, stdin = new Uint8Array() }) {
     process.send({
       stdout: String(Buffer.concat(chunks.stdout)),
       stderr: String(Buffer.concat(chunks.stderr)),
+      exitCode: process.exitCode ?? 0,
     });
   });
   delete require.cache[cli];

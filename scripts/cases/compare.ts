@@ -15,8 +15,9 @@ import { dirname, join } from 'node:path';
 import { buildCommit } from './builds.ts';
 import type { Case } from './caseFiles.ts';
 import { complaintCommand, witnessesCommand } from './checks/correlate.ts';
-import { type Product, visitCases } from './product.ts';
+import type { Product } from './product.ts';
 import type { Check, Truth } from './truth.ts';
+import { visitCases } from './visitCases.ts';
 
 /** Prints how the answers of the build in `dist` differ from those of a commit. Returns how many cases differ. */
 export async function compare(cases: readonly Case[], dist: string, commit: string): Promise<number> {

@@ -6,10 +6,10 @@ import { parseArgs } from 'node:util';
 import { build, buildCommit } from './builds.ts';
 import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
 import { compare } from './compare.ts';
-import { visitCases } from './product.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
 import { answersOf, compareReworded } from './reworded.ts';
 import { type FailedCheck, judge } from './truth.ts';
+import { visitCases } from './visitCases.ts';
 
 const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
 

@@ -1,9 +1,7 @@
-import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import type { Case } from './caseFiles.ts';
-import { type Output, Terminal } from './terminal.ts';
+import type { Output, Terminal } from './terminal.ts';
 
 /** How the user of a case calls `log-lens`. */
 export interface Invocation {
@@ -28,6 +26,10 @@ export interface MergedRecord {
   readonly message: string;
 }
 
+export interface Run extends Output {
+  readonly args: readonly string[];
+}
+
 /** A build of Log Lens in the folder of one case. It runs each command once. */
 export class Product {
   readonly folder: string;
@@ -37,6 +39,7 @@ export class Product {
   readonly #terminal: Terminal;
   readonly #invocation: Invocation;
   readonly #outputs = new Map<string, Output>();
+  readonly #runs: Run[] = [];
 
   constructor(terminal: Terminal, folder: string, invocation: Invocation) {
     this.folder = folder;
@@ -58,7 +61,13 @@ export class Product {
         stdin: stdin === undefined ? undefined : readFileSync(join(this.folder, stdin)),
       }));
     this.#outputs.set(key, output);
+    this.#runs.push({ args, ...output });
     return output;
+  }
+
+  /** Returns the commands that were asked for since the last call. */
+  takeRuns(): Run[] {
+    return this.#runs.splice(0);
   }
 
   /** The answer has no fields if the input was refused. */
@@ -74,32 +83,4 @@ export class Product {
     const { stdout } = await this.run(['merge', this.input, ...options, '--json'], zone);
     return stdout.split('\n').flatMap((line) => (line ? (JSON.parse(line) as MergedRecord) : []));
   }
-}
-
-const MAX_PROCESSES = 8;
-
-/** Calls `visit` for each case, one per core, in a temporary folder whose name gives nothing away. */
-export async function visitCases(
-  cases: readonly Case[],
-  dist: string,
-  visit: (each: Case, product: Product) => Promise<void>,
-): Promise<void> {
-  const queue = cases.entries();
-  const work = async (): Promise<void> => {
-    const terminal = new Terminal(dist);
-    const parent = realpathSync(mkdtempSync(join(tmpdir(), 'case-')));
-    try {
-      for (const [index, each] of queue) {
-        if (process.stderr.isTTY) process.stderr.write(`${index + 1} of ${cases.length}\r`);
-        // Answers may name the folder above `logs`, so it has the same name in every run.
-        const folder = join(parent, String(index), 'case', 'logs');
-        await each.writeTo(folder);
-        await visit(each, new Product(terminal, folder, each.truth));
-      }
-    } finally {
-      terminal.close();
-      rmSync(parent, { recursive: true, maxRetries: 5 });
-    }
-  };
-  await Promise.all(Array.from({ length: Math.min(availableParallelism(), MAX_PROCESSES) }, work));
 }

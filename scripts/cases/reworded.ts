@@ -7,8 +7,9 @@ import { MAX_WITHOUT_TABLE } from '../../server/src/features/render/findingTable
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Case } from './caseFiles.ts';
 import { complaintCommand } from './checks/correlate.ts';
-import { type Product, visitCases } from './product.ts';
+import type { Product } from './product.ts';
 import type { Truth } from './truth.ts';
+import { visitCases } from './visitCases.ts';
 
 const BUNDLE = 'l10n/bundle.l10n.zh-cn.json';
 const MARK = '§';

@@ -12,6 +12,7 @@ export interface Command {
 export interface Output {
   readonly stdout: string;
   readonly stderr: string;
+  readonly exitCode: number;
 }
 
 /** A command frees nothing when it ends, so its process is replaced after this many. */

@@ -6,6 +6,7 @@ import { checkHistory } from './checks/history.ts';
 import { checkPlannedWork } from './checks/plannedWork.ts';
 import { checkPreceded } from './checks/precedingAction.ts';
 import { checkReading } from './checks/reading.ts';
+import { checkRuns, type ExpectedExit } from './checks/runs.ts';
 import { checkNoWrites, checkServing, checkStarts } from './checks/states.ts';
 import { checkTrigger } from './checks/trigger.ts';
 import { checkFindings, checkText } from './checks/wording.ts';
@@ -35,9 +36,8 @@ const CHECKS = {
 type CheckName = keyof typeof CHECKS;
 
 export type Check = {
-  [Name in CheckName]: { readonly check: Name; readonly because?: string } & Parameters<
-    (typeof CHECKS)[Name]
-  >[0];
+  [Name in CheckName]: { readonly check: Name; readonly because?: string } & ExpectedExit &
+    Parameters<(typeof CHECKS)[Name]>[0];
 }[CheckName];
 
 /** What is known about a case, as `test/cases/SET/CASE.json` has it. */
@@ -71,6 +71,7 @@ export async function judge({ checks }: Truth, product: Product): Promise<Failed
     } catch (error) {
       failures.push(wrong(String(error)));
     }
+    failures.unshift(...checkRuns(check, product.takeRuns()));
     if (failures.length === 0) continue;
     failed.push({
       check: `${check.check}#${index + 1}`,

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { describe, it } from 'node:test';
+import { Product } from '../../scripts/cases/product.ts';
 import { parseKnownFailures, report } from '../../scripts/cases/report.ts';
-import type { FailedCheck } from '../../scripts/cases/truth.ts';
+import { Terminal } from '../../scripts/cases/terminal.ts';
+import { type Check, type FailedCheck, judge } from '../../scripts/cases/truth.ts';
+import { LogFolder } from '../support/logFolder.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
 
 describe('the report of the cases', () => {
@@ -37,7 +40,63 @@ describe('the report of the cases', () => {
     assert.match(reportOf(LIST), /remove it from \S+\n\n1 passed, 1 failed$/));
 });
 
+describe('a check that only forbids a text', () => {
+  /** The stub runs its first argument. */
+  const stub = new LogFolder({ 'cli.js': 'eval(process.argv[2]);' });
+
+  async function reasonsFor(
+    ...checks: readonly (readonly [script: string, exitCode?: number])[]
+  ): Promise<string[]> {
+    const terminal = new Terminal(stub.path);
+    const asCheck = ([script, exitCode = 0]: (typeof checks)[number]): Check => ({
+      check: 'text',
+      run: [script],
+      mustNotSay: ['false'],
+      exitCode,
+    });
+    try {
+      const failed = await judge(
+        { labelled: 'no', checks: checks.map(asCheck) },
+        new Product(terminal, stub.path, {}),
+      );
+      return failed.map(({ check, reasons }) => `${check}: ${reasons.join()}`);
+    } finally {
+      terminal.close();
+    }
+  }
+
+  const ANSWER = 'process.stdout.write("answer");';
+  const WARNING = 'process.stderr.write("warning");';
+  const REFUSAL = `${WARNING} process.exitCode = 2;`;
+
+  it('fails on empty output', async () => {
+    const reasons = await reasonsFor([';'], [WARNING], ['process.exitCode = 1;', 1]);
+    assert.equal(reasons.filter((reason) => reason.endsWith('prints nothing')).length, 3);
+  });
+
+  it('fails on an unexpected exit code, which the next command does not inherit', async () => {
+    const reasons = await reasonsFor([ANSWER + REFUSAL], [ANSWER], [ANSWER, 1]);
+    assert.match(
+      reasons.join('\n'),
+      /^text#1: .* exits with 2 instead of 0\. warning\ntext#3: .* 0 instead of 1\.$/,
+    );
+  });
+
+  it('passes on an expected refusal', async () => assert.deepEqual(await reasonsFor([REFUSAL, 2]), []));
+});
+
 describe('the cases', () => {
+  it('require no pattern that any text matches', () => {
+    const isMetByAnyText = (pattern: string): boolean => new RegExp(pattern).test('~');
+    const vacuous = listCases().filter(({ truth }) =>
+      truth.checks.some((check) => 'mustSay' in check && check.mustSay?.some(isMetByAnyText)),
+    );
+    assert.deepEqual(
+      vacuous.map(({ name }) => name),
+      [],
+    );
+  });
+
   it('are chosen by whole names', () => {
     assert.ok(listCases(['notes']).every(({ name }) => name.startsWith('notes/')));
     assert.throws(() => listCases(['note']), /no set or case note /);
