@@ -45,7 +45,11 @@ for (const [command, args] of Object.entries(COMMANDS)) {
       const { stdout, stderr, status } = spawnSync(process.execPath, args, {
         cwd: clone,
         encoding: 'utf8',
-        env: { ...process.env, PATH: clone + delimiter + process.env['PATH'], NPM_EXIT: String(npmExit) },
+        env: {
+          ...process.env,
+          PATH: [clone, process.env['PATH']].join(delimiter),
+          NPM_EXIT: String(npmExit),
+        },
       });
       return { output: stdout + stderr, status };
     }
