@@ -6,13 +6,17 @@ import { LogFolder } from '../support/logFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
 
 const TEXT = zookeeperLine('10:32:31,100', 'LOOKING');
+const SERVERS = 5;
+
+/** Each server drops out once. Hundreds of dropouts, or of equal files, would take long to analyse. */
+const textOf = (at: number): string => (at < SERVERS ? TEXT : zookeeperLine('10:32:31,100', `Message ${at}`));
 
 describe('a correlation among hundreds of logs', () => {
   const names = Array.from(
     { length: LOGS_PER_PARTIAL_RESULT + 3 },
-    (_, at) => `zk-${at % 5}/zookeeper.log.${at}`,
+    (_, at) => `zk-${at % SERVERS}/zookeeper.log.${at}`,
   );
-  const folder = new LogFolder(Object.fromEntries(names.map((name) => [name, TEXT])));
+  const folder = new LogFolder(Object.fromEntries(names.map((name, at) => [name, textOf(at)])));
   const params = { uri: folder.uri('zk-0/zookeeper.log.0'), line: 0, provisional: false };
   let client: Client;
   before(async () => (client = await connectClient({ folders: [folder] })));

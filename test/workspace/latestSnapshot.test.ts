@@ -14,8 +14,12 @@ const TARGET_LOG = 'zk-9/zookeeper.log';
 
 function manyLogs(): LogFolder {
   const names = Array.from({ length: MANY_FILES }, (_, index) => `zk-${index % 9}/zookeeper.log.${index}`);
+  // Equal files would be compared as possible copies, which takes long.
+  const texts = names.map(
+    (name, index) => [name, zookeeperLine('10:32:31,100', `Message ${index}`)] as const,
+  );
   return new LogFolder({
-    ...Object.fromEntries(names.map((name) => [name, LINE])),
+    ...Object.fromEntries(texts),
     [TARGET_LOG]: LINE,
     'zk-9/gc.log': gcLog('2023-10-24T10:32:31.000+0800'),
   });

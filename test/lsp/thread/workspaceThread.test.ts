@@ -138,9 +138,11 @@ describe('the workspace thread', () => {
 });
 
 it('the bundled server handles a thousand logs in one thread, whole or in parts, and exits with its editor', async (context) => {
-  const text = zookeeperLine('10:32:31,100', 'LOOKING 服务器');
+  // Equal files would be compared as possible copies, which takes long.
+  const textOf = (at: number): string =>
+    zookeeperLine(`10:32:31,${String(at).padStart(3, '0')}`, 'LOOKING 服务器');
   const names = Array.from({ length: MANY_FILES }, (_, at) => `zk-${at % 5}/zookeeper.log.${at}`);
-  const many = new LogFolder(Object.fromEntries(names.map((name) => [name, text])));
+  const many = new LogFolder(Object.fromEntries(names.map((name, at) => [name, textOf(at)])));
   const reportThreads = 'data:text/javascript,process.on("worker", () => process.stderr.write("a thread;"))';
   const server = spawn(process.execPath, ['--import', reportThreads, bundle('server.js'), '--stdio']);
   context.after(() => server.kill());
