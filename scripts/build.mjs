@@ -11,6 +11,7 @@ const { values } = parseArgs({
     minify: { type: 'boolean' },
     release: { type: 'boolean' },
     extension: { type: 'boolean' },
+    out: { type: 'string', default: 'dist' },
   },
 });
 
@@ -22,7 +23,7 @@ const entryPoints = {
   ...(values.extension ? {} : { cli: 'server/src/cli.ts' }),
   indexer: 'server/src/passes/worker.ts',
 };
-const dist = 'dist';
+const dist = values.out;
 /** The WebAssembly of libzstd, which its package loads from beside its own code. */
 const zstdFile = 'zstd.wasm';
 const minify = (values.minify || values.release) ?? false;

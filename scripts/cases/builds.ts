@@ -8,10 +8,20 @@ const PROJECT = join(import.meta.dirname, '../..');
 const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
 
-/** Builds a checkout, and returns its `dist` folder. */
-export function build(checkout = PROJECT): string {
-  execFileSync(process.execPath, ['scripts/build.mjs', '--minify'], { cwd: checkout, stdio: 'pipe' });
-  return join(checkout, 'dist');
+/** What the bundles in `dist` need beside them. */
+const BESIDE_DIST = ['l10n', 'package.json'];
+
+function runBuild(cwd: string, ...options: string[]): void {
+  execFileSync(process.execPath, ['scripts/build.mjs', '--minify', ...options], { cwd, stdio: 'pipe' });
+}
+
+/** Builds the working tree, and returns the folder of the bundles. It is not `dist/`, which tests may be using. */
+export function build(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'log-lens-build-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, maxRetries: 5 }));
+  runBuild(PROJECT, '--out', join(folder, 'dist'));
+  for (const name of BESIDE_DIST) cpSync(join(PROJECT, name), join(folder, name), { recursive: true });
+  return join(folder, 'dist');
 }
 
 /** Builds a commit once, with the packages that are installed now. Returns the folder that keeps its `dist`. */
@@ -24,8 +34,8 @@ export function buildCommit(commit: string): string {
     git(PROJECT, 'clone', '--shared', '--no-checkout', '.', checkout);
     git(checkout, 'checkout', hash);
     symlinkSync(join(PROJECT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
-    build(checkout);
-    for (const name of ['dist', 'l10n', 'package.json'])
+    runBuild(checkout);
+    for (const name of ['dist', ...BESIDE_DIST])
       cpSync(join(checkout, name), join(kept, name), { recursive: true });
   } finally {
     rmSync(checkout, { recursive: true });
