@@ -15,8 +15,17 @@ export interface Output {
   readonly exitCode: number;
 }
 
-/** A command frees nothing when it ends, so its process is replaced after this many. */
-const COMMANDS_PER_PROCESS = 60;
+/**
+ * A command frees nothing when it ends, so its process is replaced after this many. A new process takes as long
+ * as 30 commands to compile the product.
+ */
+const COMMANDS_PER_PROCESS = 120;
+/** Fewer GCs and less compiling save a quarter of the time of small cases. Later Nodes lack the last flag. */
+const V8_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=128',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
+];
 const TIMEOUT_MS = 300_000;
 
 /** Runs the `log-lens` of a build, one command at a time. */
@@ -35,7 +44,7 @@ export class Terminal {
       join(import.meta.dirname, 'commandHost.cjs'),
       [join(this.dist, 'cli.js')],
       {
-        execArgv: [],
+        execArgv: V8_FLAGS,
         serialization: 'advanced',
         stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
         env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined },
