@@ -1,3 +1,4 @@
+// Own process: it takes long, so it runs beside the rest of this folder.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';

@@ -1,3 +1,4 @@
+// Own process: it takes long, so it runs beside the rest of this folder.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
