@@ -55,11 +55,16 @@ async function runAll({ latest = false, files, only = '' }) {
   return result;
 }
 
-/** Puts the journeys that install the package last, because each switch to or from it restarts VS Code. */
+/**
+ * Keeps the journeys that install the package together, because each switch to or from it restarts VS Code.
+ * Those with a line `// Runs last: REASON` follow them.
+ */
 function inRunningOrder(names) {
-  const installsPackage = (name) =>
-    fs.readFileSync(path.join(journeysFolder, name), 'utf8').includes('packagedExtension');
-  return names.toSorted().sort((a, b) => installsPackage(a) - installsPackage(b));
+  const rankOf = (name) => {
+    const source = fs.readFileSync(path.join(journeysFolder, name), 'utf8');
+    return source.includes('// Runs last: ') ? 2 : Number(source.includes('packagedExtension'));
+  };
+  return names.toSorted().sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
