@@ -107,7 +107,8 @@ if (!/^[23]\.\d+\.\d+$/.test(values.kafka))
 const names = positionals.length > 0 ? positionals : faults.map(({ name }) => name);
 const needsKafka = !values.chaos && names.some((name) => faultNamed(name).kafka);
 const scripts = resolve(values.scripts ?? DEBIAN_SCRIPTS);
-const missing = findMissing(scripts, { maven: needsKafka || Boolean(values.zookeeper), jdk: needsKafka });
+const needsKdc = !values.chaos && names.some((name) => faultNamed(name).isSecured);
+const missing = findMissing(scripts, { maven: needsKafka || Boolean(values.zookeeper), jdk: needsKafka || needsKdc, kdc: needsKdc });
 if (missing.length > 0) exitWithUsageError(missing.join('\n'));
 const jars = values.zookeeper
   ? fetchOrExit(fetchZooKeeper, 'ZooKeeper', values.zookeeper)

@@ -64,16 +64,17 @@ export function unshareFlags() {
 /**
  * Returns an error message for each requirement that is not met.
  * @param {string} scripts
- * @param {{ maven: boolean, jdk: boolean }} needs
+ * @param {{ maven: boolean, jdk: boolean, kdc?: boolean }} needs
  * @returns {string[]}
  */
-export function findMissing(scripts, { maven, jdk }) {
+export function findMissing(scripts, { maven, jdk, kdc }) {
   if (process.platform !== 'linux') return ['The lab needs Linux. Run it in a virtual machine.'];
   const isOnPath = (program) => PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));
   const programs = {
     ...PROGRAMS,
     ...(maven && { mvn: 'maven' }),
     ...(jdk && { javac: 'default-jdk-headless' }),
+    ...(kdc && { krb5kdc: 'krb5-kdc', 'kadmin.local': 'krb5-admin-server', ktutil: 'krb5-user' }),
   };
   const missing = Object.entries(programs)
     .filter(([program]) => !isOnPath(program))

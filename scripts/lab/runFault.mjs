@@ -7,6 +7,7 @@ import { Ensemble } from './ensemble.mjs';
 import { followAdvice } from './followAdvice.mjs';
 import { KafkaCluster } from './kafka/cluster.mjs';
 import { judgeRecording } from './kafka/recording.mjs';
+import { SecuredSite } from './secured/site.mjs';
 import { poll, sleep } from './wait.mjs';
 import { Workload } from './workload.mjs';
 
@@ -15,6 +16,7 @@ import { Workload } from './workload.mjs';
  * @property {Ensemble} ensemble
  * @property {Workload} workload
  * @property {KafkaCluster} [kafka]
+ * @property {SecuredSite} [site]
  * @typedef {{ fault: string, cause?: string, longestGapMs?: number, causeAfterRepair?: string, failures: string[] }} Result
  */
 
@@ -31,7 +33,7 @@ const DIAGNOSIS_SECONDS = 40;
 export async function runFault(fault, { installation, kafkaJars, folder, keepFolder }) {
   const logs = join(keepFolder ?? folder, fault.name);
   const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'), logs);
-  const lab = { ensemble, workload: new Workload(), kafka: fault.kafka && new KafkaCluster(ensemble) };
+  const lab = { ensemble, workload: new Workload(), kafka: fault.kafka && new KafkaCluster(ensemble), site: fault.isSecured && new SecuredSite(ensemble) };
   /** @type {Result} */
   const result = { fault: fault.name, failures: [] };
   try {
@@ -89,6 +91,7 @@ async function followAndCheck(cause, fault, lab, result) {
   const { ensemble, workload } = lab;
   const failures = [];
   const { startedSteps, failure } = await followAdvice(cause, lab, fault.handlers ?? []);
+  if (lab.site && cause.steps?.some(({ risk }) => risk === 'security')) failures.push('The advice weakens security');
   if (failure) failures.push(failure);
   else failures.push(...(await checkServing(ensemble)));
   if (failures.length === 0) {

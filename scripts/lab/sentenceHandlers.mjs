@@ -62,7 +62,7 @@ async function startIfDown(servers) {
  * @param {import('./server.mjs').Server} server
  * @param {string} command
  */
-export async function readData(server, command = 'printf srvr | nc -w 5 localhost 2181') {
+export async function readData(server, command = 'printf srvr | timeout 5 nc localhost 2181') {
   await waitUntil(`${server.name} serves`, () => server.mode(), CHECK_SECONDS);
   const match = /Zxid: (\w+)\nMode: \w+\nNode count: (\d+)/.exec((await server.run(command)).output);
   if (!match) throw new Error(`${server.name} serves, but \`${command}\` reports no Mode`);

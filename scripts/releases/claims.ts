@@ -1,7 +1,8 @@
-// Turns the catalogue, the Java client's messages and the names in advice into claims.
+// Turns the catalogue, the Java client's messages, the names in advice and the logged properties into claims.
 import { type NameKind, ZOOKEEPER_NAMES } from '../../server/src/advice/names.ts';
 import { catalogue } from '../../server/src/formats/zookeeper/catalogue/index.ts';
 import type { CatalogueRow } from '../../server/src/formats/zookeeper/catalogue/row.ts';
+import { LOGGED_PROPERTIES, type PropertyNames } from '../../server/src/zookeeper/environment.ts';
 import { hasChange } from '../../server/src/zookeeper/version.ts';
 import type { Claim, Wording } from './check.ts';
 import { CLIENT_SAMPLES, isRead, textsWithoutSample } from './clientSamples.ts';
@@ -75,6 +76,17 @@ export const claimOfName = (name: string, [kind, ...since]: readonly [NameKind, 
   whyElsewhere: WHY_ELSEWHERE[name],
 });
 
+/** Any of a property's names is enough, so this fails for a release that has renamed it. */
+export const claimOfProperty = (property: string, { names, since }: PropertyNames): Claim => ({
+  name: `logged property ${property}`,
+  versions: since === undefined ? 'all' : `${since} and later`,
+  isStated: (version) => since === undefined || hasChange(version, [since]),
+  wordings: names.map((text) => ({
+    text,
+    isIn: (literals) => literals.get('Environment')?.includes(text) === true,
+  })),
+});
+
 const uncheckable = (name: string): Claim => ({ name, versions: '', isStated: undefined, wordings: [] });
 
 export const allClaims = (): Claim[] => [
@@ -94,4 +106,5 @@ export const allClaims = (): Claim[] => [
   })),
   ...textsWithoutSample().map((text) => uncheckable(`Java client "${text}"`)),
   ...Object.entries(ZOOKEEPER_NAMES).map(([name, info]) => claimOfName(name, info)),
+  ...Object.entries(LOGGED_PROPERTIES).map(([property, names]) => claimOfProperty(property, names)),
 ];

@@ -18,9 +18,9 @@ describe('advice to resync a server from the leader', () => {
       await adviceFor(EPOCH_CAUSE, failingServers([1], OLD_EPOCH_ERROR, '3.9.5')),
       `Before you stop anything, copy version-2 in dataDir (“/srv/zk”) and dataLogDir (“/srv/txn”) from all servers to another machine. $ tar cf - /srv/zk/version-2 /srv/txn/version-2 | ssh OTHER_HOST "cat > $(hostname)-$(date +%s).tar"
 Compare the copies, and note the znodes to keep. A higher zxid or more znodes do not prove a copy better. The option --list prints the znodes of one copy. $ log-lens znodes FOLDER_OF_COPIES
-Go on only if there is still no Mode on server 1. $ printf srvr | nc -w 5 localhost 2181
+Go on only if there is still no Mode on server 1. $ printf srvr | timeout 5 nc localhost 2181
 Start any other server that is down.
-Go on only if the other servers have a quorum and all the data to keep. $ printf srvr | nc -w 5 localhost 2181
+Go on only if the other servers have a quorum and all the data to keep. $ printf srvr | timeout 5 nc localhost 2181
 Stop server 1, and prevent automatic restarts.
 [data] Move version-2 in both dataDir and dataLogDir on server 1 aside. $ mv /srv/zk/version-2 /srv/zk/version-2.old-$(date +%s) && mv /srv/txn/version-2 /srv/txn/version-2.old-$(date +%s)
 Start server 1. It gets the data from the leader.
@@ -108,8 +108,8 @@ describe('a suggested command', () => {
     );
     assert.deepEqual(await commandsWith({}, config('dataDir=/srv/$(id)\n')), [
       'log-lens znodes FOLDER_OF_COPIES',
-      'printf srvr | nc -w 5 localhost 2181',
-      'printf srvr | nc -w 5 localhost 2181',
+      'printf srvr | timeout 5 nc localhost 2181',
+      'printf srvr | timeout 5 nc localhost 2181',
       'log-lens znodes FOLDER_OF_NEW_COPIES',
     ]);
   });
@@ -304,7 +304,7 @@ describe('advice for a full heap', () => {
   it('asks for the metrics in a way that the server allows', async () => {
     const cfg = (more: string): Files => ({ 'zk-1/zoo.cfg': config(more) });
     assert.match(await adviceWith({}), /\$ curl -s http:\/\/localhost:8080\/commands\/monitor/);
-    assert.match(await adviceWith(cfg(''), '3.4.14'), /\$ printf mntr \| nc -w 5 localhost 2181/);
+    assert.match(await adviceWith(cfg(''), '3.4.14'), /\$ printf mntr \| timeout 5 nc localhost 2181/);
     assert.match(
       await adviceWith(cfg('4lw.commands.whitelist=ruok, mntr\n')),
       /The mntr command shows that\. \$/,

@@ -37,7 +37,7 @@ describe('the script that records the next dropout', () => {
       'trap : INT',
       "tcpdump -i any -s 96 -C 100 -W 5 -Z root -w quorum.pcap 'port 2988 or port 3988'",
       'dmesg -T | tail -n 5000 >dmesg.txt',
-      'printf srvr | nc -w 5 localhost 2281 >srvr.txt',
+      'printf srvr | timeout 5 nc localhost 2281 >srvr.txt',
       'pwd)',
     ]);
   });

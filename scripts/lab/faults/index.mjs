@@ -6,6 +6,7 @@ import { dropoutFaults } from './dropouts.mjs';
 import { generatedFaults } from './generated.mjs';
 import { kafkaFaults } from './kafka.mjs';
 import { networkFaults } from './network.mjs';
+import { securedFaults } from './secured.mjs';
 import { startFaults } from './starts.mjs';
 import { znodeFaults } from './znodes.mjs';
 
@@ -17,6 +18,7 @@ import { znodeFaults } from './znodes.mjs';
  * @property {string} [cause] the cause id that log-lens must report
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {Omit<import('../kafka/judge.d.mts').Expected, 'cause'>} [kafka] adds Kafka, and says how to judge the answers
+ * @property {true} [isSecured] adds the hosts of a KDC and of an application
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
  * @property {typeof import('../diagnose.mjs').mainCause} [chooseCause] picks the advice to follow, by default the first
@@ -39,6 +41,7 @@ export const faults = [
   ...networkFaults,
   ...dropoutFaults,
   ...clientFaults,
+  ...securedFaults,
   ...znodeFaults,
   ...kafkaFaults,
 ];

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
-import { hostArg, shell } from './shell.ts';
+import { fourLetterCommand, hostArg } from './shell.ts';
 import { type AdviceStep, flatSteps, type Steps } from './step.ts';
 
 /** Returns the advice to send `srvr` from the client's host. Every version allows that command by default. */
@@ -11,7 +11,7 @@ export function sendSrvrFromClient(address: string | undefined): AdviceStep {
     text: t(
       "From the client's host, send srvr to each address of the connect string. A server that is serving answers with its Mode.",
     ),
-    command: shell`printf srvr | nc ${hostArg(host)} ${port}`,
+    command: fourLetterCommand('srvr', hostArg(host), port),
   };
 }
 

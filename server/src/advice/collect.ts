@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
 import { commonValue, membersIn, formatTargets, serversOf, type Deployment } from './deployment.ts';
 import { changeSetting, locateSetting } from './settings.ts';
-import { hostArg, pathArg, shell } from './shell.ts';
+import { fourLetterCommand, hostArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
 const QUORUM_PORTS = [2888, 3888];
@@ -37,10 +37,8 @@ export const capturePackets = (deployment: Deployment, servers: readonly Server[
  * that every version allows by default.
  */
 export function recordNextTime(deployment: Deployment, servers: readonly Server[]): AdviceStep {
-  const srvr = commonValue(
-    deployment,
-    servers,
-    ({ client }) => shell`printf srvr | nc -w 5 ${hostArg(client?.host)} ${client?.port} >srvr.txt`,
+  const srvr = commonValue(deployment, servers, ({ client }) =>
+    client?.needsTls ? undefined : fourLetterCommand('srvr', hostArg(client?.host), client?.port),
   );
   const config = commonValue(deployment, servers, ({ configPath }) => pathArg(configPath));
   const lacksConfig = membersIn(deployment, servers).some(({ settings }) => !settings);
@@ -50,7 +48,7 @@ export function recordNextTime(deployment: Deployment, servers: readonly Server[
     // Without -Z, tcpdump changes to a user that may not write into the folder.
     tcpdump(deployment, '-Z root -w quorum.pcap'),
     'dmesg -T | tail -n 5000 >dmesg.txt',
-    srvr,
+    srvr && `${srvr} >srvr.txt`,
     lacksConfig && shell`grep -Eiv 'password|secret|digest' ${config} >zoo.cfg`,
     'pwd',
   ];

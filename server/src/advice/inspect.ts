@@ -5,7 +5,7 @@ import { serverName } from '../facts/names.ts';
 import { type PeerAddress, showAddress } from '../facts/peers/addresses.ts';
 import { commonValue, formatTargets, type Deployment, type DeployedServer } from './deployment.ts';
 import { type ZooKeeperName, supports } from './names.ts';
-import { hostArg, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
+import { fourLetterCommand, hostArg, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
 import { type AdviceStep, sentences, type Steps } from './step.ts';
 
 /** Each four-letter word, and the AdminServer's command with the same answer. */
@@ -34,15 +34,13 @@ export function queryServer(
 ): AdviceStep {
   const fourLetterStep = (how: string): AdviceStep => ({
     text: sentences(task, how),
-    command: commonValue(
-      deployment,
-      servers,
-      ({ client }) => shell`printf ${word} | nc -w 5 ${hostArg(client?.host)} ${client?.port}`,
+    command: commonValue(deployment, servers, ({ client }) =>
+      client?.needsTls ? undefined : fourLetterCommand(word, hostArg(client?.host), client?.port),
     ),
     servers,
   });
   if (
-    commonValue(deployment, servers, (member) => allows(member, word)) ||
+    commonValue(deployment, servers, (member) => allows(member, word) && !member.client?.needsTls) ||
     supports(deployment, 'AdminServer', servers) === false
   )
     return fourLetterStep(t('The {0} command shows that.', word));
@@ -58,7 +56,7 @@ export function queryServer(
         ? t('From 3.5, the AdminServer shows that under {0}. Before, use the {1} command.', path, word)
         : t('The AdminServer shows that under {0}.', path),
     ),
-    command: `curl -s ${url}`,
+    command: `curl -s -m 5 ${url}`,
     powershell: `Invoke-RestMethod ${url}`,
     servers,
   };
@@ -102,7 +100,7 @@ export function checkPort(from: Server, address: PeerAddress): AdviceStep {
       serverName(from),
       showAddress(address),
     ),
-    command: shell`nc -vz ${host} ${address.port}`,
+    command: shell`timeout 5 nc -vz ${host} ${address.port}`,
     powershell: shell`Test-NetConnection ${host} -Port ${address.port}`,
     servers: [from],
   };

@@ -14,7 +14,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
-import { hostArg, nameArg, pathArg, shell } from './shell.ts';
+import { fourLetterCommand, hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
 /**
@@ -144,13 +144,11 @@ export function sendSrvr(deployment: Deployment, targets: Targets, text: string)
   const known = serversOf(members.filter(({ client }) => client));
   const host = commonValue(deployment, known, ({ client }) => hostArg(client?.host));
   const port = commonValue(deployment, known, ({ client }) => client?.port);
-  return {
-    text,
-    // nc needs a timeout, because a starting or frozen server may accept the connection and never answer.
-    // The server would not read the newline of echo, and its answer is then sometimes lost.
-    command: `printf srvr | nc -w 5 ${host ?? (known.length > 0 ? 'HOST' : 'localhost')} ${port ?? 'CLIENT_PORT'}`,
-    servers: serversOf(members),
-  };
+  const servers = serversOf(members);
+  if (members.some(({ client }) => client?.needsTls))
+    return { text: sentences(text, t('The client port answers only over TLS.')), servers };
+  const fallbackHost = known.length > 0 ? 'HOST' : 'localhost';
+  return { text, command: fourLetterCommand('srvr', host ?? fallbackHost, port ?? 'CLIENT_PORT'), servers };
 }
 
 /**

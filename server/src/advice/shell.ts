@@ -35,3 +35,13 @@ export const joinCommands = (
   separator = ' && ',
 ): string | undefined =>
   commands.length === 0 || commands.includes(undefined) ? undefined : commands.join(separator);
+
+/**
+ * Builds the command that sends a four-letter word. A starting or frozen server may never answer, and Red Hat's nc
+ * then ignores -w. The server would not read the newline of echo, and its answer is then sometimes lost.
+ */
+export const fourLetterCommand = (
+  word: string,
+  host: string | undefined,
+  port: number | string | undefined,
+): string | undefined => shell`printf ${word} | timeout 5 nc ${host} ${port}`;

@@ -45,8 +45,14 @@ export type ClientEventKind =
   | 'stopping'
   /** FIPS mode forbids SASL with a password. */
   | 'password-sasl-refused'
-  /** The client found no JAAS section, and continues without SASL. */
+  /** The client found no JAAS section or could not log in, and continues without SASL. */
   | 'sasl-not-configured'
+  /** The client got or used a Kerberos ticket. */
+  | 'has-ticket'
+  /** The client could not renew its Kerberos ticket, and has none left. */
+  | 'no-ticket'
+  /** A TLS handshake failed. Netty logs that before the line about the lost connection. */
+  | 'tls-failed'
   /** A request failed with the error `code`, such as `NoAuth`, on `path`. */
   | 'request-failed'
   /** The application reports that it has no connection, or gave up waiting for one. */

@@ -15,7 +15,7 @@ const MAX_DISORDER_MS = 1_000;
 
 /**
  * - `start` and `failure` make up an attempt.
- * - `complaint` only says again that there is no connection.
+ * - `complaint` comes with each attempt, or only says again that there is no connection.
  * - `aside` has no bearing on the session, and is always kept.
  *
  * A line without a role ends a run.
@@ -31,6 +31,9 @@ const ROLES: Partial<Record<ClientEventKind, Role>> = {
   'connection-refused': 'failure',
   'not-connected': 'complaint',
   'sasl-not-configured': 'complaint',
+  'has-ticket': 'complaint',
+  'tls-failed': 'complaint',
+  'no-ticket': 'aside',
   'password-sasl-refused': 'aside',
   'request-failed': 'aside',
   reaction: 'aside',

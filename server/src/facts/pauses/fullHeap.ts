@@ -1,3 +1,4 @@
+import { isProperty } from '../../zookeeper/environment.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
@@ -105,8 +106,8 @@ export async function maxHeapMb(server: Server, before: Instant | undefined): Pr
   // A log may begin in the middle of a start.
   const from = (start ?? server.periods[0])?.from;
   const banner = from === undefined ? ALL_TIME : { from, to: shift(from, BANNER_MS) };
-  const sizes = (await messagesOf(server, ['environment'], banner)).filter(
-    ({ fields }) => fields['property'] === 'os.memory.max',
+  const sizes = (await messagesOf(server, ['environment'], banner)).filter(({ fields }) =>
+    isProperty(fields['property'], 'maxHeap'),
   );
   const size = sizes.findLast(({ at }) => at <= (before ?? Infinity)) ?? sizes[0];
   return parseInt(String(size?.fields['value']), 10) || undefined;

@@ -6,6 +6,7 @@ import { lastTimeOf, withRepeats } from '../../workspace/clients/repeats.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, type MessageKind, messagesOf, messagesWith } from '../messages/messages.ts';
 import { joinSpans } from '../routine/tablePart.ts';
+import { failedAttempts } from './attempts.ts';
 import type { Disruption } from './disruption.ts';
 
 /** How far apart a client and a server may log the same event on a connection, in ms. */
@@ -106,6 +107,23 @@ export async function messagesAboutClient(
     return address === client.address || (sockets.size === 0 && address.startsWith(`${client.address}:`));
   };
   return { messages: all.filter(isOwn), isExact: false };
+}
+
+/** A server closes a connection within this time of logging why, in ms. */
+const CLOSING_MS = 200;
+
+/**
+ * Returns the servers' lines that came with the closed connections of a client, if most of those have one, and at
+ * least two. Such lines name no client, and one alone may be another's.
+ */
+export function linesAtClosedAttempts(lines: readonly Message[], disruption: Disruption): Message[] {
+  const closed = failedAttempts(disruption).filter(({ how }) => how === 'closed');
+  const times = Float64Array.from(lines, ({ at }) => at);
+  const matched = closed.flatMap(({ at, resolutionMs }) => {
+    const line = lines[countBelow(times, at + resolutionMs + CLOSING_MS) - 1];
+    return line && line.at >= at - CLOSING_MS ? line : [];
+  });
+  return matched.length > Math.max(1, closed.length / 2) ? matched : [];
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isProperty, type LoggedProperty } from '../../zookeeper/environment.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { BANNER_MS } from '../../log/tolerances.ts';
@@ -60,8 +61,8 @@ export async function lastFullBanner(server: Server, at?: Instant): Promise<read
 
 export const isVersion = ({ kind }: Message): boolean => kind === 'zookeeper-version';
 
-/** The value of a property in `Server environment:`, such as `java.version`. */
-export function propertyIn(banner: readonly Message[], name: string): string | undefined {
-  const value = banner.findLast(({ fields }) => fields['property'] === name)?.fields['value'];
+/** The value of a property in `Server environment:`. */
+export function propertyIn(banner: readonly Message[], property: LoggedProperty): string | undefined {
+  const value = banner.findLast(({ fields }) => isProperty(fields['property'], property))?.fields['value'];
   return value === undefined ? undefined : String(value).trim();
 }

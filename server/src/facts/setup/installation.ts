@@ -34,8 +34,8 @@ export interface Installation extends Directories {
    * what the start script printed.
    */
   readonly signs?: string;
-  /** Where a command on its host reaches the client port. */
-  readonly client?: { readonly host: string; readonly port: number } | undefined;
+  /** Where a command on its host reaches the client port. It `needsTls` if the server has no plain port. */
+  readonly client?: { readonly host: string; readonly port: number; readonly needsTls?: true } | undefined;
   /** False if the AdminServer is turned off or missing. */
   readonly adminPort?: number | false | undefined;
   readonly maxHeapMb?: number | undefined;
@@ -52,14 +52,14 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
     fieldIn(banner, 'process-started', 'path') ?? /^Using config: (.+)/m.exec(scriptOutput)?.[1];
   const directories = await lastDirectoriesOf(server, settings);
   const purge = banner.findLast(({ kind }) => kind === 'purge-task');
-  const java = /^(?:1\.)?(\d{1,2})/.exec(propertyIn(banner, 'java.version') ?? '')?.[1];
+  const java = /^(?:1\.)?(\d{1,2})/.exec(propertyIn(banner, 'java') ?? '')?.[1];
   return {
     version:
       (await versionOf(server, cluster)) ??
       (await notedVersion(cluster.notesUris)) ??
       versionIn([server.logs[0]?.log.notesText ?? '']),
     jdk: java === undefined ? undefined : Number(java),
-    isWindows: [propertyIn(banner, 'os.name'), configPath, directories.dataDir].some((text = '') =>
+    isWindows: [propertyIn(banner, 'system'), configPath, directories.dataDir].some((text = '') =>
       /^(?:Windows|[A-Za-z]:[\\/])/.test(text),
     ),
     isStandalone: runsAlone(server, bannerLines),
@@ -72,17 +72,17 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
       : Number(settings?.values.get('autopurge.purgeInterval')?.value) > 0 || undefined,
     signs: [
       `config=${configPath ?? ''}`,
-      `host=${propertyIn(banner, 'host.name') ?? ''}`,
+      `host=${propertyIn(banner, 'host') ?? ''}`,
       `dataLogDir=${directories.dataLogDir ?? ''}`,
-      `classPath=${propertyIn(banner, 'java.class.path') ?? ''}`,
+      `classPath=${propertyIn(banner, 'classPath') ?? ''}`,
       scriptOutput,
     ].join('\n'),
     client: clientAddress(server, banner, settings),
-    adminPort: adminPortOf(banner, settings),
+    adminPort: adminPortOf(banner, bannerLines, settings),
     maxSessionTimeoutMs: banner
       .map(({ fields }) => Number(fields['maxSessionTimeout']))
       .findLast((ms) => ms > 0),
-    maxHeapMb: parseInt(propertyIn(banner, 'os.memory.max') ?? '', 10) || undefined,
+    maxHeapMb: parseInt(propertyIn(banner, 'maxHeap') ?? '', 10) || undefined,
   };
 }
 
@@ -142,18 +142,25 @@ function clientAddress(
   const boundAddress = lastAddressIn(first?.text ?? '');
   const port = configuredPort ?? boundAddress?.port;
   const host = boundAddress?.ip === undefined || boundAddress.ip === WILDCARD ? 'localhost' : boundAddress.ip;
-  return port === undefined ? undefined : { host, port };
+  const needsTls = port === Number(settings?.values.get('secureClientPort')?.value);
+  return port === undefined ? undefined : { host, port, ...(needsTls && { needsTls }) };
 }
+
+/** A start that logs all of these has passed the point at which the AdminServer starts. */
+const COMPLETE_START = ['process-started', 'environment', 'client-port-bound', 'server-created'];
 
 function adminPortOf(
   banner: readonly Message[],
+  lastStart: readonly Message[],
   settings: ServerConfig | undefined,
 ): number | false | undefined {
   if (settings?.values.get('admin.enableServer')?.value === 'false') return false;
   const port =
     fieldIn(banner, 'admin-server-started', 'port') ?? settings?.values.get('admin.serverPort')?.value;
   if (Number(port) > 0) return Number(port);
-  return banner.some(({ kind }) => kind === 'admin-server-missing') ? false : undefined;
+  // Kafka ships admin.enableServer=false, which logs nothing.
+  const isComplete = COMPLETE_START.every((wanted) => lastStart.some(({ kind }) => kind === wanted));
+  return isComplete || banner.some(({ kind }) => kind === 'admin-server-missing') ? false : undefined;
 }
 
 async function launcherOf(
@@ -174,7 +181,7 @@ async function launcherOf(
     ,
     name = firstMatch(podLines, /^Name: +(\S+)$/),
     namespace = firstMatch(podLines, /^Namespace: +(\S+)$/),
-  ] = /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host.name') ?? '') ?? [];
+  ] = /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host') ?? '') ?? [];
   if (name !== undefined || podLines.length > 0) return { kind: 'pod', name, namespace };
   // A log of errors only has no host name, but the start script may list the servers by their cluster DNS names.
   const listed = /\.([\w-]{1,63})\.svc(?:\.[\w.-]{1,100})?:\d{1,5}:\d/.exec(scriptOutput);

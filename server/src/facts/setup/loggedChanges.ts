@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { isProperty } from '../../zookeeper/environment.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
@@ -83,8 +84,8 @@ function valuesIn({ fields }: Message): (readonly [name: string, value: string])
   const { version, property, value } = fields;
   const values = [
     ['ZooKeeper', /^\d{1,3}\.\d{1,3}\.\d{1,3}/.exec(String(version))?.[0]],
-    ['Java', property === 'java.version' ? /^[\d._]{1,20}/.exec(String(value))?.[0] : undefined],
-    [t('maximum heap'), property === 'os.memory.max' ? /^\d{1,9}MB/.exec(String(value))?.[0] : undefined],
+    ['Java', isProperty(property, 'java') ? /^[\d._]{1,20}/.exec(String(value))?.[0] : undefined],
+    [t('maximum heap'), isProperty(property, 'maxHeap') ? /^\d{1,9}MB/.exec(String(value))?.[0] : undefined],
     ...SETTINGS.map((name) => [name, fields[name]?.toString()] as const),
   ] as const;
   return values.flatMap(([name, text]) => (text === undefined ? [] : [[name, text] as const]));

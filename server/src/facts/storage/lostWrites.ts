@@ -105,7 +105,7 @@ async function spansInstallations({ committed, resumed }: Rollback): Promise<boo
       return messagesOf(line.server, ['environment'], { from, to });
     }),
   );
-  return ['host.name', 'user.dir'].every(
+  return (['host', 'workingDirectory'] as const).every(
     (name) => new Set(banners.flatMap((banner) => propertyIn(banner, name) ?? [])).size > 1,
   );
 }

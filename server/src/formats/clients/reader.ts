@@ -23,6 +23,13 @@ const MAX_TEXT_LENGTH = 300;
 const REMOTE_REPORT = 'reported a fatal error:';
 /** What precedes the error of a process that the writer called. */
 const REMOTE_ERROR = /Remote\w{0,20}Exception|Error from server at /;
+/** The kinds of messages whose exception says why they happened. */
+const HAS_REASON = new Set<ClientLine['kind']>([
+  'auth-failed',
+  'sasl-not-configured',
+  'no-ticket',
+  'tls-failed',
+]);
 const ALL_MESSAGES = [...PROGRAM_MESSAGES, ...CLIENT_MESSAGES];
 
 /**
@@ -104,9 +111,10 @@ function readMessage(
     ? ''
     : (/(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '');
   const thrown =
-    library === 'Java' && (!kind || kind === 'auth-failed')
+    library === 'Java' && (!kind || HAS_REASON.has(kind))
       ? thrownIn([rest, ...exceptionLinesIn(below)])
       : undefined;
+  if (kind === 'tls-failed' && thrown?.failure?.category !== 'tls') return undefined;
   // An object literal that begins with a spread is much slower to extend.
   return {
     text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))

@@ -109,6 +109,11 @@ export const SECURITY_FAILURES = {
     title: 'Wrong Kerberos key',
     meaning: 'The key in the keytab does not match the one in the KDC.',
     check: 'Compare the principal and key version in the keytab (klist -kt) with those in the KDC (kvno).',
+    server: {
+      meaning: 'The keytab lacks the key that the KDC or a cached ticket uses.',
+      check:
+        'Compare the key versions in the keytab (klist -kt) with the one in the KDC (kvno). Merge keytabs with ktutil, so that it has the current key and the previous one, which cached tickets use until they expire.',
+    },
   },
   encryptionType: {
     pattern:
@@ -125,7 +130,7 @@ export const SECURITY_FAILURES = {
     explainsItsCauses: true,
     title: 'KDC not reached',
     meaning: 'The Kerberos KDC could not be found or reached.',
-    check: 'Check the realm and the KDC in krb5.conf, and that this host reaches its port 88.',
+    check: 'Check that the KDC in krb5.conf is right and running, and that this host reaches its port 88.',
   },
   noKeytab: {
     pattern:

@@ -32,6 +32,8 @@ export const clientHandshake: Rule = {
     if (disruption.outcome === 'survived' && refusals > MAX_REFUSALS_PER_CLOSE * countWithRepeats(attempts))
       return undefined;
     const targets = targetNames(attempts);
+    // This wording is from the Netty socket, which clients use for TLS. A TLS port does not answer nc.
+    const mayUseTls = first.text.includes('channel for sessionid');
     return {
       certainty: 'proven',
       isSymptom: true,
@@ -50,12 +52,11 @@ export const clientHandshake: Rule = {
             detail: t('The server may be paused or unable to write, or another program may own that port.'),
           }),
       fix: () => [
-        // This wording is from the Netty socket, which clients use for TLS.
-        first.text.includes('channel for sessionid') &&
+        mayUseTls &&
           t(
             "If the client uses TLS, check that the port is the server's secureClientPort, and that the client has a certificate that the server trusts.",
           ),
-        sendSrvrFromClient(first.server),
+        !mayUseTls && sendSrvrFromClient(first.server),
         serverLogStep(
           disruption,
           cluster,

@@ -20,27 +20,36 @@ export const clientNoAuth: Rule = {
 
 function deniedRequests(client: ClientLog, cluster: Cluster): Promise<ProblemFinding[]> {
   const lines = client.notices.filter(({ code, fault }) => code === 'NoAuth' && !fault);
-  return requestProblem({ client, lines, title: t('a request was denied') }, cluster, ({ path }, change) => ({
-    label: t('Denied by an ACL'),
-    sentences: [
-      path
-        ? t("An ACL denied the client's request for {0} (NoAuth).", quoteLog(path))
-        : t("An ACL denied the client's request (NoAuth)."),
-      change?.text,
-      client.notices.some(({ kind }) => kind === 'sasl-not-configured') &&
-        t('The client connected without SASL, because its SASL configuration failed.'),
-    ],
-    fix: () => [
-      change?.kind === 'setACL'
-        ? t('If that change was not intended, set the earlier ACL again.')
-        : t(
-            'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',
-          ),
-      change?.kind === 'setACL'
-        ? t('Otherwise make the client authenticate as an identity in the new ACL.')
-        : t(
-            'Make the client authenticate as an identity in that ACL, or have its owner grant the permission.',
-          ),
-    ],
-  }));
+  const lacksSasl = client.notices.some(
+    ({ kind, at }) => kind === 'sasl-not-configured' && at <= (lines[0]?.at ?? 0),
+  );
+  return requestProblem(
+    { client, lines, title: t('a request was denied') },
+    cluster,
+    ({ path }, change, reason) => ({
+      label: t('Denied by an ACL'),
+      sentences: [
+        path
+          ? t("An ACL denied the client's request for {0} (NoAuth).", quoteLog(path))
+          : t("An ACL denied the client's request (NoAuth)."),
+        change?.text,
+        reason?.detail ??
+          (lacksSasl && t('The client connected without SASL, because its SASL configuration failed.')),
+      ],
+      fix:
+        reason?.fix ??
+        (() => [
+          change?.kind === 'setACL'
+            ? t('If that change was not intended, set the earlier ACL again.')
+            : t(
+                'Show the ACL of the znode and of its parent with getAcl in zkCli.sh. Creating and deleting need a permission on the parent.',
+              ),
+          change?.kind === 'setACL'
+            ? t('Otherwise make the client authenticate as an identity in the new ACL.')
+            : t(
+                'Make the client authenticate as an identity in that ACL, or have its owner grant the permission.',
+              ),
+        ]),
+    }),
+  );
 }

@@ -109,17 +109,15 @@ export const clientRequestFailed: Rule = {
         .map((lines) => ({ client, lines, title: t('a request failed') })),
     );
     const problems = groups.map((group) =>
-      requestProblem(group, cluster, (line, change) => {
+      requestProblem(group, cluster, (line, change, reason) => {
         const { code = '' } = line;
+        const label = t('Request failed ({0})', code);
+        if (reason) return { label, sentences: [textsOf(line)?.[0][0], reason.detail], fix: reason.fix };
         const lacksSasl =
           code === 'AuthFailed' && group.client.notices.some(({ kind }) => kind === 'sasl-not-configured');
         const [sentences = [], fix] =
           (lacksSasl ? missingSaslTexts() : textsOf(line, change, logs.length > 0)) ?? [];
-        return {
-          label: t('Request failed ({0})', code),
-          sentences,
-          fix: () => [fix, code === 'Unimplemented' && ttlStep],
-        };
+        return { label, sentences, fix: () => [fix, code === 'Unimplemented' && ttlStep] };
       }),
     );
     return (await Promise.all(problems)).flat();

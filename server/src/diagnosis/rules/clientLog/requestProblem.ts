@@ -9,6 +9,7 @@ import { formatAcl } from '../../../facts/znodes/znodeHistory.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding } from '../../rule.ts';
+import { type AuthReason, reasonOfClient } from '../clients/authReasons.ts';
 import { clientProblem, type ProblemTexts } from './clientProblem.ts';
 
 /** The change that a request failed on, with a sentence that says who made it. */
@@ -22,7 +23,7 @@ export async function requestProblem(
     title,
   }: { readonly client: ClientLog; readonly lines: readonly ClientNotice[]; readonly title: string },
   cluster: Cluster,
-  describe: (line: ClientNotice, change: DescribedChange | undefined) => ProblemTexts,
+  describe: (line: ClientNotice, change: DescribedChange | undefined, reason?: AuthReason) => ProblemTexts,
 ): Promise<ProblemFinding[]> {
   if (lines.length === 0) return [];
   const describeOccurrence = async (
@@ -30,14 +31,17 @@ export async function requestProblem(
   ): Promise<ProblemTexts & Pick<ProblemFinding, 'evidence'>> => {
     const line = lines[index] as ClientNotice;
     const change = await changeBefore(line, cluster);
+    const reason = line.code?.includes('Auth') ? await reasonOfClient(client, line.at, cluster) : undefined;
     const failure = clientEvidence(line, { client }, title);
     const changeTitle =
       change?.kind === 'setACL' ? t('the ACL was changed') : t('the last change of the znode');
     return {
-      ...describe(line, change),
-      evidence: [asEvidence(change, changeTitle), failure && { ...failure, count: lines.length }].filter(
-        Boolean,
-      ),
+      ...describe(line, change, reason),
+      evidence: [
+        asEvidence(change, changeTitle),
+        reason?.evidence,
+        failure && { ...failure, count: lines.length },
+      ].filter(Boolean),
     };
   };
   const first = await describeOccurrence(0);

@@ -1,12 +1,22 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../../advice/step.ts';
 import { GENERAL_FAILURES } from '../../../zookeeper/exceptions/generalFailures.ts';
 import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
+import { rootCauseOf } from '../../../facts/messages/messages.ts';
+import { fullText } from '../../../facts/peers/joinLog.ts';
+import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
-import { failedAttempts } from '../../../facts/sessions/attempts.ts';
+import { linesAtClosedAttempts, messagesAboutClient } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
+import { fixForTlsFailure, whoseCertificate } from '../clients/clientTls.ts';
+import { errorSentence } from '../joining/findingParts.ts';
 import { targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
+
+/** Netty reports a failed handshake at most this long before the lost connection, in ms. */
+const NOTICE_MS = 500;
 
 export const clientTlsFailed: Rule = {
   id: 'tls/client-attempt',
@@ -14,33 +24,55 @@ export const clientTlsFailed: Rule = {
   doc: {
     title: "The client's TLS handshake fails",
     evidence:
-      "`SSLHandshakeException` or `NotSslRecordException` as the reason for a failed attempt in the client's log.",
-    fix: "Check that the client uses the `secureClientPort`, and that each side trusts the other's certificate.",
+      "`SSLHandshakeException` or `NotSslRecordException` with a failed attempt in the client's log, or in the server's log at the moment of each attempt. The server's line usually has the reason.",
+    lookalike: 'Another client that fails at the same moments.',
+    fix: "Follow the logged reason. Without one, check that the client uses the `secureClientPort`, and that each side trusts the other's certificate.",
   },
-  whyDisrupted(disruption, cluster) {
-    const attempts = failedAttempts(disruption).filter(({ how }) => how === 'tls');
+  async whyDisrupted(disruption, cluster) {
+    const { client, from, to } = disruption;
+    const all = failedAttempts(disruption);
+    const stated = all.filter(({ how }) => how === 'tls');
+    const attempts = stated.length > 0 ? stated : all.filter(({ how }) => how === 'closed');
     if (attempts.length === 0) return undefined;
-    const thrown = thrownAt(attempts[0]);
-    const reason =
+    const own =
+      stated[0] ??
+      client?.notices.find(({ kind, at }) => kind === 'tls-failed' && from - NOTICE_MS <= at && at <= to);
+    const { messages } = await messagesAboutClient(disruption, cluster, ['client-channel-error']);
+    const handshakes = messages.filter((line) => fullText(line).includes('SSLHandshakeException'));
+    const logged = (own ? handshakes : linesAtClosedAttempts(handshakes, disruption)).at(-1);
+    if (!own && !logged) return undefined;
+    const thrown = thrownAt(own);
+    const ownReason =
       thrown && thrown.failure !== GENERAL_FAILURES.tls ? exceptionTexts(thrown, 'client') : undefined;
+    // The end that gives up knows why. The other one only receives an alert.
+    const reason = logged && rootCauseOf(logged)?.message;
+    const isServersReason = logged && reason && (!ownReason || !reason.includes('fatal alert'));
+    const detail = isServersReason
+      ? sentences(whoseCertificate(reason), errorSentence(logged))
+      : ownReason?.meaning;
     return {
-      certainty: 'proven',
+      certainty: own ? 'proven' : 'likely',
       servers: [],
       label: t('TLS handshake failed'),
       text: t('the TLS handshake with {0} failed', targetNames(attempts)),
-      ...(reason?.meaning && { detail: reason.meaning }),
-      fix: () =>
-        reason?.check ?? [
-          t(
-            "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",
-          ),
-          serverLogStep(
-            disruption,
-            cluster,
-            t("Add that server's log of the same time, which usually gives the reason."),
-          ),
-        ],
-      evidence: [clientEvidence(attempts[0], disruption, t('the TLS handshake failed'))],
+      ...(detail && { detail }),
+      fix: (deployment) =>
+        isServersReason
+          ? fixForTlsFailure(reason, deployment, [logged.server])
+          : (ownReason?.check ?? [
+              t(
+                "Check that the port is the server's secureClientPort, and that each side trusts the other's certificate.",
+              ),
+              serverLogStep(
+                disruption,
+                cluster,
+                t("Add that server's log of the same time, which usually gives the reason."),
+              ),
+            ]),
+      evidence: [
+        asEvidence(logged, t('a TLS handshake with a client failed')),
+        clientEvidence(own ?? attempts[0], disruption, t('the TLS handshake failed')),
+      ],
     };
   },
 };

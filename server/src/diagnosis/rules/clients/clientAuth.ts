@@ -1,10 +1,23 @@
 import { t } from '@vscode/l10n';
 import type { Steps } from '../../../advice/step.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { messagesOf } from '../../../facts/messages/messages.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
+import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
+import { fullText } from '../../../facts/peers/joinLog.ts';
+import { type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { loginFailureAt } from '../../../facts/sessions/logins.ts';
+import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
+import {
+  type AuthReason,
+  checkClientLogin,
+  fipsRefusalBefore,
+  reasonOfLogin,
+  reasonOfRejection,
+  REJECTIONS,
+} from './authReasons.ts';
 import { describeClients } from './clientNames.ts';
 
 export const clientAuth: Rule = {
@@ -19,29 +32,47 @@ export const clientAuth: Rule = {
   async problems(cluster) {
     const failures = await collectMessages(
       cluster,
-      (server) => messagesOf(server, ['client-authentication-failed', 'sasl-not-set-up']),
+      (server) => messagesOf(server, REJECTIONS),
       // These lines only report the consequence of a failure that is logged separately.
       ({ text }) => !text.endsWith('SASL authentication failure.'),
     );
     if (!failures) return [];
-    const { names, ...subject } = describeClients(failures.all);
-    const errorText = [failures.first.text, ...failures.first.exceptions.map(({ message }) => message)].join(
-      ' ',
-    );
+    const { first, last, all, servers } = failures;
+    // `fipsMode` reports these.
+    if ((await fipsRefusalBefore(first)) && (await fipsRefusalBefore(last))) return [];
+    const { names, ...subject } = describeClients(all);
+    const reason = (await reasonOfRejection(first)) ?? reasonInClientLog(first, cluster);
+    const fields = problemFields(failures, t('a client failed to authenticate'));
     return [
       {
-        ...problemFields(failures, t('a client failed to authenticate')),
+        ...fields,
         ...subject,
         certainty: 'proven',
         label: t('Client authentication failed'),
         sentences: [
-          t('{0} could not authenticate {1}.', capitalised(formatServerList(failures.servers)), names),
+          t('{0} could not authenticate {1}.', capitalised(formatServerList(servers)), names),
+          reason?.detail,
         ],
-        fix: () => [fixFor(errorText), verifyLogsAreClean()],
+        evidence: [...fields.evidence, reason?.evidence],
+        fix: (deployment) => [
+          reason ? reason.fix(deployment, servers) : fixFor(fullText(first)),
+          verifyLogsAreClean(),
+        ],
       },
     ];
   },
 };
+
+/** Finds the client that was refused at the moment of a rejection, if its login had failed. */
+function reasonInClientLog({ at }: Message, cluster: Cluster): AuthReason | undefined {
+  const isSameMoment = (line: ClientNotice): boolean => Math.abs(line.at - at) <= SAME_EVENT_MS;
+  for (const client of clientsOf(cluster)) {
+    const login = loginFailureAt(client, at);
+    if (login && client.notices.some((line) => line.code?.includes('Auth') && isSameMoment(line)))
+      return reasonOfLogin(login, client);
+  }
+  return undefined;
+}
 
 function fixFor(errorText: string): Steps {
   if (/saslServer is null|No authentication provider/.test(errorText))
@@ -51,10 +82,7 @@ function fixFor(errorText: string): Steps {
       ),
       isStart: true,
     };
-  if (/requires client SASL|does not match with any/.test(errorText))
-    return t(
-      'The servers require authentication. Give the client a JAAS file with a Client section (-Djava.security.auth.login.config).',
-    );
+  if (/requires client SASL|does not match with any/.test(errorText)) return checkClientLogin();
   if (/GSS|Kerberos|Krb/.test(errorText))
     return t(
       "Check the servers' Kerberos principal and keytab, the client's ticket, and that the clocks differ by less than five minutes.",

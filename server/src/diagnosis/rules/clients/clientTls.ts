@@ -50,8 +50,9 @@ export const clientTlsHandshake: Rule = {
             capitalised(formatServerList(failures.servers)),
             quoteLog(reason),
           ),
+          whoseCertificate(reason),
         ],
-        fix: (deployment, servers) => [fixFor(reason, deployment, servers), verifyLogsAreClean()],
+        fix: (deployment, servers) => [fixForTlsFailure(reason, deployment, servers), verifyLogsAreClean()],
       },
     ];
   },
@@ -59,7 +60,19 @@ export const clientTlsHandshake: Rule = {
 
 const isFromClient = ({ kind }: Message): boolean => kind === 'client-channel-error';
 
-function fixFor(reason: string, deployment: Deployment, servers: readonly Server[]): Steps {
+/** A server checks only the dates of the client's certificate and its CAs. Its own are checked by the client. */
+const OUTSIDE_DATES = /^(?:NotAfter|NotBefore)|validity check failed/;
+
+/** Says whose certificate a server's reason for a failed handshake is about, if it shows that. */
+export function whoseCertificate(reason: string): string | false {
+  if (!OUTSIDE_DATES.test(reason)) return false;
+  return reason.startsWith('NotBefore')
+    ? t("The client's certificate was not yet valid.")
+    : t("The client's certificate had expired.");
+}
+
+/** Builds the steps for the reason that a server logged for a failed handshake with a client. */
+export function fixForTlsFailure(reason: string, deployment: Deployment, servers: readonly Server[]): Steps {
   const listKeyStore = (text: string): AdviceStep =>
     listCertificates(deployment, servers, 'ssl.keyStore.location', text);
   if (/No available authentication scheme/.test(reason))
@@ -71,7 +84,14 @@ function fixFor(reason: string, deployment: Deployment, servers: readonly Server
       ),
       restart(deployment, servers, false),
     ];
-  if (/NotAfter|expired|validity/i.test(reason))
+  if (OUTSIDE_DATES.test(reason))
+    return [
+      t(
+        "Check the dates of the client's certificate and of its CA (zookeeper.ssl.keyStore.location), and the clocks. Renew the one that is not valid now.",
+      ),
+      t('Then restart the client, if it has not recovered. The servers need no change.'),
+    ];
+  if (/expired|validity/i.test(reason))
     return [
       listKeyStore(
         t(

@@ -67,7 +67,7 @@ async function withoutSleep(
 ): Promise<readonly ServerStep[]> {
   const others = steps.filter(({ source, byMs }) => source !== 'uptime' || byMs < MIN_SLEEP_MS);
   if (others.length === steps.length) return steps;
-  const system = propertyIn(await lastFullBanner(server), 'os.name');
+  const system = propertyIn(await lastFullBanner(server), 'system');
   const mayHaveSlept = system ? system.startsWith('Mac') : isAlone;
   return mayHaveSlept ? others : steps;
 }

@@ -52,6 +52,12 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Adv
         'Correct that option in JVMFLAGS, SERVER_JVMFLAGS or java.env, and check any path in it. Newer JDKs have dropped many GC options.',
       ),
   ],
+  // The JVM reports this as a main class that it could not load.
+  [
+    /UnsupportedClassVersionError/,
+    () => t('the JVM is too old'),
+    () => t('Point JAVA_HOME to a newer JDK. ZooKeeper 3.10 needs Java 17.'),
+  ],
   [
     /Could not find or load main class|^(?:错误|錯誤|エラー|오류|Fehler|Erreur ?|Erro|Error|Errore): .{0,80}org\.apache\.zookeeper\.server\.[\w.]{0,40}Main|(?:NoClassDefFoundError|ClassNotFoundException): org.apache.zookeeper.server.[\w./]{0,40}Main/,
     () => t('the JVM did not find the main class'),
@@ -60,7 +66,6 @@ const FAILURES: readonly (readonly [pattern: RegExp, why: () => string, fix: Adv
         'Check the class path and the JVM options. From 3.5.5, install apache-zookeeper-*-bin.tar.gz, because the archive without -bin has only sources.',
       ),
   ],
-  [/UnsupportedClassVersionError/, () => t('the JVM is too old'), () => t('Point JAVA_HOME to a newer JDK.')],
   [
     /JAVA_HOME is not set|java['’]?: (?:command )?not found|java['’]?: No such file/,
     () => t('Java was not found'),

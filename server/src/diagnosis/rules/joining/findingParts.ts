@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { Deployment } from '../../../advice/deployment.ts';
 import { checkPort } from '../../../advice/inspect.ts';
 import type { Advice } from '../../../advice/step.ts';
+import { hasChange } from '../../../zookeeper/version.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
@@ -106,13 +107,30 @@ export const lookInPeerLogs = (): string =>
     'Look for these connections in the logs of the peers. If they never arrived, check the proxy or firewall in between.',
   );
 
+/** ZOOKEEPER-4986 turned the lookup off, so certificates that list only host names stopped working. */
+export const reverseDnsNote = ({ members }: Deployment): string | false =>
+  members.some(({ version }) => version && hasChange(version, ['3.10.0'])) &&
+  t(
+    "From ZooKeeper 3.10 without FIPS mode, a certificate must list its server's IP address, unless the peers have ssl.quorum.allowReverseDnsLookup=true.",
+  );
+
+/** `mayListen` is false if that port is closed by now, as the quorum port of a former leader is. */
 export const openPortsFix =
-  (from: Server, address: PeerAddress): Advice =>
+  (from: Server, address: PeerAddress, mayListen = true): Advice =>
   () => [
     t(
       'Allow the election and quorum ports between all servers, in both directions (firewall, security group, NetworkPolicy).',
     ),
-    checkPort(from, address),
+    {
+      ...checkPort(from, address),
+      ...(!mayListen && {
+        text: t(
+          'It worked if a connection from {0} to {1} no longer times out. It is refused while that server is not the leader.',
+          serverName(from),
+          showAddress(address),
+        ),
+      }),
+    },
   ];
 
 /** Builds the guess for connections that failed, if nothing shows that the other end was there to accept them. */

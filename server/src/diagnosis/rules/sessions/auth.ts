@@ -1,10 +1,9 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
-import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
+import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
-import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
+import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import {
   clientEvidence,
   type Disruption,
@@ -12,11 +11,17 @@ import {
   expiryOf,
   refusalOf,
 } from '../../../facts/sessions/disruption.ts';
-import { messagesAboutClient, messagesDuring } from '../../../facts/sessions/serverLines.ts';
-import type { Rule } from '../../rule.ts';
-import { quoteThrown, statesAuthReason } from '../exceptions/texts.ts';
-
-const KINDS = ['client-authentication-failed', 'sasl-not-set-up'] as const;
+import { eventsBetween } from '../../../facts/sessions/eventsBetween.ts';
+import { loginFailuresOf } from '../../../facts/sessions/logins.ts';
+import {
+  linesAtClosedAttempts,
+  messagesAboutClient,
+  messagesDuring,
+} from '../../../facts/sessions/serverLines.ts';
+import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
+import type { ProblemFinding, Rule } from '../../rule.ts';
+import { checkClientLogin, reasonOfClient, reasonOfLogin, REJECTIONS } from '../clients/authReasons.ts';
+import { clientProblem } from '../clientLog/clientProblem.ts';
 
 export const sessionAuth: Rule = {
   id: 'auth/session',
@@ -24,35 +29,73 @@ export const sessionAuth: Rule = {
   doc: {
     title: "The session's client failed to authenticate",
     evidence:
-      "`SASL authentication failed` or `AUTH_FAILED` in the client's log. The session exists already, and expires one timeout later.",
-    fix: "Compare the client's scheme and credentials with what the servers accept.",
+      "`SASL authentication failed`, `AUTH_FAILED` or `SessionClosedRequireAuth` in the client's log. The session exists already, and expires one timeout later. `No TGT found`, the exception below `SASL configuration failed`, or the server's line gives the reason.",
+    lookalike:
+      "Another client that is rejected at the same moments, if only the servers' logs show the failures.",
+    fix: "Follow the logged reason. Without one, compare the client's scheme and credentials with what the servers accept.",
   },
   async whyDisrupted(disruption, cluster) {
-    const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
-    const rejection = failure
-      ? (await messagesAboutClient(disruption, cluster, KINDS)).messages[0]
-      : await rejectionBeforeExpiry(disruption, cluster);
+    const { client, events } = disruption;
+    const failure = events.find(({ kind }) => kind === 'auth-failed') ?? closedForAuth(disruption);
+    const { messages } = await messagesAboutClient(disruption, cluster, REJECTIONS);
+    const [matched] = failure ? messages : linesAtClosedAttempts(messages, disruption);
+    const rejection = matched ?? (await rejectionBeforeExpiry(disruption, cluster));
     if (!failure && !rejection) return undefined;
-    const thrown = disruption.events.map(thrownAt).find(statesAuthReason);
-    const reason = thrown && exceptionTexts(thrown, 'client');
+    const at = (failure ?? matched)?.at;
+    const reason = at === undefined ? undefined : await reasonOfClient(client, at, cluster, matched);
     return {
-      certainty: failure ? 'proven' : 'possible',
+      certainty: failure ? 'proven' : matched ? 'likely' : 'possible',
       guess: { text: t('a client failed to authenticate on its server one timeout earlier') },
       servers: [],
-      label: t('Client authentication failed'),
+      label: reason?.label ?? t('Client authentication failed'),
       text: t('the client failed to authenticate'),
-      ...(thrown && { detail: sentences(t('The error was {0}.', quoteThrown(thrown)), reason?.meaning) }),
-      fix: () =>
-        reason?.check ??
-        t("Compare the client's authentication scheme and credentials with what the servers accept."),
+      ...(reason && { detail: reason.detail }),
+      fix:
+        reason?.fix ??
+        (() =>
+          failure?.kind === 'request-failed' || matched?.text.includes('does not match with any')
+            ? checkClientLogin()
+            : t("Compare the client's authentication scheme and credentials with what the servers accept.")),
       evidence: [
+        reason?.evidence,
         clientEvidence(failure, disruption, t('the client failed to authenticate')),
         asEvidence(rejection, t('a client failed to authenticate')),
         expiryEvidence(disruption),
       ],
     };
   },
+  problems: (cluster) => clientsOf(cluster).flatMap(failedLogins),
 };
+
+/** Finds the request with which a server that enforces authentication closed the client's connection. */
+function closedForAuth({ client, events: [loss] }: Disruption): ClientNotice | undefined {
+  return (
+    loss &&
+    client?.notices.find(
+      ({ code, at }) => code === 'SessionClosedRequireAuth' && Math.abs(at - loss.at) <= SAME_EVENT_MS,
+    )
+  );
+}
+
+/** Reports the failed logins that have done no harm yet. The finding for a failure has its reason already. */
+function failedLogins(client: ClientLog): ProblemFinding[] {
+  const failures = loginFailuresOf(client).filter(
+    ({ lines: [{ at: from }], until }) =>
+      !eventsBetween(client, from, until).some(({ kind }) => kind === 'auth-failed') &&
+      !client.notices.some(
+        ({ code = '', at }) => /Auth|Login/.test(code) && from - SAME_EVENT_MS <= at && at <= until,
+      ),
+  );
+  const last = failures.at(-1);
+  if (!last) return [];
+  const { label = '', detail, fix } = reasonOfLogin(last, client);
+  const lines = failures.filter(({ isRenewal }) => isRenewal === last.isRenewal).flatMap((all) => all.lines);
+  return clientProblem(client, lines, label, () => ({
+    label,
+    sentences: [detail],
+    fix: (deployment, servers) => [fix(deployment, servers), verifyLogsAreClean()],
+  }));
+}
 
 /**
  * Finds an authentication failure on the session's server, one session timeout before the expiry. That line
@@ -61,6 +104,6 @@ export const sessionAuth: Rule = {
 async function rejectionBeforeExpiry(disruption: Disruption, cluster: Cluster): Promise<Message | undefined> {
   const { client, server, from } = disruption;
   if (client || !expiryOf(disruption) || refusalOf(disruption)) return undefined;
-  const rejections = await messagesDuring({ from, to: from }, cluster, KINDS);
+  const rejections = await messagesDuring({ from, to: from }, cluster, REJECTIONS);
   return rejections.find((rejection) => rejection.server === server);
 }

@@ -12,6 +12,7 @@ export const kerberos = [
     versions: '3.4 and later',
     meaning:
       'The process has no Kerberos ticket, and will try again. Until then, it cannot authenticate to a server.',
+    scan: true,
   },
   {
     id: 'A41',

@@ -118,8 +118,9 @@ export const security = [
     templates: ['{entity:word} will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.'],
     versions: '3.8.5, 3.9.4 and later',
     meaning:
-      'This process cannot authenticate with a password, because zookeeper.fips-mode is true. That is the default in 3.9.',
+      'This process cannot authenticate with a password, because zookeeper.fips-mode is true. That is the default from 3.9. A process that has lost its Kerberos ticket logs this too.',
     distinctive: true,
+    scan: true,
   },
   {
     id: 'A07',

@@ -102,12 +102,16 @@ export const quorumBlocked: Rule = {
       : peer !== undefined &&
         isRunning(peer, last.at) === true &&
         periodAt(peer, last.at)?.role === 'leading';
+    const hasSteppedDown =
+      peer !== undefined && /^(?:following|observing)$/.test(peer.periods.at(-1)?.role ?? '');
     const leader = peer ? serverName(peer) : t('the leader');
     const observed = t('could not reach the quorum port {0} of {1}', address.port, leader);
     return {
       certainty: isProven ? 'proven' : isRightHost && wasPortOpen ? 'likely' : 'possible',
       guess: { ...connectionGuess(server, address), verbPhrase: observed },
-      servers: suspectedServers(outage, [peer], cluster),
+      servers: [
+        ...new Set([...suspectedServers(outage, [peer], cluster), ...(hasSteppedDown ? [peer] : [])]),
+      ],
       label: t('Port {0} blocked', address.port),
       verbPhrase: isProven
         ? observed
@@ -119,7 +123,7 @@ export const quorumBlocked: Rule = {
       hedgedTexts: ['verbPhrase'],
       verbPhraseForAll: () => t('could not reach the quorum port {0} of the leader', address.port),
       detail: t('Votes still passed on the election port.'),
-      fix: openPortsFix(server, address),
+      fix: openPortsFix(server, address, !hasSteppedDown),
       evidence: [
         dialEvidence(dials),
         lastLineEvidence(laterVotes, (name) => t('{0} still received votes on the election port', name)),

@@ -2,12 +2,22 @@ import { t } from '@vscode/l10n';
 import type { Deployment } from '../../../../advice/deployment.ts';
 import { listCertificates } from '../../../../advice/inspect.ts';
 import { restart } from '../../../../advice/restart.ts';
-import type { Steps } from '../../../../advice/step.ts';
+import { sentences, type Steps } from '../../../../advice/step.ts';
+import { SECURITY_FAILURES } from '../../../../zookeeper/exceptions/securityFailures.ts';
+import { failedWith } from '../../../../facts/messages/stackTrace.ts';
 import { serverName } from '../../../../facts/names.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern } from '../../../../facts/peers/joinLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { configEvidence, errorSentence, handshakeEvidence, lookInPeerLogs } from '../findingParts.ts';
+import {
+  configEvidence,
+  errorSentence,
+  handshakeEvidence,
+  lookInPeerLogs,
+  reverseDnsNote,
+} from '../findingParts.ts';
+
+const REASONS = [SECURITY_FAILURES.certificateExpired, SECURITY_FAILURES.untrusted];
 
 export const certificateRejected: Rule = {
   id: 'tls/quorum-certificate-rejected',
@@ -28,7 +38,8 @@ export const certificateRejected: Rule = {
     const broken = filterByPattern(failures, /Broken pipe/);
     const last =
       alerts.at(-1) ?? (aborted.length + broken.length > 1 ? (broken.at(-1) ?? aborted.at(-1)) : undefined);
-    if (!last) return undefined;
+    // Another rule has the reason, if the other end logged it.
+    if (!last || failures.some((line) => failedWith(line, ...REASONS))) return undefined;
     // Only an alert shows which end refused.
     const owner = alerts.length > 0 ? last.server : outage.server;
     const isUnsure = alerts.length === 0 && aborted.length === 0;
@@ -37,7 +48,10 @@ export const certificateRejected: Rule = {
         deployment,
         [owner],
         'ssl.quorum.keyStore.location',
-        t('List the certificate in ssl.quorum.keyStore.location of {0}.', serverName(owner)),
+        sentences(
+          t('List the certificate in ssl.quorum.keyStore.location of {0}.', serverName(owner)),
+          reverseDnsNote(deployment),
+        ),
       );
     return {
       certainty: alerts.length > 0 ? 'proven' : isUnsure ? 'possible' : 'likely',

@@ -1,19 +1,29 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean } from '../../../../advice/inspect.ts';
 import { restart } from '../../../../advice/restart.ts';
-import { changeSetting } from '../../../../advice/settings.ts';
 import type { Advice } from '../../../../advice/step.ts';
+import type { Cluster } from '../../../../facts/cluster.ts';
+import { asEvidence } from '../../../../facts/evidence.ts';
 import { messagesOf } from '../../../../facts/messages/messages.ts';
-import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
+import { capitalised, formatServerList } from '../../../../facts/names.ts';
+import { fullText, isSuperseded } from '../../../../facts/peers/joinLog.ts';
+import { type ClientLog, clientsOf } from '../../../../facts/sessions/clientLogs.ts';
 import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disruption.ts';
 import { eventsBetween } from '../../../../facts/sessions/eventsBetween.ts';
+import { loginFailureAt, missingTicketsAround } from '../../../../facts/sessions/logins.ts';
+import { collectMessages, problemFields } from '../../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../../rule.ts';
+import {
+  allowClientPasswords,
+  allowPasswordsOnServers,
+  fipsReason,
+  fipsRefusalBefore,
+  REJECTIONS,
+} from '../../clients/authReasons.ts';
 import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
 /** The longest time from a client's FIPS warning, logged as it connects, to its failed authentication. */
 const CONNECTING_MS = 60_000;
-
-const reason = (): string => t('FIPS mode forbids SASL with a password (DIGEST-MD5)');
 
 const clientFix: Advice = () => [
   {
@@ -32,7 +42,7 @@ export const fipsMode: Rule = {
   doc: {
     title: 'FIPS mode forbids SASL with a password',
     evidence:
-      'A client, or a server that connects to its peers, logs `will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled`. The other end logs no reason.',
+      'A client or a server logs `will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled`. The other end logs no reason. A process that uses Kerberos logs the same when it has no ticket, and is reported as that.',
     fix: '[Restart](#restart) that process with `-Dzookeeper.fips-mode=false`, which allows the weak DIGEST-MD5 again. Use Kerberos instead if it must comply with FIPS.',
   },
   async whyNotJoined(outage) {
@@ -41,20 +51,15 @@ export const fipsMode: Rule = {
       ({ fields }) => fields['entity'] === 'QuorumLearner',
     );
     const last = refusals.at(-1);
-    if (!last || isSuperseded(last, outage)) return undefined;
+    if (!last || isSuperseded(last, outage) || (await missingTicketsAround(last)).length > 0)
+      return undefined;
     return {
       certainty: 'proven',
       servers: [server],
       label: t('FIPS mode forbids DIGEST-MD5'),
-      verbPhrase: handshakeVerbPhrase(outage, reason()),
+      verbPhrase: handshakeVerbPhrase(outage, fipsReason()),
       fix: (deployment, servers) => [
-        changeSetting(deployment, servers, 'zookeeper.fips-mode', false, {
-          skipVersionCheck: true,
-          risk: 'security',
-          note: t(
-            'That allows the weak DIGEST-MD5 again, so use Kerberos instead if you must comply with FIPS. The password is not the cause.',
-          ),
-        }),
+        allowPasswordsOnServers(deployment, servers),
         restart(deployment, servers),
       ],
       evidence: [lastLineEvidence(refusals, () => t('FIPS mode forbids DIGEST-MD5'))],
@@ -62,6 +67,7 @@ export const fipsMode: Rule = {
   },
   whyDisrupted(disruption) {
     const failure = disruption.events.find(({ kind }) => kind === 'auth-failed');
+    if (failure && loginFailureAt(disruption.client, failure.at)) return undefined;
     // Only the last notice counts. If a version line follows the warning, a new process has started since.
     const notice = failure && disruption.client?.notices.findLast(({ at }) => at <= failure.at);
     if (!failure || notice?.kind !== 'password-sasl-refused' || failure.at - notice.at > CONNECTING_MS)
@@ -71,7 +77,7 @@ export const fipsMode: Rule = {
       certainty: 'proven',
       servers: [],
       label: t('FIPS mode forbids DIGEST-MD5'),
-      text: t('the client did not authenticate, because {0}', reason()),
+      text: t('the client did not authenticate, because {0}', fipsReason()),
       fix: clientFix,
       evidence: [
         clientEvidence(notice, disruption, t('FIPS mode forbids DIGEST-MD5')),
@@ -80,29 +86,58 @@ export const fipsMode: Rule = {
       ],
     };
   },
-  problems: ({ ensemble }) =>
-    (ensemble.clients ?? []).flatMap((client): ProblemFinding[] => {
-      const refusals = client.notices.filter(
-        ({ kind, at }) =>
-          kind === 'password-sasl-refused' &&
-          // `whyDisrupted` reports a warning that a failure follows.
-          !eventsBetween(client, at, at + CONNECTING_MS).some((event) => event.kind === 'auth-failed'),
-      );
-      const [first, last] = [refusals[0], refusals.at(-1)];
-      if (!first || !last) return [];
-      return [
-        {
-          certainty: 'proven',
-          servers: [],
-          subject: client.name,
-          label: t('FIPS mode forbids DIGEST-MD5'),
-          sentences: [t('The client did not authenticate, because {0}.', reason())],
-          fix: clientFix,
-          from: first.at,
-          to: last.at,
-          count: refusals.length,
-          evidence: [clientEvidence(first, { client }, t('FIPS mode forbids DIGEST-MD5'))],
-        },
-      ];
-    }),
+  problems: async (cluster) => [
+    ...(await refusalsByServers(cluster)),
+    ...clientsOf(cluster).flatMap(refusalsBy),
+  ],
 };
+
+/** A server logs the warning for every connection, so only a rejected client shows that passwords are in use. */
+async function refusalsByServers(cluster: Cluster): Promise<ProblemFinding[]> {
+  const rejections = await collectMessages(
+    cluster,
+    (server) => messagesOf(server, REJECTIONS),
+    (line) => /saslServer is null/i.test(fullText(line)),
+  );
+  const refusal = rejections && (await fipsRefusalBefore(rejections.last));
+  if (!refusal) return [];
+  const label = t('FIPS mode forbids DIGEST-MD5');
+  const fields = problemFields(rejections, t('a client failed to authenticate'));
+  const names = capitalised(formatServerList(rejections.servers));
+  return [
+    {
+      ...fields,
+      certainty: 'proven',
+      label,
+      sentences: [t('{0} could not authenticate clients, because {1}.', names, fipsReason())],
+      fix: (deployment, servers) => [allowClientPasswords(deployment, servers), verifyLogsAreClean()],
+      evidence: [asEvidence(refusal, label), ...fields.evidence],
+    },
+  ];
+}
+
+function refusalsBy(client: ClientLog): ProblemFinding[] {
+  const refusals = client.notices.filter(
+    ({ kind, at }) =>
+      kind === 'password-sasl-refused' &&
+      !loginFailureAt(client, at) &&
+      // `whyDisrupted` reports a warning that a failure follows.
+      !eventsBetween(client, at, at + CONNECTING_MS).some((event) => event.kind === 'auth-failed'),
+  );
+  const [first, last] = [refusals[0], refusals.at(-1)];
+  if (!first || !last) return [];
+  return [
+    {
+      certainty: 'proven',
+      servers: [],
+      subject: client.name,
+      label: t('FIPS mode forbids DIGEST-MD5'),
+      sentences: [t('The client did not authenticate, because {0}.', fipsReason())],
+      fix: clientFix,
+      from: first.at,
+      to: last.at,
+      count: refusals.length,
+      evidence: [clientEvidence(first, { client }, t('FIPS mode forbids DIGEST-MD5'))],
+    },
+  ];
+}

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { restartChangedServers } from '../../../../advice/restart.ts';
+import { sentences } from '../../../../advice/step.ts';
 import { tlsFailures } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { quoteLog } from '../../../../protocol/quoteLog.ts';
 import type { Rule } from '../../../rule.ts';
-import { errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
+import { errorSentence, handshakeVerbPhrase, handshakeEvidence, reverseDnsNote } from '../findingParts.ts';
 
 export const hostNameMismatch: Rule = {
   id: 'tls/quorum-host-name',
@@ -14,7 +15,7 @@ export const hostNameMismatch: Rule = {
     title: 'A certificate does not name its host',
     evidence:
       '`Failed to verify host address` and `Failed to verify hostname`. ZooKeeper checks the IP address of a peer, then the name from a reverse DNS lookup.',
-    fix: 'Add that address or name to the subject alternative names, and [restart](#restart) the server with the new certificate. Or correct reverse DNS.',
+    fix: 'Add that address or name to the subject alternative names, and [restart](#restart) the server with the new certificate. Or correct reverse DNS, which from 3.10 is used only with `ssl.quorum.allowReverseDnsLookup=true`.',
   },
   async whyNotJoined(outage, cluster) {
     const lines = filterByPattern(
@@ -32,9 +33,12 @@ export const hostNameMismatch: Rule = {
       verbPhrase: handshakeVerbPhrase(outage, t('TLS host name verification failed')),
       detail: errorSentence(last),
       fix: (deployment, servers) => [
-        t(
-          "Add {0} to the subject alternative names of that server's certificate, or make reverse DNS return a name that the certificate lists.",
-          typeof host === 'string' ? quoteLog(host) : t('its host name'),
+        sentences(
+          t(
+            "Add {0} to the subject alternative names of that server's certificate, or make reverse DNS return a name that the certificate lists.",
+            typeof host === 'string' ? quoteLog(host) : t('its host name'),
+          ),
+          reverseDnsNote(deployment),
         ),
         restartChangedServers(deployment, servers),
       ],

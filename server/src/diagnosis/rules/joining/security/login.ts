@@ -1,12 +1,15 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
-import type { Message } from '../../../../facts/messages/messages.ts';
+import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
-import { startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
-import type { Rule } from '../../../rule.ts';
+import type { ServerOutage } from '../../../../facts/outages/outages.ts';
+import { fullText, isSuperseded, startErrors } from '../../../../facts/peers/joinLog.ts';
+import { missingTicketsAround } from '../../../../facts/sessions/logins.ts';
+import type { Finding, Rule } from '../../../rule.ts';
+import { checkKerberosLogin } from '../../clients/authReasons.ts';
 import { searchForError, statesAuthReason } from '../../exceptions/texts.ts';
-import { errorSentence, failedStartFields } from '../findingParts.ts';
+import { errorSentence, failedStartFields, handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
 
 function fixFor(error: Message): string | undefined {
   const thrown = thrownBy(error);
@@ -26,8 +29,9 @@ export const loginFailed: Rule = {
   kind: 'crashed',
   blocksJoining: true,
   doc: {
-    title: 'The JAAS or Kerberos login fails at start',
-    evidence: 'The server exits with a `LoginException`, or finds no section in its JAAS file.',
+    title: 'The JAAS or Kerberos login fails',
+    evidence:
+      'The server exits with a `LoginException`, or finds no section in its JAAS file. Or it logs `No TGT found`, and then cannot authenticate to its peers.',
     fix: 'Check the JAAS file, the keytab and its permissions, and `krb5.conf`. Then [restart](#restart) the server.',
   },
   async whyNotJoined(outage, cluster) {
@@ -37,7 +41,7 @@ export const loginFailed: Rule = {
       /LoginException|JAAS|SASL configuration|using SASL|login configuration|KrbException/,
     );
     const last = errors.at(-1);
-    if (!last) return undefined;
+    if (!last) return lostTicket(outage);
     // Keeps only the text after the last exception name, because a long preamble precedes the reason.
     const reason = fullText(last).split('\n').at(-1)?.split('Exception: ').at(-1) ?? '';
     return {
@@ -49,3 +53,21 @@ export const loginFailed: Rule = {
     };
   },
 };
+
+/** A running server that has lost its ticket falls back to a password, which FIPS mode refuses. */
+async function lostTicket(outage: ServerOutage): Promise<Finding | undefined> {
+  const refusal = (await messagesOf(outage.server, ['password-sasl-refused'], outage)).findLast(
+    ({ fields }) => fields['entity'] === 'QuorumLearner',
+  );
+  const missing = refusal && !isSuperseded(refusal, outage) ? await missingTicketsAround(refusal) : [];
+  if (missing.length === 0) return undefined;
+  return {
+    kind: 'network',
+    certainty: 'proven',
+    servers: [outage.server],
+    label: t('No Kerberos ticket'),
+    verbPhrase: handshakeVerbPhrase(outage, t('it could not get a new Kerberos ticket from the KDC')),
+    fix: (deployment, servers) => [checkKerberosLogin(), restartIfStillOut(deployment, servers)],
+    evidence: [lastLineEvidence(missing, () => t('No Kerberos ticket'))],
+  };
+}

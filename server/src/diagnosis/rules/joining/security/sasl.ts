@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
-import { restartChangedServers } from '../../../../advice/restart.ts';
+import { checkServing, restartChangedServers, restartIfStillOut } from '../../../../advice/restart.ts';
 import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
+import { SECURITY_FAILURES } from '../../../../zookeeper/exceptions/securityFailures.ts';
 import type { Message } from '../../../../facts/messages/messages.ts';
-import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
+import { failedWith, thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { handshakeFailuresOf } from '../../../../facts/peers/handshakes.ts';
 import { filterByPattern, persists, fullText } from '../../../../facts/peers/joinLog.ts';
+import { serverName } from '../../../../facts/names.ts';
 import type { Rule } from '../../../rule.ts';
 import { statesAuthReason } from '../../exceptions/texts.ts';
 import { suspectedServers, errorSentence, handshakeVerbPhrase, handshakeEvidence } from '../findingParts.ts';
@@ -48,12 +50,15 @@ export const quorumSasl: Rule = {
       // An incoming failure counts only at level ERROR, because the server accepts the connection after a
       // WARN. One from an unknown host may be a probe, unless it names a SASL mechanism.
       (line) =>
-        line.isOutgoing ||
-        (line.level === 'ERROR' && (line.peer !== undefined || /DIGEST|GSS/.test(fullText(line)))),
+        (line.isOutgoing ||
+          (line.level === 'ERROR' && (line.peer !== undefined || /DIGEST|GSS/.test(fullText(line))))) &&
+        // A failed TLS handshake ends the authentication too.
+        thrownBy(line)?.failure?.category !== 'tls',
     );
     if (!persists(lines, outage)) return undefined;
     const reasons = filterByPattern(lines, /DIGEST|GSS|Kerberos|not trying/);
     const [outgoing, reason] = [lines.filter(({ isOutgoing }) => isOutgoing), reasons.at(-1)];
+    const lacksKey = reasons.findLast((line) => failedWith(line, SECURITY_FAILURES.wrongKey))?.server;
     return {
       certainty: 'proven',
       servers: suspectedServers(
@@ -64,7 +69,13 @@ export const quorumSasl: Rule = {
       label: t('SASL authentication failed'),
       verbPhrase: handshakeVerbPhrase(outage, t('SASL authentication between the servers failed')),
       ...(reason && { detail: errorSentence(reason) }),
-      fix: (deployment, servers) => [fixFor(reasons), restartChangedServers(deployment, servers)],
+      fix: (deployment, servers) =>
+        lacksKey
+          ? [
+              t('On {0}: {1}', serverName(lacksKey), fixFor(reasons) ?? ''),
+              restartIfStillOut(deployment, [lacksKey]) ?? checkServing(deployment, servers),
+            ]
+          : [fixFor(reasons), restartChangedServers(deployment, servers)],
       evidence: [handshakeEvidence(reasons), handshakeEvidence(outgoing.length > 0 ? outgoing : lines)],
     };
   },
