@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { resolveJars } from '../scripts/maven.mjs';
 import { check, type Release } from '../scripts/releases/check.ts';
-import { claimOfName, claimOfRow } from '../scripts/releases/claims.ts';
+import { claimOfName, claimOfProperty, claimOfRow } from '../scripts/releases/claims.ts';
 import { CLIENT_SAMPLES, isRead, textsWithoutSample } from '../scripts/releases/clientSamples.ts';
 import { chooseReleases } from '../scripts/releases/fetch.ts';
 import { literalsOfClass } from '../scripts/releases/jar.ts';
@@ -101,6 +101,22 @@ describe('the check of the releases', () => {
       '3.5.11',
     ]);
     assert.throws(() => chooseReleases(versions, () => false), /No release of 3\.4/);
+  });
+
+  it('finds a new release line by itself, and leaves out those before 3.4', () =>
+    assert.deepEqual(
+      chooseReleases(['3.10.0', '3.3.6', '3.4.0', '4.0.0'], () => true),
+      ['3.4.0', '3.4.0', '3.10.0', '3.10.0', '4.0.0', '4.0.0'],
+    ));
+
+  it('fails if a release has renamed a logged property', () => {
+    const releases = Object.entries({ '3.9.6': 'os.memory.max', '3.10.0': 'jvm.memory.max' }).map(
+      ([name, property]) => ({ ...release(name), literals: new Map([['Environment', [property]]]) }),
+    );
+    const failuresWith = (...names: string[]): readonly string[] =>
+      check(claimOfProperty('maxHeap', { names }), releases).failures;
+    assert.deepEqual(failuresWith('os.memory.max', 'jvm.memory.max'), []);
+    assert.match(failuresWith('os.memory.max').join(), /missing from 3\.10\.0/);
   });
 });
 

@@ -108,7 +108,11 @@ const names = positionals.length > 0 ? positionals : faults.map(({ name }) => na
 const needsKafka = !values.chaos && names.some((name) => faultNamed(name).kafka);
 const scripts = resolve(values.scripts ?? DEBIAN_SCRIPTS);
 const needsKdc = !values.chaos && names.some((name) => faultNamed(name).isSecured);
-const missing = findMissing(scripts, { maven: needsKafka || Boolean(values.zookeeper), jdk: needsKafka || needsKdc, kdc: needsKdc });
+const missing = findMissing(scripts, {
+  maven: needsKafka || Boolean(values.zookeeper),
+  jdk: needsKafka || needsKdc,
+  kdc: needsKdc,
+});
 if (missing.length > 0) exitWithUsageError(missing.join('\n'));
 const jars = values.zookeeper
   ? fetchOrExit(fetchZooKeeper, 'ZooKeeper', values.zookeeper)

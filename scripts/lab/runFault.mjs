@@ -33,7 +33,12 @@ const DIAGNOSIS_SECONDS = 40;
 export async function runFault(fault, { installation, kafkaJars, folder, keepFolder }) {
   const logs = join(keepFolder ?? folder, fault.name);
   const ensemble = new Ensemble(fault.servers ?? 3, join(folder, 'hosts'), logs);
-  const lab = { ensemble, workload: new Workload(), kafka: fault.kafka && new KafkaCluster(ensemble), site: fault.isSecured && new SecuredSite(ensemble) };
+  const lab = {
+    ensemble,
+    workload: new Workload(),
+    kafka: fault.kafka && new KafkaCluster(ensemble),
+    site: fault.isSecured && new SecuredSite(ensemble),
+  };
   /** @type {Result} */
   const result = { fault: fault.name, failures: [] };
   try {
@@ -91,7 +96,8 @@ async function followAndCheck(cause, fault, lab, result) {
   const { ensemble, workload } = lab;
   const failures = [];
   const { startedSteps, failure } = await followAdvice(cause, lab, fault.handlers ?? []);
-  if (lab.site && cause.steps?.some(({ risk }) => risk === 'security')) failures.push('The advice weakens security');
+  if (lab.site && cause.steps?.some(({ risk }) => risk === 'security'))
+    failures.push('The advice weakens security');
   if (failure) failures.push(failure);
   else failures.push(...(await checkServing(ensemble)));
   if (failures.length === 0) {

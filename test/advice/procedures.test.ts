@@ -303,7 +303,7 @@ describe('advice for a full heap', () => {
 
   it('asks for the metrics in a way that the server allows', async () => {
     const cfg = (more: string): Files => ({ 'zk-1/zoo.cfg': config(more) });
-    assert.match(await adviceWith({}), /\$ curl -s http:\/\/localhost:8080\/commands\/monitor/);
+    assert.match(await adviceWith({}), /\$ curl -s -m 5 http:\/\/localhost:8080\/commands\/monitor/);
     assert.match(await adviceWith(cfg(''), '3.4.14'), /\$ printf mntr \| timeout 5 nc localhost 2181/);
     assert.match(
       await adviceWith(cfg('4lw.commands.whitelist=ruok, mntr\n')),

@@ -111,7 +111,7 @@ describe("a client's log alone: attempts to connect", () => {
       certainty: 'proven',
       words: /“10\.0\.0\.1:2181” closed the connection during the handshake.*no quorum.*look the same/,
       evidence: /Unable to read/,
-      command: /^printf srvr \| nc 10\.0\.0\.1 2181$/,
+      command: /^printf srvr \| timeout 5 nc 10\.0\.0\.1 2181$/,
     });
     assert.deepEqual(await causesOf(appLog(closes('0x0'))), ['unknown/client-handshake']);
     assert.deepEqual(await causesOf(appLog(javaConnects('10:01:00'), closes(FIRST_SESSION))), [

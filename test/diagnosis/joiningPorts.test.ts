@@ -1,5 +1,13 @@
+import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { checkDiagnosis, checkNoDiagnosis, ensemble, type Files, follows } from '../support/diagnosis.ts';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+} from '../support/diagnosis.ts';
 import {
   cannotFollow,
   cannotListen,
@@ -113,7 +121,7 @@ describe('the diagnosis of address and port problems', () => {
     const expected = {
       words: /election port 3888 .*firewall/,
       evidence: /timed out/,
-      command: /^nc -vz 10\.0\.0\.3 3888$/,
+      command: /^timeout 5 nc -vz 10\.0\.0\.3 3888$/,
     };
     const files = restarted(cannotReachPeers(TIMED_OUT));
     await checkDiagnosis('unreachable-port/election', files, {
@@ -145,6 +153,16 @@ describe('the diagnosis of address and port problems', () => {
       repeated(`WARN Learner: Unexpected exception, tries=0, connecting to /10.0.0.3:2888\n${TIMED_OUT}`),
     );
     await checkNoDiagnosis('unreachable-port/quorum', noVotes);
+  });
+
+  it('does not expect a former leader to accept connections after the repair', async () => {
+    const logs = {
+      ...ensemble({ 3: ['10:04:56 INFO QuorumPeer: LOOKING', follows('10:04:57')] }),
+      ...onlyServer1(cannotFollow('/10.0.0.3:2888', TIMED_OUT)),
+    };
+    const { incidents } = await diagnose(logs);
+    const blocked = incidents.find(({ cause }) => cause.id === 'unreachable-port/quorum');
+    assert.match(blocked?.cause.steps?.at(-1)?.words ?? '', /no longer times out\. It is refused while/);
   });
 
   it('blames no firewall while the leader hangs in an fsync', async () => {

@@ -1,10 +1,11 @@
 // The host of an application that uses ZooKeeper's own Java client.
-import { copyFileSync, cpSync, existsSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Host, hostFile } from '../host.mjs';
+import { LOGS } from '../server.mjs';
 import { waitUntil } from '../wait.mjs';
 
-const LOG = '/srv/home/application.log';
+const LOG = `${LOGS}/zookeeper.log`;
 const JVM_FLAGS = ['-Xmx96m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 const CLASS_PATH = "-cp '.:lib/*'";
 
@@ -24,13 +25,14 @@ export class Application extends Host {
    */
   async install(servers, port, flags) {
     const [server] = servers;
+    mkdirSync(this.path(LOGS), { recursive: true });
     cpSync(server.path('/srv/zookeeper/lib'), this.path('/srv/home/lib'), { recursive: true });
     for (const name of ['Application.java', 'log4j.properties', 'logback.xml'])
       copyFileSync(hostFile(name), this.path(`/srv/home/${name}`));
     const compilerFlags = JVM_FLAGS.map((flag) => `-J${flag}`).join(' ');
     await this.runOrThrow(`javac ${compilerFlags} -proc:none ${CLASS_PATH} Application.java`);
     const connectString = servers.map(({ domainName }) => `${domainName}:${port}`).join(',');
-    const options = [...JVM_FLAGS, '-Dlab.log=CONSOLE', ...flags].join(' ');
+    const options = [...JVM_FLAGS, '-Dlab.log=FILE', ...flags].join(' ');
     this.#command = `java ${options} ${CLASS_PATH} Application ${connectString}`;
   }
 
@@ -39,7 +41,7 @@ export class Application extends Host {
     await this.run('pkill java');
     await waitUntil('the application has ended', async () => !(await this.run('ps -C java')).ok);
     const { length } = this.read(LOG);
-    await this.runOrThrow(`${this.#command} &>>${LOG} &`);
+    await this.runOrThrow(`${this.#command} &>>application.out &`);
     await this.waitForLog(' committed', length);
   }
 

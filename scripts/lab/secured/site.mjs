@@ -99,7 +99,9 @@ export class SecuredSite {
     if (this.#readSettings() !== this.#settings) return 'The settings of the servers were changed';
     await this.application.waitForLog(' committed');
     for (const { name, address } of this.#servers) {
-      const error = await Session.with(address, (session) => session.setData('/application', '')).catch(String);
+      const error = await Session.with(address, (session) => session.setData('/application', '')).catch(
+        String,
+      );
       if (!error?.includes(`code ${NO_AUTH}`)) return `${name} accepts a write without authentication`;
     }
     return undefined;

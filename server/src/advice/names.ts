@@ -71,7 +71,7 @@ export const ZOOKEEPER_NAMES = {
   'snapshot.trust.empty': ['zoo.cfg', '3.5.7'],
   'jvm.pause.monitor': ['zoo.cfg', '3.5.10', '3.6.0'],
   maxCnxns: ['zoo.cfg', '3.6.0'],
-  'ssl.quorum.allowReverseDnsLookup': ['zoo.cfg', '3.9.5'],
+  'ssl.quorum.allowReverseDnsLookup': ['zoo.cfg', '3.8.6', '3.9.5'],
   'enforce.auth.schemes': ['zoo.cfg', '3.7.0'],
   'multiAddress.reachabilityCheckEnabled': ['zoo.cfg', '3.6.0'],
 

@@ -28,7 +28,7 @@ export const loginFailuresOf = cached(({ notices, events }: ClientLog): readonly
   const failures: LoginFailure[] = [];
   let usesKerberos = false;
   const newClients = events.filter(({ kind }) => kind === 'requested');
-  for (const line of [...notices, ...newClients].sort((a, b) => a.at - b.at)) {
+  for (const line of [...newClients, ...notices].sort((a, b) => a.at - b.at)) {
     const { kind, at } = line;
     const open = failures.at(-1);
     const isOpen = open !== undefined && at < open.until;
@@ -38,7 +38,7 @@ export const loginFailuresOf = cached(({ notices, events }: ClientLog): readonly
     const isRenewal = kind === 'no-ticket' || (kind === 'password-sasl-refused' && usesKerberos);
     const thrown = isRenewal || kind === 'sasl-not-configured' ? reasonOf(line) : undefined;
     if (!isRenewal && !thrown) continue;
-    // A client whose first login failed never tries again.
+    // Most releases log a failed first login only once, and go on without SASL.
     const until = isRenewal ? at + NO_TICKET_MS : Infinity;
     if (isOpen && open.isRenewal === isRenewal) {
       open.lines.push(line);

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
 import { GENERAL_FAILURES } from '../../../zookeeper/exceptions/generalFailures.ts';
 import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -10,7 +9,7 @@ import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { linesAtClosedAttempts, messagesAboutClient } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
-import { fixForTlsFailure, whoseCertificate } from '../clients/clientTls.ts';
+import { fixForTlsFailure } from '../clients/clientTls.ts';
 import { errorSentence } from '../joining/findingParts.ts';
 import { targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -47,14 +46,15 @@ export const clientTlsFailed: Rule = {
     // The end that gives up knows why. The other one only receives an alert.
     const reason = logged && rootCauseOf(logged)?.message;
     const isServersReason = logged && reason && (!ownReason || !reason.includes('fatal alert'));
-    const detail = isServersReason
-      ? sentences(whoseCertificate(reason), errorSentence(logged))
-      : ownReason?.meaning;
+    const detail = isServersReason ? errorSentence(logged) : ownReason?.meaning;
     return {
       certainty: own ? 'proven' : 'likely',
       servers: [],
       label: t('TLS handshake failed'),
-      text: t('the TLS handshake with {0} failed', targetNames(attempts)),
+      text:
+        isServersReason && reason.startsWith('NotAfter')
+          ? t('the servers refused its certificate, which had expired')
+          : t('the TLS handshake with {0} failed', targetNames(attempts)),
       ...(detail && { detail }),
       fix: (deployment) =>
         isServersReason

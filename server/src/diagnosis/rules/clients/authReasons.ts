@@ -28,6 +28,8 @@ const MAX_REJECTIONS = 3;
 export interface AuthReason {
   /** Replaces the label of the failure. */
   readonly label?: string;
+  /** Replaces the clause "the client failed to authenticate". */
+  readonly text?: string;
   readonly detail: string;
   /** Acts on the process that has the fault. */
   readonly fix: Advice;
@@ -51,6 +53,9 @@ export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client
   const evidence = clientEvidence(lines[0], { client }, label);
   return {
     label,
+    text: isRenewal
+      ? t('the client could not authenticate without a Kerberos ticket')
+      : t('the client could not log in for SASL'),
     detail: sentences(
       isRenewal
         ? t('The client had no Kerberos ticket, because it could not get a new one from the KDC.')
@@ -62,7 +67,7 @@ export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client
       statesAuthReason(thrown) ? texts?.check : checkKerberosLogin(),
       t('Then restart the client, if it has not recovered. The servers need no change.'),
     ],
-    evidence: evidence && { ...evidence, ...(lines.length > 1 && { count: lines.length }) },
+    evidence: evidence && { ...evidence, ...(isRenewal && lines.length > 1 && { count: lines.length }) },
   };
 }
 

@@ -38,6 +38,7 @@ export const clientTlsHandshake: Rule = {
     const mayBeScanner = to - from > MAX_EXCERPT_MS || /protocol|cipher/i.test(reason);
     if (failures.all.length < 3 && mayBeScanner) return [];
     const first = failures.all.find((failure) => rootCauseOf(failure)?.message === reason) ?? failures.first;
+    const names = capitalised(formatServerList(failures.servers));
     return [
       {
         ...problemFields(failures, t('a TLS handshake with a client failed')),
@@ -45,12 +46,9 @@ export const clientTlsHandshake: Rule = {
         certainty: 'proven',
         label: t('Client TLS failed'),
         sentences: [
-          t(
-            '{0} could not complete TLS handshakes with clients: {1}.',
-            capitalised(formatServerList(failures.servers)),
-            quoteLog(reason),
-          ),
-          whoseCertificate(reason),
+          reason.startsWith('NotAfter')
+            ? t("{0} refused a client's certificate that had expired: {1}.", names, quoteLog(reason))
+            : t('{0} could not complete TLS handshakes with clients: {1}.', names, quoteLog(reason)),
         ],
         fix: (deployment, servers) => [fixForTlsFailure(reason, deployment, servers), verifyLogsAreClean()],
       },
@@ -62,14 +60,6 @@ const isFromClient = ({ kind }: Message): boolean => kind === 'client-channel-er
 
 /** A server checks only the dates of the client's certificate and its CAs. Its own are checked by the client. */
 const OUTSIDE_DATES = /^(?:NotAfter|NotBefore)|validity check failed/;
-
-/** Says whose certificate a server's reason for a failed handshake is about, if it shows that. */
-export function whoseCertificate(reason: string): string | false {
-  if (!OUTSIDE_DATES.test(reason)) return false;
-  return reason.startsWith('NotBefore')
-    ? t("The client's certificate was not yet valid.")
-    : t("The client's certificate had expired.");
-}
 
 /** Builds the steps for the reason that a server logged for a failed handshake with a client. */
 export function fixForTlsFailure(reason: string, deployment: Deployment, servers: readonly Server[]): Steps {

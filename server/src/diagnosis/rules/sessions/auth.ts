@@ -48,7 +48,7 @@ export const sessionAuth: Rule = {
       guess: { text: t('a client failed to authenticate on its server one timeout earlier') },
       servers: [],
       label: reason?.label ?? t('Client authentication failed'),
-      text: t('the client failed to authenticate'),
+      text: reason?.text ?? t('the client failed to authenticate'),
       ...(reason && { detail: reason.detail }),
       fix:
         reason?.fix ??

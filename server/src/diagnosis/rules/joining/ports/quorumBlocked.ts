@@ -109,9 +109,7 @@ export const quorumBlocked: Rule = {
     return {
       certainty: isProven ? 'proven' : isRightHost && wasPortOpen ? 'likely' : 'possible',
       guess: { ...connectionGuess(server, address), verbPhrase: observed },
-      servers: [
-        ...new Set([...suspectedServers(outage, [peer], cluster), ...(hasSteppedDown ? [peer] : [])]),
-      ],
+      servers: suspectedServers(outage, [peer], cluster),
       label: t('Port {0} blocked', address.port),
       verbPhrase: isProven
         ? observed
