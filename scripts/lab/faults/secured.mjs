@@ -21,7 +21,9 @@ const clientHandlers = [
   },
 ];
 
-/** @param {string} id @returns {typeof import('../diagnose.mjs').mainCause} */
+/**
+ * The interruption of the connection may be a finding of its own.
+ * @param {string} id @returns {typeof import('../diagnose.mjs').mainCause} */
 const causeWithId =
   (id) =>
   ({ problems }) =>
@@ -123,6 +125,7 @@ export const securedFaults = [
       await application.waitForLog('SSLHandshakeException');
       await sleep(5000);
     },
+    chooseCause: causeWithId('tls/client-handshake'),
     handlers: [
       { sentence: /^Check the dates of the client's certificate /, act: nothingToDo },
       {

@@ -34,7 +34,9 @@ export const loginFailuresOf = cached(({ notices, events }: ClientLog): readonly
     const isOpen = open !== undefined && at < open.until;
     if (kind === 'version' || kind === 'has-ticket' || kind === 'no-ticket')
       usesKerberos = kind !== 'version';
-    if (isOpen && (kind === 'version' || kind === 'has-ticket' || kind === 'requested')) open.until = at;
+    const isNewLogin =
+      kind === 'version' || kind === 'has-ticket' || (kind === 'requested' && !open?.isRenewal);
+    if (isOpen && isNewLogin) open.until = at;
     const isRenewal = kind === 'no-ticket' || (kind === 'password-sasl-refused' && usesKerberos);
     const thrown = isRenewal || kind === 'sasl-not-configured' ? reasonOf(line) : undefined;
     if (!isRenewal && !thrown) continue;

@@ -24,9 +24,11 @@ export const bannerOf = cached(async (run: RolePeriod, server: Server): Promise<
   const laterPeriods = server.periods.filter(({ from }) => from > run.from);
   const end = laterPeriods.find(({ role }) => role === 'starting')?.from ?? Infinity;
   const firstServing = [run, ...laterPeriods].find((period) => period.from < end && isServing(period));
-  const until = firstServing
-    ? shift(firstServing.servingFrom ?? firstServing.from, ROLE_MS)
-    : shift(run.from, BANNER_MS);
+  // A standalone server logs its role first, and opens its ports seconds later.
+  const until =
+    firstServing && firstServing.role !== 'standalone'
+      ? shift(firstServing.servingFrom ?? firstServing.from, ROLE_MS)
+      : shift(run.from, BANNER_MS);
   const messages = await messagesOf(
     server,
     [

@@ -1,7 +1,7 @@
 import { ANY_CODE_TEXT } from '../../zookeeper/exceptions/errorCodes.ts';
 import type { ClientLibrary, ClientMessage } from '../../log/clientEvent.ts';
 
-/** The Java client, 3.3 to 3.9. */
+/** The Java client, 3.3 to 3.10. */
 const JAVA: readonly ClientMessage[] = [
   [
     'Initiating client connection, connectString=',

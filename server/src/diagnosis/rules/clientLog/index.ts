@@ -27,15 +27,17 @@ const yieldingToServers = (rule: Rule): Rule =>
 /** Rules for what a client's log shows by itself. */
 export const clientLogRules: readonly Rule[] = [
   clientTlsFailed,
-  clientUnresolved,
-  clientHandshake,
-  clientRefused,
-  clientUnreachable,
-  clientLost,
-  clientNoAuth,
-  clientZnodeOwned,
-  clientProgramFault,
-  clientRequestFailed,
-  clientDeadlineExceeded,
-  clientNoConnection,
-].map(yieldingToServers);
+  ...[
+    clientUnresolved,
+    clientHandshake,
+    clientRefused,
+    clientUnreachable,
+    clientLost,
+    clientNoAuth,
+    clientZnodeOwned,
+    clientProgramFault,
+    clientRequestFailed,
+    clientDeadlineExceeded,
+    clientNoConnection,
+  ].map(yieldingToServers),
+];

@@ -5,7 +5,7 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { rootCauseOf } from '../../../facts/messages/messages.ts';
 import { fullText } from '../../../facts/peers/joinLog.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
-import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
+import { hasServerLogs, thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { linesAtClosedAttempts, messagesAboutClient } from '../../../facts/sessions/serverLines.ts';
 import type { Rule } from '../../rule.ts';
@@ -28,7 +28,7 @@ export const clientTlsFailed: Rule = {
     fix: "Follow the logged reason. Without one, check that the client uses the `secureClientPort`, and that each side trusts the other's certificate.",
   },
   async whyDisrupted(disruption, cluster) {
-    const { client, from, to } = disruption;
+    const { client, from, to, outcome } = disruption;
     const all = failedAttempts(disruption);
     const stated = all.filter(({ how }) => how === 'tls');
     const attempts = stated.length > 0 ? stated : all.filter(({ how }) => how === 'closed');
@@ -49,6 +49,8 @@ export const clientTlsFailed: Rule = {
     const detail = isServersReason ? errorSentence(logged) : ownReason?.meaning;
     return {
       certainty: own ? 'proven' : 'likely',
+      // A refusal that both ends logged outranks whatever made the client connect again.
+      ...(hasServerLogs(cluster) && !(own && logged && outcome !== 'survived') && { isSymptom: true }),
       servers: [],
       label: t('TLS handshake failed'),
       text:

@@ -107,6 +107,7 @@ async function refusalsByServers(cluster: Cluster): Promise<ProblemFinding[]> {
   return [
     {
       ...fields,
+      from: (await fipsRefusalBefore(rejections.first))?.at ?? fields.from,
       certainty: 'proven',
       label,
       sentences: [t('{0} could not authenticate clients, because {1}.', names, fipsReason())],

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
+import { sentences } from '../../../../advice/step.ts';
 import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
@@ -44,11 +45,15 @@ export const loginFailed: Rule = {
     if (!last) return lostTicket(outage);
     // Keeps only the text after the last exception name, because a long preamble precedes the reason.
     const reason = fullText(last).split('\n').at(-1)?.split('Exception: ').at(-1) ?? '';
+    const thrown = thrownBy(last);
     return {
       ...failedStartFields(errors, outage),
       label: t('SASL login failed'),
       verbPhrase: t('could not start, because the SASL login (JAAS or Kerberos) failed'),
-      detail: errorSentence(last, reason),
+      detail: sentences(
+        errorSentence(last, reason),
+        statesAuthReason(thrown) && exceptionTexts(thrown, 'server').meaning,
+      ),
       fix: (deployment, servers) => [fixFor(last), restartIfStillOut(deployment, servers)],
     };
   },
