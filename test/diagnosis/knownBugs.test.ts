@@ -319,6 +319,14 @@ const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...un
     ]),
     '3.9.4',
   ],
+  5043: [
+    following(
+      '10:01:00 WARN SecurityUtils: SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
+      `10:01:00.100 WARN ZooKeeperServer: Client /10.0.5.5:40100 failed to SASL authenticate
+javax.security.sasl.SaslException: SaslServer is null, cannot evaluate client SASL response.`,
+    ),
+    '3.9.6',
+  ],
 };
 
 /** Returns the first incident or problem that is attributed to a known bug. */
