@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 
 const INTRODUCTION = `# ZooKeeper log messages
 
-This page explains the messages that ZooKeeper servers 3.0 to 3.9 log, and what to check next. **Search it for a few words of the message.**
+This page explains the messages that ZooKeeper servers 3.0 to 3.10 log, and what to check next. **Search it for a few words of the message.**
 Leave out numbers and addresses, which appear here as placeholders such as \`<session>\` or \`<ms>\`. In VS Code, hover over a message to see its meaning.
 
 Do not rely on the log level alone. A routine follower restart can cause an ERROR, while session expiry and elections are logged at INFO.

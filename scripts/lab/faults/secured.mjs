@@ -8,7 +8,7 @@ import { restartWith } from './restartWith.mjs';
 
 /** ZooKeeper renews a ticket after 80% of its lifetime, but at most once a minute. */
 const TICKET_LIFETIME = '80s';
-const CERTIFICATE_SECONDS = 45;
+const CERTIFICATE_SECONDS = 60;
 const [OLD_KEYTAB, NEW_KEYTAB] = ['/srv/home/old.keytab', '/srv/home/new.keytab'];
 
 /** @type {import('../followAdvice.mjs').SentenceHandler[]} */

@@ -8,7 +8,7 @@ public class Application {
   private static final String PATH = "/application";
 
   public static void main(String[] args) throws Exception {
-    ZooKeeper client = new ZooKeeper(args[0], 21_000, event -> {});
+    ZooKeeper client = new ZooKeeper(args[0], 30_000, event -> {});
     for (int batch = 1; ; batch++) {
       try {
         if (client.exists(PATH, false) == null)

@@ -1,13 +1,14 @@
 // The host of an application that uses ZooKeeper's own Java client.
+import { execFile } from 'node:child_process';
 import { copyFileSync, cpSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Host, hostFile } from '../host.mjs';
 import { LOGS } from '../server.mjs';
 import { waitUntil } from '../wait.mjs';
 
 const LOG = `${LOGS}/zookeeper.log`;
 const JVM_FLAGS = ['-Xmx96m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
-const CLASS_PATH = "-cp '.:lib/*'";
 
 export class Application extends Host {
   #command = '';
@@ -29,11 +30,15 @@ export class Application extends Host {
     cpSync(server.path('/srv/zookeeper/lib'), this.path('/srv/home/lib'), { recursive: true });
     for (const name of ['Application.java', 'log4j.properties', 'logback.xml'])
       copyFileSync(hostFile(name), this.path(`/srv/home/${name}`));
-    const compilerFlags = JVM_FLAGS.map((flag) => `-J${flag}`).join(' ');
-    await this.runOrThrow(`javac ${compilerFlags} -proc:none ${CLASS_PATH} Application.java`);
+    // On the host, javac crashes on Debian's jars.
+    await promisify(execFile)(
+      'javac',
+      [...JVM_FLAGS.map((flag) => `-J${flag}`), '-proc:none', '-cp', 'lib/*', 'Application.java'],
+      { cwd: join(this.folder, 'home') },
+    );
     const connectString = servers.map(({ domainName }) => `${domainName}:${port}`).join(',');
     const options = [...JVM_FLAGS, '-Dlab.log=FILE', ...flags].join(' ');
-    this.#command = `java ${options} ${CLASS_PATH} Application ${connectString}`;
+    this.#command = `java ${options} -cp '.:lib/*' Application ${connectString}`;
   }
 
   /** Starts or restarts the application, and waits until it has written. */
