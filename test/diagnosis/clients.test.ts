@@ -252,7 +252,7 @@ describe('the diagnosis of TLS on client connections', () => {
         certainty: 'proven',
         words: /“NotAfter: Sun Mar 01/,
         evidence: /Caused by: .*CertificateExpiredException/,
-        fix: /Renew the one that has expired/,
+        fix: /Renew the one that is not valid now\..*The servers need no change/s,
       },
     ));
 

@@ -1,15 +1,26 @@
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
-import type { ClientEvent, ClientLog } from './clientLogs.ts';
+import type { ClientEvent, ClientLog, ClientNotice } from './clientLogs.ts';
 
 const eventsByTime = cached(({ events }: ClientLog) => events.toSorted((a, b) => a.at - b.at));
+const noticesByTime = cached(({ notices }: ClientLog) => notices.toSorted((a, b) => a.at - b.at));
 
 /** Finds a client's events between two instants, both included, in time order. */
-export function eventsBetween(client: ClientLog, from: number, to: number): ClientEvent[] {
-  const events = eventsByTime(client);
-  const timeOf = (index: number): number => events[index]?.at ?? Infinity;
-  return events.slice(
-    bisect(events.length, (index) => timeOf(index) >= from),
-    bisect(events.length, (index) => timeOf(index) > to),
+export const eventsBetween = (client: ClientLog, from: number, to: number): ClientEvent[] =>
+  between(eventsByTime(client), from, to);
+
+/** Finds a client's notices between two instants, both included, in time order. */
+export const noticesBetween = (client: ClientLog | undefined, from: number, to: number): ClientNotice[] =>
+  client ? between(noticesByTime(client), from, to) : [];
+
+function between<Line extends { readonly at: number }>(
+  lines: readonly Line[],
+  from: number,
+  to: number,
+): Line[] {
+  const timeOf = (index: number): number => lines[index]?.at ?? Infinity;
+  return lines.slice(
+    bisect(lines.length, (index) => timeOf(index) >= from),
+    bisect(lines.length, (index) => timeOf(index) > to),
   );
 }

@@ -113,17 +113,22 @@ export async function messagesAboutClient(
 const CLOSING_MS = 200;
 
 /**
- * Returns the servers' lines that came with the closed connections of a client, if most of those have one, and at
- * least two. Such lines name no client, and one alone may be another's.
+ * Returns the servers' lines that came with the closed connections of a client. Such lines name no client, so most
+ * connections must have one, and at least two, unless the client logged the same kind of failure.
  */
-export function linesAtClosedAttempts(lines: readonly Message[], disruption: Disruption): Message[] {
-  const closed = failedAttempts(disruption).filter(({ how }) => how === 'closed');
+export function linesAtClosedAttempts(
+  lines: readonly Message[],
+  disruption: Disruption,
+  isConfirmed = false,
+): Message[] {
+  if (lines.length === 0) return [];
+  const closed = failedAttempts(disruption).filter(({ how }) => how === 'closed' || how === 'tls');
   const times = Float64Array.from(lines, ({ at }) => at);
   const matched = closed.flatMap(({ at, resolutionMs }) => {
     const line = lines[countBelow(times, at + resolutionMs + CLOSING_MS) - 1];
     return line && line.at >= at - CLOSING_MS ? line : [];
   });
-  return matched.length > Math.max(1, closed.length / 2) ? matched : [];
+  return isConfirmed || matched.length > Math.max(1, closed.length / 2) ? matched : [];
 }
 
 /**

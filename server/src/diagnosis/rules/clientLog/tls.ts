@@ -1,20 +1,22 @@
 import { t } from '@vscode/l10n';
 import { GENERAL_FAILURES } from '../../../zookeeper/exceptions/generalFailures.ts';
 import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { rootCauseOf } from '../../../facts/messages/messages.ts';
-import { fullText } from '../../../facts/peers/joinLog.ts';
+import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import { hasServerLogs, thrownAt } from '../../../facts/sessions/clientLogs.ts';
-import { clientEvidence } from '../../../facts/sessions/disruption.ts';
-import { linesAtClosedAttempts, messagesAboutClient } from '../../../facts/sessions/serverLines.ts';
+import { clientEvidence, type Disruption } from '../../../facts/sessions/disruption.ts';
+import { noticesBetween } from '../../../facts/sessions/eventsBetween.ts';
+import { linesAtClosedAttempts } from '../../../facts/sessions/serverLines.ts';
+import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { fixForTlsFailure } from '../clients/clientTls.ts';
 import { errorSentence } from '../joining/findingParts.ts';
 import { targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
 
-/** Netty reports a failed handshake at most this long before the lost connection, in ms. */
+/** Both ends report a failed handshake within this time of the lost connection, in ms. */
 const NOTICE_MS = 500;
 
 export const clientTlsFailed: Rule = {
@@ -34,11 +36,9 @@ export const clientTlsFailed: Rule = {
     const attempts = stated.length > 0 ? stated : all.filter(({ how }) => how === 'closed');
     if (attempts.length === 0) return undefined;
     const own =
-      stated[0] ??
-      client?.notices.find(({ kind, at }) => kind === 'tls-failed' && from - NOTICE_MS <= at && at <= to);
-    const { messages } = await messagesAboutClient(disruption, cluster, ['client-channel-error']);
-    const handshakes = messages.filter((line) => fullText(line).includes('SSLHandshakeException'));
-    const logged = (own ? handshakes : linesAtClosedAttempts(handshakes, disruption)).at(-1);
+      stated[0] ?? noticesBetween(client, from - NOTICE_MS, to).find(({ kind }) => kind === 'tls-failed');
+    const handshakes = await failedHandshakes(disruption, cluster);
+    const logged = linesAtClosedAttempts(handshakes, disruption, own !== undefined).at(-1);
     if (!own && !logged) return undefined;
     const thrown = thrownAt(own);
     const ownReason =
@@ -78,3 +78,14 @@ export const clientTlsFailed: Rule = {
     };
   },
 };
+
+async function failedHandshakes({ from, to }: Disruption, { servers }: Cluster): Promise<Message[]> {
+  const span = { from: shift(from, -NOTICE_MS), to: shift(to, NOTICE_MS) };
+  const lines = await Promise.all(
+    servers.map((server) => messagesWith(server, 'SSLHandshakeException', span)),
+  );
+  return lines
+    .flat()
+    .filter(({ kind }) => kind === 'client-channel-error')
+    .sort((a, b) => a.at - b.at);
+}

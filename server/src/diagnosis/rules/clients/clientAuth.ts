@@ -5,7 +5,8 @@ import type { Cluster } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { fullText } from '../../../facts/peers/joinLog.ts';
-import { type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
+import { noticesBetween } from '../../../facts/sessions/eventsBetween.ts';
 import { loginFailureAt } from '../../../facts/sessions/logins.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
@@ -65,11 +66,10 @@ export const clientAuth: Rule = {
 
 /** Finds the client that was refused at the moment of a rejection, if its login had failed. */
 function reasonInClientLog({ at }: Message, cluster: Cluster): AuthReason | undefined {
-  const isSameMoment = (line: ClientNotice): boolean => Math.abs(line.at - at) <= SAME_EVENT_MS;
   for (const client of clientsOf(cluster)) {
     const login = loginFailureAt(client, at);
-    if (login && client.notices.some((line) => line.code?.includes('Auth') && isSameMoment(line)))
-      return reasonOfLogin(login, client);
+    const near = noticesBetween(client, at - SAME_EVENT_MS, at + SAME_EVENT_MS);
+    if (login && near.some(({ code }) => code?.includes('Auth'))) return reasonOfLogin(login, client);
   }
   return undefined;
 }

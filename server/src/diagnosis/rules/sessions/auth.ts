@@ -3,6 +3,7 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
+import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import {
   clientEvidence,
@@ -11,7 +12,7 @@ import {
   expiryOf,
   refusalOf,
 } from '../../../facts/sessions/disruption.ts';
-import { eventsBetween } from '../../../facts/sessions/eventsBetween.ts';
+import { eventsBetween, noticesBetween } from '../../../facts/sessions/eventsBetween.ts';
 import { loginFailuresOf } from '../../../facts/sessions/logins.ts';
 import {
   linesAtClosedAttempts,
@@ -37,7 +38,10 @@ export const sessionAuth: Rule = {
   async whyDisrupted(disruption, cluster) {
     const { client, events } = disruption;
     const failure = events.find(({ kind }) => kind === 'auth-failed') ?? closedForAuth(disruption);
-    const { messages } = await messagesAboutClient(disruption, cluster, REJECTIONS);
+    const mayBeRejected = failure ?? failedAttempts(disruption).find(({ how }) => how === 'closed');
+    const messages = mayBeRejected
+      ? (await messagesAboutClient(disruption, cluster, REJECTIONS)).messages
+      : [];
     const [matched] = failure ? messages : linesAtClosedAttempts(messages, disruption);
     const rejection = matched ?? (await rejectionBeforeExpiry(disruption, cluster));
     if (!failure && !rejection) return undefined;
@@ -69,12 +73,8 @@ export const sessionAuth: Rule = {
 
 /** Finds the request with which a server that enforces authentication closed the client's connection. */
 function closedForAuth({ client, events: [loss] }: Disruption): ClientNotice | undefined {
-  return (
-    loss &&
-    client?.notices.find(
-      ({ code, at }) => code === 'SessionClosedRequireAuth' && Math.abs(at - loss.at) <= SAME_EVENT_MS,
-    )
-  );
+  const near = loss ? noticesBetween(client, loss.at - SAME_EVENT_MS, loss.at + SAME_EVENT_MS) : [];
+  return near.find(({ code }) => code === 'SessionClosedRequireAuth');
 }
 
 /** Reports the failed logins that have done no harm yet. The finding for a failure has its reason already. */
@@ -82,9 +82,7 @@ function failedLogins(client: ClientLog): ProblemFinding[] {
   const failures = loginFailuresOf(client).filter(
     ({ lines: [{ at: from }], until }) =>
       !eventsBetween(client, from, until).some(({ kind }) => kind === 'auth-failed') &&
-      !client.notices.some(
-        ({ code = '', at }) => /Auth|Login/.test(code) && from - SAME_EVENT_MS <= at && at <= until,
-      ),
+      !noticesBetween(client, from - SAME_EVENT_MS, until).some(({ code = '' }) => /Auth|Login/.test(code)),
   );
   const last = failures.at(-1);
   if (!last) return [];
