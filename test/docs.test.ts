@@ -5,12 +5,16 @@ import { describe, it } from 'node:test';
 import { COMMANDS, OPTIONS } from '../server/src/terminal/help.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-const FOLDERS = ['docs', 'l10n', 'media', 'samples', 'scripts', 'server'];
+const FOLDERS = ['client', 'docs', 'l10n', 'media', 'samples', 'scripts', 'server'];
 
 const pages = [
   ...readdirSync(ROOT),
   'test/README.md',
+  'test/cases/README.md',
   'test/reliability.md',
+  ...readdirSync(join(ROOT, 'test/fixtures'))
+    .map((name) => `test/fixtures/${name}/README.md`)
+    .filter((name) => existsSync(join(ROOT, name))),
   ...FOLDERS.flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   ),
@@ -33,6 +37,12 @@ const stripMarkdown = (text: string): string =>
     .replaceAll('`', '')
     .replaceAll('\\|', '|');
 
+/** Returns the commands in a page's shell blocks. In a block with output, those are the lines after a prompt. */
+const commandsOf = (page: string): string[] =>
+  [...read(page).matchAll(/^ *(`{3,})(\w*)\r?\n([^]*?)^ *\1\r?$/gm)]
+    .filter(([, , language = '']) => /^(?:|(?:ba|z)?sh|shell|console|powershell)$/.test(language))
+    .flatMap(([, , , block = '']) => block.match(/^ *\$ .*/gm) ?? block.split(/\r?\n/));
+
 describe('the docs', () => {
   it('have no broken links', () => {
     const broken = pages.flatMap((page) =>
@@ -45,6 +55,17 @@ describe('the docs', () => {
         .map(([link]) => `${page}: ${link}`),
     );
     assert.deepEqual(broken, []);
+  });
+
+  // Interactive zsh passes a comment on as arguments, and PowerShell 5 rejects `&&`.
+  it('have no command with a comment or &&', () => {
+    assert.ok(commandsOf('README.md').includes('npm start'));
+    const unportable = pages.flatMap((page) =>
+      commandsOf(page)
+        .filter((command) => /&&|(?:^|\s)#(?:\s|$)/.test(command.replace(/'[^']*'|"[^"]*"/g, '')))
+        .map((command) => `${page}: ${command}`),
+    );
+    assert.deepEqual(unportable, []);
   });
 
   it('use the current version in the names of .vsix and .tgz files', () => {
