@@ -82,7 +82,6 @@ describe('a log that was truncated while its process kept writing', () => {
         [3_030, 0, 3_030],
         `${hole}`,
       );
-      assert.equal(log.beginsWithNuls, true);
     }
   });
 

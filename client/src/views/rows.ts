@@ -33,9 +33,8 @@ export function sentenceRow(text: string, icon: vscode.ThemeIcon): vscode.TreeIt
 export function withOpenCommand(
   item: vscode.TreeItem,
   { uri, line, byteOffset = 0 }: Omit<RecordLocation, 'byteOffset'> & { readonly byteOffset?: number },
-  message?: string,
 ): vscode.TreeItem {
-  const hit = { byteOffset, ...(line === undefined ? {} : { line }), text: message };
+  const hit = { byteOffset, ...(line === undefined ? {} : { line }) };
   item.command = { title: t('Open'), command: OPEN_HIT, arguments: [{ kind: 'hit', log: { uri }, hit }] };
   return item;
 }

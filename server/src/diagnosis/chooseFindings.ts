@@ -1,9 +1,9 @@
 // A short input is read in several ways, from the rules down to single lines of any program. Each reading offers
 // what it finds, and this file alone decides what is reported.
-import { isSameLine } from '../facts/evidence.ts';
 import type { Span } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause, LineLocation } from '../protocol/incidents.ts';
+import { isSameLine } from '../protocol/lineLocation.ts';
 import { clientLogRules } from './rules/clientLog/index.ts';
 import { sessionRules } from './rules/sessions/index.ts';
 import { unknownDisruption } from './rules/unknown/session.ts';

@@ -39,7 +39,9 @@ export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 's
 const STATES = ['AuthFailed', 'SessionExpired', 'ConnectionLoss'];
 /** What a record can show, from what says most to what says least. */
 const RANKING = ['cause', 'request', ...STATES, 'symptom'];
+/** A frame of a stack trace: `at org.apache.…(`, Python's `File "…"`, or a numbered one such as `3. `. */
 const FRAME = /\bat [\w$@/.<>-]{3,300} ?\(|^\s*(?:File "|\d{1,3}[.#] )/;
+/** A znode's path, as in `NoNode for /app/lock` or `zk1:2181/app`. */
 const PATH = /(?<=[\s='"([]|:2181)\/[A-Za-z_](?:[\w./:@-]{0,300}\w)?/;
 const MAX_NOTES = 3;
 
@@ -52,6 +54,7 @@ const linesOf = ({ line, message, lines }: LooseRecord): TextLine[] => [
   { line, text: message },
   ...lines.slice(1),
 ];
+/** Returns them without the frames of stack traces. */
 const messagesOf = (record: LooseRecord): TextLine[] =>
   linesOf(record).filter(({ text }, at) => at === 0 || !FRAME.test(text));
 const exceptionOf = (record: LooseRecord): ExceptionReading | undefined =>
@@ -73,21 +76,33 @@ export const diagnoseLines = (records: readonly LooseRecord[], document: string)
     .flatMap((record) => diagnoseRecord(record) ?? [])
     .sort((a, b) => a.rank - b.rank);
 
+/** Reads a record by its exception if that names a cause, then by its error code, and last as a symptom. */
 function diagnoseRecord(record: LooseRecord): LineFinding | undefined {
   const isFailure = isWarning(record);
   if (!isFailure && record.level !== 'INFO') return undefined;
   const exception = isFailure ? exceptionOf(record) : undefined;
   if (exception?.failure?.category) return describeException(exception, record);
+  const byCode = diagnoseErrorCode(record);
+  if (byCode) return byCode;
+  if (!exception?.actor) return undefined;
+  // A harmless or routine exception is a finding only if there is something to check.
+  if (exception.failure?.severity && !exception.failure.check) return undefined;
+  return describeException(exception, record);
+}
+
+/** Finds the innermost error code of a record, as in `KeeperErrorCode = NoAuth for /app`. */
+function diagnoseErrorCode(record: LooseRecord): LineFinding | undefined {
   for (const quote of messagesOf(record).reverse()) {
     const isMissing = record.level === 'ERROR' && statesMissingZnode(quote.text);
     const code = errorNamedIn(quote.text) ?? (isMissing ? errorCodeOf('NoNode') : undefined);
-    const shows = code && STATES.includes(code.name) ? code.name : 'request';
-    // Applications expect most error codes, and then log them at INFO.
-    if (code && (isFailure || shows !== 'request'))
-      return { ...describeCode(code, quote.text), record, quote, rank: RANKING.indexOf(shows) };
+    if (!code) continue;
+    const isState = STATES.includes(code.name);
+    // Applications expect the errors of single requests, such as `NodeExists`, and then log them at INFO.
+    if (!isState && !isWarning(record)) continue;
+    const rank = RANKING.indexOf(isState ? code.name : 'request');
+    return { ...describeCode(code, quote.text), record, quote, rank };
   }
-  const isSymptom = exception?.actor && (!exception.failure?.severity || exception.failure.check);
-  return isSymptom ? describeException(exception, record) : undefined;
+  return undefined;
 }
 
 function describeException(exception: ExceptionReading, record: LooseRecord): LineFinding {
@@ -145,16 +160,22 @@ function describeCode(
   };
 }
 
+/** Says what a record's message or its `error` line means. Undefined if that is not known. */
 function meaningOf(record: LooseRecord, error: string): string | undefined {
   if (record.known) return t(record.known.meaning);
   const failure = isAboutZooKeeper(record)
     ? (socketFailureIn(error) ?? exceptionOf(record)?.failure)
     : undefined;
-  // The class of an exception alone says too little.
+  // The class of an exception alone, such as `java.io.IOException`, says too little.
   if (!(failure?.check ?? failure?.severity)) return undefined;
   const { meaning, check } = exceptionTexts({ text: error, failure }, 'client');
   return sentences(meaning, check);
 }
+
+/** Puts the records that name ZooKeeper first, and then errors before warnings. */
+const byRelevance = (a: LooseRecord, b: LooseRecord): number =>
+  Number(isAboutZooKeeper(b)) - Number(isAboutZooKeeper(a)) ||
+  Number(b.level === 'ERROR') - Number(a.level === 'ERROR');
 
 /** Explains records that show no finding: what a known program did, and what each error means, if that is known. */
 export function explainLines(records: readonly LooseRecord[], document: string): string[] {
@@ -162,14 +183,11 @@ export function explainLines(records: readonly LooseRecord[], document: string):
   const isRelevant = mentionsZooKeeper(document);
   const notes = new Map<string, string>();
   let hasUnknown = false;
-  const weightOf = (record: LooseRecord): number =>
-    2 * Number(isAboutZooKeeper(record)) + Number(record.level === 'ERROR');
-  for (const record of withoutHarmlessAuth(records, document).toSorted((a, b) => weightOf(b) - weightOf(a))) {
+  for (const record of withoutHarmlessAuth(records, document).toSorted(byRelevance)) {
     if (notes.size >= MAX_NOTES) break;
     const reaction = reactionOf(program, record.reaction);
-    const [first, ...causes] = messagesOf(record);
-    const last = (causes.at(-1) ?? first)?.text ?? '';
-    // An exception below a reaction gives its reason.
+    const last = messagesOf(record).at(-1)?.text ?? '';
+    // A reaction is explained only if nothing follows it. An exception below it gives the reason.
     if (program && reaction && !reaction.after && last.includes(record.reaction ?? '')) {
       const did = reaction.did(program.name);
       const next = t(
@@ -177,9 +195,11 @@ export function explainLines(records: readonly LooseRecord[], document: string):
       );
       notes.set(program.name, sentences(did, t('{0}: {1}', t('Without ZooKeeper'), program.onLoss()), next));
     } else if ((isRelevant || record.writer) && isWarning(record)) {
-      const [meaning, reason] = [meaningOf(record, last), harmlessReason(record)];
+      const meaning = meaningOf(record, last);
+      const reason = harmlessReason(record);
       const quote = quoteLog((reason ?? record.known) ? record.message : last);
       hasUnknown ||= !reason && !meaning;
+      // Lines that differ only in their numbers share one note.
       notes.set(
         quote.replaceAll(/\d+/g, ''),
         reason

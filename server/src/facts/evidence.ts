@@ -4,6 +4,7 @@ import { lineAt } from '../files/slices/sliceText.ts';
 import { type Instant, shift } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import type { IncidentLine, LineLocation } from '../protocol/incidents.ts';
+import { isSameLine } from '../protocol/lineLocation.ts';
 import { blocksWhere } from '../reading/indexing/findBlocks.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -30,9 +31,6 @@ export const withRole = (role: Evidence['role'], evidence: Evidence | undefined)
   evidence && role ? { role, ...evidence } : evidence;
 
 export const lineLocationOf = ({ uri, line }: LineLocation): LineLocation => ({ uri, line });
-
-export const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
-  a.uri === b?.uri && a.line === b.line;
 
 /** Keeps the first piece of evidence for each line, with the first role that the line was given. */
 export const distinctLines = (evidence: readonly (Evidence | undefined)[]): Evidence[] =>

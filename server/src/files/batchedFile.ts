@@ -1,3 +1,4 @@
+import { takeWithin } from '../log/runningTotals.ts';
 import type { FileToRead, PassOptions } from '../passes/pass.ts';
 import type { PassRunner } from '../passes/passRunner.ts';
 import type { PassName, PassResult } from '../passes/registry.ts';
@@ -29,9 +30,9 @@ export class BatchedFile {
     const { compare } = new Intl.Collator('en', { numeric: true });
     const waiting = files.filter((file) => !file.#batch).sort((a, b) => compare(a.#file.path, b.#file.path));
     while (waiting.length > 1) {
-      let bytes = 0;
-      const count = waiting.findIndex((file) => (bytes += file.#file.size) >= BATCH_BYTES) + 1;
-      const members = waiting.splice(0, count || waiting.length);
+      // The file that fills a batch still belongs to it.
+      const fitting = takeWithin(waiting, BATCH_BYTES - 1, (file) => file.#file.size);
+      const members = waiting.splice(0, fitting.length + 1);
       const batch: Batch = { files: members.map((file) => file.#file), runs: new Map() };
       for (const member of members) member.#batch = batch;
     }

@@ -3,7 +3,7 @@ import type { LogFile } from './logFile.ts';
 import { cached } from '../log/cached.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
-import { blocksWhere } from '../reading/indexing/findBlocks.ts';
+import { blockAfter, blocksWhere, sortByDistance } from '../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { Yielder } from '../reading/yielder.ts';
 
@@ -143,20 +143,8 @@ function blocksAround(timeIndex: TimeIndex, from: number, to: number): number[] 
   return [...adjacent].sort((a, b) => a - b);
 }
 
-/**
- * Finds the first block whose records are all later than a timestamp. Returns the number of blocks if there
- * is none.
- */
-function blockAfter({ min, count }: TimeIndex, stamp: number): number {
-  const index = min.findIndex((first) => Number.isFinite(first) && first > stamp);
-  return index < 0 ? count : index;
-}
-
-function nearest(blocks: readonly number[], { min, max }: TimeIndex, stamp: number): number[] {
-  const distance = (index: number): number =>
-    Math.max(0, (min[index] ?? 0) - stamp, stamp - (max[index] ?? 0));
-  return [...blocks].sort((a, b) => distance(a) - distance(b)).slice(0, MAX_BLOCKS);
-}
+const nearest = (blocks: readonly number[], timeIndex: TimeIndex, stamp: number): number[] =>
+  sortByDistance(timeIndex, blocks, stamp).slice(0, MAX_BLOCKS);
 
 /** Decodes the pauses of a block, and caches them. */
 function decodePauses(block: CachedBlock, timeIndex: TimeIndex, index: number): BlockPauses {

@@ -32,7 +32,10 @@ export function settleUnidentified(
   for (const group of withoutId) {
     const [name] = group.names;
     const id = only(idsByHost.get(shortName(name ?? '')))?.id;
-    if (id !== undefined && !byId.has(id)) byId.set((group.inferredId = id), [group]);
+    if (id !== undefined && !byId.has(id)) {
+      group.inferredId = id;
+      byId.set(id, [group]);
+    }
     if (id !== undefined || name === undefined || isNumbered(name) || valuesOf(group.ownFacts, 'host')[0])
       continue;
     // A path identifies a server only if the servers' paths differ.

@@ -145,7 +145,7 @@ function mergeFlapping(all: readonly GroupedIncident[]): GroupedIncident[] {
 const continuesFlapping = (incident: GroupedIncident, next: GroupedIncident): boolean =>
   incident.primary.server === next.primary.server &&
   // In an excerpt, the server at fault is only a guess if several learners dropped out together.
-  ![incident, next].some(({ primary, outages }) => primary.lostConnections && outages.length > 1) &&
+  ![incident, next].some(({ primary, outages }) => primary.dropouts && outages.length > 1) &&
   next.primary.cause.kind === incident.primary.cause.kind &&
   next.from - incident.to <= MAX_FLAP_GAP_MS &&
   [incident, next].every(({ primary }) => unseenMs(primary) <= MAX_RESTART_DELAY_MS) &&
@@ -163,6 +163,6 @@ function flappingIncident(parts: readonly GroupedIncident[]): GroupedIncident {
     stillOut: start.stillOut,
     from: start.from,
     to,
-    dropoutCount: serverOutages.reduce((sum, { lostConnections }) => sum + (lostConnections?.length ?? 1), 0),
+    dropoutCount: serverOutages.reduce((sum, { dropouts }) => sum + (dropouts?.length ?? 1), 0),
   };
 }

@@ -12,7 +12,7 @@ const hasKind = (lines: readonly LinkLine[], kind: LinkLine['kind']): boolean =>
 /** Says how the connections of an incident were lost, which is often all that an excerpt shows. */
 export function dropoutSentences(incident: DiagnosedIncident, simultaneous: readonly Dropout[]): string[] {
   const { primary, from, to } = incident;
-  const outages = incident.outages.filter(({ lostConnections }) => lostConnections);
+  const outages = incident.outages.filter(({ dropouts }) => dropouts);
   if (outages.length > 1) return severalServersSentences({ ...incident, outages }, simultaneous);
   const sentences = primary.isOwnFault
     ? primary.cause.pause
@@ -39,8 +39,8 @@ export const isPlainDropout = ({ kind, primary, outages }: DiagnosedIncident): b
   outages.length === 1 &&
   !primary.isOwnFault &&
   isUnknownCause(primary.cause) &&
-  primary.lostConnections?.[0] !== undefined &&
-  !failedToConnect(primary.lostConnections[0]);
+  primary.dropouts?.[0] !== undefined &&
+  !failedToConnect(primary.dropouts[0]);
 
 function oneServerSentences(name: string, dropout: Dropout): string[] {
   const { leaderLines, learnerLines } = dropout;

@@ -7,7 +7,6 @@ import { type Cluster, type Server, troublesBetween } from '../facts/cluster.ts'
 import {
   distinctLines,
   type Evidence,
-  isSameLine,
   lineOfRole,
   readEvidence,
   asEvidence,
@@ -25,6 +24,7 @@ import { shift } from '../log/instant.ts';
 import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
+import { isSameLine } from '../protocol/lineLocation.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -53,10 +53,10 @@ export async function incidentEvidence(
 ): Promise<IncidentLine[]> {
   const { primary, outages, restarts } = incident;
   const connectionLines = dropoutEvidence(
-    [...new Set(outages.map((outage) => outage.lostConnections ?? []))].flat(),
+    [...new Set(outages.map((outage) => outage.dropouts ?? []))].flat(),
   );
   const faults = [...new Set([primary, ...outages])].filter(
-    ({ isOwnFault, lostConnections }) => isOwnFault || !lostConnections,
+    ({ isOwnFault, dropouts }) => isOwnFault || !dropouts,
   );
   const evidence = incident.faults
     ? incident.faults.flatMap((fault) => fault.evidence)
@@ -90,7 +90,7 @@ function withOutageRoles(
     ? [cause, ...sharing.map((other) => other.cause)].map(({ evidence }) => evidence[0])
     : [];
   const { lost, leaderTimeout } = leaderLinkOf(primary, cluster);
-  const rejoin = outages.at(-1)?.lostConnections?.at(-1)?.rejoin;
+  const rejoin = outages.at(-1)?.dropouts?.at(-1)?.rejoin;
   const roleOf = (line: IncidentLine): IncidentLine['role'] => {
     if (faultLines.some((fault) => isSameLine(line, fault))) return 'cause';
     if (line.role === 'end' || (isSameLine(line, rejoin) && endsAt(line.instant, incident)))

@@ -52,8 +52,8 @@ export function groupOutages(outages: readonly DiagnosedOutage[], cluster: Clust
 }
 
 /** The end of an outage, or the last line about it in an excerpt. */
-const knownEndOf = ({ to, lostConnections = [] }: DiagnosedOutage): Instant =>
-  lostConnections.flatMap(linesOf).reduce((last, { at }) => (at > last ? at : last), to);
+const knownEndOf = ({ to, dropouts = [] }: DiagnosedOutage): Instant =>
+  dropouts.flatMap(linesOf).reduce((last, { at }) => (at > last ? at : last), to);
 
 function belongsTo(
   outage: DiagnosedOutage,
@@ -64,13 +64,13 @@ function belongsTo(
   },
   cluster: Cluster,
 ): boolean {
-  const { from, isOwnFault, server, lostRole, cause, lostConnections } = outage;
+  const { from, isOwnFault, server, lostRole, cause, dropouts } = outage;
   const [first = outage] = group.outages;
   // Role lines do not tell a cause from its effects, so the first outage of each server belongs to the group.
   if (outage.stated ?? first.stated)
     return from <= group.noticeDeadline && group.outages.every((member) => member.server !== server);
   // Outages in an excerpt have no known end, so only those that began together are known to overlap.
-  if (lostConnections ?? first.lostConnections) return lostConnections === first.lostConnections;
+  if (dropouts ?? first.dropouts) return dropouts === first.dropouts;
   // A server that missed an election did not cause it.
   if ([outage, first].some((member) => peerReportOf(member)?.how === 'missed')) return false;
   const leader = isOwnFault ? undefined : leaderLinkOf(outage, cluster).leader;

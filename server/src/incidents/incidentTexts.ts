@@ -59,17 +59,13 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const repair = repairOf(cause, incident);
   const otherFaults = otherFaultSentences(incident);
   const isOnlySubject =
-    others.length === 0 &&
-    !repair &&
-    !primary.lostConnections &&
-    outage === primary &&
-    cause.detail === undefined;
+    others.length === 0 && !repair && !primary.dropouts && outage === primary && cause.detail === undefined;
   const name = outageServers.length === 1 ? capitalised(serverName(primary.server)) : undefined;
   const recovery = recoveryImpact(incident, name, cluster, isOnlySubject);
   const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
-  const affected = primary.lostConnections ? 0 : outageServers.length + stillOut.length;
-  const isEndUnknown = primary.lostConnections !== undefined && outages.some((outage) => outage.isEndUnknown);
+  const affected = primary.dropouts ? 0 : outageServers.length + stillOut.length;
+  const isEndUnknown = primary.dropouts !== undefined && outages.some((outage) => outage.isEndUnknown);
   const parts = isEndUnknown ? [] : withoutRedundant(recovery, quorum, incident);
   const impact = parts.map(({ sentence }) => sentence);
   // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
@@ -154,11 +150,11 @@ function openingSentences(
       t('The first time, it {0}.', verbPhrase),
       cause.detail,
     ];
-  if (primary.lostConnections) {
-    const losses = dropoutSentences(incident, primary.lostConnections);
+  if (primary.dropouts) {
+    const dropped = dropoutSentences(incident, primary.dropouts);
     return isUnknownCause(cause) && !primary.isOwnFault
-      ? [...losses, cause.detail]
-      : [t('{0} {1}.', subjectText, verbPhrase), cause.detail, ...losses];
+      ? [...dropped, cause.detail]
+      : [t('{0} {1}.', subjectText, verbPhrase), cause.detail, ...dropped];
   }
   const isShared = similar.every(
     (other) =>

@@ -241,12 +241,12 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
  * their own do not count.
  */
 async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
-  const connections = group.outages[0]?.lostConnections;
+  const dropouts = group.outages[0]?.dropouts;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
   // `joinToCauses` has found the leader, or the cause.
-  if (group.outages.some(({ lostConnections }) => lostConnections !== connections)) return group;
-  if (!connections || unexplained < 2 || unexplained * 2 < cluster.size) return group;
-  const suspectedLeader = await diagnoseOutage(leaderOutageOf(connections, cluster), cluster);
+  if (group.outages.some((outage) => outage.dropouts !== dropouts)) return group;
+  if (!dropouts || unexplained < 2 || unexplained * 2 < cluster.size) return group;
+  const suspectedLeader = await diagnoseOutage(leaderOutageOf(dropouts, cluster), cluster);
   return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };
 }
 

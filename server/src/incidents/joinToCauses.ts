@@ -80,8 +80,7 @@ function merged(first: OutageGroup, second: OutageGroup): OutageGroup {
   const named = all.filter((outage) => !wasLeader(outage) && !isUnidentified(outage.server));
   // The addresses that the leader logged at another moment may be those of the learners that are named.
   const repeats = all.filter(
-    ({ server, lostConnections }) =>
-      isUnidentified(server) && named.every((other) => other.lostConnections !== lostConnections),
+    ({ server, dropouts }) => isUnidentified(server) && named.every((other) => other.dropouts !== dropouts),
   );
   return {
     from: instant(Math.min(first.from, second.from)),

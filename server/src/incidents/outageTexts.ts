@@ -51,7 +51,7 @@ export function otherServerSentences(
       (!atFault.has(server) || (server !== primary.server && isSlowFsync(cause))),
   )?.server;
   // `dropoutSentences` names the learners that lost their connections together with the first.
-  const unnamed = outages.filter(({ lostConnections }) => !(lostConnections && primary.lostConnections));
+  const unnamed = outages.filter(({ dropouts }) => !(dropouts && primary.dropouts));
   const affected = distinctServers(unnamed).filter((server) => !atFault.has(server) && server !== deposed);
   const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
   const causes = [...repeats.values()].map(([outage = primary, ...later]) => {

@@ -32,8 +32,8 @@ const MIN_TURN_MS = 1_000;
 const COMMAND_MS = 120_000;
 
 /**
- * Joins the stops that look planned into episodes. Stops with evidence against a plan stay apart, unless one
- * fault explains their whole series. The incidents are in time order, and stay so.
+ * Joins each series of stops that look planned into one incident. Stops with evidence against a plan stay
+ * apart, unless one fault explains their whole series. The incidents are in time order, and stay so.
  */
 export async function withPlannedWork(
   incidents: readonly DiagnosedIncident[],
@@ -53,16 +53,16 @@ export async function withPlannedWork(
       stops.some((stop) => speaksAgainstPlan(stop, leftDown, cluster)) ? [] : stops,
     ),
   );
-  const episodes: DiagnosedIncident[] = [];
+  const merged: DiagnosedIncident[] = [];
   for (const series of seriesOf(candidates).filter((steps) => actionsIn(steps).length > 0)) {
     const fault = await faultOf(series, cluster);
-    if (fault) episodes.push(fault);
+    if (fault) merged.push(fault);
     else
       for (const steps of seriesOf(series.filter((step) => stopsOf(step).every((stop) => planned.has(stop)))))
-        episodes.push(workOf(steps, actionsIn(steps), cluster));
+        merged.push(workOf(steps, actionsIn(steps), cluster));
   }
-  const joined = new Set(episodes.flatMap(({ restarts = [] }) => restarts));
-  return [...incidents.filter((incident) => !joined.has(incident)), ...episodes].sort(
+  const joined = new Set(merged.flatMap(({ restarts = [] }) => restarts));
+  return [...incidents.filter((incident) => !joined.has(incident)), ...merged].sort(
     (a, b) => a.from - b.from,
   );
 }
@@ -259,7 +259,7 @@ async function faultOf(
     steps.some((step) => step.kind === kind),
   );
   return {
-    ...episodeOf(steps),
+    ...combine(steps),
     kind: repeats ? 'flapping' : (worst ?? 'follower-lost'),
     faults,
     work: faults.map(({ servers, verbPhrase }) => t('{0} {1}.', subjectOf(servers), verbPhrase)),
@@ -271,12 +271,12 @@ function workOf(
   actions: readonly Action[],
   cluster: Cluster,
 ): DiagnosedIncident {
-  const episode = episodeOf(steps);
+  const combined = combine(steps);
   return {
-    ...episode,
+    ...combined,
     kind: actions.every(({ kind }) => kind === 'rolling') ? 'rolling-restart' : 'planned-work',
     work: [
-      ...additionSentences(episode, cluster),
+      ...additionSentences(combined, cluster),
       ...[...listsBy(actions, ({ kind }) => kind).values()].map(actionSentence),
       t('This looks planned.'),
     ],
@@ -284,7 +284,7 @@ function workOf(
 }
 
 /** Adds up the impact of the steps, so that a fault between two of them does not count. */
-function episodeOf(steps: readonly DiagnosedIncident[]): DiagnosedIncident {
+function combine(steps: readonly DiagnosedIncident[]): DiagnosedIncident {
   const [first] = steps as [DiagnosedIncident];
   const span = { from: first.from, to: instant(first.from + lengthOf(steps)) };
   const sum = (bound: 'atLeastMs' | 'atMostMs'): number =>

@@ -25,15 +25,13 @@ export function withoutRepeats(
 
 /** Whether the only evidence of an outage is the closed sockets and old votes that a server read as it resumed. */
 function isStale(outage: DiagnosedOutage, allPaused: readonly DiagnosedOutage[]): boolean {
-  const { cause, lostConnections, nextRole, isOpen, to } = outage;
+  const { cause, dropouts, nextRole, isOpen, to } = outage;
   const report = peerReportOf(outage);
-  const lines = report
-    ? [{ at: report.loggedAt, node: report.reporter.node }]
-    : lostConnections?.flatMap(linesOf);
+  const lines = report ? [{ at: report.loggedAt, node: report.reporter.node }] : dropouts?.flatMap(linesOf);
   if (!lines || (!cause.isSymptom && !cause.pause)) return false;
   const mayRepeat = (paused: DiagnosedOutage): boolean | undefined => {
     if (report) return isOpen ? paused.isOpen : to <= paused.to + LATE_LOSSES_MS;
-    return paused.lostConnections !== lostConnections && paused.nextRole.from < nextRole.from;
+    return paused.dropouts !== dropouts && paused.nextRole.from < nextRole.from;
   };
   const wasReadBy = ({ server, cause: { pause } }: DiagnosedOutage): boolean =>
     lines.every(
@@ -53,10 +51,10 @@ const isOnlyItsError = (wait: DiagnosedOutage, { from, to, outages }: OutageGrou
 
 /** Whether an outage is a failed attempt to join during a wait, or the restart before it. */
 function isJoinAttempt(outage: DiagnosedOutage, wait: DiagnosedOutage): boolean {
-  const { server, from, cause, lostConnections } = outage;
-  const isRepeat = cause.isSymptom === true || (lostConnections !== undefined && cause.id === wait.cause.id);
+  const { server, from, cause, dropouts } = outage;
+  const isRepeat = cause.isSymptom === true || (dropouts !== undefined && cause.id === wait.cause.id);
   if (server === wait.server && haveOverlap(outage, wait)) return isRepeat;
-  if (!lostConnections || !cause.isSymptom || wait.cause.isSymptom) return false;
+  if (!dropouts || !cause.isSymptom || wait.cause.isSymptom) return false;
   // The leader may name the server only by its address.
   const mayBeSame = server === wait.server || (server.myid === undefined && server.logs.length === 0);
   return mayBeSame && from <= wait.from && wait.from - from <= 2 * wait.server.timeoutMs;

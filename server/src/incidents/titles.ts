@@ -18,7 +18,7 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
   const { cause, outage } = mainCauseOf(incident);
   if (cause !== primary.cause) return titleWithServers(cause.label, [outage.server]);
   // If learners in an excerpt dropped out together for an unknown cause, the title counts them all.
-  const outages = primary.lostConnections && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
+  const outages = primary.dropouts && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const alsoFlapping = incident.outages.filter(
     (other) =>
       kind === 'flapping' &&

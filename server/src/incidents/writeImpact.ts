@@ -7,14 +7,13 @@ import { peerReportOf } from '../facts/outages/outages.ts';
 import { quorumsOf } from '../facts/quorum.ts';
 import { writersIn } from '../facts/storage/writes.ts';
 import { countBelow } from '../log/bisect.ts';
-import { type Span, instant, shift } from '../log/instant.ts';
+import { instant, shift, type Span, totalMs } from '../log/instant.ts';
 import { type DiagnosedIncident, type GroupedIncident, kindByRole } from './classify.ts';
 
 /** No leader is replaced faster than this, in ms. */
 const MIN_ELECTION_MS = 100;
 
-const lengthOf = (spans: readonly Span[]): number =>
-  Math.round(spans.reduce((sum, { from, to }) => sum + to - from, 0));
+const lengthOf = (spans: readonly Span[]): number => Math.round(totalMs(spans));
 
 /** Adds their impact to incidents in time order. An interruption belongs to the last one that began by then. */
 export function withImpact(incidents: readonly GroupedIncident[], history: History): DiagnosedIncident[] {
@@ -58,8 +57,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? STATE_TOLERANCE_MS : 0) ||
       outages.some(
-        ({ isEndUnknown, isOpen, lostConnections }) =>
-          isEndUnknown && (lostConnections ?? (isOpen && own.length === 0)),
+        ({ isEndUnknown, isOpen, dropouts }) => isEndUnknown && (dropouts ?? (isOpen && own.length === 0)),
       );
     const last = own.at(-1);
     // Such an incident ends with the log of its server, but the outage does not.

@@ -26,3 +26,15 @@ export function countBelow(sorted: ArrayLike<number>, bound: number): number {
   }
   return low;
 }
+
+/** Finds the last entry of an ascending column that is not above `value`, or the first entry if all are. */
+export function lastIndexAtMost(column: ArrayLike<number>, count: number, value: number): number {
+  let low = 0;
+  let high = count - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if ((column[middle] ?? Infinity) <= value) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}

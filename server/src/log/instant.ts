@@ -33,3 +33,13 @@ export const UNDATED = -Infinity as Stamp;
 
 /** `moment` moved by `ms` milliseconds. */
 export const shift = (moment: Instant, ms: number): Instant => (moment + ms) as Instant;
+
+/** The length of a span, in ms. */
+export const lengthOf = ({ from, to }: Span): number => to - from;
+
+/** The sum of the lengths of some spans, in ms. */
+export const totalMs = (spans: readonly Span[]): number =>
+  spans.reduce((sum, { from, to }) => sum + to - from, 0);
+
+/** For how long two spans overlap, in ms. Negative if they are apart. */
+export const overlapMs = (a: Span, b: Span): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);

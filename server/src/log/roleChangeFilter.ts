@@ -48,7 +48,9 @@ export class RoleChangeFilter {
         this.#isTerse = change.isTerse === true;
         return (this.#role !== change.role || change.isTerse === true) && this.#setRole(change.role);
       case 'syncs':
-        return !this.#logsPhases && this.#awaitsSync && (this.#hasSynced = true);
+        if (this.#logsPhases || !this.#awaitsSync) return false;
+        this.#hasSynced = true;
+        return true;
       case 'has-served':
         return this.#isTerse && this.#role === 'looking';
       case 'lost':
@@ -56,15 +58,17 @@ export class RoleChangeFilter {
       case 'shows':
         if (this.#hasInferredRole || this.#role !== undefined) return false;
         [this.#isServing, this.#hasEpoch] = [false, false];
-        return (this.#hasInferredRole = true);
+        this.#hasInferredRole = true;
+        return true;
       case 'serves':
-        return !this.#isServing && this.#mayServe && (this.#isServing = true);
+        if (this.#isServing || !this.#mayServe) return false;
+        this.#isServing = true;
+        return true;
       case 'epoch':
-        return (
-          (!this.#hasEpoch || (change.hasQuorum === true && !this.#isServing)) &&
-          this.#mayServe &&
-          (this.#hasEpoch = true)
-        );
+        if (!this.#mayServe) return false;
+        if (this.#hasEpoch) return change.hasQuorum === true && !this.#isServing;
+        this.#hasEpoch = true;
+        return true;
       case 'fails':
         return this.#mayServe || this.#role === 'standalone';
       case 'has-admin-port':

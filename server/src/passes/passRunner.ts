@@ -147,8 +147,10 @@ export class PassRunner {
     this.#entries.delete(key);
     this.#entries.set(key, entry);
     let total = 0;
-    for (const [name, { result }] of [...this.#entries].reverse())
-      if ((total += result.length) > MAX_MEMORY_BYTES && name !== key) this.#entries.delete(name);
+    for (const [name, { result }] of [...this.#entries].reverse()) {
+      total += result.length;
+      if (total > MAX_MEMORY_BYTES && name !== key) this.#entries.delete(name);
+    }
   }
 }
 

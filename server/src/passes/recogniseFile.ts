@@ -60,34 +60,59 @@ export async function recogniseFile(
   const bytes = headBytes ?? (await bytesAt(source, 0, HEAD_BYTES));
   const isWhole = bytes.length === source.size;
   const first = await withConfiguration(await recogniseQueued(headOf(name, bytes, isWhole)), path);
-  const recognition = recognitionOf(first);
   if (name !== '' && source.size <= MAX_DECOMPRESSED_BYTES && isExportedLog(first.head))
-    return (source.unpack ?? ((use) => use(source)))((whole) => recogniseExported(first, whole));
-  if (isWhole || (recognition ? !recognition.format.marks : bytes.includes(0))) return first;
+    return withWholeFile(source, (whole) => recogniseExported(first, whole));
+  const recognition = recognitionOf(first);
+  // Only a format with marks shares its files with other logs, and an unknown file with a NUL is binary.
+  const mayHaveMoreLogs = recognition ? recognition.format.marks !== undefined : !bytes.includes(0);
+  if (isWhole || !mayHaveMoreLogs) return first;
+  if (source.unpack && source.size > maxBytesToDecompress(recognition)) return first;
   const isOneProgram = !recognition && (hasKafkaLayout(first.head) || hasSingleLogger(first.head));
   const search = isOneProgram ? searchForServer : searchAfterHead;
-  if (!source.unpack) return search(first, source);
-  const maxBytes = recognition?.sourceOf ? MAX_DECOMPRESSED_BYTES : recognition ? 0 : SMALL_BYTES;
-  return source.size <= maxBytes ? source.unpack((whole) => search(first, whole)) : first;
+  return withWholeFile(source, (whole) => search(first, whole));
 }
 
-/** Recognises every source of a converted export. Among brokers, the servers may have too few lines for samples. */
+/** Reads the whole content of a file, which is decompressed first if necessary. */
+const withWholeFile = (
+  source: ByteSource,
+  read: (whole: ByteSource) => Promise<RecognisedFile>,
+): Promise<RecognisedFile> => (source.unpack ? source.unpack(read) : read(source));
+
+/** Up to which size a compressed file is searched for further logs. One that is a single known log never is. */
+function maxBytesToDecompress(recognition: Recognised | undefined): number {
+  if (!recognition) return SMALL_BYTES;
+  return recognition.sourceOf ? MAX_DECOMPRESSED_BYTES : 0;
+}
+
+/**
+ * Recognises every source of a converted export, whose lines begin like `zk-0 | 2024-03-05T08:11:02.235Z`. It reads
+ * all lines, because among brokers the servers may have too few for samples.
+ */
 async function recogniseExported(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
   const lines = await linesOfSources(source, new SourceSampler(undefined, exportedSourceOf), Infinity);
   const all = recogniseHead({ ...first.head, lines });
   const recognised = [all, first].find(recognitionOf);
-  const generic =
-    !recognised && new Set(lines.map(exportedSourceOf)).add('').size > 2 && detectGenericLog(all.head);
-  if (!generic) return recognised ?? first;
+  if (recognised) return recognised;
+  const sourceNames = new Set(lines.map(exportedSourceOf).filter((name) => name !== ''));
+  const generic = sourceNames.size > 1 ? detectGenericLog(all.head) : undefined;
+  if (!generic) return first;
   return { head: all.head, verdict: { found: { ...generic, parts: [], sourceOf: exportedSourceOf } } };
 }
 
 /** Searches the rest of another program's log for the lines of a server. */
 async function searchForServer(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
-  const marked = await findMarkedLines(source, SERVER_MARKS);
-  if (marked.length === 0) return first;
-  const file = recogniseHead({ ...first.head, lines: [...first.head.lines, ...marked] });
-  return recognitionOf(file) ? file : first;
+  const file = await recogniseWithMarked(first.head, source, SERVER_MARKS);
+  return file && recognitionOf(file) ? file : first;
+}
+
+/** Recognises a head together with the later lines that have one of the marks. Undefined if there are none. */
+async function recogniseWithMarked(
+  head: FileHead,
+  source: ByteSource,
+  marks: readonly string[],
+): Promise<RecognisedFile | undefined> {
+  const marked = await findMarkedLines(source, marks);
+  return marked.length > 0 ? recogniseHead({ ...head, lines: [...head.lines, ...marked] }) : undefined;
 }
 
 const recogniseHead = (head: FileHead): RecognisedFile => ({ head, verdict: verdictOn(head) });
@@ -135,24 +160,28 @@ async function tryReadHead(path: string): Promise<string | undefined> {
   }
 }
 
+/** Searches the rest of a file for the logs that its head does not show. */
 async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promise<RecognisedFile> {
   const file = recognitionOf(first) ? first : await findLaterLog(first.head, source);
   const recognition = file && recognitionOf(file);
   if (!recognition) return first;
   const { head, verdict } = file;
-  if (!recognition.sourceOf) {
-    // A broker may begin to write to the server's file at any time.
-    const ofBroker =
-      !recognition.parts && hasKafkaLayout(head) ? await findMarkedLines(source, [' (kafka.']) : [];
-    const shared = ofBroker.length > 0 && recogniseHead({ ...head, lines: [...head.lines, ...ofBroker] });
-    if (shared && recognitionOf(shared)?.parts) return shared;
-    if (recognition.format.ownFiles?.test(head.name)) return file;
-    const marked = await findMarkedLines(source, identifyingTexts(recognition.format));
-    return { head: { ...head, lines: [...head.lines, ...marked] }, verdict };
+  const { format, parts, sourceOf } = recognition;
+  // A collector names the source on each line, as in `zk2_1  | 2023-03-12 21:30:02,129 [myid:2] - INFO …`.
+  if (sourceOf) {
+    const lines = await linesOfSources(source, new SourceSampler(format, sourceOf));
+    const all = recogniseHead({ ...head, lines });
+    return recognitionOf(all) ? all : file;
   }
-  const lines = await linesOfSources(source, new SourceSampler(recognition.format, recognition.sourceOf));
-  const all = recogniseHead({ ...head, lines });
-  return recognitionOf(all) ? all : file;
+  // A broker may begin to write to the server's file at any time: `INFO starting (kafka.server.KafkaServer)`.
+  if (!parts && hasKafkaLayout(head)) {
+    const shared = await recogniseWithMarked(head, source, [' (kafka.']);
+    if (shared && recognitionOf(shared)?.parts) return shared;
+  }
+  if (format.ownFiles?.test(head.name)) return file;
+  // Console output, such as zookeeper.out, may also have the JVM's GC log.
+  const marked = await findMarkedLines(source, identifyingTexts(format));
+  return { head: { ...head, lines: [...head.lines, ...marked] }, verdict };
 }
 
 /** Finds a supported log after a script's output, or after the lines of other sources. */
@@ -164,9 +193,10 @@ async function findLaterLog(head: FileHead, source: ByteSource): Promise<Recogni
     if (!marks.some((mark) => bytes.includes(mark))) continue;
     const file = recogniseHead({ ...head, lines: linesOf(bytes) });
     const recognition = recognitionOf(file);
+    if (recognition?.sourceOf) return file;
     // If the lines name no source, the log must reach the end of the file. Otherwise the file only quotes it.
     const isLast = from + WINDOW_BYTES >= source.size;
-    if (recognition?.sourceOf ?? (recognition && isLast && isMostlyScriptOutput(head))) return file;
+    if (recognition && isLast && isMostlyScriptOutput(head)) return file;
     if (++tries === MAX_TRIES) break;
   }
   return undefined;
@@ -213,8 +243,13 @@ async function linesOfSources(
     return sample.lines;
   }
   const gaps: (readonly [LineSample, LineSample])[] = [];
-  for (const from of windowsIn(source)) gaps.push([before, (before = await sampleAt(from))]);
+  for (const from of windowsIn(source)) {
+    const next = await sampleAt(from);
+    gaps.push([before, next]);
+    before = next;
+  }
   let windows = gaps.length;
+  // The loop also visits the halves that it appends.
   for (const [left, right] of gaps) {
     if (left.sources === right.sources || right.from - left.from <= WINDOW_BYTES) continue;
     if (++windows > MAX_WINDOWS) break;

@@ -184,7 +184,8 @@ function union(ids: BigUint64Array, others: BigUint64Array): BigUint64Array {
   return all.slice(0, at / 2);
 }
 
-function lowerBound(ids: BigUint64Array, id: bigint): number {
+/** Returns the index of the first of the sorted ids that is not less than `id`. */
+export function lowerBound(ids: BigUint64Array, id: bigint): number {
   const index = binarySearch(ids, id);
   return index < 0 ? -1 - index : index;
 }

@@ -2,6 +2,7 @@
 import { t } from '@vscode/l10n';
 import type { Correlation, Hit, KeyLine, LogHits, PivotHit } from './correlation.ts';
 import type { LineLocation } from './incidents.ts';
+import { isSameLine } from './lineLocation.ts';
 import type { LogWriter } from './member.ts';
 import { isError, rankLogs } from './rankLogs.ts';
 import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
@@ -89,14 +90,22 @@ export function layOutCorrelation(
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const taken = except.map(({ uri, line }) => lineKey(uri, line));
   const known = new Set(taken);
-  const isNew = ({ uri, line }: LineLocation): boolean =>
-    !isInPivot({ uri, line }, pivot) && known.size < known.add(lineKey(uri, line)).size;
-  const keyLines = [...namedActions(answer), ...rankKeyLines(answer, nameOf)].filter(isNew);
+  /** Keeps the lines that are not the pivot's, and that no earlier call has kept. */
+  const takeNew = (lines: readonly ListedLine[]): ListedLine[] => {
+    const kept: ListedLine[] = [];
+    for (const line of lines) {
+      const key = lineKey(line.uri, line.line);
+      if (isInPivot(line, pivot) || known.has(key)) continue;
+      known.add(key);
+      kept.push(line);
+    }
+    return kept;
+  };
+  const keyLines = takeNew([...namedActions(answer), ...rankKeyLines(answer, nameOf)]);
   const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
-    rows
-      .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
-      .flatMap((row) => lineOfRow(row, pivot.instant))
-      .filter(isNew);
+    takeNew(
+      rows.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0)).flatMap((row) => lineOfRow(row, pivot.instant)),
+    );
   const [unusual, minor] = [unusualLines(before?.rows), unusualLines(before?.folded)];
   // Key lines give way to what was unusual: the finding sums them up, and the servers' rows take them.
   const wanted = [...keyLines.slice(0, 1), ...(isLate ? [] : unusual), ...keyLines.slice(1)];
@@ -183,15 +192,13 @@ function rankKeyLines(
   nameOf: (writer: LogWriter) => string,
 ): ListedLine[] {
   const cause = incident?.cause.at;
-  const isAt = (a: LineLocation, b: LineLocation | undefined): boolean =>
-    a.uri === b?.uri && a.line === b.line;
   const causeLines = (incident?.lines ?? [])
-    .filter((line) => isAt(line, cause) && scope.name !== 'open')
+    .filter((line) => isSameLine(line, cause) && scope.name !== 'open')
     .map((line) => ({ ...line, title: line.title ?? '', deltaMs: line.instant - pivot.instant }));
   const rankOf = (line: LineLocation): number =>
-    isAt(line, cause)
+    isSameLine(line, cause)
       ? -Infinity
-      : highlights.findIndex((other) => isAt(line, other)) +
+      : highlights.findIndex((other) => isSameLine(line, other)) +
         (line.uri === cause?.uri ? highlights.length : 0);
   return [...keyLines, ...causeLines]
     .sort((a, b) => rankOf(a) - rankOf(b) || 0)

@@ -3,3 +3,6 @@ export interface LineLocation {
   uri: string;
   line: number;
 }
+
+export const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
+  a.uri === b?.uri && a.line === b.line;

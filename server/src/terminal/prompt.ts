@@ -58,7 +58,8 @@ async function readPaste({ paths }: Arguments): Promise<{ text: string; name: st
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of (isInput ? process.stdin : createReadStream(path)) as AsyncIterable<Buffer>) {
-    if ((size += chunk.length) > MAX_PASTE_BYTES) break;
+    size += chunk.length;
+    if (size > MAX_PASTE_BYTES) break;
     chunks.push(chunk);
   }
   const text = size <= MAX_PASTE_BYTES ? decodeText(Buffer.concat(chunks)) : undefined;

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { lastIndexAtMost } from '../../log/bisect.ts';
 import { type TimeIndex, withRange } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -186,7 +187,7 @@ export function timeIndexOfPackets(index: PacketIndex, lineBytes: number): TimeI
 
 /** Returns the block that contains a packet. */
 export function blockOfPacket({ packets, count }: PacketIndex, packet: number): number {
-  return lastAtMost(packets, packet, count);
+  return lastIndexAtMost(packets, count, packet);
 }
 
 /**
@@ -201,20 +202,6 @@ export function packetKey(index: PacketIndex, packet: number): number {
 
 /** Finds the packet with a {@link packetKey} in the index of the whole file. */
 export function packetForKey({ packets, starts, count }: PacketIndex, key: number): number {
-  const block = lastAtMost(starts, key, count);
+  const block = lastIndexAtMost(starts, count, key);
   return (packets[block] ?? 0) + key - (starts[block] ?? 0);
-}
-
-/**
- * Returns the index of the last of `count` ascending values that is at most `limit`, or 0 if there is none.
- */
-function lastAtMost(values: Float64Array, limit: number, count: number): number {
-  let low = 0;
-  let high = count - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((values[middle] ?? Infinity) <= limit) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }

@@ -1,3 +1,4 @@
+import { lastIndexAtMost } from '../../log/bisect.ts';
 import type { Dialect } from '../../log/format.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { Block } from '../../reading/records/block.ts';
@@ -5,7 +6,7 @@ import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { asLatin1, type PrintedText } from '../../reading/source/printedText.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
-import { type CaptureIndex, lastIndexAtMost } from './captureIndex.ts';
+import type { CaptureIndex } from './captureIndex.ts';
 import { ChangeLines } from './changeLines.ts';
 import type { FrameKind } from './frameParts.ts';
 import { FramePrinter } from './framePrinter.ts';

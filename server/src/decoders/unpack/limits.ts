@@ -42,7 +42,8 @@ export function entryCounter({ entries }: Limits): (nameBytes: number) => void {
   let [count, bytes] = [0, 0];
   return (nameBytes) => {
     if (++count > entries) throw new LimitReached(t('the archive contains more than {0} files', entries));
-    if ((bytes += nameBytes) > MAX_NAME_BYTES)
+    bytes += nameBytes;
+    if (bytes > MAX_NAME_BYTES)
       throw new LimitReached(t('the file names in the archive exceed {0}', mebibytes(MAX_NAME_BYTES)));
   };
 }

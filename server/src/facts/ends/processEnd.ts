@@ -5,7 +5,7 @@ import { type Instant, instant, type Interval, shift, stamp } from '../../log/in
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
-import { lineEnd } from '../../reading/records/block.ts';
+import { lineEnd } from '../../reading/text/lines.ts';
 import { jvmRunOf } from '../../workspace/nodes/jvmRuns.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { FATAL_CATEGORIES, type TroubleMessage } from '../messages/troubleMessage.ts';

@@ -1,5 +1,6 @@
 import { bisect } from '../../log/bisect.ts';
 import { type Span, shift } from '../../log/instant.ts';
+import { runningMaxima } from '../../log/runningTotals.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
 import {
@@ -54,8 +55,7 @@ export class ServerHistory {
     this.server = server;
     this.#terms = followedLeaders;
     this.#absences = absences.toSorted((a, b) => a.from - b.from);
-    let end = -Infinity;
-    this.#ends = this.#absences.map(({ to }) => (end = Math.max(end, to)));
+    this.#ends = runningMaxima(this.#absences.map(({ to }) => to));
     const own = isPartlyLogged(server)
       ? []
       : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);

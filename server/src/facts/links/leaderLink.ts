@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, shift } from '../../log/instant.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { type Cluster, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
-import { isSameLine } from '../evidence.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { NEAR_MS, troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
@@ -28,7 +28,7 @@ export interface LeaderLink {
 }
 
 export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): LeaderLink => {
-  if (outage.lostConnections) return linkWithoutRoles(outage, outage.lostConnections, cluster);
+  if (outage.dropouts) return linkWithoutRoles(outage, outage.dropouts, cluster);
   const leaderKeptLeading = cluster.followedLeaders.get(outage.lostRole)?.keptLeading;
   if (!isInOwnLog(outage)) return { leaderKeptLeading };
   // Diagnosis may have moved the outage's start back to the fault. Search from the logged role change

@@ -26,7 +26,7 @@ export async function wasJoiningAt(at: Instant, { servers }: Cluster): Promise<b
  * Whether leader and learner both timed out at about the same time, on every connection lost in an outage.
  */
 export async function timedOutAtBothEnds(
-  { server, lostConnections }: ServerOutage,
+  { server, dropouts }: ServerOutage,
   cluster: Cluster,
 ): Promise<boolean> {
   const isMutual = async ({ leaderLines: [leader], learnerLines: [learner] }: Dropout): Promise<boolean> =>
@@ -35,6 +35,6 @@ export async function timedOutAtBothEnds(
     Math.abs(leader.at - learner.at) <= 2 * server.pingMs &&
     [leader, learner].every(({ uri }) => cluster.coverage.of(uri) === 'warnings') &&
     !(await wasJoiningAt(learner.at, cluster));
-  for (const connection of lostConnections ?? []) if (!(await isMutual(connection))) return false;
-  return lostConnections !== undefined;
+  for (const connection of dropouts ?? []) if (!(await isMutual(connection))) return false;
+  return dropouts !== undefined;
 }

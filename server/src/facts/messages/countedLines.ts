@@ -85,7 +85,8 @@ async function* clientPauses(cluster: Cluster): AsyncGenerator<CountedLines> {
   let bytes = 0;
   for (const { name, gcLogs } of clientsOf(cluster))
     for (const dated of distinctLogs(gcLogs, cluster.ensemble.roster.copies)) {
-      if (seen.size === seen.add(dated.log.uri).size) continue;
+      if (seen.has(dated.log.uri)) continue;
+      seen.add(dated.log.uri);
       bytes += dated.log.size;
       const found =
         bytes > MAX_CLIENT_GC_BYTES ? { lines: [], unreadUntil: Infinity } : await pausesIn(dated);

@@ -7,12 +7,7 @@ import { findCausingPause } from '../pauses/causingPause.ts';
 import { isServedAfterExit } from '../sessions/servedAfterExit.ts';
 import { withExcerptOutages } from './excerptOutages.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
-import {
-  findLostConnections,
-  LONG_OUTAGE_MS,
-  MAX_DROPOUT_GAP_MS,
-  outagesShownBy,
-} from './lostConnections.ts';
+import { readDropouts, LONG_OUTAGE_MS, MAX_DROPOUT_GAP_MS, outagesShownBy } from './lostConnections.ts';
 import { peerReportOf, type ServerOutage } from './outages.ts';
 import { findStalls } from './stalls.ts';
 import { withStatedOutages } from './statedOutages.ts';
@@ -29,7 +24,7 @@ export async function findAllOutages(
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
   const outages = [...outagesIn(cluster).outages];
   outages.push(...(await findStalls(cluster, outages)));
-  const { dropouts, notes } = await findLostConnections(cluster);
+  const { dropouts, notes } = await readDropouts(cluster);
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
     if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
@@ -91,7 +86,7 @@ async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Prom
   // Healthy servers also warn about a peer that is unavailable.
   const isUnproven = (wait: JoinWait): boolean => wait.shownBy === 'nothing';
   const proven = [
-    ...known.filter((outage) => !outage.lostConnections),
+    ...known.filter((outage) => !outage.dropouts),
     ...waits.filter((wait) => !isUnproven(wait)),
   ];
   return waits.filter(

@@ -109,8 +109,8 @@ async function stallBehind(
   };
 }
 
-const leaderLinesOf = ({ lostConnections = [] }: ServerOutage): LinkLine[] =>
-  lostConnections.flatMap(({ leaderLines }) => leaderLines);
+const leaderLinesOf = ({ dropouts = [] }: ServerOutage): LinkLine[] =>
+  dropouts.flatMap(({ leaderLines }) => leaderLines);
 
 const hasRole = ({ periods }: Server, role: Role, { from, to }: Interval): boolean =>
   periods.some((period) => period.role === role && period.from <= to && period.to >= from);

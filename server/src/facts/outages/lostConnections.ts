@@ -2,8 +2,8 @@ import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
-import { isSameLine } from '../evidence.ts';
 import { addressLineOf, type Dropout, findDropouts, linesOf } from '../links/dropouts.ts';
 import { isLocalhost, readLinkLines } from '../links/linkLines.ts';
 import { splitOffPortProbes } from '../links/portProbes.ts';
@@ -21,9 +21,7 @@ export const LONG_OUTAGE_MS = 300_000;
  * Finds the lost connections between leader and learner in the logs that show no roles, in time order. `notes`
  * report the health checks and port scans that were ignored.
  */
-export async function findLostConnections(
-  cluster: Cluster,
-): Promise<{ dropouts: Dropout[]; notes: string[] }> {
+export async function readDropouts(cluster: Cluster): Promise<{ dropouts: Dropout[]; notes: string[] }> {
   const { partial, fragments } = cluster.coverage;
   const lines = await readLinkLines([...partial, ...fragments], cluster.ensemble);
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
@@ -34,10 +32,14 @@ export async function findLostConnections(
 
 /** Builds one outage for each learner that lost its connection, however often it did so at that time. */
 export const outagesShownBy = (dropouts: readonly Dropout[], cluster: Cluster): ServerOutage[] =>
-  groupByTime(dropouts).flatMap((lostConnections) =>
-    firstOfEachLearner(lostConnections).map((first) => {
+  groupByTime(dropouts).flatMap((together) =>
+    firstOfEachLearner(together).map((first) => {
       first.learner = learnerOf(first, cluster);
-      return { server: first.learner, ...lossOf('following', first.at, first.rejoin?.at), lostConnections };
+      return {
+        server: first.learner,
+        ...lossOf('following', first.at, first.rejoin?.at),
+        dropouts: together,
+      };
     }),
   );
 
@@ -52,13 +54,13 @@ const lossOf = (role: 'following' | 'leading', at: Instant, end?: Instant): Omit
 });
 
 /** Builds the leader's outage, for when the leader caused several learners to drop out together. */
-export function leaderOutageOf(lostConnections: readonly Dropout[], cluster: Cluster): ServerOutage {
-  const [{ at }] = lostConnections as [Dropout];
-  const line = lostConnections.flatMap(linesOf).find(({ side }) => side === 'leader');
+export function leaderOutageOf(dropouts: readonly Dropout[], cluster: Cluster): ServerOutage {
+  const [{ at }] = dropouts as [Dropout];
+  const line = dropouts.flatMap(linesOf).find(({ side }) => side === 'leader');
   const server =
     (line ? serverOf(line.writer, line.node, cluster) : resumedLeader(at, cluster)) ??
     unknownServer(line?.writer, line?.node ?? t('the leader'));
-  return { server, ...lossOf('leading', at), lostConnections };
+  return { server, ...lossOf('leading', at), dropouts };
 }
 
 /**

@@ -140,7 +140,7 @@ export function withStatedOutages(lost: readonly ServerOutage[], cluster: Cluste
       .get(server)
       ?.find((other) => other.from <= to + server.timeoutMs && other.to >= from - server.timeoutMs);
     if (!same) outages.add(outage);
-    else if (outages.has(same) && same.lostConnections && stated.nextRole && same.from < to) {
+    else if (outages.has(same) && same.dropouts && stated.nextRole && same.from < to) {
       const { isEndUnknown: _isEndUnknown, knownUntil: _knownUntil, ...rest } = same;
       outages.delete(same);
       outages.add({

@@ -1,9 +1,10 @@
 import { cached } from '../../log/cached.ts';
+import { overlapMs } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type Cluster, type Server, type ServerPause, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { splitGcLogsByProcess } from './otherProcesses.ts';
-import { gcPausesOf, overlapMs } from './serverPauses.ts';
+import { gcPausesOf } from './serverPauses.ts';
 
 /** Finds the long GC pauses of the servers that have only a GC log. */
 export const pausesOfGcOnlyServers = cached(async (cluster: Cluster): Promise<ServerPause[]> =>

@@ -71,10 +71,10 @@ export async function freezeByLateNotice(
 
 /** When the other end first timed out waiting for the server of an outage. */
 function timeoutOfPeers(outage: ServerOutage): Instant | undefined {
-  const { server, lostRole, lostConnections } = outage;
+  const { server, lostRole, dropouts } = outage;
   const report = peerReportOf(outage);
   if (report) return report.how === 'silence' ? report.loggedAt : undefined;
-  const lines = lostConnections?.flatMap(({ myid, leaderLines, learnerLines }) => {
+  const lines = dropouts?.flatMap(({ myid, leaderLines, learnerLines }) => {
     if (lostRole.role === 'leading') return learnerLines;
     // If the learner logged the loss first, the leader was the late one.
     const noticedAt = learnerLines[0]?.at ?? Infinity;

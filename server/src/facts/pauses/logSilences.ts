@@ -2,7 +2,7 @@ import { blockAt } from '../../files/blockCache.ts';
 import { bisect, countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
-import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { blockAfter, blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -177,14 +177,9 @@ const overlaps = (range: Interval | undefined, { from, to }: Interval): boolean 
 /** The blocks with timestamps in a span, and their neighbours. */
 function blocksBetween(timeIndex: TimeIndex, from: number, to: number): number[] {
   const blocks = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
-  const first = blocks[0] ?? firstAfter(timeIndex, from);
+  const first = blocks[0] ?? blockAfter(timeIndex, from);
   const all = new Set([first - 1, ...blocks, (blocks.at(-1) ?? first - 1) + 1]);
   return [...all].filter((index) => index >= 0 && index < timeIndex.count).sort((a, b) => a - b);
-}
-
-function firstAfter({ min, count }: TimeIndex, time: number): number {
-  const index = min.findIndex((first) => Number.isFinite(first) && first > time);
-  return index < 0 ? count : index;
 }
 
 /** The longest other silence nearby. Undefined if one side has too few records to judge. */

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
-import { type Interval } from '../../log/instant.ts';
+import { type Interval, totalMs } from '../../log/instant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { isServing, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
@@ -66,9 +66,6 @@ export function inSeries(pauses: readonly ServerPause[]): ServerPause[] {
   }
   return [...inAnySeries];
 }
-
-export const totalMs = (pauses: readonly Interval[]): number =>
-  pauses.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /** Returns the span from the start of the first pause to the end of the last. The list must not be empty. */
 export const spanOfPauses = (pauses: readonly Interval[]): Interval => ({

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import type { CorrelationWindow, Pause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
-import type { Instant } from '../../log/instant.ts';
+import { type Instant, lengthOf } from '../../log/instant.ts';
 
 /** How many pauses are described individually. */
 const MAX_DESCRIBED = 3;
@@ -13,8 +13,7 @@ const MAX_DESCRIBED = 3;
  */
 export function pausedText(pauses: readonly Pause[], { pivot }: PauseQuestion, plusMinusMs = 0): string {
   const covers = ({ from, to }: Pause): number => (from <= pivot && pivot <= to ? 1 : 0);
-  const length = ({ from, to }: Pause): number => to - from;
-  const ranked = [...pauses].sort((a, b) => covers(b) - covers(a) || length(b) - length(a));
+  const ranked = [...pauses].sort((a, b) => covers(b) - covers(a) || lengthOf(b) - lengthOf(a));
   const descriptions = ranked
     .slice(0, MAX_DESCRIBED)
     .map((pause) => describePause(pause, pivot, plusMinusMs > 0));

@@ -2,7 +2,16 @@ import { t } from '@vscode/l10n';
 import { findLongPauses, findPauses, type LoggedPause, MIN_LONG_PAUSE_MS } from '../../files/findPauses.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
-import { type Instant, instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
+import {
+  type Instant,
+  instant,
+  type Interval,
+  lengthOf,
+  overlapMs,
+  shift,
+  type Span,
+  stamp,
+} from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, periodAt, type Server, type ServerPause } from '../cluster.ts';
@@ -207,11 +216,6 @@ export async function silencesOf(
   });
 }
 
-/** For how long two periods overlap, in ms; negative if they are apart. */
-export const overlapMs = (a: Interval, b: Interval): number =>
-  Math.min(a.to, b.to) - Math.max(a.from, b.from);
-
-const lengthOf = ({ from, to }: Interval): number => to - from;
 const rankOf = ({ cause, location }: ServerPause): number => (cause === 'gc' ? 0 : location ? 1 : 2);
 
 /**

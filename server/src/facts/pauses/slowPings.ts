@@ -1,10 +1,10 @@
 import { hashCollisions } from '../../zookeeper/hashCollisions.ts';
 import { decodeLearnerPing } from '../../zookeeper/learnerPing.ts';
-import { type Interval, shift } from '../../log/instant.ts';
+import { type Interval, overlapMs, shift } from '../../log/instant.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
-import { loggedPausesOf, overlapMs } from './serverPauses.ts';
+import { loggedPausesOf } from './serverPauses.ts';
 
 /** A reply to the leader's ping that took long. */
 export interface SlowPing extends Interval {

@@ -2,7 +2,7 @@ import { NARROW_CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
 import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster, Server } from '../cluster.ts';
 import { type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
@@ -56,9 +56,12 @@ export interface JoinLog {
 /** A role ends within this time after the error that ends it, in ms. */
 const ERROR_TO_ROLE_END_MS = 200;
 
+/** A fault that lasts is logged again within this time, in ms. */
+const repeatMsOf = ({ timeoutMs }: Server): number => 3 * timeoutMs;
+
 export const joinLogOf = cached(async (outage: ServerOutage, cluster: Cluster): Promise<JoinLog> => {
   const { server, lostRole, from, to } = outage;
-  // A log may begin with a failed attempt to follow, just before the role ends.
+  // A log may begin with `Exception when following the leader`, just before the role ends.
   const ownMessages = await messagesOf(server, KINDS, {
     from: lostRole.beganBefore ? shift(from, -ERROR_TO_ROLE_END_MS) : from,
     to,
@@ -67,6 +70,7 @@ export const joinLogOf = cached(async (outage: ServerOutage, cluster: Cluster): 
   for (const other of cluster.servers)
     if (other.node !== server.node)
       others.push(await messagesOf(other, KINDS, { from, to: shift(to, NARROW_CLOCK_TOLERANCE_MS) }));
+  // A server also receives its own vote: `New election. My id = 3`, and then `Notification: … n.sid:3`.
   const ownIds = new Set([
     server.myid,
     ...filterByKind(ownMessages, 'vote-proposed').map(({ fields }) => fields['myid']),
@@ -109,20 +113,26 @@ export const isOnlySuspected = ({ isOpen, isEndUnknown }: ServerOutage): boolean
 export function isSuperseded({ at }: Message, outage: ServerOutage): boolean {
   const { server, from, to, isOpen } = outage;
   const start = server.periods.find((period) => period.role === 'starting' && period.from > at);
-  return start !== undefined && to - start.from > Math.max(3 * server.timeoutMs, isOpen ? 0 : at - from);
+  if (!start) return false;
+  // If the outage ended, the new process must also have outlasted the time that the old one took to log the line.
+  const timeToLineMs = isOpen ? 0 : at - from;
+  return to - start.from > Math.max(repeatMsOf(server), timeToLineMs);
 }
 
 /**
- * Whether failures continued until the server joined or its process ended. The wait between attempts doubles
- * each time, so the last failure may be well before that.
+ * Whether failures, such as `Cannot open channel to 1 at election address …`, continued until the server joined
+ * or its process ended. The wait between attempts doubles each time, so the last failure may be well before that.
  */
 export function persists(failures: readonly Message[], outage: ServerOutage): boolean {
   const { server, to } = outage;
   const last = failures.at(-1);
   if (!last || isSuperseded(last, outage)) return false;
-  if (!neverJoined(outage) && elapsedMs(failures) < server.timeoutMs / 2) return false;
+  const failingMs = elapsedMs(failures);
+  // A short burst before a join is usual, because servers do not start at the same moment.
+  if (!neverJoined(outage) && failingMs < server.timeoutMs / 2) return false;
   const exit = server.periods.find(({ role, from }) => role === 'down' && from >= last.at)?.from ?? to;
-  return Math.min(to, exit) - last.at <= Math.max(3 * server.timeoutMs, 2 * elapsedMs(failures));
+  const quietMs = Math.min(to, exit) - last.at;
+  return quietMs <= Math.max(repeatMsOf(server), 2 * failingMs);
 }
 
 /** The errors with which a server failed to start or to open a port, if they match a pattern and prevented it from joining. */
@@ -138,9 +148,10 @@ export async function startErrors(
   );
   const last = errors.at(-1);
   if (!last || isSuperseded(last, outage)) return [];
-  // The listener retries. Up to 3.5 it logs its address before each attempt, and later only after success.
+  // The listener retries after `Exception while listening`. Up to 3.5 it logs `My election bind port` before each
+  // attempt, and later only after success. So a retry has succeeded only if no error follows it for a while.
   const retry = filterByKind(own, 'election-port-bound').find(({ at }) => at > last.at);
-  const retrySucceeded = retry !== undefined && outage.to - retry.at > 3 * outage.server.timeoutMs;
+  const retrySucceeded = retry !== undefined && outage.to - retry.at > repeatMsOf(outage.server);
   return last.kind === 'election-listener-failed' && retrySucceeded ? [] : errors;
 }
 
@@ -154,12 +165,13 @@ export async function boundAddress(
   cluster: Cluster,
 ): Promise<PeerAddress | undefined> {
   const { own } = await joinLogOf(outage, cluster);
+  // `binding to port 0.0.0.0/0.0.0.0:2181` or `My election bind port: /0.0.0.0:3888`. The quorum port has no such line.
   const kind = error.kind === 'start-failed' ? 'client-port-bound' : 'election-port-bound';
   const bindLine =
     error.kind === 'quorum-port-taken'
       ? undefined
       : filterByKind(own, kind).findLast(({ at }) => at <= error.at);
-  // The AdminServer and 3.4 name only the port.
+  // The AdminServer and 3.4 name the port by itself: `Problem starting AdminServer on address 0.0.0.0, port 8080`.
   const text = fullText(error).replace(/\bport (\d)/, `${WILDCARD}:$1`);
   return lastAddressIn(text) ?? lastAddressIn(bindLine?.text ?? '');
 }

@@ -26,7 +26,10 @@ export class ActiveTime {
     let totalMs = 0;
     [this.start, this.end] = [edges[0] ?? 0, edges.at(-1) ?? 0];
     this.#edges = edges;
-    this.#elapsed = gaps.map((gapMs) => (totalMs += Math.min(gapMs, maxGapMs)));
+    this.#elapsed = gaps.map((gapMs) => {
+      totalMs += Math.min(gapMs, maxGapMs);
+      return totalMs;
+    });
     this.totalMs = totalMs;
   }
 

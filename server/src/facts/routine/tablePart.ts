@@ -66,9 +66,14 @@ export function partBefore(
   const [shortestMs = 0, longestMs = 0] = [lengthsMs[0], lengthsMs.at(-1)];
   const near = logs.flatMap((log) => blocksBefore(log, ends, longestMs)).sort((a, b) => a.backMs - b.backMs);
   const bytesOf = ({ log, index }: PartBlock): number => bytesOfBlocks(log.timeIndex, index);
-  let sum = 0;
   // The last block may exceed the limit, because a single one can be larger than it.
-  const fitting = near.filter((block) => (sum += bytesOf(block)) - bytesOf(block) < maxBytes);
+  const fitting: PartBlock[] = [];
+  let fittingBytes = 0;
+  for (const block of near) {
+    if (fittingBytes >= maxBytes) break;
+    fitting.push(block);
+    fittingBytes += bytesOf(block);
+  }
   const cutMs = near[fitting.length]?.backMs ?? Infinity;
   const lengthMs = lengthsMs.findLast((ms) => ms < cutMs) ?? shortestMs;
   const blocks = fitting.filter(({ backMs }) => backMs <= lengthMs);

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
-import { type Instant, type Interval, shift } from '../../log/instant.ts';
+import { type Instant, type Interval, lengthOf, shift, totalMs } from '../../log/instant.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import type { Cluster } from '../cluster.ts';
@@ -35,13 +35,10 @@ export const findCausingGcPauses = cached(
   async (disruption: Disruption, cluster: Cluster): Promise<ClientPause[]> => {
     const series = await findSeries(disruption, cluster);
     const fatalMs = disruption.timeoutMs ?? MAX_DEFAULT_TIMEOUT_MS;
-    const earlier = totalMsOf(series) < fatalMs && (await findFatalPause(disruption, fatalMs, cluster));
+    const earlier = totalMs(series) < fatalMs && (await findFatalPause(disruption, fatalMs, cluster));
     return earlier ? [earlier] : series;
   },
 );
-
-const totalMsOf = (pauses: readonly ClientPause[]): number =>
-  pauses.reduce((sum, { from, to }) => sum + to - from, 0);
 
 /** Finds a pause that the session cannot have survived, even if its client noticed that late. */
 async function findFatalPause(
@@ -92,8 +89,8 @@ async function findSeries(disruption: Disruption, cluster: Cluster): Promise<Cli
   while (continuesRun(last + 1) && (pauses[last + 1]?.from ?? 0) < (expiry?.at ?? to) - MIN_CLIENT_PAUSE_MS)
     last++;
   const run = pauses.slice(first, last + 1);
-  const totalMs = totalMsOf(run);
-  const dominant = run.find((pause) => pause.to - pause.from >= DOMINANT_SHARE * totalMs);
+  const runMs = totalMs(run);
+  const dominant = run.find((pause) => lengthOf(pause) >= DOMINANT_SHARE * runMs);
   return dominant ? [dominant] : run;
 }
 

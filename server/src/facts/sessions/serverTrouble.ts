@@ -1,8 +1,8 @@
 import { cached } from '../../log/cached.ts';
-import { shift } from '../../log/instant.ts';
+import { overlapMs, shift } from '../../log/instant.ts';
 import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
-import { overlapMs, serverPausesIn } from '../pauses/serverPauses.ts';
+import { serverPausesIn } from '../pauses/serverPauses.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';

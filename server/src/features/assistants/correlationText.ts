@@ -2,6 +2,7 @@
 import { t } from '@vscode/l10n';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { instant } from '../../log/instant.ts';
+import { takeWithin } from '../../log/runningTotals.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { formatMoment } from '../../log/zone.ts';
@@ -95,12 +96,10 @@ function nearestThatFit(
   nearestTo: number | undefined,
   maxLength: number,
 ): string[] {
-  let length = 0;
-  return rows
-    .toSorted((a, b) =>
-      nearestTo === undefined ? 0 : Math.abs(a.at - nearestTo) - Math.abs(b.at - nearestTo),
-    )
-    .filter(({ text }) => (length += text.length + 1) <= maxLength)
+  const byPriority = rows.toSorted((a, b) =>
+    nearestTo === undefined ? 0 : Math.abs(a.at - nearestTo) - Math.abs(b.at - nearestTo),
+  );
+  return takeWithin(byPriority, maxLength, ({ text }) => text.length + 1)
     .sort((a, b) => a.at - b.at)
     .map(({ text }) => text);
 }

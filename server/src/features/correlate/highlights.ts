@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { type ServerPause, type Cluster, type Server, troublesBetween } from '../../facts/cluster.ts';
+import { type ServerPause, type Cluster, troublesBetween } from '../../facts/cluster.ts';
 import type { TroubleCategory } from '../../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../../facts/messages/troubleTexts.ts';
 import { serverName } from '../../facts/names.ts';
@@ -8,6 +8,7 @@ import type { Highlight } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
+import { toProtocolName } from '../incidents/protocolCause.ts';
 
 /** How well each category of message explains an event. Causes weigh more than symptoms. */
 const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {
@@ -80,7 +81,7 @@ export function rankHighlights(
     const isRoutine = to - from < LONG_PAUSE_MS && !(from <= pivot.instant && pivot.instant <= to);
     const highlight = {
       ...location,
-      ...serverFields(server),
+      ...toProtocolName(server),
       instant: from,
       deltaMs: from - pivot.instant,
       title: pauseTitle({ server, from, to, cause }),
@@ -110,11 +111,6 @@ export function pauseTitle(
   return cause === 'gc' ? t('{0} paused for {1}', name, span) : t('{0} paused or froze for {1}', name, span);
 }
 
-const serverFields = ({ node, myid }: Server): Pick<Highlight, 'node' | 'myid'> => ({
-  node,
-  ...(myid === undefined ? {} : { myid }),
-});
-
 function highlightOf({ troubles }: TroubleGroup, cluster: Cluster, pivot: number): Highlight {
   const distance = ({ trouble }: ServerTrouble): number => Math.abs(trouble.at - pivot);
   const nearest = troubles.reduce((a, b) => (distance(b) < distance(a) ? b : a));
@@ -122,7 +118,7 @@ function highlightOf({ troubles }: TroubleGroup, cluster: Cluster, pivot: number
   return cluster.ensemble.addresses.withNames({
     uri,
     line,
-    ...serverFields(nearest.server),
+    ...toProtocolName(nearest.server),
     instant: at,
     deltaMs: at - pivot,
     title: troubleText(troubles, cluster),

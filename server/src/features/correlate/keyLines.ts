@@ -10,6 +10,7 @@ import { instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Correlation, KeyLine } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { isDebug, isError, LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
@@ -89,9 +90,6 @@ export async function chooseKeyLines(
     keyLines: lines.slice(0, MAX_KEY_LINES).sort((a, b) => a.instant - b.instant),
   };
 }
-
-const isSameLine = (a: LineLocation, b: LineLocation | undefined): boolean =>
-  a.uri === b?.uri && a.line === b.line;
 
 /** Keeps the first candidate for each line, with the greatest weight of any candidate for that line. */
 function deduplicate(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[] {

@@ -4,8 +4,9 @@ import { isLog, type LogFile } from '../../files/logFile.ts';
 import { withPlainSpaces } from '../../log/copiedText.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
-import { lineEnd, readBlock } from '../../reading/records/block.ts';
+import { readBlock } from '../../reading/records/block.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
+import { lineEnd } from '../../reading/text/lines.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { LineSource } from '../document/lineSource.ts';
 

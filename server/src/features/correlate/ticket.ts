@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { isSameLine } from '../../facts/evidence.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { Page } from '../render/blocks.ts';
 import {
   evidenceQuote,

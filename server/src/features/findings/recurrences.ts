@@ -176,10 +176,10 @@ const withSteps = (cause: IncidentCause, steps: Step[]): IncidentCause => ({
 /** Counts the unexplained dropouts that a server logged as the leader. Either end of the link may be at fault. */
 const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serverIncidents']): number =>
   incidents.filter(
-    ({ primary: { server, cause, lostConnections = [] } }) =>
+    ({ primary: { server, cause, dropouts = [] } }) =>
       server.node !== node &&
       isUnknownCause(cause) &&
-      lostConnections.some(({ leaderLines }) => leaderLines.some((line) => line.node === node)),
+      dropouts.some(({ leaderLines }) => leaderLines.some((line) => line.node === node)),
   ).length;
 
 /** Only this many of the most frequent recurrences are searched for common traits. */

@@ -115,7 +115,12 @@ const isBriefAndUnexplained = ([finding, second]: readonly (Incident | Problem)[
 /** Creates a filter that drops repeated entries, as when each of several files reports the same. */
 function isFirstOfItsText(): (candidate: SummaryCandidate) => boolean {
   const seen = new Set<string>();
-  return ({ entry: { words, problem } }) => problem === undefined || seen.size < seen.add(words).size;
+  return ({ entry: { words, problem } }) => {
+    if (problem === undefined) return true;
+    const isFirst = !seen.has(words);
+    seen.add(words);
+    return isFirst;
+  };
 }
 
 /** A server that is back within this time was restarted by a command or a supervisor. */

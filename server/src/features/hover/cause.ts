@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
-import { isSameLine, textOfRecord } from '../../facts/evidence.ts';
+import { textOfRecord } from '../../facts/evidence.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { incidentsIfReady } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
@@ -9,6 +9,7 @@ import type { LogRecord } from '../../log/record.ts';
 import type { Explanation } from '../../log/token.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, Problem, Step } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { pageTargetOf } from '../../protocol/page.ts';
 import { stepText } from '../../protocol/steps.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';

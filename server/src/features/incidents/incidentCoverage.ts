@@ -6,17 +6,12 @@ import { finalStateOf, isStray } from '../../facts/history/history.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
-import { instant, type Interval } from '../../log/instant.ts';
+import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { hasUnexplainedLines } from './lineNotes.ts';
-
-interface TimeRange {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** The counts in an answer. */
 interface AnswerCounts {
@@ -32,7 +27,7 @@ interface AnswerCounts {
 export async function coverageNotes(
   cluster: Cluster,
   counts: AnswerCounts,
-  requestedSpan: TimeRange,
+  requestedSpan: Span,
 ): Promise<string[]> {
   const count = counts.incidents;
   const { servers, span } = cluster;
@@ -86,7 +81,7 @@ const COLLECTION_SKEW_MS = 60_000;
 function allClearNotes(
   cluster: Cluster,
   span: Interval,
-  requestedSpan: TimeRange,
+  requestedSpan: Span,
   counts: AnswerCounts,
 ): string[] {
   const { servers, ensemble } = cluster;
@@ -120,7 +115,7 @@ function allClearNotes(
 }
 
 /** Says what an all-clear is based on. */
-function countedText(cluster: Cluster, { from, to }: TimeRange, { errors, omissions }: AnswerCounts): string {
+function countedText(cluster: Cluster, { from, to }: Span, { errors, omissions }: AnswerCounts): string {
   const begun = cluster.servers.map(({ periods }) =>
     periods.filter((period) => !period.beganBefore && from <= period.from && period.from <= to),
   );
@@ -170,7 +165,7 @@ const hasRole = (period: RolePeriod): boolean =>
   isServing(period) || period.role === 'following' || period.role === 'leading';
 
 /** Returns the span from the first role in which a server was available to the end of its last role. */
-function availableSpan({ periods }: Server): TimeRange {
+function availableSpan({ periods }: Server): Span {
   const first = periods.find(isServing) ?? periods.find(hasRole);
   return {
     from: first?.servingFrom ?? first?.from ?? Infinity,

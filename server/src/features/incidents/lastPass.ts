@@ -56,36 +56,27 @@ async function withInput(
   context: PassContext,
 ): Promise<IncidentsAnswer> {
   const { snapshot, span } = context;
-  const { uri, text, records, isNotes, isAlone } = input;
+  const { uri, text, records, isNotes } = input;
   const clusters = await clustersOf(await snapshot.ensembles());
   const [cluster] = clusters;
-  const isWholeLog = clusters.some((own) => hasServerLogs(own) && shortExcerpts(own).length === 0);
-  if (!cluster || (isWholeLog && !isNotes)) return answer;
+  if (!cluster || (hasWholeLog(clusters) && !isNotes)) return answer;
   const standIns = await clustersOf(standInsOf(snapshot).map((standIn) => standIn.snapshot));
   const earlier = [...answer.incidents, ...answer.problems];
-
-  // A server's message may have been joined with a line beside it, as if the text were wrapped.
-  const judged = await usedLines(uri, earlier, clusters, snapshot);
-  const isMissed = ({ writer, known, level, line }: LooseRecord): boolean =>
-    writer === 'server' && known !== undefined && level !== 'INFO' && !judged.has(line);
   const hasClients = [...clusters, ...standIns].some((own) => clientsOf(own).length > 0);
-  const hasServers = answer.servers > 0 && (isWholeLog || earlier.length > 0 || !records.some(isMissed));
-  const parts = [
-    hasServers ? [] : linesOf(records, 'server'),
-    ...(standIns.length > 0 ? linesOfEachServer(records) : []),
-    hasClients || earlier.length > 0 ? [] : linesOf(records, 'client'),
-    ...outputsIn(input, answer.servers === 0 && mentionsZooKeeper(text)),
-  ].filter(({ length }) => length > 0);
+  const reading: FirstReading = { answer, earlier, clusters, hasClients, hasStandIns: standIns.length > 0 };
+
+  const parts = await partsToReread(input, reading, snapshot);
   const ofParts = await mapConcurrently(parts, 1, (lines) => diagnoseApart(lines, input, context));
 
   const apart = chooseProblems(answer, ofParts).added;
   const used = await usedLines(uri, [...earlier, ...apart], clusters, snapshot);
   const wasRead = { server: answer.servers + apart.length > 0, client: hasClients || apart.length > 0 };
-  const unused = records.filter(
-    ({ writer, lines, hasUnknownError }) =>
-      (hasUnknownError && earlier.length + apart.length === 0) ||
-      !((writer && wasRead[writer]) || lines.some(({ line }) => used.has(line))),
-  );
+  const unused = records.filter(({ writer, lines, hasUnknownError }) => {
+    // The rules for clients saw such a record, but could not read its error.
+    if (hasUnknownError && earlier.length + apart.length === 0) return true;
+    if (writer && wasRead[writer]) return false;
+    return !lines.some(({ line }) => used.has(line));
+  });
   const ofLines = await mapConcurrently(
     [...listsBy(diagnoseLines(unused, text), ({ label }) => label).values()],
     1,
@@ -100,18 +91,56 @@ async function withInput(
   const explanations = isAllTime && earlier.length + added.length === 0 ? explainLines(unused, text) : [];
   const isRecognised = hasClients || snapshot.logs.length + answer.servers + earlier.length > 0;
   if (added.length + explanations.length === 0)
-    return isRecognised && isAlone ? { ...answer, fromShortInput: true } : answer;
+    return isRecognised && input.isAlone ? { ...answer, fromShortInput: true } : answer;
   // The notes of an empty answer would deny what was found.
-  const notes =
-    isRecognised && (earlier.length > 0 || problems.length === 0)
-      ? answer.notes
-      : [...clusters.flatMap(({ ensemble }) => ensemble.notes), ...(await timeNotes(snapshot))];
+  const areNotesValid = isRecognised && (earlier.length > 0 || problems.length === 0);
+  const notes = areNotesValid
+    ? answer.notes
+    : [...clusters.flatMap(({ ensemble }) => ensemble.notes), ...(await timeNotes(snapshot))];
   return {
     ...answer,
-    ...(isAlone && { fromShortInput: true }),
+    ...(input.isAlone && { fromShortInput: true }),
     problems: [...problems, ...kept].sort((a, b) => a.from - b.from),
     notes: [...new Set([...(answer.omissions ?? []), ...explanations, ...notes])],
   };
+}
+
+/** What the rules made of the snapshot before an input is read again. */
+interface FirstReading {
+  readonly answer: IncidentsAnswer;
+  /** The incidents and problems of that answer. */
+  readonly earlier: readonly (Incident | Problem)[];
+  readonly clusters: readonly Cluster[];
+  /** Whether any lines were read as the log of a client. */
+  readonly hasClients: boolean;
+  /** Whether any lines had no dates. */
+  readonly hasStandIns: boolean;
+}
+
+const hasWholeLog = (clusters: readonly Cluster[]): boolean =>
+  clusters.some((cluster) => hasServerLogs(cluster) && shortExcerpts(cluster).length === 0);
+
+/** Returns the groups of lines that the rules have not yet seen by themselves. */
+async function partsToReread(
+  input: ShortInput,
+  { answer, earlier, clusters, hasClients, hasStandIns }: FirstReading,
+  snapshot: Snapshot,
+): Promise<(readonly TextLine[])[]> {
+  const { uri, text, records } = input;
+  // A server's warning may have been joined with a line beside it, as if the text were wrapped.
+  const judged = await usedLines(uri, earlier, clusters, snapshot);
+  const isMissed = ({ writer, known, level, line }: LooseRecord): boolean =>
+    writer === 'server' && known !== undefined && level !== 'INFO' && !judged.has(line);
+  const hasFindings = earlier.length > 0;
+  const wereServersRead =
+    answer.servers > 0 && (hasWholeLog(clusters) || hasFindings || !records.some(isMissed));
+  const parts: (readonly TextLine[])[] = [];
+  if (!wereServersRead) parts.push(linesOf(records, 'server'));
+  if (hasStandIns) parts.push(...linesOfEachServer(records));
+  if (!hasClients && !hasFindings) parts.push(linesOf(records, 'client'));
+  // What a script printed, such as `Error contacting service. It is probably not running.`
+  parts.push(...outputsIn(input, answer.servers === 0 && mentionsZooKeeper(text)));
+  return parts.filter(({ length }) => length > 0);
 }
 
 const linesOf = (records: readonly LooseRecord[], writer: LooseRecord['writer']): TextLine[] =>

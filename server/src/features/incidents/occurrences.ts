@@ -1,7 +1,6 @@
 import type { Diagnosed, ProblemFinding } from '../../diagnosis/rule.ts';
 import { isOrdinaryForClients, losesData } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
-import { isSameLine } from '../../facts/evidence.ts';
 import { enclosingSpan } from '../../facts/omissions.ts';
 import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
@@ -9,6 +8,7 @@ import { lossOf } from '../../facts/sessions/witnesses.ts';
 import type { Span } from '../../log/instant.ts';
 import { isInPivot, type PivotPlace } from '../../protocol/correlationLayout.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { titleIn } from '../../protocol/title.ts';
 import type { TaskControl } from '../../reading/yielder.ts';

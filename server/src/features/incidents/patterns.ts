@@ -1,4 +1,4 @@
-import { isSameLine } from '../../facts/evidence.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { Failure } from '../../zookeeper/exceptions/failure.ts';
 import { GENERAL_FAILURES } from '../../zookeeper/exceptions/generalFailures.ts';
 import { isOwnFault, thrownIn } from '../../zookeeper/exceptions/readException.ts';

@@ -17,7 +17,7 @@ import {
   isSlowFsync,
 } from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
-import { isSameLine, readEvidence } from '../../facts/evidence.ts';
+import { readEvidence } from '../../facts/evidence.ts';
 import { ALL_TIME } from '../../facts/messages/messages.ts';
 import { groupWarnings } from '../../facts/messages/repeatedWarnings.ts';
 import type { Omission } from '../../facts/omissions.ts';
@@ -36,6 +36,7 @@ import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Problem } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';

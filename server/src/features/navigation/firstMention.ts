@@ -2,6 +2,7 @@ import type { Location } from 'vscode-languageserver-types';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Instant, type Stamp, stamp as stampOf } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import type { Token } from '../../log/token.ts';
 import { readBlock, recordsOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
@@ -63,7 +64,7 @@ async function earliestMention(
   control: TaskControl = {},
 ): Promise<Location | undefined> {
   const locations = await findReferences(logsToSearch(logs), target, undefined, control);
-  const byLog = groupedBy(locations, ({ uri }) => uri);
+  const byLog = listsBy(locations, ({ uri }) => uri);
   const matchingLogs = logs.filter(({ uri }) => byLog.has(uri));
   const hasSocketSamples = ({ dialect }: LogFile): boolean => dialect.connections?.reader !== undefined;
   const mentions: DatedMention[] = [];
@@ -126,7 +127,7 @@ async function* datedMentions(
   if (!clock || (timeBase !== 'utc' && timeBase !== 'local')) return;
   const timeIndex = await log.timeIndex(control);
   const minStampOf = (block: number): number => timeIndex.min[block] ?? Infinity;
-  const blocks = [...groupedBy(locations, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
+  const blocks = [...listsBy(locations, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
     ([a], [b]) => minStampOf(a) - minStampOf(b),
   );
   for (const [index, blockLocations] of blocks) {
@@ -144,18 +145,4 @@ async function* datedMentions(
     }
     await new Promise((resolve) => setImmediate(resolve));
   }
-}
-
-function groupedBy<Key>(
-  locations: readonly Location[],
-  keyOf: (location: Location) => Key,
-): Map<Key, Location[]> {
-  const groups = new Map<Key, Location[]>();
-  for (const location of locations) {
-    const key = keyOf(location);
-    const others = groups.get(key);
-    if (others) others.push(location);
-    else groups.set(key, [location]);
-  }
-  return groups;
 }

@@ -24,9 +24,9 @@ export function markedQuote(text: string, maxLength = MAX_QUOTE_LENGTH): string 
 }
 
 /** Marks a message and its exception separately, as they are separate lines of the log. */
-export const markedQuoteParts = (text: string, maxLength?: number): string =>
+export const markedQuoteParts = (text: string): string =>
   splitAtException(text)
-    .map((part) => markedQuote(part, maxLength))
+    .map((part) => markedQuote(part))
     .join(' ');
 
 /**

@@ -1,8 +1,8 @@
 import { t } from '@vscode/l10n';
-import { isSameLine } from '../../facts/evidence.ts';
 import { formatNameList } from '../../facts/names.ts';
 import type { Certainty, Incident, IncidentLine, Problem } from '../../protocol/incidents.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { neededLabelOf } from '../../protocol/unusual.ts';
 

@@ -1,32 +1,19 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { type Cluster, isAnonymous, type Server, type ServerPause } from '../../facts/cluster.ts';
+import type { Cluster } from '../../facts/cluster.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { Omissions } from '../../facts/omissions.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
-import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
-import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
+import { findIncidents } from '../../incidents/incidents.ts';
 import { hasCommand } from '../../log/commandSecrets.ts';
-import { type Instant, instant, type Interval } from '../../log/instant.ts';
+import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
-import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
-import type { IncidentLine, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
-import type {
-  Report,
-  ReportedClock,
-  ReportedIncident,
-  ReportedLine,
-  ReportedPauses,
-  ReportedServer,
-  ReportSubject,
-} from '../../protocol/report.ts';
+import type { IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
+import type { Report, ReportedIncident, ReportSubject } from '../../protocol/report.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { highlightsIn } from '../correlate/highlights.ts';
-import { toProtocolPause } from '../correlate/whatHappened.ts';
 import { summarise } from '../findings/summary.ts';
 import { incidents as incidentsIn } from '../incidents/incidents.ts';
 import { countLogLines } from '../incidents/logLines.ts';
@@ -35,7 +22,7 @@ import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
 import { findNotesLead } from '../notes/notesLead.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { addressOf, rolesIn, writeStops } from '../servers/serverRoles.ts';
+import { writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/clientLanes.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
 import { findMainStoryRows } from '../unusual/storyRows.ts';
@@ -43,6 +30,7 @@ import { findUnusual } from '../unusual/unusual.ts';
 import { occurrenceOf } from '../verdict/occurrence.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
+import { toReportedClock, toReportedPauses, toReportedServer } from './reportedParts.ts';
 
 /** The margin before and after an incident: a share of its length, with a minimum. */
 const PICTURE_MARGIN_SHARE = 0.15;
@@ -60,47 +48,33 @@ export async function buildReport(
   control: TaskControl = {},
   notesAccess: NotesAccess = {},
 ): Promise<Report> {
-  let latest = await incidentsIn(snapshot, {}, control);
-  // The report needs the tables of messages anyway, and they have what a limit left out.
-  if (latest.omissions && (await isQuickToFind(snapshot))) {
-    await countLogs(snapshot, 'quick', { signal: control.signal });
-    latest = await incidentsIn(snapshot, {}, control);
-  }
+  const latest = await listIncidents(snapshot, control);
   // If the list was cut to the latest incidents (`totalOutages` is set), query the requested span instead.
-  const requestedSpan = {
-    from: about.from ?? about.began ?? -Infinity,
-    to: about.to ?? about.began ?? Infinity,
-  };
-  const all =
-    latest.totalOutages === undefined ? latest : await incidentsIn(snapshot, requestedSpan, control);
+  const query = latest.totalOutages === undefined ? {} : requestedSpanOf(about);
+  const all = latest.totalOutages === undefined ? latest : await incidentsIn(snapshot, query, control);
   const numbered = all.incidents.map((incident, index) => ({ ...incident, number: index + 1 }));
   const chosen = requestedFinding(about, numbered, all.problems);
   const requested =
-    chosen && 'count' in chosen ? await occurrenceOf(chosen, about.problem?.at, snapshot, control) : chosen;
+    chosen && isProblem(chosen) ? await occurrenceOf(chosen, about.problem?.at, snapshot, control) : chosen;
   const reports: Report[] = [];
   const ensembleSnapshots = await snapshot.ensembles(control.signal);
+  const isOnlyEnsemble = ensembleSnapshots.length === 1;
   for (const ensembleSnapshot of ensembleSnapshots) {
     const { cluster } = await findIncidents(ensembleSnapshot, control);
     const isOwn = ({ ensemble }: Requested): boolean => ensemble === cluster.ensemble.name;
-    const isRequested = requested
-      ? isOwn(requested)
-      : ensembleSnapshots.length === 1 || covers(cluster, about);
-    const span =
-      isRequested &&
-      (requested ? spanAround(requested) : clipToLogs(about, cluster.span ?? spanOfProblems(all)));
-    if (!span) continue;
-    const ownAnswer =
-      ensembleSnapshots.length === 1
-        ? all
-        : await incidentsIn(ensembleSnapshot, all === latest ? {} : requestedSpan, control);
+    const isRequested = requested ? isOwn(requested) : isOnlyEnsemble || covers(cluster, about);
+    if (!isRequested) continue;
+    const span = requested ? spanAround(requested) : clipToLogs(about, cluster.span ?? spanOfProblems(all));
+    const ownAnswer = isOnlyEnsemble ? all : await incidentsIn(ensembleSnapshot, query, control);
     const ownIncidents = numbered.filter(isOwn);
     const reportOfEnsemble = await ensembleReport(
       ensembleSnapshot,
       span,
       requested ? [requested].filter((finding) => 'kind' in finding) : ownIncidents,
-      requested && 'count' in requested ? { ...ownAnswer, problems: [requested] } : ownAnswer,
+      requested && isProblem(requested) ? { ...ownAnswer, problems: [requested] } : ownAnswer,
       control,
     );
+    // `newIn` counts the incidents of one ensemble, and the report counts those of all.
     const patterns = reportOfEnsemble.patterns.map((pattern) => {
       const incident = ownIncidents[pattern.newIn ?? -1];
       return incident ? { ...pattern, newIn: incident.number - 1 } : pattern;
@@ -109,9 +83,39 @@ export async function buildReport(
   }
   const [first, ...more] = reports;
   if (!first) throw new CannotAnswer(t('The logs do not cover that time.'));
-  const joined = ensembleSnapshots.length === 1 ? first : joinReports([first, ...more], all);
+  const joined = isOnlyEnsemble ? first : joinReports([first, ...more], all);
   const report = await withUnusual(joined, requested, about, snapshot, control);
-  const { from, to } = requested ? { from: report.from - NOTE_LEAD_MS, to: report.to } : requestedSpan;
+  return withUserNotes(
+    report,
+    requested ? undefined : requestedSpanOf(about),
+    snapshot,
+    notesAccess,
+    control,
+  );
+}
+
+/** Lists the incidents. If a limit left lines out, it first counts the messages, which the report needs anyway. */
+async function listIncidents(snapshot: Snapshot, control: TaskControl): Promise<IncidentsAnswer> {
+  const answer = await incidentsIn(snapshot, {}, control);
+  if (!answer.omissions || !(await isQuickToFind(snapshot))) return answer;
+  await countLogs(snapshot, 'quick', { signal: control.signal });
+  return incidentsIn(snapshot, {}, control);
+}
+
+const requestedSpanOf = ({ from, to, began }: ReportSubject): Span => ({
+  from: from ?? began ?? -Infinity,
+  to: to ?? began ?? Infinity,
+});
+
+/** Adds the lines that the user noted. Without a `period`, the report is on one finding, and gets no lead. */
+async function withUserNotes(
+  report: Report,
+  period: Span | undefined,
+  snapshot: Snapshot,
+  notesAccess: NotesAccess,
+  control: TaskControl,
+): Promise<Report> {
+  const { from, to } = period ?? { from: report.from - NOTE_LEAD_MS, to: report.to };
   const noted = (await notedLines(snapshot, notesAccess, control)).filter(
     ({ original: { instant: at } = {} }) => at === undefined || (from <= at && at <= to),
   );
@@ -120,7 +124,7 @@ export async function buildReport(
     ...report.changes,
     ...[...report.incidents, ...report.problems].flatMap(({ lines }) => lines),
   ];
-  const lead = requested ? undefined : await findNotesLead(snapshot, cited, notesAccess);
+  const lead = period && (await findNotesLead(snapshot, cited, notesAccess));
   const fromNotes = { ...(lead && { lead }), ...(noted.length > 0 && { noted }) };
   const { shown, notes } = await prepareForDisplay(fromNotes, snapshot);
   if (hasCommand(JSON.stringify([report, shown])))
@@ -189,8 +193,7 @@ async function ensembleReport(
 ): Promise<Report> {
   const diagnosed = await findIncidents(snapshot, control);
   const { cluster } = diagnosed;
-  const isWithin = ({ from, to }: { readonly from: number; readonly to: number }): boolean =>
-    from <= span.to && to >= span.from;
+  const isWithin = ({ from, to }: Span): boolean => from <= span.to && to >= span.from;
   const incidents = numbered.filter(isWithin);
   const unexamined = new Omissions();
   const serverPauses = await serverPausesIn(cluster, span, { ...control, omissions: unexamined });
@@ -246,6 +249,8 @@ async function ensembleReport(
 
 type Requested = ReportedIncident | Problem;
 
+const isProblem = (finding: Requested): finding is Problem => 'count' in finding;
+
 /** Returns the requested incident or problem, or undefined if a time range was requested. */
 function requestedFinding(
   { incident, began, problem }: ReportSubject,
@@ -253,6 +258,7 @@ function requestedFinding(
   problems: readonly Problem[],
 ): Requested | undefined {
   if (incident === undefined && began === undefined) return undefined;
+  // Problems are numbered on from the last incident.
   const match = problem
     ? problems.find(({ from, title }) => from === began && title === problem.title)
     : (all.find(({ number, from }) => number === incident || from === began) ??
@@ -293,77 +299,3 @@ function clipToLogs(about: ReportSubject, span: Interval | undefined): Interval 
   const [first = '', last = ''] = [span.from, span.to].map((at) => formatMoment(at, 'UTC'));
   throw new CannotAnswer(t('The logs do not cover that time. They run from {0} to {1}.', first, last));
 }
-
-function toReportedServer(
-  server: Server,
-  { cluster, history }: ClusterIncidents,
-  span: Interval,
-  serverPauses: readonly ServerPause[],
-  evidence: readonly IncidentLine[],
-): ReportedServer {
-  const { node, myid } = server;
-  const nodePauses = serverPauses.filter((pause) => pause.server === server);
-  const address = addressOf(server, cluster);
-  const highlights = highlightsIn(cluster, span, { instant: span.from, at: undefined }, nodePauses, [server]);
-  return {
-    node,
-    ...(myid === undefined ? {} : { myid }),
-    ...(address === undefined ? {} : { address }),
-    ...(isAnonymous(server) && { anonymous: true }),
-    roles: rolesIn(server, span, history),
-    still: nodePauses.map(toProtocolPause),
-    lines: toReportedLines([...highlights, ...evidence.filter((line) => line.node === node)], cluster.logs),
-  };
-}
-
-function toReportedPauses({ node, writerName, words, pauses }: GcVerdict, span: Interval): ReportedPauses {
-  const within = pauses.filter(({ from, to }) => to >= span.from && from <= span.to);
-  const [longest] = [...within].sort((a, b) => b.to - b.from - (a.to - a.from));
-  return {
-    ...(node === undefined ? {} : { node }),
-    ...(writerName !== undefined && { writerName }),
-    words,
-    count: within.length,
-    ...(longest ? { longest: { from: longest.from, to: longest.to, text: longest.text } } : {}),
-  };
-}
-
-/** Returns the distinct lines in time order. */
-function toReportedLines(
-  candidates: readonly (Highlight | IncidentLine)[],
-  logs: readonly DatedLog[],
-): ReportedLine[] {
-  const lines = new Map<string, ReportedLine>();
-  for (const candidate of candidates) {
-    const { uri, line, instant: at, text } = candidate;
-    const log = findLogOrDataFile(logs, uri);
-    const key = `${uri}:${line}`;
-    if (!log || lines.has(key)) continue;
-    const title = candidate.title === undefined ? {} : { title: candidate.title };
-    lines.set(key, {
-      uri,
-      line,
-      instant: at,
-      written: originalTimestamp(at as Instant, log),
-      ...title,
-      text,
-    });
-  }
-  return [...lines.values()].sort((a, b) => a.instant - b.instant);
-}
-
-/** Formats a time as the log wrote it: on its own clock, and with a time zone only if the log has one. */
-function originalTimestamp(at: Instant, { log, clock }: DatedLog): string {
-  const baseClock = clock.uncorrected ?? clock;
-  const onOwnClock = instant(baseClock.toInstant(clock.toStamp(at)) + baseClock.offsetMs);
-  if (log.dialect.timeBase !== 'local') return formatMoment(onOwnClock, clock.zone.name);
-  return new Date(clock.toStamp(at)).toISOString().slice(0, -1).replace('T', ' ');
-}
-
-const toReportedClock = ({ log: { uri }, clock, node }: DatedLog): ReportedClock => ({
-  uri,
-  ...(node === undefined ? {} : { node }),
-  zone: clock.zone.name,
-  reason: clock.undated ?? clock.zone.reason,
-  offsetMs: clock.offsetMs,
-});

@@ -7,9 +7,9 @@ import type { History } from '../../facts/history/history.ts';
 import type { FileLocation } from '../../log/server.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
-import type { ServerName } from '../../protocol/incidents.ts';
 import type { RecordLocation } from '../../protocol/recordLocation.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
+import { toProtocolName } from '../incidents/protocolCause.ts';
 
 /** Describes which server led the cluster in each period. */
 export function clusterHistory(history: History): ClusterHistory {
@@ -30,8 +30,8 @@ export function clusterHistory(history: History): ClusterHistory {
       } = period;
       return {
         ...rest,
-        ...(leader && { leader: toServerName(leader) }),
-        out: absentVoters.map(toServerName),
+        ...(leader && { leader: toProtocolName(leader) }),
+        out: absentVoters.map(toProtocolName),
         title: index < firstWithLeader && period.state !== 'unknown' ? t('No leader yet') : titleOf(period),
         details:
           index < firstWithLeader && period.state !== 'unknown'
@@ -48,11 +48,6 @@ export const toRecordLocation = ({ uri, line, byteOffset }: FileLocation): Recor
   uri,
   ...(line === undefined ? {} : { line }),
   byteOffset,
-});
-
-const toServerName = ({ node, myid }: Server): ServerName => ({
-  node,
-  ...(myid === undefined ? {} : { myid }),
 });
 
 function titleOf({ state, leader }: Stretch): string {

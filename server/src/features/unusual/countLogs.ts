@@ -4,6 +4,7 @@ import { countedTable, countWholeLog, tablesBefore } from '../../facts/routine/t
 import { isFromExcerpts, type LogFile, readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import { hasMeasurements } from '../../log/format.ts';
+import { takeWithin } from '../../log/runningTotals.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -19,13 +20,15 @@ const CONCURRENCY = 4;
 
 /** How much an answer waits for: of logs with messages, and again of GC logs, captures and tcpmon data. */
 const MAX_QUICK_BYTES = 16 << 20;
-/** Counting these takes as long as counting this many times as much text. */
+/** A byte of a transaction log takes as long to count as this many bytes of text. */
 const TRANSACTIONS_RATIO = 4;
+/** The same for a byte of raw tcpmon data. */
 const RAW_SAMPLES_RATIO = 100;
 /** Opening a file takes as long as counting this much text. */
 const BYTES_PER_FILE = 32 << 10;
 /** How much of a server's own log is compared for one moment. The rules have read all of it. */
 const SERVER_PART = { lengthMs: 600_000, maxBytes: 512 << 10 };
+/** Any other log is limited only by its share of {@link MAX_QUICK_BYTES}. */
 const OTHER_PART = { lengthMs: Infinity, maxBytes: Infinity };
 
 /** `quick` leaves out large GC logs, captures and tcpmon data, for rows that only add to another answer. */
@@ -42,6 +45,7 @@ export async function isQuickToFind(snapshot: Snapshot): Promise<boolean> {
   return true;
 }
 
+/** Estimates the work that is left to count a log's messages, in bytes of text. */
 async function bytesToCount(log: LogFile): Promise<number> {
   if (countedTable(log)) return 0;
   // Most of a transaction log can be preallocated zeros.
@@ -54,13 +58,11 @@ const textBytesOf = ({ size, decoded }: LogFile): number => size * (decoded?.sam
 
 /** Finds the GC logs, captures and tcpmon data that are not quick to count. The smallest ones count first. */
 function slowMeasurements(logs: readonly DatedLog[]): Set<DatedLog> {
-  let bytes = 0;
-  return new Set(
-    logs
-      .filter(({ log }) => hasMeasurements(log.dialect) && !countedTable(log))
-      .sort((a, b) => textBytesOf(a.log) - textBytesOf(b.log))
-      .filter(({ log }) => (bytes += textBytesOf(log)) > MAX_QUICK_BYTES),
-  );
+  const uncounted = logs
+    .filter(({ log }) => hasMeasurements(log.dialect) && !countedTable(log))
+    .sort((a, b) => textBytesOf(a.log) - textBytesOf(b.log));
+  const quick = takeWithin(uncounted, MAX_QUICK_BYTES, ({ log }) => textBytesOf(log));
+  return new Set(uncounted.slice(quick.length));
 }
 
 interface CountedLogs {
@@ -70,6 +72,7 @@ interface CountedLogs {
   readonly notes: string[];
 }
 
+/** The counts that a snapshot already has. Those of `all` serve every scope. */
 const countedLogs = cached((_snapshot: Snapshot) => new Map<Scope, CountedLogs>());
 
 /** Counts the messages of every log in the scope. A log's rotated files are one baseline. */
@@ -125,19 +128,7 @@ export async function countLogsBefore(
       hasDates(dated) && !log.dialect.describesState && !hasMeasurements(log.dialect) && !isFromExcerpts(log)
     );
   });
-  const sized = await mapConcurrently(
-    seriesOf(comparable, ({ log }) => log),
-    1,
-    async (files) => {
-      const sizes = await mapConcurrently(files, 1, ({ log }) => bytesToCount(log));
-      const bytes = sizes.reduce((sum, size) => sum + (size && Math.max(size, BYTES_PER_FILE)), 0);
-      return { files, bytes, ...(files[0]?.log.dialect.catalogue ? SERVER_PART : OTHER_PART) };
-    },
-  );
-  let wholeBytes = 0;
-  const large = sized
-    .sort((a, b) => a.bytes - b.bytes)
-    .filter(({ bytes, maxBytes }) => bytes > maxBytes || (wholeBytes += bytes) > MAX_QUICK_BYTES);
+  const large = await findLargeSeries(comparable);
   const notes: string[] = [];
   const inPart = new Set(large.flatMap(({ files }) => files));
   const whole = await countWhole(
@@ -169,6 +160,32 @@ export async function countLogsBefore(
   return { logs: [...whole, ...partial], partial: new Set(partial), notes };
 }
 
+/** The files of one log, the work to count them all, and how much of them is compared if that is too much. */
+interface SizedSeries {
+  readonly files: DatedLog[];
+  readonly bytes: number;
+  readonly lengthMs: number;
+  readonly maxBytes: number;
+}
+
+/** Finds the logs that are too large to count in full, by themselves or after all smaller ones. */
+async function findLargeSeries(logs: readonly DatedLog[]): Promise<SizedSeries[]> {
+  const all: SizedSeries[] = [];
+  for (const files of seriesOf(logs, ({ log }) => log)) {
+    let bytes = 0;
+    for (const { log } of files) {
+      const uncounted = await bytesToCount(log);
+      if (uncounted > 0) bytes += Math.max(uncounted, BYTES_PER_FILE);
+    }
+    const isServerLog = files[0]?.log.dialect.catalogue !== undefined;
+    all.push({ files, bytes, ...(isServerLog ? SERVER_PART : OTHER_PART) });
+  }
+  all.sort((a, b) => a.bytes - b.bytes);
+  const candidates = all.filter(({ bytes, maxBytes }) => bytes <= maxBytes);
+  const small = new Set(takeWithin(candidates, MAX_QUICK_BYTES, ({ bytes }) => bytes));
+  return all.filter((series) => !small.has(series));
+}
+
 /** Groups the files of each rotated log. Every other file is a group of its own. */
 function seriesOf<File>(files: readonly File[], logOf: (file: File) => LogFile): File[][] {
   const sets = rotationSets(files, logOf);
@@ -190,7 +207,8 @@ async function countWhole(
     let reported = 0;
     const report = (bytes: number): void => {
       const gained = Math.max(0, Math.min(bytes, file.log.size) - reported);
-      [reported, doneBytes] = [reported + gained, doneBytes + gained];
+      reported += gained;
+      doneBytes += gained;
       progress?.(doneBytes / totalBytes);
     };
     try {
@@ -200,7 +218,7 @@ async function countWhole(
       notes.push(t('{0} was skipped: {1}.', nameOf(file), readingProblem(error)));
       return [];
     } finally {
-      report(Infinity);
+      report(file.log.size);
     }
   });
   const files = counted.flat().sort((a, b) => (a.dated.log.uri < b.dated.log.uri ? -1 : 1));

@@ -24,7 +24,7 @@ interface RunLimits {
 /** Lines that were written together. */
 const BURST: RunLimits = { maxGapMs: 2_000, maxMs: 20_000 };
 /** What one program writes about one thing. */
-const EPISODE: RunLimits = { maxGapMs: 30_000, maxMs: 60_000 };
+const STRETCH: RunLimits = { maxGapMs: 30_000, maxMs: 60_000 };
 /** The same message in several logs. */
 const ROLLOUT: RunLimits = { maxGapMs: 1_800_000, maxMs: Infinity };
 /** Before one moment, the time of a row must hold for all of its hosts. */
@@ -53,7 +53,9 @@ export function findEvents(observations: readonly LocatedObservation[], focus: F
     .sort(byTime);
   return [...listsBy(shared, hostOf).values()]
     .flatMap((ofHost) =>
-      joinToActions([...listsBy(ofHost, (found) => episodeKeyOf(found, focus)).values()].flatMap(episodesOf)),
+      joinToActions(
+        [...listsBy(ofHost, (found) => stretchKeyOf(found, focus)).values()].flatMap(stretchesOf),
+      ),
     )
     .map(toEvent)
     .sort((a, b) => b.weight - a.weight);
@@ -70,7 +72,7 @@ function withoutLoginsOfCommands(sorted: readonly LocatedObservation[]): Located
   );
   const hasCommand = (login: LocatedObservation): boolean =>
     (commands.get(hostOf(login)) ?? []).some(
-      (run) => timeOf(login) <= timeOf(run) && timeOf(run) <= timeOf(login) + EPISODE.maxMs,
+      (run) => timeOf(login) <= timeOf(run) && timeOf(run) <= timeOf(login) + STRETCH.maxMs,
     );
   return sorted.filter((found) => traitsOf(found.message).activity !== 'login' || !hasCommand(found));
 }
@@ -78,16 +80,16 @@ function withoutLoginsOfCommands(sorted: readonly LocatedObservation[]): Located
 const programOf = ({ message, origin }: LocatedObservation): string =>
   traitsOf(message).program || (origin.program ?? '');
 
-/** An episode does not cross the start of trouble, so that no effect hides what came before it. */
-function episodeKeyOf(found: SharedObservation, { starts }: Focus): string {
+/** A stretch does not cross the start of trouble, so that no effect hides what came before it. */
+function stretchKeyOf(found: SharedObservation, { starts }: Focus): string {
   const { kind, message } = found;
   const isTransaction = message.template.kind === 'transaction';
   const phase = countBelow(starts, timeOf(found) + 1);
   return [programOf(found), isAppearance(found) || kind, isTransaction, phase].join();
 }
 
-/** Splits the lines of one program. A command, a number and a change are never part of a longer episode. */
-function episodesOf(lines: readonly SharedObservation[]): SharedObservation[][] {
+/** Splits the lines of one program. A command, a number and a change are never part of a longer stretch. */
+function stretchesOf(lines: readonly SharedObservation[]): SharedObservation[][] {
   const isAlone = ({ kind, message }: Observation): boolean => kind === 'number' || traitsOf(message).isRun;
   const isChange = ({ message }: Observation): boolean => traitsOf(message).isChange;
   const apart = lines.filter(isAlone).map((found) => [found]);
@@ -103,7 +105,7 @@ function episodesOf(lines: readonly SharedObservation[]): SharedObservation[][] 
     else
       rest.push(...burst.map((found, index) => (isChange(found) && index > 0 ? asOrdinary(found) : found)));
   }
-  return [...apart, ...runsOf(rest, EPISODE)];
+  return [...apart, ...runsOf(rest, STRETCH)];
 }
 
 function asOrdinary(found: SharedObservation): SharedObservation {
@@ -112,18 +114,18 @@ function asOrdinary(found: SharedObservation): SharedObservation {
 }
 
 /** Joins to a line of a syslog, such as a command, what the program or unit that it names logs at once. */
-function joinToActions(episodes: SharedObservation[][]): SharedObservation[][] {
+function joinToActions(stretches: SharedObservation[][]): SharedObservation[][] {
   const startOf = ([first]: readonly Observation[]): number =>
     first ? timeOf(first) - (traitsOf(first.message).isRun ? WHOLE_SECOND_MS : 0) : NaN;
   const joined: SharedObservation[][] = [];
   let open: SharedObservation[][] = [];
-  for (const episode of episodes.sort((a, b) => startOf(a) - startOf(b))) {
-    const first = episode[0] as SharedObservation;
+  for (const stretch of stretches.sort((a, b) => startOf(a) - startOf(b))) {
+    const first = stretch[0] as SharedObservation;
     open = open.filter(([action]) => action && timeOf(first) - timeOf(action) <= BURST.maxGapMs);
     const owner = open.findLast(([action]) => action && leadsTo(action, first));
-    if (owner) owner.push(...episode);
-    else joined.push(episode);
-    if (!owner && traitsOf(first.message).program !== '') open.push(episode);
+    if (owner) owner.push(...stretch);
+    else joined.push(stretch);
+    if (!owner && traitsOf(first.message).program !== '') open.push(stretch);
   }
   return joined;
 }
@@ -176,11 +178,11 @@ function spreadFactor({ message: cited }: Observation, all: readonly Observation
 }
 
 /** Puts first the command, or else the most notable line. Of several changes, that is the one that names most. */
-function toEvent(episode: readonly SharedObservation[]): UnusualEvent {
+function toEvent(stretch: readonly SharedObservation[]): UnusualEvent {
   const isCommand = ({ message }: Observation): number => Number(traitsOf(message).activity === 'command');
   const namesIn = ({ message }: Observation): number =>
     traitsOf(message).isChange ? message.template.names.toString(2).replaceAll('0', '').length : 0;
-  const members = episode.toSorted(
+  const members = stretch.toSorted(
     (a, b) =>
       isCommand(b) - isCommand(a) || b.ownWeight - a.ownWeight || namesIn(b) - namesIn(a) || byTime(a, b),
   ) as [SharedObservation, ...SharedObservation[]];

@@ -1,5 +1,6 @@
 import { countBelow } from '../../log/bisect.ts';
 import type { Span } from '../../log/instant.ts';
+import { runningMaxima } from '../../log/runningTotals.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import type { Trouble } from '../../protocol/unusual.ts';
@@ -66,10 +67,10 @@ export class Focus {
   constructor(troubles: readonly TroubleTime[], { from, to }: Partial<Span> = {}, moment?: Span) {
     const all: TroubleTime[] = [...troubles, ...(moment ? [{ from: moment.from, to: -Infinity }] : [])];
     all.sort((a, b) => a.from - b.from);
-    let reached = -Infinity;
-    this.#ends = all.map(
-      ({ to: end, open }) => (reached = Math.max(reached, open ? Infinity : end + INCIDENT_TOLERANCE_MS)),
+    this.#ends = runningMaxima(
+      all.map(({ to: end, open }) => (open ? Infinity : end + INCIDENT_TOLERANCE_MS)),
     );
+    const reached = this.#ends.at(-1) ?? -Infinity;
     this.starts = all.map((trouble) => trouble.from);
     this.moment = moment;
     const endsWithTrouble = from === undefined && troubles.length > 0;

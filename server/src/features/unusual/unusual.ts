@@ -1,10 +1,10 @@
 import { mayBePlanned } from '../../diagnosis/traits.ts';
-import { isSameLine } from '../../facts/evidence.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';

@@ -1,7 +1,7 @@
 // Which events get a row. Fewer rows are better than a list that is filled up.
-import { isSameLine } from '../../facts/evidence.ts';
 import { BURST_MS } from '../../log/templates/table.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { UnusualEvent } from './events.ts';
 import type { Focus } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';

@@ -5,7 +5,6 @@ import { SAME_ACTION_MS } from '../../facts/actions/action.ts';
 import type { FailedProcess } from '../../facts/actions/firstStart.ts';
 import type { Onset } from '../../facts/actions/justBefore.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
-import { isSameLine } from '../../facts/evidence.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { addTo } from '../../log/listsBy.ts';
@@ -18,6 +17,7 @@ import type {
   Problem,
   ServerName,
 } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
 import { originOf, stemOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { clientOf, type FoundProblems } from '../incidents/problems.ts';

@@ -46,7 +46,8 @@ export function decodeDataFiles(
       for (const file of files) {
         signal?.throwIfAborted();
         results.push(await use(file, opened));
-        progress?.((bytesRead += file.member.size));
+        bytesRead += file.member.size;
+        progress?.(bytesRead);
       }
       return results;
     });

@@ -124,7 +124,8 @@ export class Replay {
     }
     this.first ??= mark;
     this.last = mark;
-    this.repeatsSession ||= this.#sessions.size === this.#sessions.add(session).size;
+    this.repeatsSession ||= this.#sessions.has(session);
+    this.#sessions.add(session);
     if (zxid === previous + 1n) return;
     // A server that receives a snapshot from its leader does not log the transactions in it.
     const isSynced = this.#copy.snapshots.some((file) => file.zxid > previous && file.zxid < zxid);

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { PROGRAMS } from '../../zookeeper/programs/index.ts';
 import type { ClientLibrary, ClientMessage } from '../../log/clientEvent.ts';
 
@@ -22,7 +23,7 @@ let anyText: RegExp | undefined;
 
 /** Whether a line may have a message or a reaction of a known program. One search rules most lines out. */
 export function hasProgramText(line: string): boolean {
-  anyText ??= new RegExp(PROGRAM_TEXTS.map((text) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|'));
+  anyText ??= new RegExp(PROGRAM_TEXTS.map(escapeRegExp).join('|'));
   return anyText.test(line);
 }
 

@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { datePattern } from './datePattern.ts';
 import { type LayoutExpression, type Layout, RegExpLayout } from './layout.ts';
 
@@ -49,7 +50,7 @@ function expressionOf(pattern: string): LayoutExpression | undefined {
   const [firstLine = ''] = pattern.replaceAll('\\t', '\t').split(/%(?:n|ex|xEx|throwable)/);
   const [leadingText = '', ...rest] = firstLine.split(CONVERSION);
   const names: string[] = [];
-  let source = escapeRegExp(leadingText);
+  let source = escapeLiteral(leadingText);
   let date: ReturnType<typeof datePattern>;
   for (let at = 0; at < rest.length; at += 2) {
     const [conversion = '', after = ''] = rest.slice(at);
@@ -67,9 +68,9 @@ function expressionOf(pattern: string): LayoutExpression | undefined {
     const lookahead = isLast
       ? '$'
       : /^%[cC]/.test(rest[at + 2] ?? '')
-        ? `(?=${CLASS} {0,80}${escapeRegExp(rest[at + 3] ?? '')})`
+        ? `(?=${CLASS} {0,80}${escapeLiteral(rest[at + 3] ?? '')})`
         : '';
-    const step = `${padding}(${partPattern ?? (isMessage ? '.{0,4000}' : '.{0,200}?')})${padding}${escapeRegExp(after)}${lookahead}`;
+    const step = `${padding}(${partPattern ?? (isMessage ? '.{0,4000}' : '.{0,200}?')})${padding}${escapeLiteral(after)}${lookahead}`;
     // Each step is atomic (no backtracking into it), so that no pattern can make matching slow.
     source += `(?=(${step}))\\${names.length + 1}(?:)`;
     names.push('step', part);
@@ -77,5 +78,4 @@ function expressionOf(pattern: string): LayoutExpression | undefined {
   return date && names.includes('message') ? { source, names, date, needsWholeLines: true } : undefined;
 }
 
-const escapeRegExp = (text: string): string =>
-  text.replace(/\\([()])/g, '$1').replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+const escapeLiteral = (text: string): string => escapeRegExp(text.replace(/\\([()])/g, '$1'));

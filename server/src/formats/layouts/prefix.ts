@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { SYSLOG_DAY } from '../../log/syslogHeader.ts';
 import type { LogCollector } from './collector.ts';
 import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
@@ -187,7 +188,5 @@ function sourceNamePattern(texts: ReadonlySet<string>): string {
 }
 
 const MAX_SOURCES = 50;
-
-const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
 const escapeInClass = (text: string): string => text.replace(/[\\\]^-]/g, '\\$&');

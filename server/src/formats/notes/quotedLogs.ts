@@ -49,10 +49,10 @@ function asFile(lines: readonly CleanLine[], host: string | undefined): QuotedLo
   if (parts.length === 0) return [{ host, lines, recognition }];
   // Several parts may accept a line that only continues a record.
   let last: LogPart | undefined;
-  const byPart = listsBy(
-    lines,
-    ({ text }) => (last = last?.isOwn(text) ? last : parts.find(({ isOwn }) => isOwn(text))),
-  );
+  const byPart = listsBy(lines, ({ text }) => {
+    if (!last?.isOwn(text)) last = parts.find(({ isOwn }) => isOwn(text));
+    return last;
+  });
   return parts.flatMap((part) => {
     const own = byPart.get(part);
     return own

@@ -82,7 +82,10 @@ function splitByMyid(records: readonly QuotedRecord[]): (readonly QuotedRecord[]
 function withNeighbours(names: readonly (string | undefined)[]): (string | undefined)[] {
   const fill = (list: readonly (string | undefined)[]): (string | undefined)[] => {
     let last = list.find(Boolean);
-    return list.map((name) => (last = name ?? last));
+    return list.map((name) => {
+      last = name ?? last;
+      return last;
+    });
   };
   const after = fill(names.toReversed()).reverse();
   return fill(names).map((before, at) => (before === after[at] ? before : undefined));

@@ -1,19 +1,14 @@
+import type { Columns } from '../../log/compact.ts';
 import type { FieldValue, Level } from '../../log/record.ts';
 import { stripColours } from './colourCodes.ts';
 import { goUnquoted } from './goQuoted.ts';
 import { lookUp } from '../lookUp.ts';
 
-/** A range of a line in UTF-16 columns, with `end` excluded. */
-export interface ColumnRange {
-  readonly start: number;
-  readonly end: number;
-}
-
 /** A field of a line. Its range covers name and value, and `valueRange` covers the value without quotes. */
-export interface LogField extends ColumnRange {
+export interface LogField extends Columns {
   readonly name: string;
   readonly value: FieldValue;
-  readonly valueRange: ColumnRange;
+  readonly valueRange: Columns;
 }
 
 /** One parsed header line of tcpmon's log, from either the console or the file format. */
@@ -23,9 +18,9 @@ export interface TcpmonLogLine {
   readonly caller: string | undefined;
   readonly message: string;
   readonly fields: readonly LogField[];
-  readonly stampRange: ColumnRange;
-  readonly callerRange: ColumnRange | undefined;
-  readonly messageRange: ColumnRange | undefined;
+  readonly stampRange: Columns;
+  readonly callerRange: Columns | undefined;
+  readonly messageRange: Columns | undefined;
 }
 
 const LEVELS: Readonly<Record<string, Level>> = {
@@ -57,7 +52,7 @@ function parseConsoleLine(line: string): TcpmonLogLine {
   const header = HEADER.exec(text);
   const [headerText = '', stamp = '', level = '', caller] = header ?? [];
   const from = (header?.index ?? 0) + headerText.length;
-  const rangeOf = (start: number, end: number): ColumnRange => ({
+  const rangeOf = (start: number, end: number): Columns => ({
     start: columnOf(start),
     end: lastColumn(start, end),
   });
@@ -88,7 +83,7 @@ function parseConsoleLine(line: string): TcpmonLogLine {
   };
 }
 
-interface RawField extends ColumnRange {
+interface RawField extends Columns {
   readonly name: string;
   readonly rawValue: string;
 }

@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
+import type { Columns } from '../../log/compact.ts';
 import { endpointsIn } from '../../log/endpoint.ts';
 import type { Explanation, Token } from '../../log/token.ts';
 import { lookUp } from '../lookUp.ts';
 import { stampOf } from './headerFinder.ts';
-import { type LogField, type TcpmonLogLine, parseLine, type ColumnRange } from './line.ts';
+import { type LogField, type TcpmonLogLine, parseLine } from './line.ts';
 import { meaningOf } from './meanings.ts';
 
 const encoder = new TextEncoder();
@@ -43,7 +44,7 @@ function withEndpoints(tokens: readonly Token[], text: string): Token[] {
   return result;
 }
 
-const fact = ({ start, end }: ColumnRange, explanation: Explanation): Token => ({
+const fact = ({ start, end }: Columns, explanation: Explanation): Token => ({
   kind: 'fact',
   start,
   end,

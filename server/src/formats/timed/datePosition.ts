@@ -1,3 +1,4 @@
+import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
@@ -58,7 +59,7 @@ export function learnPositions(
   const unindented = lines.filter(
     (line) => /^(?:\S| {1,3}\d)/.test(line) && !STACK_TRACE_LINE.test(line.slice(0, MAX_DATE_COLUMN)),
   );
-  // One dated line may be anything, unless a ZooKeeper client wrote it.
+  // One dated line may be anything, unless the C client wrote it: `2021-06-09 14:02:33,418:4400(0x7f…):ZOO_ERROR@…`.
   const isClient = C_CLIENT.test(unindented[0] ?? '');
   const minCount = Math.max(isClient ? 1 : 2, unindented.length * MIN_SHARE);
   const dates = unindented.flatMap((line) => findDate(line) ?? []);
@@ -68,33 +69,43 @@ export function learnPositions(
   // If a syslog's own dates are not understood, those in some of its messages would hide all other lines.
   if (hasUnknownSyslogDates(unindented, dates)) return [];
   if (epoch) return [epoch];
+  // Dates in the middle of the lines: `10.0.0.7 - - [25/Oct/2023:14:17:46 +0800] "GET /a HTTP/1.1"`.
   const commonest = largestGroup(dates);
   if (commonest.length >= minCount) return positionsOf(commonest);
+  // Dates above blocks of lines, as iostat prints them: `10/25/2023 02:17:40 PM`.
   const areHeadings = mayBeSparse
     ? areSparseRecords(leading, lines)
     : leading.length >= MIN_HEADINGS && leading[0]?.start === 0;
   return areHeadings ? positionsOf(leading).filter((position) => isInOrder(leading, position)) : [];
 }
 
+/** Whether most lines have a syslog's header, but no date that was found in it. */
 function hasUnknownSyslogDates(lines: readonly string[], dates: readonly DateMatch[]): boolean {
   const dayLength = (line: string): number => readSyslogLine(line)?.date.lastIndexOf(' ') ?? -1;
   const known = dates.filter(({ line, start }) => start <= dayLength(line));
-  return lines.filter((line) => dayLength(line) > 0).length - known.length > lines.length * MIN_SHARE;
+  const withHeader = lines.filter((line) => dayLength(line) > 0);
+  return withHeader.length - known.length > lines.length * MIN_SHARE;
 }
 
 /** What may precede a date that begins its line: a bracket, glog's level, or the priority of a syslog. */
 const LINE_START = /^(?:[[IWEFD]?|<\d{1,3}>(?:1 )?)$/;
+const GLOG_LINE = /^[IWEFD]\d/;
 const C_CLIENT = /:ZOO_[A-Z]{4,5}@/;
 
-/** Takes a missing year from a line that repeats its date in full, as the C client's lines do. */
+/**
+ * Takes a missing year from a line that repeats its date in full, as the C client's lines do:
+ * `E0609 14:02:33.418120  4410 store.cc:70] 2021-06-09 14:02:33,418:4400(0x7f…):ZOO_ERROR@…`.
+ */
 function withStatedYear(position: DatePosition, dates: readonly DateMatch[]): DatePosition {
   const yearOf = (wall: number): number => new Date(wall).getUTCFullYear();
   const later = (wall: number, years: number): number => new Date(wall).setUTCFullYear(yearOf(wall) + years);
   for (const { line, after } of dates) {
-    const [own, { wall }] = [position.find(line), firstDateIn(after)];
+    const own = position.find(line);
     if (!own) continue;
+    const { wall } = firstDateIn(after);
     const years = yearOf(wall) - yearOf(own.stamp);
-    if (!(Math.abs(later(own.stamp, years) - wall) <= SAME_TIME_MS)) continue;
+    const isRepeated = Math.abs(later(own.stamp, years) - wall) <= SAME_TIME_MS;
+    if (!isRepeated) continue;
     return {
       ...position,
       isYearless: false,
@@ -122,13 +133,13 @@ const STACK_TRACE = /^\s{0,8}at [\w$.<>/ ]{1,200}\(|^Traceback \(|^goroutine \d/
 function areSparseRecords(dates: readonly DateMatch[], lines: readonly string[]): boolean {
   const hasLevels = dates.every(({ line }) => LEVEL.test(line));
   const hasTrace = lines.some((line) => STACK_TRACE.test(line));
-  const isFirst = dates[0]?.line.startsWith(lines[0]?.slice(0, MAX_DATE_COLUMN) || '\n') === true;
-  if (dates.length < 2) return isFirst && hasLevels && (hasTrace || !lines.slice(1).some(Boolean));
-  return (
-    (hasTrace && (hasLevels || isFirst)) ||
-    (hasLevels && isFirst) ||
-    dates.every(({ after }) => after.replace(ZONE, '').trim() === '')
-  );
+  const firstLine = lines[0]?.slice(0, MAX_DATE_COLUMN);
+  const beginsWithDate = firstLine ? dates[0]?.line.startsWith(firstLine) === true : false;
+  // One record needs every sign: `2023-10-25 14:17:47,301 ERROR order 2 failed`, and at most its stack trace.
+  if (dates.length < 2) return beginsWithDate && hasLevels && (hasTrace || !lines.slice(1).some(Boolean));
+  // Several records need two of the three signs, or dates that fill their lines: `Wed Oct 25 14:17:46 CST 2023`.
+  const signs = [hasLevels, hasTrace, beginsWithDate].filter(Boolean);
+  return signs.length >= 2 || dates.every(({ after }) => after.replace(ZONE, '').trim() === '');
 }
 
 /** Threads write their records slightly out of order. */
@@ -149,17 +160,18 @@ function largestGroup(dates: readonly DateMatch[]): readonly DateMatch[] {
 }
 
 /**
- * Whether the lines are rows that all have the time of a query or a listing. A log that was written within one
- * second has levels or a syslog's header, or else a message of several words after each date, and no second date.
+ * Whether the lines are rows that all have the time of a query or a listing: `2023-10-25 14:17:46 | disk is full`.
+ * A log that was written within one second has levels or a syslog's header, or else a message of several words
+ * after each date, and no second date: `2023-10-25 14:17:46 status installed libc6`.
  */
 function isQueryResult(group: readonly DateMatch[]): boolean {
   if (group.length < MAX_EQUAL_DATES || group.some(({ text }) => text !== group[0]?.text)) return false;
   if (group.every(({ line }) => LEVEL.test(line) || readSyslogLine(line))) return false;
-  const isRow = ({ after }: DateMatch): boolean =>
-    CELL_END.test(after) || FIRST_DATE.test(after) || (after.match(/\s\p{L}{2}/gu) ?? []).length < 2;
-  return group.every(isRow);
+  const countWords = (text: string): number => text.match(/\s\p{L}{2}/gu)?.length ?? 0;
+  return group.every(({ after }) => CELL_END.test(after) || FIRST_DATE.test(after) || countWords(after) < 2);
 }
 
+/** Returns a position for each order of day, month and year that fits all dates, the likeliest first. */
 function positionsOf(group: readonly DateMatch[]): DatePosition[] {
   const [first] = group;
   if (!first || isQueryResult(group)) return [];
@@ -172,8 +184,7 @@ function positionsOf(group: readonly DateMatch[]): DatePosition[] {
   return styles.map((style) => {
     const position = positionOf(first, group, style);
     const mayStateYear =
-      style.isYearless &&
-      (/^[IWEFD]\d/.test(first.line) || group.every(({ after }) => FIRST_DATE.test(after)));
+      style.isYearless && (GLOG_LINE.test(first.line) || group.every(({ after }) => FIRST_DATE.test(after)));
     return mayStateYear ? withStatedYear(position, group) : position;
   });
 }
@@ -197,22 +208,27 @@ function firstOffset(group: readonly DateMatch[], style: DateStyle): number | un
   if (group[0] && (style.read(group[0].text).offset ?? zoneOf(group[0])) === undefined) return undefined;
   const offsetsNear = (near: number): (number | undefined)[] =>
     group.map((date) => style.read(date.text).offset ?? offsetNear(zoneOf(date), near));
+  // The zones with only one meaning come first, and then decide the others.
   const certain = offsetsNear(NaN);
   const near = certain.find((minutes) => minutes !== undefined);
   const offsets = near !== undefined && certain.includes(undefined) ? offsetsNear(near) : certain;
   return offsets.includes(undefined) ? undefined : offsets[0];
 }
 
+/** Builds the expression that captures what precedes a date, and the date: in one column, or after one character. */
+function dateExpression({ before, start }: DateMatch, group: readonly DateMatch[], style: DateStyle): RegExp {
+  const prefix = group.every((date) => date.start === start)
+    ? `.{${start}}`
+    : `.{0,${MAX_DATE_COLUMN}}?${escapeRegExp(before)}`;
+  return new RegExp(`^(${prefix})(${style.source})`, 'su');
+}
+
 function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateStyle): DatePosition {
-  const { before, start } = first;
   const example = detached(first.text);
-  // In a syslog, the word after the date is a host.
+  // In a syslog, the word after the date is a host, even if it looks like a time zone: `Oct  5 14:17:46 EST kernel:`.
   const offset = style.isYearless ? undefined : firstOffset(group, style);
   const zoneAbbreviation = !style.isYearless && group.every(zoneOf) ? zoneOf(first) : undefined;
-  const prefixPattern = group.every((date) => date.start === start)
-    ? `.{${start}}`
-    : `.{0,${MAX_DATE_COLUMN}}?${before.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&')}`;
-  const expression = new RegExp(`^(${prefixPattern})(${style.source})`, 'su');
+  const expression = dateExpression(first, group, style);
   const { isYearless = false, order } = style;
   const { text: firstValid } = group.find(({ text }) => Number.isFinite(style.read(text).wall)) ?? first;
   const firstWall = style.read(firstValid).wall;
@@ -234,6 +250,7 @@ function positionOf(first: DateMatch, group: readonly DateMatch[], style: DateSt
       let end = column + text.length;
       const mayHaveZone = date.offset === undefined && (offset ?? zoneAbbreviation) !== undefined;
       const zone = mayHaveZone ? zoneOf({ text, after: line.slice(end) }) : undefined;
+      // A zone after the date belongs to it: `2023-10-25 14:17:46 PDT`.
       if (zone !== undefined && line.startsWith(zone, end + 1)) end += zone.length + 1;
       const minutes = offset === undefined ? 0 : (date.offset ?? offsetNear(zone, offset) ?? offset);
       const at = date.wall - minutes * 60_000;
@@ -252,9 +269,10 @@ const LEAP_YEAR_MS = 366 * 86_400_000;
  * the `first` date, because older lines may follow it. February stays in the placeholder year, a leap year.
  */
 function orderAcrossNewYear(first: number): (wall: number) => number {
-  const month = (new Date(first).getUTCMonth() + 10) % 12;
-  const start = Date.UTC(PLACEHOLDER_YEAR, month);
-  return month > 1
+  const startMonth = (new Date(first).getUTCMonth() + 10) % 12;
+  const start = Date.UTC(PLACEHOLDER_YEAR, startMonth);
+  const startsAfterFebruary = startMonth > 1;
+  return startsAfterFebruary
     ? (wall) => (wall >= start ? wall - LEAP_YEAR_MS : wall)
     : (wall) => (wall < start ? wall + LEAP_YEAR_MS : wall);
 }

@@ -16,7 +16,7 @@ import type { Recognised } from '../recognised.ts';
 import { genericLog } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { hasServerSign } from '../zookeeper/serverSigns.ts';
-import { type Paste, readPaste } from './paste.ts';
+import { isKnownClientLine, type Paste, readPaste } from './paste.ts';
 import { readLine } from './readLine.ts';
 import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
 
@@ -84,11 +84,6 @@ function mayHideClient(head: FileHead, dialect: Dialect): boolean {
   return LIBRARY_PACKAGES.some(isInText)
     ? !head.lines.some(isKnownClientLine) || !isIntact(head, dialect)
     : clientReader.texts.some(isInText) && !isIntact(head, dialect);
-}
-
-function isKnownClientLine(line: string): boolean {
-  const parsed = clientReader.parseLine(line, '');
-  return parsed !== undefined && !parsed.isAmbiguous;
 }
 
 const hasDates = ({ records }: Paste): boolean => records.some(({ header }) => header.date && header.writer);

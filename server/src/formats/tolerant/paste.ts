@@ -70,8 +70,8 @@ const MAX_SURROUNDING_LINES = 2;
 const CLIENT_TRACE =
   /\.zkclient\.|org\.apache\.(?:curator\.|zookeeper\.(?:ClientCnxn|KeeperException|ZooKeeper\.|client\.|Login\b|common\.X509Exception))/;
 
-function isClientFailure(exception: string): boolean {
-  const parsed = clientReader.parseLine(exception, '');
+export function isKnownClientLine(line: string): boolean {
+  const parsed = clientReader.parseLine(line, '');
   return parsed !== undefined && !parsed.isAmbiguous;
 }
 
@@ -97,7 +97,8 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number, read: typeof 
   const hasClient =
     records.some(({ header }) => header.writer === 'client') ||
     lines.some(
-      ({ kind, text, fullText }) => kind !== 'text' && (CLIENT_TRACE.test(fullText) || isClientFailure(text)),
+      ({ kind, text, fullText }) =>
+        kind !== 'text' && (CLIENT_TRACE.test(fullText) || isKnownClientLine(text)),
     );
   const traces = hasClient ? foreignTraceLines(records, lines) : undefined;
   // A truncated first line and the rest of an exception's message also belong to a log.

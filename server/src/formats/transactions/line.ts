@@ -1,3 +1,5 @@
+import type { Columns } from '../../log/compact.ts';
+
 /**
  * A transaction as `transactions/printTransaction.ts` prints it. A path may contain anything except a line
  * break, even text that looks like the fields after it, so those fields are matched at the end of the line.
@@ -22,12 +24,6 @@ export interface TransactionLine {
   readonly hasValidChecksum: boolean;
 }
 
-/** A range of columns, with `end` excluded. */
-export interface ColumnRange {
-  readonly start: number;
-  readonly end: number;
-}
-
 /** Parses a line. Undefined if it is not a transaction. */
 export function parseLine(line: string): TransactionLine | undefined {
   const parts = TRANSACTION.exec(line)?.groups;
@@ -45,8 +41,8 @@ export function parseLine(line: string): TransactionLine | undefined {
 }
 
 /** Returns the columns of a line's parts. */
-export function partPositions(line: string): Partial<Readonly<Record<TransactionPart, ColumnRange>>> {
-  const positions: Partial<Record<TransactionPart, ColumnRange>> = {};
+export function partPositions(line: string): Partial<Readonly<Record<TransactionPart, Columns>>> {
+  const positions: Partial<Record<TransactionPart, Columns>> = {};
   const groups: Readonly<Record<string, readonly [number, number] | undefined>> =
     WITH_INDICES.exec(line)?.indices?.groups ?? {};
   for (const [part, range] of Object.entries(groups))

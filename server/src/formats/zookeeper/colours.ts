@@ -3,10 +3,9 @@ import type { Token } from '../../log/token.ts';
 import { overlay, paint, colouredPart, rule } from '../colourRules.ts';
 import { gcColours } from '../gc/colours.ts';
 import { idsOn } from './ids.ts';
+import { BRACKETED_IPV6, IPV4 } from './words/addresses.ts';
 
-const IPV4 = String.raw`(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?`;
 const IPV6 = String.raw`(?:[0-9a-fA-F]{0,4}:){3,8}(?:${IPV4}|[0-9a-fA-F]{1,5})(?![\w:])`;
-const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
 
 /**
  * The rules for a thread name. In `LearnerHandler-/1.2.3.4:5`, the text before the slash is not a host name.

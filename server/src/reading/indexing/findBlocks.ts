@@ -131,7 +131,14 @@ export function nearestBlocks(
     : takeUpTo(timeIndex, sortByDistance(timeIndex, all, stamp), maxBytes);
 }
 
-function sortByDistance({ min, max }: TimeIndex, blocks: readonly number[], stamp: number): number[] {
+/** Finds the first block that begins after a stamp. Returns the number of blocks if there is none. */
+export function blockAfter({ min, count }: TimeIndex, stamp: number): number {
+  const index = min.findIndex((first) => Number.isFinite(first) && first > stamp);
+  return index < 0 ? count : index;
+}
+
+/** Sorts blocks by how far their records are from a stamp, the nearest first. */
+export function sortByDistance({ min, max }: TimeIndex, blocks: readonly number[], stamp: number): number[] {
   const distance = (index: number): number =>
     Math.max(0, (min[index] ?? 0) - stamp, stamp - (max[index] ?? 0));
   return [...blocks].sort((a, b) => distance(a) - distance(b));

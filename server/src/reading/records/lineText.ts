@@ -2,7 +2,7 @@ import { LF } from '../../log/ascii.ts';
 import type { TimeIndex } from '../indexing/timeIndex.ts';
 import { MAX_FOUND_LINE_BYTES } from '../search/findText.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import { lineEnd } from './block.ts';
+import { lineEnd } from '../text/lines.ts';
 import { blockOfLine } from './recordAt.ts';
 
 /** Most lines are shorter than this. */

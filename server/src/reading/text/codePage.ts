@@ -50,12 +50,11 @@ export function decodeLines(text: Uint8Array): string {
 }
 
 /**
- * Decodes a file name from an archive whose encoding is unknown. `others` is the text from which the code
- * page is detected, such as all names in the archive. Undefined if the name is neither valid UTF-8 nor in an
- * identifiable code page.
+ * Decodes a file name from an archive whose encoding is unknown. Undefined if the name is neither valid UTF-8 nor
+ * in an identifiable code page.
  */
-export function decodeName(bytes: Uint8Array, others: Uint8Array = bytes): string | undefined {
-  return isUtf8(bytes) ? utf8.decode(bytes) : nameDecoder(others)(bytes);
+export function decodeName(bytes: Uint8Array): string | undefined {
+  return isUtf8(bytes) ? utf8.decode(bytes) : nameDecoder(bytes)(bytes);
 }
 
 /** Works like {@link decodeName}, and detects the code page once for many names. */

@@ -129,11 +129,11 @@ export function linesWith(
       at = lineFeed < 0 ? -1 : text.indexOf(needle, lineFeed + 1);
     }
   }
-  return [...starts].sort((a, b) => a - b).map((start) => ({ start, end: endOfLine(text, start) }));
+  return [...starts].sort((a, b) => a - b).map((start) => ({ start, end: lineEnd(text, start) }));
 }
 
 /** Where the line that begins at `start` ends, without its line end. */
-function endOfLine(text: Buffer, start: number): number {
+export function lineEnd(text: Uint8Array, start: number): number {
   const lineFeed = text.indexOf(LF, start);
   const end = lineFeed < 0 ? text.length : lineFeed;
   return end > start && text[end - 1] === CR ? end - 1 : end;

@@ -4,6 +4,7 @@ import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { takeWithin } from '../../log/runningTotals.ts';
 import { type ClientLines, MAX_LINES } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { writerStem } from '../nodes/nodeNames.ts';
@@ -100,15 +101,13 @@ async function readClientLogs(
   logs: readonly LogFile[],
   readAll: boolean,
 ): Promise<ApplicationFiles['parts']> {
-  let bytes = 0;
-  const isAffordable = (log: LogFile): boolean =>
-    alreadyRead(log, 'clientLines') !== undefined ||
-    ((log.size <= MAX_COMPRESSED_BYTES || log.compressed?.isUnpacked() !== false) &&
-      (bytes += log.size) <= MAX_TOTAL_BYTES);
-  const candidates = logs
-    .filter(({ dialect }) => dialect.clients)
-    .sort((a, b) => a.size - b.size)
-    .filter((log) => readAll || isAffordable(log));
+  const all = logs.filter(({ dialect }) => dialect.clients).sort((a, b) => a.size - b.size);
+  const isRead = (log: LogFile): boolean => alreadyRead(log, 'clientLines') !== undefined;
+  const unread = all.filter(
+    (log) => !isRead(log) && (log.size <= MAX_COMPRESSED_BYTES || log.compressed?.isUnpacked() !== false),
+  );
+  const affordable = new Set(takeWithin(unread, MAX_TOTAL_BYTES, ({ size }) => size));
+  const candidates = all.filter((log) => readAll || isRead(log) || affordable.has(log));
   const series = [...listsBy(candidates, (log) => `${folderOf(log)}\n${stemOf(log)}`).values()];
   const parts = (await mapConcurrently(series, CONCURRENCY, readRotated)).flat();
   const byLog = new Map(parts.map((part) => [part.log, part]));

@@ -1,5 +1,5 @@
 import type { TimeDoubt } from '../../log/clock.ts';
-import type { Span } from '../../log/instant.ts';
+import { lengthOf, overlapMs, type Span } from '../../log/instant.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
@@ -12,10 +12,7 @@ const OFFSETS = [
   ...[-3.5, -2.5, 3.5, 4.5, 5.5, 5.75, 6.5, 9.5, 10.5],
 ].map((hours) => hours * 60);
 
-const length = ({ from, to }: Span): number => to - from;
-const overlap = (a: Span, b: Span): number => Math.min(a.to, b.to) - Math.max(a.from, b.from);
-
-export const isNear = (a: Span, b: Span): boolean => overlap(a, b) >= -NEAR_SERVER_LOG_MS;
+export const isNear = (a: Span, b: Span): boolean => overlapMs(a, b) >= -NEAR_SERVER_LOG_MS;
 
 /**
  * Tests whether a log overlaps no server log when read with the offset `minutes`, and finds the offsets with
@@ -31,12 +28,12 @@ export function findTimeDoubt(
   const overlapsHalf = (offset: number, ofMs: (server: Span) => number): boolean => {
     const shiftMs = (minutes - offset) * MINUTE_MS;
     const shifted = { from: span.from + shiftMs, to: span.to + shiftMs };
-    return servers.some((server) => overlap(shifted, server) >= ofMs(server) / 2);
+    return servers.some((server) => overlapMs(shifted, server) >= ofMs(server) / 2);
   };
   const likely = [0, ...usedOffsets];
   const touching = [...new Set([...likely, ...OFFSETS])].filter((offset) => overlapsHalf(offset, () => 0));
   const good = touching.filter((offset) =>
-    overlapsHalf(offset, (server) => Math.min(length(span), length(server))),
+    overlapsHalf(offset, (server) => Math.min(lengthOf(span), lengthOf(server))),
   );
   const fitting = good.length > 0 ? good : touching;
   const isBefore = servers.map(({ from }) => span.to < from);
@@ -46,6 +43,6 @@ export function findTimeDoubt(
     // A few lines fit some time zone by chance.
     isFitted:
       fitting.length === 1 &&
-      fitting.every((offset) => likely.includes(offset) || overlapsHalf(offset, length)),
+      fitting.every((offset) => likely.includes(offset) || overlapsHalf(offset, lengthOf)),
   };
 }

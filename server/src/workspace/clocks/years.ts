@@ -72,7 +72,10 @@ const countYears = cached(async (log: LogFile) => {
     if (!Number.isFinite(at)) return;
     // A record is in the year that puts it closest to the one above.
     const step = Math.round((previous - at) / YEAR_MS);
-    if (step) wraps.push({ line, years: (years += step) });
+    if (step) {
+      years += step;
+      wraps.push({ line, years });
+    }
     span.from = Math.min(span.from, addYears(at, years));
     span.to = Math.max(span.to, addYears(at, years));
     previous = at;

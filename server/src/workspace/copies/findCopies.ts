@@ -3,6 +3,7 @@ import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments, cachedByKey } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { takeWithin } from '../../log/runningTotals.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { withinDecompressionLimit } from '../nodes/ensemble.ts';
 import type { Settings } from '../settings.ts';
@@ -41,20 +42,20 @@ const LOG_NAME = /\.(?:log|out)\b/;
  */
 export function findCopies(files: Files): Promise<Copies> {
   const { logs, otherLogs, settings } = files.context.partOf?.parent ?? files;
-  let bytes = 0;
-  const comparable = [
+  const candidates = [
     ...withinDecompressionLimit(logs, files.context.limits?.maxDecompressedBytes),
     ...otherLogs,
   ]
     .filter(({ decoded, quoted, dialect }) => !decoded && !quoted && dialect.timeBase !== 'none')
-    .sort((a, b) => a.size - b.size)
-    .filter(
-      ({ compressed, size, dialect }) =>
-        compressed?.isUnpacked() !== false ||
-        // These are extracted anyway, to find the clients.
-        (files.context.limits?.readAll === true && dialect.clients !== undefined) ||
-        (bytes += size) <= MAX_EXTRACTED_BYTES,
-    );
+    .sort((a, b) => a.size - b.size);
+  const readsAll = files.context.limits?.readAll === true;
+  // To find the clients, their logs may be extracted anyway.
+  const toExtract = candidates.filter(
+    ({ compressed, dialect }) => compressed?.isUnpacked() === false && !(readsAll && dialect.clients),
+  );
+  const affordable = takeWithin(toExtract, MAX_EXTRACTED_BYTES, ({ size }) => size);
+  const tooLarge = new Set(toExtract.slice(affordable.length));
+  const comparable = candidates.filter((log) => !tooLarge.has(log));
   return decide(comparable.length > 1 ? comparable : [], settings);
 }
 

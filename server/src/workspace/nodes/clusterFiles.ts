@@ -125,7 +125,7 @@ export function clusterFile(uri: string, path: string, text: string): ClusterFil
   return listed.length > 0 ? { ...base, kind: 'list', facts: [], listed } : undefined;
 }
 
-const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
+export const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
 
 /**
  * Recognises a zoo.cfg by settings that only it has. A file named `zoo*.cfg` needs only one timing setting,

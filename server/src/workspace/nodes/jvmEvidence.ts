@@ -12,6 +12,7 @@ import { localClock, utcClock } from '../../log/clock.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { seasonalChanges } from '../../log/offsetChanges.ts';
+import { takeWithin } from '../../log/runningTotals.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { DAY_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -173,8 +174,8 @@ export async function findJvmEvidence(
 
 /** Returns the smallest logs, up to a total size. */
 function smallest(logs: readonly LogFile[], maxBytes: number): LogFile[] {
-  let bytes = 0;
-  return logs.toSorted((a, b) => a.size - b.size).filter(({ size }) => (bytes += size) <= maxBytes);
+  const bySize = logs.toSorted((a, b) => a.size - b.size);
+  return takeWithin(bySize, maxBytes, ({ size }) => size);
 }
 
 const overlaps = (a: Span, b: Span): boolean => a.from < b.to && b.from < a.to;

@@ -2,13 +2,13 @@ import { blockAt } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import type { JvmMatch } from '../../grouping/groups.ts';
 import type { Clock } from '../../log/clock.ts';
-import { instant, type Span } from '../../log/instant.ts';
+import { instant, lengthOf, type Span } from '../../log/instant.ts';
 import type { RoleChange } from '../../log/server.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { HOUR_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { ROUNDING_MS } from '../dating/startFits.ts';
-import { DISTINCTIVE_PAUSE_MS, type JvmRun, lengthOf } from './jvmRuns.ts';
+import { DISTINCTIVE_PAUSE_MS, type JvmRun } from './jvmRuns.ts';
 import { isFiltered, type LogFacts } from './logFacts.ts';
 
 // One JVM writes a server log and its GC log, by one clock. So the server logs nothing during a pause or after

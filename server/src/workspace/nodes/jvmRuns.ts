@@ -3,9 +3,9 @@ import { findLongPauses } from '../../files/findPauses.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { ENDING } from '../../log/format.ts';
-import type { Span } from '../../log/instant.ts';
+import { lengthOf, type Span } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { lineEnd } from '../../reading/records/block.ts';
+import { lineEnd } from '../../reading/text/lines.ts';
 
 /** What a GC log with dates shows of its JVM. Times are the log's timestamps. */
 export interface JvmRun extends Span {
@@ -28,7 +28,6 @@ const MAX_BLOCKS = 16;
 /** Dates and uptimes of one run drift apart by less than this, in ms. */
 const MAX_DRIFT_MS = 2_000;
 
-export const lengthOf = ({ from, to }: Span): number => to - from;
 const longest = (pauses: Span[], count: number): Span[] =>
   pauses.sort((a, b) => lengthOf(b) - lengthOf(a)).slice(0, count);
 

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import type { FileLocation, LocatedFact, Trait } from '../../log/server.ts';
 import { addTo } from '../../log/listsBy.ts';
 import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
+import { TIMINGS } from './clusterFiles.ts';
 
 /** Two facts about a server that cannot both be true. */
 export interface Conflict {
@@ -10,8 +11,6 @@ export interface Conflict {
   /** The locations of the two facts. */
   readonly at: readonly FileLocation[];
 }
-
-const TIMINGS: readonly Trait[] = ['tickTime', 'initLimit', 'syncLimit'];
 
 /**
  * Finds contradictions among the facts about one server. `sameId` are all groups of logs with its myid, and

@@ -1,6 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
-import { binarySearch } from '../../passes/sessionIds.ts';
+import { lowerBound } from '../../passes/sessionIds.ts';
 import type { DatedMark, SessionTable } from '../../passes/sessionTable.ts';
 import type { Member } from '../nodes/ensemble.ts';
 import { type HostBoot, hostBoots, type RoleEntry, type Tenure } from './hostBoots.ts';
@@ -104,12 +104,8 @@ function tenuresOf(
 
 /** Returns the index range of the sorted ids whose highest byte is `serverByte`. */
 function rangeOf(ids: BigUint64Array, serverByte: number): [from: number, to: number] {
-  const edge = (id: bigint): number => {
-    const position = binarySearch(ids, id);
-    return position < 0 ? -1 - position : position;
-  };
   return [
-    edge(BigInt(serverByte) << 56n),
-    serverByte === 0xff ? ids.length : edge(BigInt(serverByte + 1) << 56n),
+    lowerBound(ids, BigInt(serverByte) << 56n),
+    serverByte === 0xff ? ids.length : lowerBound(ids, BigInt(serverByte + 1) << 56n),
   ];
 }

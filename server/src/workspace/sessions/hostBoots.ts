@@ -1,11 +1,5 @@
-import { type Instant, instant } from '../../log/instant.ts';
+import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { TRUNCATION_MS } from '../../log/tolerances.ts';
-
-/** The bounds of an instant in true time. */
-export interface Bounds {
-  readonly from: Instant;
-  readonly to: Instant;
-}
 
 /**
  * The start of a role in a server's log. Between the instants `after` and `before`, the server read the clock
@@ -33,7 +27,7 @@ export interface Tenure {
 /** One period of a host's monotonic clock, starting at a boot or at a step of its wall clock. */
 export interface HostBoot<Records> {
   /** The wall-clock time at which the monotonic clock was 0. */
-  readonly booted: Bounds;
+  readonly booted: Interval;
   /** The roles that prove it, by the timestamp bits of their sessions. */
   readonly roles: ReadonlyMap<number, RoleEntry<Records>>;
 }

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { type Instant, instant } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import type { SessionStepKind } from '../../log/session.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { LifeStep, LoggedStep } from './sessionLife.ts';
@@ -31,7 +32,7 @@ export function committedSteps(
 ): LifeStep[] {
   const serverCount = ensemble.members.filter(({ node }) => node.myid !== undefined).length;
   // The leader sets a transaction's time, so it is the same in all logs.
-  const copiesByTransaction = groupBy(logged, ({ kind, at }) => `${kind} ${at}`);
+  const copiesByTransaction = listsBy(logged, ({ kind, at }) => `${kind} ${at}`);
   return [...copiesByTransaction.values()].flatMap((copies): LifeStep[] => {
     const [step] = copies;
     if (!step) return [];
@@ -50,7 +51,7 @@ function witnessesAt(
   spans: readonly TransactionSpan[],
   ensemble: Ensemble,
 ): Set<Member | undefined> {
-  const byMember = groupBy(spans, ({ uri }) => ensemble.memberOf(uri));
+  const byMember = listsBy(spans, ({ uri }) => ensemble.memberOf(uri));
   const covering = [...byMember].filter(([, memberSpans]) => {
     const from = instant(Math.min(...memberSpans.map((span) => span.from)));
     const to = instant(Math.max(...memberSpans.map((span) => span.to)));
@@ -84,14 +85,4 @@ function doubtOf(
       total,
     ),
   };
-}
-
-function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return groups;
 }

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean, lookUpHosts } from '../../../advice/inspect.ts';
-import { isSameLine } from '../../../facts/evidence.ts';
 import { addressesOf, failedAttempts, splitAddress } from '../../../facts/sessions/attempts.ts';
+import { isSameLine } from '../../../protocol/lineLocation.ts';
 import type { Rule } from '../../rule.ts';
 import { findClientBug } from '../internal/client.ts';
 import { attemptEvidence, quotedList } from './attemptTexts.ts';

@@ -3,13 +3,8 @@ import { t } from '@vscode/l10n';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
-import {
-  inSeries,
-  longestOf,
-  pausesWithoutOutage,
-  spanOfPauses,
-  totalMs,
-} from '../../../facts/pauses/pauseSeries.ts';
+import { inSeries, longestOf, pausesWithoutOutage, spanOfPauses } from '../../../facts/pauses/pauseSeries.ts';
+import { totalMs } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 

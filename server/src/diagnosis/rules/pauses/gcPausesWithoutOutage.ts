@@ -4,13 +4,8 @@ import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { longestReportedPause } from '../../../facts/excerpts/shortExcerpts.ts';
 import { serverName } from '../../../facts/names.ts';
-import {
-  inSeries,
-  longestOf,
-  pausesWithoutOutage,
-  spanOfPauses,
-  totalMs,
-} from '../../../facts/pauses/pauseSeries.ts';
+import { inSeries, longestOf, pausesWithoutOutage, spanOfPauses } from '../../../facts/pauses/pauseSeries.ts';
+import { totalMs } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { pauseName } from '../../pauseTexts.ts';

@@ -2,11 +2,12 @@ import { isPartlyLogged } from '../../../facts/cluster.ts';
 import { t } from '@vscode/l10n';
 import { takeThreadDump } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
-import { isSameLine, lastLineUpTo, asEvidence } from '../../../facts/evidence.ts';
+import { lastLineUpTo, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
 import { instant } from '../../../log/instant.ts';
+import { isSameLine } from '../../../protocol/lineLocation.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 

@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { overlapMs } from '../../../facts/pauses/serverPauses.ts';
 import {
   clientEvidence,
   type Disruption,
@@ -9,6 +8,7 @@ import {
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
+import { overlapMs } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { pauseName } from '../../pauseTexts.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';

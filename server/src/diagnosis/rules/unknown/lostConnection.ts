@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
 import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
 import { sentences } from '../../../advice/step.ts';
+import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
 import { askForFiles, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
 import { type Cluster, isAnonymous, type Server } from '../../../facts/cluster.ts';
-import { asEvidence, isSameLine } from '../../../facts/evidence.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
 import {
   type ExcerptRecord,
   excerptFrom,
@@ -30,8 +31,8 @@ export const lostConnection: Rule = {
     fix: 'Add the complete server logs and the GC logs of both ends. [Collect evidence](#collect-evidence) for the next time: the pause monitor logs freezes, and a script records packets and kernel messages.',
   },
   async whyDown(outage, cluster) {
-    const { server, lostRole, lostConnections = [] } = outage;
-    const connection = lostConnections.find(({ learner }) => learner === server) ?? lostConnections[0];
+    const { server, lostRole, dropouts = [] } = outage;
+    const connection = dropouts.find(({ learner }) => learner === server) ?? dropouts[0];
     const line = connection?.leaderLines[0] ?? connection?.learnerLines[0];
     const { lost, leader } = leaderLinkOf(outage, cluster);
     const { leader: leaderId, keptLeading } = cluster.followedLeaders.get(lostRole) ?? {};
@@ -105,7 +106,7 @@ function ownException(record: ExcerptRecord | undefined): ExcerptRecord['excepti
 
 /** Says what the exception in a single log means. Of a short excerpt, it adds what came just before and after. */
 async function excerptTexts(
-  { server, from, lostConnections }: ServerOutage,
+  { server, from, dropouts }: ServerOutage,
   loss: LineLocation | undefined,
   cluster: Cluster,
 ): Promise<{ readonly detail?: string; readonly check?: string | undefined }> {
@@ -117,7 +118,7 @@ async function excerptTexts(
   const isAlone = others.every(({ at }) => Math.abs(at - from) > MAX_ELECTION_MS);
   const exception = isAlone ? ownException(records.find((record) => isSameLine(record, loss))) : undefined;
   // With the lines of both ends, or of several learners, the incident says more than one exception can.
-  const sides = lostConnections?.flatMap(({ leaderLines, learnerLines }) =>
+  const sides = dropouts?.flatMap(({ leaderLines, learnerLines }) =>
     [leaderLines[0] ?? [], learnerLines[0] ?? []].flat(),
   );
   const { meaning, check } =
@@ -126,7 +127,7 @@ async function excerptTexts(
     ({ kind, at }) => kind === 'serving-began' && at > from && at - from <= MAX_ELECTION_MS,
   );
   const takeover =
-    lostConnections &&
+    dropouts &&
     next &&
     /leading|Have quorum/.test(next.message) &&
     t('{0} then became the leader.', capitalised(serverName(server)));
@@ -140,5 +141,5 @@ async function excerptTexts(
       cluster.ensemble.addresses.withClientNames(String(expiry.fields['sessionId'])),
       formatDuration(from - expiry.at),
     );
-  return { detail: sentences(meaning, lostConnections && expired, takeover), check };
+  return { detail: sentences(meaning, dropouts && expired, takeover), check };
 }

@@ -10,10 +10,11 @@ import {
   type Server,
   timeoutAt,
 } from '../../../facts/cluster.ts';
-import { isSameLine, asEvidence } from '../../../facts/evidence.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import type { Instant } from '../../../log/instant.ts';
+import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';

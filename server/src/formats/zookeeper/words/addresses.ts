@@ -64,9 +64,9 @@ function describeSpecialHost(host: string): string | undefined {
   return undefined;
 }
 
-const IPV4 = String.raw`(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?`;
+export const IPV4 = String.raw`(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?`;
 const IPV6 = String.raw`(?:[0-9a-fA-F]{1,4}:){7}[0-9a-fA-F]{1,4}(?::\d{1,5})?(?![\w:])`;
-const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
+export const BRACKETED_IPV6 = String.raw`\[(?=[0-9a-fA-F]{0,4}:)[0-9a-fA-F:.]{2,45}(?:%[\w.-]{1,32})?\](?::\d{1,5})?`;
 
 /**
  * Addresses anywhere in a message. Four dotted numbers may also be a version, so they need a port or a slash.

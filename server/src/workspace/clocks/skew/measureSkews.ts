@@ -4,7 +4,7 @@ import { readOnce } from '../../../files/passResults.ts';
 import type { Clock } from '../../../log/clock.ts';
 import type { StepBack } from '../../../passes/clockSteps.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';
-import type { TaskControl } from '../../../reading/yielder.ts';
+import { type TaskControl, yieldToOthers } from '../../../reading/yielder.ts';
 import type { Ensemble, Member } from '../../nodes/ensemble.ts';
 import { showsOneClock, stepsBackIn } from '../stepsBack.ts';
 import type { ServerTrace } from './bounds.ts';
@@ -105,11 +105,11 @@ export async function measureSkews(
     for (const trace of await transactionTraces(members, clocks, control)) traces[trace.node]?.push(trace);
   steps.sort((a, b) => a.node - b.node || a.from - b.from);
   for (const serverTraces of traces) {
-    await yieldOnce();
+    await yieldToOthers();
     serverTraces.sort((a, b) => a.at - b.at);
   }
   const all = traces.flat();
-  await yieldOnce();
+  await yieldToOthers();
   const skews = skewsFrom(members.length, all, steps.filter(isStep).map(borderAt));
   const steppedMembers = members.filter(({ node }) =>
     node.logs.some(({ uri }) => clocks.get(uri)?.error?.steps.length),
@@ -122,8 +122,6 @@ export async function measureSkews(
     notes: notes.sort(),
   };
 }
-
-const yieldOnce = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 const locateStep = (step: StepBack, node: number, uri: string, clock: Clock): ServerStepBack => ({
   node,
