@@ -130,7 +130,9 @@ class RetryJoiner {
       else latest.set(attempt.key, attempt);
       for (const index of attempt.complaints) {
         const line = this.#lineAt(index);
-        const isKnown = complaints.size === complaints.add(this.#keyOf(line)).size;
+        const key = this.#keyOf(line);
+        const isKnown = complaints.has(key);
+        complaints.add(key);
         if (original && isKnown && !this.#reactionStamps.has(line.stamp)) this.#isDropped[index] = 1;
       }
     });
