@@ -98,12 +98,17 @@ describe('Find in a slice', () => {
     assert.equal((await find({ text: '^', isRegExp: true })).match?.line, 1);
   });
 
-  it('reports progress, finds no match for another text, and can be cancelled', async () => {
+  it('reports progress, and finds no match for another text', async () => {
     const { find, connection } = await searchIn(LINES.join('\n'));
     const shares: number[] = [];
     connection.onProgress(new ProgressType<number>(), 'all', (share) => void shares.push(share));
     assert.equal((await find({ text: 'n.edle' }, { progressToken: 'all' })).match, undefined);
     assert.ok(shares.length > 2 && shares.at(-1) === 1, shares.join());
+  });
+
+  it('can be cancelled', async () => {
+    // The search must still be running when the cancellation arrives, also on a busy machine.
+    const { find, connection } = await searchIn(`${LINES.join('\n')}\n`.repeat(12));
     const cancel = new CancellationTokenSource();
     connection.onProgress(new ProgressType<number>(), 'part', () => cancel.cancel());
     await assert.rejects(find({ text: 'n.edle' }, { progressToken: 'part' }, cancel), {
