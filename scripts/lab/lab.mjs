@@ -121,10 +121,20 @@ const flaw = checkJars(jars);
 if (flaw) exitWithUsageError(flaw);
 const kafkaJars = needsKafka ? fetchOrExit(fetchKafka, 'Kafka', values.kafka) : [];
 
+const release = jars.some((jar) => /zookeeper-(?:3\.\d\d|[4-9])\.[^/]*$/.test(jar))
+  ? 'from 3.10'
+  : 'before 3.10';
+const skipped = values.chaos
+  ? []
+  : names.filter((name) => (faultNamed(name).releases ?? release) !== release);
+for (const name of skipped)
+  console.log(`Skipped ${name}, which needs a release ${faultNamed(name).releases}`);
+if (skipped.length === names.length) process.exit(2);
+
 const folder = mkdtempSync(join(tmpdir(), 'log-lens-lab-'));
 /** @type {import('./runFaults.mjs').Plan} */
 const plan = {
-  names,
+  names: names.filter((name) => !skipped.includes(name)),
   installation: { jars, scripts },
   kafkaJars,
   folder,

@@ -15,6 +15,7 @@ const DEBIAN_JARS = [
   'slf4j-log4j12',
   'log4j-1.2',
   'netty-codec',
+  'netty-resolver',
   'servlet-api',
   'jetty9-util-ajax',
 ].map((name) => `/usr/share/java/${name}.jar`);

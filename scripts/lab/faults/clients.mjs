@@ -93,6 +93,8 @@ export const clientFaults = [
     name: 'secure-port-on-nio',
     title: 'Server 1 has a secureClientPort, but not Netty',
     cause: 'tls/needs-netty',
+    // From 3.10, the secure port uses Netty by itself.
+    releases: 'before 3.10',
     async provoke(lab) {
       await createStores(lab.ensemble.server(1));
       await restartWith(lab, (server) => server.set('secureClientPort', SECURE_PORT), "SSL isn't supported");

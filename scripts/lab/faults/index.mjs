@@ -18,6 +18,7 @@ import { znodeFaults } from './znodes.mjs';
  * @property {string} [cause] the cause id that log-lens must report
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {Omit<import('../kafka/judge.d.mts').Expected, 'cause'>} [kafka] adds Kafka, and says how to judge the answers
+ * @property {'before 3.10' | 'from 3.10'} [releases] set if only those have this fault
  * @property {true} [isSecured] adds the hosts of a KDC and of an application
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it

@@ -71,6 +71,8 @@ export const securedFaults = [
     name: 'kdc-down',
     title: "The KDC is down while the application's ticket expires",
     cause: 'auth/session',
+    // The client of 3.8.0 goes on without SASL, and gets NoAuth.
+    releases: 'from 3.10',
     isSecured: true,
     prepare: ({ site }) => site.requireKerberos(TICKET_LIFETIME),
     async provoke({ ensemble, site: { application, kdc } }) {
