@@ -105,6 +105,12 @@ describe('a client whose login failed', () => {
     }
   });
 
+  it('gets a check of the KDC, and no empty quotation, if the exception has no message', async () => {
+    const answer = await answerTo(refusedAfter('javax.security.auth.login.LoginException'));
+    assert.match(answer, /because its login failed\.[^]*Check that the KDC is running/);
+    assert.doesNotMatch(answer, /The error was|One side failed/);
+  });
+
   it('is given a JAAS file only if it has none', async () => {
     const answer = await answerTo(
       refusedAfter(

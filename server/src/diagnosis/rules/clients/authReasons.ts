@@ -48,7 +48,7 @@ export const checkClientLogin = (): string =>
 
 /** Explains why a client could not log in. After a failed authentication, it does not try again. */
 export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client: ClientLog): AuthReason {
-  const texts = thrown && exceptionTexts(thrown, 'client');
+  const texts = statesAuthReason(thrown) ? exceptionTexts(thrown, 'client') : undefined;
   const label = isRenewal ? t('No Kerberos ticket') : t('SASL login failed');
   const evidence = clientEvidence(lines[0], { client }, label);
   return {
@@ -60,11 +60,11 @@ export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client
       isRenewal
         ? t('The client had no Kerberos ticket, because it could not get a new one from the KDC.')
         : t('The client connected without SASL, because its login failed.'),
-      thrown && t('The error was {0}.', quoteThrown(thrown)),
+      thrown?.text.includes(':') && t('The error was {0}.', quoteThrown(thrown)),
       texts?.meaning,
     ),
     fix: () => [
-      statesAuthReason(thrown) ? texts?.check : checkKerberosLogin(),
+      texts?.check ?? checkKerberosLogin(),
       t('Then restart the client, if it has not recovered. The servers need no change.'),
     ],
     evidence: evidence && { ...evidence, ...(isRenewal && lines.length > 1 && { count: lines.length }) },
