@@ -4,6 +4,7 @@ import { errorCodeOf } from '../../../zookeeper/exceptions/errorCodes.ts';
 import { SECURITY_FAILURES } from '../../../zookeeper/exceptions/securityFailures.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
+import { capitalised } from '../../../facts/names.ts';
 import { clientsOf, type ClientNotice } from '../../../facts/sessions/clientLogs.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { diagnosedHistory } from '../../../facts/znodes/transactionHistory.ts';
@@ -112,7 +113,9 @@ export const clientRequestFailed: Rule = {
       requestProblem(group, cluster, (line, change, reason) => {
         const { code = '' } = line;
         const label = t('Request failed ({0})', code);
-        if (reason) return { label, sentences: [textsOf(line)?.[0][0], reason.detail], fix: reason.fix };
+        const headline = reason?.text && capitalised(t('{0}.', reason.text));
+        if (reason)
+          return { label, sentences: [headline, textsOf(line)?.[0][0], reason.detail], fix: reason.fix };
         const lacksSasl =
           code === 'AuthFailed' && group.client.notices.some(({ kind }) => kind === 'sasl-not-configured');
         const [sentences = [], fix] =

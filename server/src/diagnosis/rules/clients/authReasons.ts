@@ -50,12 +50,13 @@ export const checkClientLogin = (): string =>
 export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client: ClientLog): AuthReason {
   const texts = statesAuthReason(thrown) ? exceptionTexts(thrown, 'client') : undefined;
   const label = isRenewal ? t('No Kerberos ticket') : t('SASL login failed');
+  const text = isRenewal
+    ? t('the client could not authenticate without a Kerberos ticket')
+    : t('the client could not log in for SASL');
   const evidence = clientEvidence(lines[0], { client }, label);
   return {
     label,
-    text: isRenewal
-      ? t('the client could not authenticate without a Kerberos ticket')
-      : t('the client could not log in for SASL'),
+    text: texts ? t('{0} ({1})', text, texts.title) : text,
     detail: sentences(
       isRenewal
         ? t('The client had no Kerberos ticket, because it could not get a new one from the KDC.')
