@@ -80,6 +80,15 @@ describe('a client without a Kerberos ticket', () => {
   });
 });
 
+describe('a failed authentication without a reason', () => {
+  it('has the line of the failure as its cause', async () => {
+    const { problems } = await diagnose(
+      withClient([javaConnects('10:01:00'), `10:01:00.100 ${AUTH_FAILED}`]),
+    );
+    assert.match(problems[0]?.lines.find(({ role }) => role === 'cause')?.text ?? '', /SASL authentication/);
+  });
+});
+
 describe('a client whose login failed', () => {
   const refusedAfter = (exception: string): Files =>
     withClient(

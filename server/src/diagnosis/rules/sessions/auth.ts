@@ -65,7 +65,7 @@ export const sessionAuth: Rule = {
         clientEvidence(failure, disruption, t('the client failed to authenticate')),
         asEvidence(rejection, t('a client failed to authenticate')),
         expiryEvidence(disruption),
-      ],
+      ].filter(Boolean),
     };
   },
   problems: (cluster) => clientsOf(cluster).flatMap(failedLogins),
