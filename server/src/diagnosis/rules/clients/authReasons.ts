@@ -89,10 +89,14 @@ export const allowClientPasswords: Advice = (deployment) => {
   return [allowPasswordsOnServers(deployment, servers), restart(deployment, 'all')];
 };
 
+/** Whether a server rejected a client because it could offer no SASL mechanism. */
+export const lacksSaslServer = (rejection: Message): boolean =>
+  /saslServer is null/i.test(fullText(rejection));
+
 /** Finds the line on which a server refused passwords as it accepted the connection that it then rejected. */
 export async function fipsRefusalBefore(rejection: Message): Promise<Message | undefined> {
   const { server, at } = rejection;
-  if (!/saslServer is null/i.test(fullText(rejection))) return undefined;
+  if (!lacksSaslServer(rejection)) return undefined;
   const refusals = await messagesOf(server, ['password-sasl-refused'], {
     from: shift(at, -MINUTE_MS),
     to: at,
@@ -119,9 +123,7 @@ export async function reasonOfRejection(rejection: Message): Promise<AuthReason 
       evidence: asEvidence(rejection, t('a client failed to authenticate')),
     };
   }
-  const [missing] = /saslServer is null/i.test(fullText(rejection))
-    ? await missingTicketsAround(rejection)
-    : [];
+  const [missing] = lacksSaslServer(rejection) ? await missingTicketsAround(rejection) : [];
   return (
     missing && {
       label: t('No Kerberos ticket'),

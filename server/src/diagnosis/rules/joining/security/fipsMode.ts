@@ -6,7 +6,7 @@ import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { messagesOf } from '../../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../../facts/names.ts';
-import { fullText, isSuperseded } from '../../../../facts/peers/joinLog.ts';
+import { isSuperseded } from '../../../../facts/peers/joinLog.ts';
 import { type ClientLog, clientsOf } from '../../../../facts/sessions/clientLogs.ts';
 import { clientEvidence, expiryEvidence } from '../../../../facts/sessions/disruption.ts';
 import { eventsBetween } from '../../../../facts/sessions/eventsBetween.ts';
@@ -18,6 +18,7 @@ import {
   allowPasswordsOnServers,
   fipsReason,
   fipsRefusalBefore,
+  lacksSaslServer,
   REJECTIONS,
 } from '../../clients/authReasons.ts';
 import { handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
@@ -97,7 +98,7 @@ async function refusalsByServers(cluster: Cluster): Promise<ProblemFinding[]> {
   const rejections = await collectMessages(
     cluster,
     (server) => messagesOf(server, REJECTIONS),
-    (line) => /saslServer is null/i.test(fullText(line)),
+    lacksSaslServer,
   );
   const refusal = rejections && (await fipsRefusalBefore(rejections.last));
   if (!refusal) return [];
