@@ -54,19 +54,15 @@ const MAX_REPAIRED_LINES = 200;
 export function looksWrapped({ lines }: FileHead, { dialect, repaired, standIn }: Recognition): boolean {
   const isRepaired = (repaired ?? standIn) !== undefined && lines.length <= MAX_REPAIRED_LINES;
   if (!(dialect?.catalogue ?? dialect?.clients) || isRepaired) return false;
-  const lengths = Int32Array.from(lines, ({ length }) => length).sort();
+  const lengths = new Int32Array(lines.map(({ length }) => length)).sort();
   const width = lengths[Math.floor(lengths.length * (1 - MAX_LONGER_SHARE))] ?? 0;
   if (width < WIDTHS.min || width > WIDTHS.max) return false;
   const rests = new Set<string>();
-  for (const [at, rest] of lines.entries()) {
-    const room = width - (lines[at - 1]?.length ?? 0);
+  for (let at = 1; at < lines.length; at++) {
+    const [above, rest] = [lines[at - 1] ?? '', lines[at] ?? ''];
+    const room = width - above.length;
     if (room < 0 || room > MAX_ROOM || rest.search(/\s|$/) < Math.max(1, room)) continue;
-    if (
-      !BEGINS_WITH_DATE.test(rest) &&
-      !STACK_TRACE.test(rest) &&
-      !isHeader(rest) &&
-      isHeader(lines[at - 1] ?? '')
-    )
+    if (!BEGINS_WITH_DATE.test(rest) && !STACK_TRACE.test(rest) && !isHeader(rest) && isHeader(above))
       rests.add(rest.replace(/\d\w*/g, '0'));
   }
   return rests.size >= MIN_BROKEN_MESSAGES;

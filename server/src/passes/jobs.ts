@@ -9,7 +9,7 @@ import { formatFingerprint } from '../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { BlockStart } from './growth.ts';
 import { withLogSync } from './openFileSync.ts';
-import { type LogLocation, fromBytes, type Pass, type PassOptions, toBytes } from './pass.ts';
+import { batchToBytes, type LogLocation, fromBytes, type Pass, type PassOptions, toBytes } from './pass.ts';
 import { type PassName, passes } from './registry.ts';
 import { Rewritten } from './rewritten.ts';
 
@@ -64,7 +64,8 @@ export interface JobResults {
   readonly find: SearchEnd & { readonly lines: readonly FoundLine[] };
   /** Serialised if the pass is cached. */
   readonly pass: unknown;
-  readonly batch: unknown[];
+  /** The result of each file. They are serialised together if the pass is cached. */
+  readonly batch: unknown[] | Uint8Array;
   readonly group: GroupingResult;
 }
 
@@ -115,19 +116,19 @@ export async function resultOf(
 async function readBatch(
   { pass: name, files, options }: BatchJob,
   throwIfCancelled: () => void,
-): Promise<unknown[]> {
+): Promise<JobResults['batch']> {
   const pass: Pass<unknown> = passes[name];
   const results: unknown[] = [];
   let dialect: Dialect | undefined;
   for (const file of files) {
     const result = await withLogSync(file, throwIfCancelled, async (source) => {
       if (!dialect || !file.hasPreviousDialect) dialect = await dialectNamed(file.dialect, file.path, source);
-      return pass.read(source, dialect, {}, undefined, options);
+      return pass.read(source, dialect, {}, undefined, { ...options, isInBatch: true });
     });
     if (formatFingerprint(statSync(file.path)) !== file.fingerprint) throw new Rewritten();
-    results.push(pass.isCached ? toBytes(pass, result) : result);
+    results.push(result);
   }
-  return results;
+  return pass.isCached ? batchToBytes(pass, results) : results;
 }
 
 const readLog = <Result>(

@@ -5,6 +5,7 @@ import { parseFingerprint } from '../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { CacheFolder, type EntryName } from './cacheFolder.ts';
 import {
+  batchFromBytes,
   type FileToRead,
   fromBytes,
   keyOfOptions,
@@ -104,15 +105,15 @@ export class PassRunner {
       dialect: dialect.name,
       hasPreviousDialect: dialect === logs[index - 1]?.dialect,
     }));
-    const read = (): Promise<unknown[]> =>
+    const read = (): Promise<unknown> =>
       this.#threads.run({ kind: 'batch', pass: name, files, options }, urgencyOf(pass, options), control);
     if (!pass.isCached) return (await read()) as PassResult<Name>[];
     const cache = this.cacheOf(files[0]?.path ?? '', JSON.stringify(files));
     const key = `batch ${name}\n${keyOfOptions(options)}`;
     const saved = await cache?.load(key);
-    const results = (saved ? deserialize(saved) : await read()) as Uint8Array[];
-    if (!saved) await cache?.save(key, serialize(results));
-    return results.map((bytes) => fromBytes(pass, bytes));
+    const bytes = saved ?? ((await read()) as Uint8Array);
+    if (!saved) await cache?.save(key, bytes);
+    return batchFromBytes(pass, bytes);
   }
 
   /** Returns the cache entries of a log that never grows. Undefined without a cache folder. */

@@ -48,7 +48,7 @@ export const scanLog: Pass<ScannedLog> = {
   canResume: true,
   pack: (scanned): PackedScan => ({ ...scanned, table: packTable(scanned.table) }),
   unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
-  read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [] } = {}) => {
+  read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [], isInBatch } = {}) => {
     const { size } = source;
     const { texts, skipped } = splitTexts(dialect.catalogue?.scanTexts() ?? [], fullTexts);
     const resume = earlier?.readTo;
@@ -104,7 +104,10 @@ export const scanLog: Pass<ScannedLog> = {
         ),
         dialect,
       ),
-      readTo: last < size ? { byte: last, line: body.line, seal: await sealOf(source, last) } : undefined,
+      readTo:
+        last < size && !isInBatch
+          ? { byte: last, line: body.line, seal: await sealOf(source, last) }
+          : undefined,
     };
   },
 };

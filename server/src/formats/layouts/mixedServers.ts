@@ -25,8 +25,8 @@ export const myidOn = (line: string): string | undefined => MYID.exec(line)?.[1]
  * changed at a restart still counts as one server.
  */
 export function mixesServers(lines: readonly string[]): boolean {
-  const sampled = new Set(lines.flatMap((line, at) => (at % SAMPLE_INTERVAL === 0 && myidOn(line)) || []));
-  if (sampled.size < 2) return false;
+  const sample = lines.filter((_, at) => at % SAMPLE_INTERVAL === 0);
+  if (new Set(sample.map(myidOn).filter(Boolean)).size < 2) return false;
   const ids = lines
     .filter((line) => LEVEL.test(line) && (myidOn(line) !== undefined || !line.includes('[main:')))
     .map(myidOn);
