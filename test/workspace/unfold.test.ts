@@ -118,6 +118,19 @@ describe('hours that occur twice in a time zone', () => {
     assert.equal(fixed.answer.logs[0]?.zone.reason, 'set by you for "*"');
   });
 
+  it('are resolved for the lines of a session', async () => {
+    const commit = zookeeperLine(
+      '01:10:30,000',
+      'Committing global session 0x100000ea4330001',
+      'INFO',
+      '2023-11-05',
+    );
+    const before = line(DST_END + 10 * MINUTE);
+    const folder = new LogFolder({ 'node1/zookeeper.log': night(60_000).replace(before, before + commit) });
+    const args = ['session', '0x100000ea4330001', folder.at('node1'), '--zone', NEW_YORK];
+    assert.match((await runCli(args)).out, /01:10:30\.000 -05:00/);
+  });
+
   it('are resolved for each record in the terminal', async () => {
     const folder = new LogFolder({ 'node1/zookeeper.log': night(60_000) });
     const { out, code } = await runCli(['records', folder.at('node1/zookeeper.log'), '--zone', NEW_YORK]);
