@@ -1,5 +1,5 @@
 // What users, cron, systemd and configuration management did on each host, from the hosts' own logs.
-import { blockAt } from '../../files/blockCache.ts';
+import { blockAt, blockContains } from '../../files/blockCache.ts';
 import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { SearchText } from '../../log/catalogue.ts';
@@ -161,6 +161,7 @@ function actionsInBlock(log: LogFile, index: number): Promise<LoggedAction[]> {
 }
 
 async function readActions(log: LogFile, index: number): Promise<LoggedAction[]> {
+  if (!(await blockContains(log, index, ACTION_TEXTS))) return [];
   const block = await blockAt(log, index);
   return (await block.headersWith(ACTION_TEXTS))
     .flatMap((header) => block.recordsAt(header))
