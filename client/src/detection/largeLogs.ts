@@ -33,6 +33,13 @@ async function waitUntilLoaded(uri: vscode.Uri, maxChecks: number): Promise<void
 const visibleHiddenFiles = (): vscode.Uri[] =>
   vscode.window.tabGroups.all.flatMap(({ activeTab }) => hiddenFileOf(activeTab) ?? []);
 
+/** A visible file without a document. */
+interface HiddenFile {
+  readonly uri: vscode.Uri;
+  /** Absent if it is not a log of ours. */
+  readonly bytes?: number;
+}
+
 /**
  * Offers a slice for each visible log that is too large for extensions. The context keys `logLens.largeLogs` and
  * `logLens.otherLargeFiles` list the paths of such tabs, for the title button and the keys.
@@ -44,6 +51,7 @@ export class LargeLogs implements vscode.Disposable {
   /** The answers about files that were opened before the server ran, by uri. */
   readonly #earlyInfos = new Map<string, Promise<LogDisplayInfo | undefined>>();
   readonly #announced = new Set<string>();
+  #hidden: readonly HiddenFile[] = [];
   readonly #subscriptions: vscode.Disposable;
   #timer: NodeJS.Timeout | undefined;
 
@@ -58,7 +66,10 @@ export class LargeLogs implements vscode.Disposable {
     updateSoon();
     this.#subscriptions = vscode.Disposable.from(
       vscode.window.tabGroups.onDidChangeTabs(updateSoon),
-      vscode.workspace.onDidOpenTextDocument(updateSoon),
+      vscode.workspace.onDidOpenTextDocument(() => {
+        this.#setContext();
+        updateSoon();
+      }),
       server.onDidSyncDocuments(updateSoon),
     );
   }
@@ -75,25 +86,33 @@ export class LargeLogs implements vscode.Disposable {
 
   async #update(): Promise<void> {
     const timer = this.#timer;
-    const files = visibleHiddenFiles();
-    const sizes = await Promise.all(files.map((uri) => this.#sizeIfLargeLog(uri)));
+    const files = await Promise.all(visibleHiddenFiles().map((uri) => this.#identify(uri)));
     if (timer !== this.#timer) return;
+    this.#hidden = files.filter((file) => file !== undefined);
+    this.#setContext();
+    for (const { uri, bytes } of this.#hidden) if (bytes !== undefined) void this.#announce(uri, bytes);
+  }
+
+  #setContext(): void {
     const [largeLogs, otherLargeFiles]: [string[], string[]] = [[], []];
-    for (const [index, uri] of files.entries()) {
-      const bytes = sizes[index];
+    for (const { uri, bytes } of this.#hidden) {
       // VS Code's `resourcePath` is `fsPath` for local files, and `path` for all others.
-      (bytes === undefined ? otherLargeFiles : largeLogs).push(uri.fsPath, uri.path);
-      if (bytes !== undefined) void this.#announce(uri, bytes);
+      if (!hasDocument(uri)) (bytes === undefined ? otherLargeFiles : largeLogs).push(uri.fsPath, uri.path);
     }
     for (const [key, paths] of Object.entries({ largeLogs, otherLargeFiles }))
       void vscode.commands.executeCommand('setContext', `logLens.${key}`, paths);
   }
 
-  /** Another program's log counts only beside server logs, as a small one does. */
-  async #sizeIfLargeLog(uri: vscode.Uri): Promise<number | undefined> {
+  /**
+   * Returns undefined for a small log that is still loading, so that its key stays on. Another program's log
+   * counts only beside server logs, as a small one does.
+   */
+  async #identify(uri: vscode.Uri): Promise<HiddenFile | undefined> {
     const { languageId, bytes = 0 } = (await this.#requestInfo(uri)) ?? {};
-    if (languageId === undefined || !isLarge(uri, bytes)) return undefined;
-    return LANGUAGES.includes(languageId) || (await isBesideServerLogs(this.#server)) ? bytes : undefined;
+    if (languageId === undefined) return { uri };
+    if (!isLarge(uri, bytes)) return undefined;
+    const isOurs = LANGUAGES.includes(languageId) || (await isBesideServerLogs(this.#server));
+    return isOurs ? { uri, bytes } : { uri };
   }
 
   async #requestInfo(uri: vscode.Uri): Promise<LogDisplayInfo | undefined> {
