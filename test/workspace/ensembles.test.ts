@@ -199,6 +199,24 @@ describe('ensembles in one folder', () => {
     });
 });
 
+describe('the console output of a server', () => {
+  it('stays with its ensemble if the logs beside it are copies', async () => {
+    const folder = new LogFolder({
+      ...ensembleFiles({ path: BILLING, second: 7 }),
+      ...ensembleFiles({ path: 'orders/zk-#/zookeeper.log' }),
+      ...ensembleFiles({ path: 'ticket/zk-#/zookeeper.log' }),
+      'ticket/zk-2/zookeeper.out': '#\n# java.lang.OutOfMemoryError: Java heap space\n',
+    });
+    const counts = [];
+    for (const part of await (await snapshotOf(folder)).ensembles())
+      counts.push([part.ensembleName, (await part.ensemble()).roster.attachments.length]);
+    assert.deepEqual(counts, [
+      ['billing', 0],
+      ['orders', 1],
+    ]);
+  });
+});
+
 describe('an id in one of two ensembles', () => {
   const ID = '0x2000000a1b20000';
   const lines = {

@@ -1,6 +1,7 @@
 import { dirname, normalize } from 'node:path';
 import { BUNDLE_MARK } from '../../files/archives/bundleName.ts';
 import { pathOfUri } from '../../files/fileUris.ts';
+import { serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { only } from '../../log/listsBy.ts';
 import { parseBundleUri } from '../../protocol/documentUris.ts';
@@ -35,7 +36,8 @@ export async function splitFiles(
   const originals = logs.filter(({ uri }) => !roster.copies.has(uri));
   const ensembles = await findEnsembles(firstCandidates(originals, roster), new Yielder());
   if (ensembles.length < 2) return [];
-  const ownerOf = ownersAmong(ensembles);
+  const copies = logs.filter(({ uri }) => roster.copies.has(uri));
+  const ownerOf = ownersAmong(ensembles, new Map(copies.map((copy) => [copy, originalOf(copy)])));
   // A stray log does not take the files around it from the ensemble that was collected.
   const main = only(ensembles.filter((ensemble) => ensemble.logs.length > 1));
   const ownerByServer = ({ uri }: LogFile): Candidate | undefined => {
@@ -75,10 +77,12 @@ export async function splitFiles(
 
 /**
  * Returns a function that finds a file's ensemble. It uses the nearest folder with server logs, or else a
- * word in the file's path that only one ensemble's paths have.
+ * word in the file's path that only one ensemble's paths have. A server's folder that has only copies belongs to
+ * the ensemble of their originals.
  */
 function ownersAmong(
   ensembles: readonly Candidate[],
+  originalsOfCopies: ReadonlyMap<LogFile, LogFile>,
 ): (file: Pick<LogFile, 'uri' | 'path'>) => Candidate | undefined {
   const byUri = new Map<string, Candidate>();
   const byFolder = new Map<string, Set<Candidate>>();
@@ -91,6 +95,12 @@ function ownersAmong(
       for (const word of wordsInPath(location))
         byWord.set(word, (byWord.get(word) ?? new Set()).add(ensemble));
     }
+  }
+  const withOriginals = new Set(byFolder.keys());
+  for (const [{ path }, original] of originalsOfCopies) {
+    const [folder, ensemble] = [path && serverFolderOf(path), byUri.get(original.uri)];
+    if (folder && ensemble && !withOriginals.has(folder))
+      byFolder.set(folder, (byFolder.get(folder) ?? new Set()).add(ensemble));
   }
   return (file) => {
     const location = locationOf(file);
