@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { explainSessionId } from '../../server/src/features/sessions/session.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
@@ -199,21 +200,40 @@ describe('ensembles in one folder', () => {
     });
 });
 
-describe('the console output of a server', () => {
-  it('stays with its ensemble if the logs beside it are copies', async () => {
-    const folder = new LogFolder({
-      ...ensembleFiles({ path: BILLING, second: 7 }),
-      ...ensembleFiles({ path: 'orders/zk-#/zookeeper.log' }),
-      ...ensembleFiles({ path: 'ticket/zk-#/zookeeper.log' }),
-      'ticket/zk-2/zookeeper.out': '#\n# java.lang.OutOfMemoryError: Java heap space\n',
+describe('a console output among two ensembles', () => {
+  const OUTPUT = '#\n# java.lang.OutOfMemoryError: Java heap space\n';
+  const both = { ...ensembleFiles({ path: ORDERS }), ...ensembleFiles({ path: BILLING, second: 7 }) };
+
+  /** Returns the ensembles that are said to have run out of memory, and the whole answer. */
+  async function blamedIn(files: Files) {
+    const answer = await incidents(await snapshotOf(new LogFolder(files)));
+    const found = [...answer.incidents, ...answer.problems].filter(({ words }) =>
+      /out of memory/.test(words),
+    );
+    return { blamed: found.map(({ ensemble }) => ensemble), text: JSON.stringify(answer) };
+  }
+
+  it('stays with its own if the logs beside it are copies', async () => {
+    const copies = ensembleFiles({ path: 'ticket/zk-#/zookeeper.log' });
+    const { blamed } = await blamedIn({ ...both, ...copies, 'ticket/zk-2/zookeeper.out': OUTPUT });
+    assert.deepEqual(blamed, ['orders']);
+  });
+
+  for (const name of ['old/zk-2/zookeeper.out', 'old/zookeeper-zk-2.out'])
+    it(`is named as unused if both have the server of ${name}`, async () => {
+      const { blamed, text } = await blamedIn({ ...both, [name]: OUTPUT });
+      assert.deepEqual(blamed, []);
+      assert.match(text, /\.out was not used, because it fits several ensembles/);
     });
-    const counts = [];
-    for (const part of await (await snapshotOf(folder)).ensembles())
-      counts.push([part.ensembleName, (await part.ensemble()).roster.attachments.length]);
-    assert.deepEqual(counts, [
-      ['billing', 0],
-      ['orders', 1],
-    ]);
+
+  it('is used if only one has its server', async () => {
+    const { blamed, text } = await blamedIn({
+      ...ensembleFiles({ path: ORDERS }),
+      ...ensembleFiles({ path: 'billing/node#/zookeeper.log', second: 7 }),
+      'old/zk-2/zookeeper.out': OUTPUT,
+    });
+    assert.deepEqual(blamed, ['orders']);
+    assert.doesNotMatch(text, /was not used/);
   });
 });
 

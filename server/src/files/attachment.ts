@@ -14,6 +14,8 @@ export interface Attachment extends AttachmentType {
   readonly uri: string;
   readonly name: string;
   readonly path: string | undefined;
+  /** Set if its path names a server that several ensembles have, and nothing tells which one is meant. */
+  readonly fitsSeveral?: true;
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
 }
 

@@ -41,9 +41,17 @@ const CONCURRENCY = 4;
 /** Reads the files of one kind that were collected with the logs. Skipped files are reported as omissions. */
 export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Promise<AttachedFile[]> {
   const { omissions, ensemble } = cluster;
-  const all = [...ensemble.roster.attachments, ...sharedSyslogs(cluster)].filter(
+  const ofKind = [...ensemble.roster.attachments, ...sharedSyslogs(cluster)].filter(
     (file) => file.kind === kind,
   );
+  for (const file of ofKind.filter(({ fitsSeveral }) => fitsSeveral))
+    omissions.add(
+      t(
+        "{0} was not used, because it fits several ensembles. Save it beside its server's log.",
+        labelOf(file),
+      ),
+    );
+  const all = ofKind.filter(({ fitsSeveral }) => !fitsSeveral);
   const isLimited = kind !== 'system-log' && all.length > MAX_FILES;
   if (isLimited)
     omissions.add(
@@ -55,9 +63,7 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
       ),
     );
   return mapConcurrently(isLimited ? await newestFiles(all) : all, CONCURRENCY, async (file) => {
-    const { uri, name, path } = file;
-    const folder = path && folderOwnerOf(path);
-    const label = folder ? `${folder}/${name}` : name;
+    const [{ uri, name }, label] = [file, labelOf(file)];
     const { lines, isTruncated } = await contentOf(file).catch((error: unknown) => {
       omissions.add(t('{0}: cannot be read: {1}.', label, readingProblem(error)));
       return { lines: [], isTruncated: false };
@@ -66,6 +72,11 @@ export async function attachmentsOf(cluster: Cluster, kind: AttachmentKind): Pro
       omissions.add(t('{0} was read only from line {1} on.', label, (lines[0]?.line ?? 0) + 1));
     return { uri, name, label, server: ownerOf(file, cluster), lines, modified: await modifiedOf(file) };
   });
+}
+
+function labelOf({ name, path }: Attachment): string {
+  const folder = path && folderOwnerOf(path);
+  return folder ? `${folder}/${name}` : name;
 }
 
 /** Whether a system log of a server's host was collected. No file is read. */

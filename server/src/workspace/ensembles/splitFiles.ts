@@ -1,7 +1,7 @@
-import { dirname, normalize } from 'node:path';
+import { basename, dirname, normalize, sep } from 'node:path';
 import { BUNDLE_MARK } from '../../files/archives/bundleName.ts';
 import { pathOfUri } from '../../files/fileUris.ts';
-import { serverFolderOf } from '../../files/genericFolder.ts';
+import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { only } from '../../log/listsBy.ts';
 import { parseBundleUri } from '../../protocol/documentUris.ts';
@@ -68,11 +68,28 @@ export async function splitFiles(
       logs: logs.filter(
         (_, fileIndex) => logOwners[fileIndex] === ensemble || logOwners[fileIndex] === 'all',
       ),
-      unusable: unusable.filter(
-        (_, fileIndex) => fileOwners[fileIndex] === ensemble || fileOwners[fileIndex] === 'all',
-      ),
+      unusable: unusable.flatMap((file, fileIndex) => {
+        if (fileOwners[fileIndex] === 'all') return markIfAmbiguous(file, ensembles);
+        return fileOwners[fileIndex] === ensemble ? file : [];
+      }),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/**
+ * Marks `old/zk-3/zookeeper.out` if several ensembles have a `zk-3`, because it is the output of one process. A
+ * system log is a host's, which ensembles may share.
+ */
+function markIfAmbiguous(file: Unusable, ensembles: readonly Candidate[]): Unusable {
+  const { attachment } = file;
+  if (!attachment || attachment.kind === 'system-log') return file;
+  const spaced = (name: string): string => ` ${wordsInPath(name).join(' ')} `;
+  const words = spaced(`${folderOwnerOf(attachment.path ?? sep)} ${attachment.name}`);
+  const fitting = ensembles.filter(({ logs }) => {
+    const named = logs.filter(({ folder }) => words.includes(spaced(basename(folder))));
+    return new Set(named.map(({ myid }) => myid)).size === 1;
+  });
+  return fitting.length > 1 ? { ...file, attachment: { ...attachment, fitsSeveral: true } } : file;
 }
 
 /**

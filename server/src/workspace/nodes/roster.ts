@@ -145,10 +145,11 @@ export async function rosterOf(
   };
   const attachments = nonLogFiles.flatMap(({ attachment }) => attachment ?? []);
   const others = new Map<string, { uri: string; path: string | undefined; facts?: readonly LocatedFact[] }>(
-    [...otherLogs, ...attachments, ...files.filter(({ kind }) => kind !== 'list')].map((file) => [
-      file.uri,
-      file,
-    ]),
+    [
+      ...otherLogs,
+      ...attachments.filter((file) => !file.fitsSeveral),
+      ...files.filter(({ kind }) => kind !== 'list'),
+    ].map((file) => [file.uri, file]),
   );
   const hosts = new Map(
     await mapConcurrently(
