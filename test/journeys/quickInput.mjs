@@ -149,7 +149,12 @@ export function quickInput(page) {
     async chooseFile(file) {
       await page.keyboard.press('Control+o');
       await eventually(
-        () => input.inputValue().catch(() => ''),
+        () =>
+          input.inputValue({ timeout: 10_000 }).catch(async () => {
+            // A page that is still loading has the focus, but does not pass keys on yet.
+            await page.keyboard.press('Control+o');
+            return '';
+          }),
         // The input is prefilled with the last file's folder, without a trailing slash if that was deleted.
         (value) => value.startsWith('/'),
         'the dialog that asks for a file',
