@@ -188,15 +188,21 @@ function drawAxis({ from, to, zone }: Picture, scale: Scale, y: number): string 
     Math.ceil((to - from) / MAX_TICKS);
   const shift = offsetMinutes(zone, from) * MINUTE_MS;
   const ticks: string[] = [];
+  let nextFreeX = 0;
   for (let at = Math.ceil((from + shift) / step) * step - shift; at <= to; at += step) {
     const x = scale(at).toFixed(1);
     const [time = ''] = formatTime(at as Instant, zone).split(' ');
     const shortLabel =
       step >= 24 * HOUR_MS ? new Date(at + shift).toISOString().slice(0, 10) : time.slice(0, 8);
     const label = step < SECOND_MS ? time : shortLabel;
-    const middle = Math.min(scale(at), WIDTH - (label.length * LETTER_WIDTH) / 2).toFixed(1);
+    const halfWidth = (label.length * LETTER_WIDTH) / 2;
+    const middle = Math.min(scale(at), WIDTH - halfWidth);
+    ticks.push(`<path d="M${x} ${HEADER_HEIGHT - 8}V${y + 4}" stroke="var(--line)"/>`);
+    // The last label is moved away from the edge, and may then reach the one before it.
+    if (middle - halfWidth < nextFreeX) continue;
+    nextFreeX = middle + halfWidth;
     ticks.push(
-      `<path d="M${x} ${HEADER_HEIGHT - 8}V${y + 4}" stroke="var(--line)"/><text x="${middle}" y="${y + 17}" text-anchor="middle" fill="var(--soft)">${label}</text>`,
+      `<text x="${middle.toFixed(1)}" y="${y + 17}" text-anchor="middle" fill="var(--soft)">${label}</text>`,
     );
   }
   return ticks.join('');
