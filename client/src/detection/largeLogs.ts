@@ -104,8 +104,8 @@ export class LargeLogs implements vscode.Disposable {
   }
 
   /**
-   * Returns undefined for a small log that is still loading, so that its key stays on. Another program's log
-   * counts only beside server logs, as a small one does.
+   * Finds out whether a hidden file is a large log of ours. Another program's log counts only beside server
+   * logs, as a small one does. Undefined for a small log that is still loading, so that its key stays on.
    */
   async #identify(uri: vscode.Uri): Promise<HiddenFile | undefined> {
     const { languageId, bytes = 0 } = (await this.#requestInfo(uri)) ?? {};

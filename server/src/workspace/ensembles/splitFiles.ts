@@ -61,6 +61,9 @@ export async function splitFiles(
       file.facts.some(({ value }) => allAddresses.has(value));
     return ownerOf(file) ?? only(ensembles.filter(isListed)) ?? main;
   });
+  const marked = unusable.map((file, index) =>
+    fileOwners[index] === 'all' ? markIfAmbiguous(file, ensembles) : file,
+  );
   const names = nameEnsembles(ensembles.map((ensemble) => ensemble.logs.map(({ location }) => location)));
   return ensembles
     .map((ensemble, index) => ({
@@ -68,17 +71,16 @@ export async function splitFiles(
       logs: logs.filter(
         (_, fileIndex) => logOwners[fileIndex] === ensemble || logOwners[fileIndex] === 'all',
       ),
-      unusable: unusable.flatMap((file, fileIndex) => {
-        if (fileOwners[fileIndex] === 'all') return markIfAmbiguous(file, ensembles);
-        return fileOwners[fileIndex] === ensemble ? file : [];
-      }),
+      unusable: marked.filter(
+        (_, fileIndex) => fileOwners[fileIndex] === ensemble || fileOwners[fileIndex] === 'all',
+      ),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /**
- * Marks `old/zk-3/zookeeper.out` if several ensembles have a `zk-3`, because it is the output of one process. A
- * system log is a host's, which ensembles may share.
+ * Sets `fitsSeveral` on an attachment whose path names a server of several ensembles: `old/zk-3/zookeeper.out`, if
+ * each has a `zk-3`. A system log is exempt, because ensembles may share a host.
  */
 function markIfAmbiguous(file: Unusable, ensembles: readonly Candidate[]): Unusable {
   const { attachment } = file;
