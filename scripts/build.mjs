@@ -21,11 +21,14 @@ const entryPoints = {
   server: 'server/src/main.ts',
   // The extension does not need the terminal command.
   ...(values.extension ? {} : { cli: 'server/src/cli.ts' }),
+  collector: 'server/src/collector.ts',
   indexer: 'server/src/passes/worker.ts',
 };
 const dist = values.out;
 /** The WebAssembly of libzstd, which its package loads from beside its own code. */
 const zstdFile = 'zstd.wasm';
+/** The script that `collect` runs on hosts. It ships as a plain file, so that it can be reviewed. */
+const collectScript = 'collect.sh';
 const minify = (values.minify || values.release) ?? false;
 const withMaps = !minify;
 const common = { platform: 'node', target: 'node20', minify };
@@ -43,7 +46,13 @@ const writeCommonJs = {
       const written = await Promise.all(
         outputFiles.map(({ path, text }) => writeModule(basename(path), text)),
       );
-      await removeAllBut([...written.flat(), ...Object.keys(packedSamples), ...pageFiles, zstdFile]);
+      await removeAllBut([
+        ...written.flat(),
+        ...Object.keys(packedSamples),
+        ...pageFiles,
+        zstdFile,
+        collectScript,
+      ]);
       if (!values.extension) await chmod(join(dist, 'cli.js'), 0o755);
     }),
 };
@@ -126,6 +135,7 @@ await copyFile(
   new URL(zstdFile, import.meta.resolve('compress-utils/zstd/decompress')),
   join(dist, zstdFile),
 );
+await copyFile(join('server/src/collect', collectScript), join(dist, collectScript));
 if (values.watch) {
   await Promise.all([build.watch(), page.watch()]);
 } else {

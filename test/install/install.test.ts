@@ -47,6 +47,7 @@ function assertRuns(command: string): void {
   assert.match(run('session', '0x2001776d0d90000'), /myid +0x02 +2\n/);
   assert.match(run('correlate', '.', '--at', 'node-8/zookeeper.log:1'), /Shutting down/);
   assert.match(run('incidents', '.', '--language', 'zh-cn'), /服务器/);
+  assert.equal(run('collect', '--script'), readFileSync(join(ROOT, 'server/src/collect/collect.sh'), 'utf8'));
 }
 
 describe('installing the package', () => {
@@ -72,6 +73,7 @@ describe('installing the package', () => {
       'LICENSE',
       'README.md',
       'dist/ThirdPartyNotices.txt',
+      'dist/collect.sh',
       'dist/zstd.wasm',
       'l10n/bundle.l10n.zh-cn.json',
       'package.json',

@@ -32,6 +32,7 @@ export const GO_TO_LINE = 'logLens.goToLineInLog';
 export const GO_TO_START = 'logLens.goToStartOfLog';
 export const GO_TO_END = 'logLens.goToEndOfLog';
 export const COPY_PATH = 'logLens.copyPathOfLog';
+export const COLLECT = 'logLens.collectLogs';
 export const OPEN_BUNDLE = 'logLens.openLogBundle';
 export const CLOSE_BUNDLE = 'logLens.closeLogBundle';
 export const SEARCH_PAST = 'logLens.searchPastHour';

@@ -9,6 +9,7 @@ import { addToNotes } from './addToNotes.ts';
 import { filterAllLogs, filterByTemplate, goToWarning, showAllLogs } from './allLogs.ts';
 import { askAssistant } from './askAssistant.ts';
 import { assignServer } from './assignServer.ts';
+import { collectLogs } from './collectLogs.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
 import { correlateAroundTime } from './correlateAroundTime.ts';
 import { copyEvidence, openHit, repeatCorrelation } from './correlatedLogs.ts';
@@ -71,6 +72,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.GO_TO_START]: (services) => goToEnd(services, 'start'),
   [ids.GO_TO_END]: (services) => goToEnd(services, 'end'),
   [ids.COPY_PATH]: copyLogPath,
+  [ids.COLLECT]: (services) => collectLogs(services),
   [ids.OPEN_BUNDLE]: (services, uri?: vscode.Uri, all?: vscode.Uri[]) => openLogBundle(services, uri, all),
   [ids.CLOSE_BUNDLE]: (services, branch?: BundleBranch) => closeLogBundle(services, branch),
   [ids.FIND_REFERENCES]: (_services, argument: PositionArgument) => findReferencesAt(argument),

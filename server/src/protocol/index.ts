@@ -10,6 +10,7 @@ export * from './causeTraits.ts';
 export type * from './charts.ts';
 export type * from './clocks.ts';
 export type * from './cluster.ts';
+export * from './collect.ts';
 export type * from './compactView.ts';
 export type * from './correlation.ts';
 export type * from './cursor.ts';

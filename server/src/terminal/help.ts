@@ -28,13 +28,16 @@ export const COMMANDS = {
   merge: ['PATH…', 'merge, filter and search all logs in time order'],
   records: ['FILE…', 'print each log record as one line of JSON; - reads standard input'],
   detect: ['FILE…', "show a file's format, layout, time zone and versions, or why it is not recognised"],
+  collect: ['HOST… --output DIR', 'fetch logs with your ssh, or with kubectl'],
   mcp: ['[PATH…]', 'run a Model Context Protocol server for AI assistants on stdio'],
   lsp: ['', 'run a Language Server Protocol server for editors on stdio'],
 } as const;
 
 export type Command = keyof typeof COMMANDS;
 
-const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter((command) => command !== 'lsp');
+const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter(
+  (command) => command !== 'lsp' && command !== 'collect',
+);
 const TEXT_COMMANDS = ALL_COMMANDS.filter((command) => !['report', 'records', 'mcp'].includes(command));
 const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
   (command) => !['records', 'detect', 'znodes'].includes(command),
@@ -96,6 +99,15 @@ export const OPTIONS: readonly (readonly [
   ['--hide PATTERN', ['merge'], 'hide records that match this regular expression; can be repeated'],
   ['--path ZNODE', ['znodes'], 'count and compare only this subtree'],
   ['--list', ['znodes'], 'print every znode of one copy, with its data size and its session'],
+  ['--output DIR', ['collect'], 'the folder to write; nothing in it is overwritten'],
+  ['--since 2d', ['collect'], 'how far back to collect, in d, h or m (default: 2d)'],
+  ['--sudo', ['collect'], 'read as root on each [USER@]HOST; sudo must need no password'],
+  ['--add PATH', ['collect'], "also take this file, or this folder's recent files; can be repeated"],
+  ['--data', ['collect'], 'also take version-2, which holds the data of all znodes'],
+  ['--namespace NS…', ['collect'], 'collect the pods and events of these namespaces instead of hosts'],
+  ['--context NAME', ['collect'], "kubectl's context (default: the current one)"],
+  ['--selector LABELS', ['collect'], 'take only the pods with these labels'],
+  ['--script', ['collect'], 'print the script that runs on each host, and exit'],
   ['--schema', ['records'], 'print the JSON Schema of the records and exit'],
   ['--zone IANA|+08:00', ALL_COMMANDS, 'time zone of logs whose timestamps have no UTC offset'],
   ['--zone PATH=ZONE', ALL_COMMANDS, 'time zone of some files, such as syslog=UTC; repeatable'],
@@ -121,7 +133,11 @@ export const OPTIONS: readonly (readonly [
   ],
   ['--no-cache', ALL_COMMANDS, 'do not read or write the cache of logs and answers'],
   ['--timings', ALL_COMMANDS, 'print the time and the bytes read of each pass and rule to standard error'],
-  ['--language zh-cn', ALL_COMMANDS, 'print output, reports and this help in Simplified Chinese'],
+  [
+    '--language zh-cn',
+    [...ALL_COMMANDS, 'collect'],
+    'print output, reports and this help in Simplified Chinese',
+  ],
   ['--json', TEXT_COMMANDS, 'print JSON instead of text'],
 ];
 
@@ -148,7 +164,15 @@ function commandHelp(command: Command, width: number): string {
 }
 
 /** The commands that the overview describes. It only names the others. */
-const MAIN_COMMANDS: readonly Command[] = ['incidents', 'correlate', 'session', 'unusual', 'merge', 'report'];
+const MAIN_COMMANDS: readonly Command[] = [
+  'incidents',
+  'correlate',
+  'session',
+  'unusual',
+  'merge',
+  'report',
+  'collect',
+];
 
 function overview(width: number): string {
   const commands = MAIN_COMMANDS.map((name) => [`${name} ${COMMANDS[name][0]}`, COMMANDS[name][1]] as const);

@@ -25,21 +25,24 @@ export function eraseProgress(): void {
   activeScreen = undefined;
 }
 
+const describeAnalysis = (ms: number): string =>
+  fractionRead === undefined
+    ? t('Analysing logs… {0} s', Math.floor(ms / 1_000))
+    : t('Reading logs… {0}%', Math.floor(100 * fractionRead));
+
 /** Shows one line of progress in a terminal while slow work runs, and removes it afterwards. */
 export async function withProgress<Result>(
   work: () => Promise<Result>,
   screen: Screen = process.stderr,
+  describe: (ms: number) => string | undefined = describeAnalysis,
 ): Promise<Result> {
   if (!screen.isTTY || process.env['TERM'] === 'dumb') return work();
   const startedAt = Date.now();
   const timer = setInterval(() => {
     const ms = Date.now() - startedAt;
-    if (ms < DELAY_MS) return;
+    const line = describe(ms);
+    if (ms < DELAY_MS || line === undefined) return;
     activeScreen = screen;
-    const line =
-      fractionRead === undefined
-        ? t('Analysing logs… {0} s', Math.floor(ms / 1_000))
-        : t('Reading logs… {0}%', Math.floor(100 * fractionRead));
     screen.write(ERASE_LINE + line);
   }, REDRAW_MS);
   try {

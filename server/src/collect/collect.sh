@@ -1,0 +1,401 @@
+#!/bin/sh
+# Packs the logs of ZooKeeper, of its clients and of this Linux host, for Log Lens.
+#
+#   sudo sh log-lens-collect.sh [--since 2d] [--add PATH]... [--data] > HOST.tar.gz
+#
+# It writes no file, and never runs what it finds. Its only connections send "srvr" and "mntr" to this
+# host's ZooKeeper. It leaves out keys, keytabs, JAAS files and environments, and znodes without --data.
+# Passwords are masked in configuration, JVM arguments and crash reports. LOGS ARE NOT MASKED.
+# The last member, collected.txt, lists what is missing. Without it, the archive is incomplete.
+#
+# To review it, begin with "main" at the end. Every file passes through "add_file" in part 2.
+
+set -fu # Names are never expanded as wildcards. There is no -e, so that one bad file costs no other.
+export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
+unset TZ
+NL='
+'
+IFS=$NL # Lists have one item on each line, so paths may contain spaces.
+MAX_BYTES=4294967296
+MAX_GAPS=200
+SERVER_CLASS='org\.apache\.[a-z.]*\.(QuorumPeerMain|ZooKeeperServerMain|HQuorumPeer)'
+
+fail() { printf 'log-lens-collect: %s\n' "$1" >&2; exit 2; }
+has() { command -v "$1" >/dev/null; }
+list() { find -H "$@" | sort; }
+list_recent() { list "$@" -mmin "-$minutes"; }
+inode() { stat -Lc %d:%i "$1"; }
+absolute() { case $1 in /*) printf '%s\n' "$1" ;; ?*) printf '%s\n' "${cwd%/}/$1" ;; esac }
+briefly() { if timeout 5 true; then timeout 5 "$@"; else "$@"; fi; }
+
+# Succeeds once for each text.
+is_new() {
+  case $seen in *"$NL$1$NL"*) return 1 ;; esac
+  seen=$seen$1$NL
+}
+
+# KIND [SUBJECT]. Notes what is missing.
+gap() { is_new "gap $*" && gaps="${gaps}gap: $1${2:+ $2}$NL"; }
+
+# Tests a path, and notes a gap if permissions hide it.
+can_read() {
+  [ -r "$1" ] && return
+  nearest=$1
+  until [ -e "$nearest" ]; do nearest=$(dirname -- "$nearest") || return; done
+  if [ -e "$1" ] || [ ! -x "$nearest" ]; then gap unreadable "$1"; fi
+  return 1
+}
+
+# ---- 1. The tar format. tar itself fails on a growing log, and needs disk space for a command's output.
+
+fill_block() { head -c $(((512 - $1 % 512) % 512)) /dev/zero; }
+
+# NAME SIZE MTIME TYPE. Not every awk can print NUL, so \001 stands in for it.
+header_block() {
+  NAME=$1 NUMBERS=$(printf '%07o %07o %07o %011o %011o ' 0600 0 0 "$2" "$3") awk -v type="$4" '
+    function field(text, width) {
+      while (length(text) < width) text = text "\001"
+      return substr(text, 1, width)
+    }
+    BEGIN {
+      before = field(ENVIRON["NAME"], 100) ENVIRON["NUMBERS"]
+      after = field(type, 101) field("ustar  ", 255)
+      for (i = 2; i < 256; i++) byte[sprintf("%c", i)] = i
+      for (i = 1; i <= 512; i++) checksum += byte[substr(before "        " after, i, 1)]
+      printf "%s%06o\001 %s", before, checksum, after
+    }' | tr '\001' '\000'
+}
+
+# NAME SIZE MTIME COMMAND... Writes exactly SIZE bytes, even if the command prints more or fewer.
+write_member() {
+  name=$1 member=$host/${1#/} size=$2 mtime=$3
+  shift 3
+  if [ ${#member} -ge 100 ]; then
+    header_block ././@LongLink ${#member} 0 L
+    printf %s "$member"
+    fill_block ${#member}
+  fi
+  skipped=$((size > MAX_BYTES ? size - MAX_BYTES : 0))
+  size=$((size - skipped))
+  header_block "$member" "$size" "$mtime" 0
+  { written=$("$@" | tail -c +$((skipped + 1)) | head -c "$size" | tee /proc/self/fd/4 | wc -c); } 4>&1
+  [ "$skipped" -eq 0 ] || gap only-end "$name"
+  if [ "$written" -lt "$size" ]; then
+    yes '' | head -c $((size - written))
+    gap failed "$name"
+  fi
+  fill_block "$size"
+}
+
+# NAME TEXT [MTIME]
+write_text() { [ -z "$2" ] || write_member "$1" $((${#2} + 1)) "${3:-$now}" printf '%s\n' "$2"; }
+
+# ---- 2. What may leave the host
+
+has_secret_name() {
+  case ${1##*/} in
+    *.jks | *.jceks | *.p12 | *.pfx | *.pem | *.key | *_key | id_* | *[kK]ey[sS]tore* | *[tT]rust[sS]tore*) ;;
+    *keytab* | krb5cc* | *[jJ][aA][aA][sS]* | *shadow | *shadow- | *.env | *[eE]nv.sh | environ*) ;;
+    *.hprof* | core | core.[0-9]*) ;;
+    *) return 1 ;;
+  esac
+}
+
+has_secret_text() {
+  head -c 8192 "$1" | grep -qE '^-----BEGIN .*PRIVATE KEY|^[[:alnum:][:space:].{]*LoginModule[[:space:]]+required'
+}
+
+# Cuts each line after the name of a secret, and drops the environment from a crash report.
+mask() {
+  awk '
+    continues { continues = /\\\r?$/; next }
+    /^Environment Variables:/, /^$/ { next }
+    { gsub("://[^/ ]*@", "://***@") }
+    !/^server\.[0-9]/ && match(tolower($0), /(pass|pwd|secret|token|superdigest|credential|jaas\.config|(api|access|license|private|store)[._-]?key)[a-z0-9._-]*["=:> \t]/) {
+      continues = /\\\r?$/ || /^[ \t]*<[^\/]*$/
+      $0 = /^[ \t]*</ ? "<!-- masked -->" : substr($0, 1, RSTART + RLENGTH - 1) "***"
+    }
+    { print }'
+}
+
+# PATH [NAME]. A link is judged by its own name and by that of its target.
+add_file() {
+  can_read "$1" && [ -f "$1" ] && [ -s "$1" ] || return
+  target=${2:-$(readlink -f "$1")}
+  case $(head -c 4 "$1"):$target in ZKLG:* | ZKSN:* | */version-2*/*) $wants_data || return ;; esac
+  is_new "$(inode "$1")" || return
+  if has_secret_name "$1" || has_secret_name "$target" || has_secret_text "$1"; then
+    gap secret "$1"
+    return 1
+  fi
+  case ${1##*/}/${target##*/}/ in
+    *hs_err* | *.cfg[./]* | *.conf/* | *.properties[./]* | *.xml/* | *.yml/* | *.yaml/*)
+      write_text "$target" "$(mask <"$1")" "$(stat -Lc %Y "$1")" ;;
+    *) copy_input "$target" <"$1" || gap failed "$target" ;;
+  esac
+}
+
+# NAME. It measures the open file, because the log may be rotated at any moment.
+copy_input() {
+  measured=$(stat -Lc '%s %Y' /proc/self/fd/0) || return
+  logs=$((logs + 1))
+  write_member "$1" "${measured% *}" "${measured#* }" cat
+}
+
+# ---- 3. Finding logs
+
+add_each() { for each in $1; do add_file "$each"; done; }
+
+# Adds a log of any age, and its recent rotations: a.log.1, a-20240131, a-1.log.gz, or gc-7.log for gc-%p.log.
+add_log() {
+  [ -n "$1" ] && can_read "${1%/*}/" || return
+  add_file "$1"
+  stem=$(printf '%s\n' "${1##*/}" | sed 's/\.log.*//; s/[._-]*%.*//')
+  add_each "$(list_recent "${1%/*}/" -maxdepth 1 \
+    \( -name "$stem.log[._-]*" -o -name "${stem}[._-][0-9]*" -o -name "${stem}[._-]pid[0-9]*" \))"
+}
+
+# Adds the server's last logs at any age, and other recent logs unless the whole host shares the folder.
+add_log_folder() {
+  [ -n "$1" ] && can_read "$1" && folder=$(readlink -f "$1") || return
+  add_each "$(list "$folder" -maxdepth 1 | grep -E '/((zookeeper(-[a-z-][^/]*)?|gc)\.(log|out)|gc[^/]*\.current)$')"
+  for log in $(list_recent "$folder" -maxdepth 1 \( -name '*.log*' -o -name '*.out*' \)); do
+    case $folder:${log##*/} in
+      *:*zoo* | *:zk* | *:gc* | *:hs_err*) add_file "$log" ;;
+      /:* | /tmp:* | /var/log:*) ;;
+      *) add_file "$log" ;;
+    esac
+  done
+}
+
+# PID. Adds the logs that a process has open for writing.
+add_open_logs() {
+  for descriptor in $(list "/proc/$1/fd" -type l -perm 300); do
+    [ -f "$descriptor" ] || continue
+    opened=$(readlink "$descriptor")
+    case ${descriptor##*/}:$opened in
+      */version-2/* | */[0-9][0-9][0-9][0-9][0-9]*.log*) continue ;; # The data of ZooKeeper, Kafka or RocksDB
+      [12]:* | *.log* | *.out* | */log/* | */logs/*) ;;
+      *) continue ;;
+    esac
+    if [ "$(inode "$descriptor")" = "$(inode "$opened")" ]; then
+      add_log "$opened"
+    else # It was deleted, or is in a container.
+      add_file "$descriptor" "/open-$1${opened% (deleted)}"
+    fi
+  done
+}
+
+add_crash_reports() {
+  add_each "$(list_recent "$1" -maxdepth 1 \( -name 'hs_err*' -o -name zookeeper.out \))"
+}
+
+# ---- 4. ZooKeeper
+
+# KEY FILE. Prints the last value of a key, which is a pattern.
+setting() { sed -n "s/[[:space:]]*\$//; s/^ *$1 *[=:] *//p" "$2" | tail -n 1; }
+
+# Adds a configuration of log4j or logback, and the logs that it names.
+add_logging() {
+  add_file "$1" || return
+  named=$(sed -nr 's|^[^#]*(\.[fF]ile(Name)? *= *)(/[^$]*)$|\3|p; s|.*<[fF]ile>(/[^$<]*)<.*|\1|p' "$1")
+  for named_log in $named; do add_log "$named_log"; done
+  add_log_folder "$(sed -nr 's,^[^#]*zookeeper\.log\.dir( *= *|" *value=")(/[^"]*).*,\2,p' "$1" | tail -n 1)"
+}
+
+# Adds zoo.cfg and the files that belong to it. Sets the server's address and port.
+add_config() {
+  add_file "$1" || return
+  config_folder=$(readlink -f "${1%/*}/")
+  data=$(absolute "$(setting dataDir "$1")")
+  dynamic=$(absolute "$(setting dynamicConfigFile "$1")")
+  myid=$(can_read "$data/myid" && [ -f "$data/myid" ] && grep -xE '[0-9]+[[:space:]]*' "$data/myid" | tr -cd 0-9)
+  write_text "$config_folder/myid" "$myid"
+  add_each "$dynamic$NL$(list_recent "$config_folder" -maxdepth 1 -name "${1##*/}.dynamic*")"
+  for file in log4j.properties log4j2.properties log4j.xml log4j2.xml logback.xml; do add_logging "${1%/*}/$file"; done
+  $wants_data && for store in $data $(absolute "$(setting dataLogDir "$1")"); do
+    can_read "$store/version-2" && store=$(readlink -f "$store") &&
+      for file in $(list "$store/version-2" -type f); do add_file "$file" "$file"; done
+  done
+
+  endpoint=$(setting "server\.$myid" "${dynamic:-$1}" | sed -n 's/.*;//p')
+  port=$(setting clientPort "$1")
+  port=${port:-${endpoint##*:}}
+  address=$(setting clientPortAddress "$1")
+  case $endpoint in *:*) address=${address:-${endpoint%:*}} ;; esac
+  case $address in '' | 0.0.0.0 | :: | '[::]') address=127.0.0.1 ;; esac
+  client_ports="$client_ports $port $(setting secureClientPort "$1")"
+}
+
+# Adds what one word of a command line, a unit or a start script's settings points to.
+follow() {
+  value=${1#*=}
+  case $1 in
+    -Dzookeeper.log.dir=* | -Dkafka.logs.dir=* | ZOO_LOG_DIR=* | LOG_DIR=*) add_log_folder "$(absolute "$value")" ;;
+    -Xloggc:* | append:/* | file:/*) add_log "$(absolute "${1#*:}")" ;;
+    -Xlog:*:*) add_log "$(absolute "$(printf '%s\n' "$1" | cut -d: -f3 | sed 's/^file=//; s/"//g')")" ;;
+    -XX:ErrorFile=/*) add_crash_reports "${value%/*}/" ;;
+    -Dlog4j*.configuration*=* | -Dlogback.configurationFile=*) add_logging "$(absolute "${value#file:}")" ;;
+    -Duser.timezone=*) server_zone=$value ;;
+    ZOOCFGDIR=/*) add_config "$value/zoo.cfg" ;;
+    -* | *=*) ;;
+    */bin/zkServer.sh | */bin/zookeeper-server-start*) homes=$homes${1%/bin/*}$NL ;;
+    *.cfg | *.conf | *.properties) add_config "$(absolute "$1")" ;;
+    /*) [ -d "$1" ] && add_config "$1/zoo.cfg" ;;
+  esac
+}
+
+# Follows the words of a unit or of a script. The file itself is neither run nor added.
+follow_file() {
+  can_read "$1" && [ -f "$1" ] || return
+  words=$(sed -r '/^ *([#;]|Description|EnvironmentFile)/d; s/\\$//
+    s/^ *(export +|(ExecStart|Environment|StandardOutput|StandardError)=)//' "$1" |
+    xargs printf '%s\n' | awk '{ sub(/^[A-Z_]*(FLAGS|OPTS)=/, ""); gsub(/ +-/, "\n-"); print }')
+  for word in $words; do follow "$word"; done
+}
+
+# Sends a four-letter command, and adds the answer.
+ask_server() {
+  if has bash; then
+    # shellcheck disable=SC2016 # The inner shell expands its arguments.
+    answer=$(briefly bash -c 'exec <>"/dev/tcp/$2/$3" && printf %s "$1" >&0 && cat' - "$1" "$address" "$port")
+  else
+    answer=$({ printf %s "$1" && sleep 1; } | briefly nc -w 4 -- "$address" "$port")
+  fi
+  [ -n "$answer" ] || return
+  case $answer in *'not in the whitelist'*) ;; *) write_text "$1-$port.txt" "$(date +%FT%T%z)$NL$answer" ;; esac
+}
+
+add_running_servers() {
+  candidates=$(set +f && printf '%s\n' /proc/[0-9]*/cmdline | xargs grep -l -e QuorumPeer -e ZooKeeperServerMain | cut -d/ -f3)
+  for pid in $candidates; do
+    arguments=$(tr '\000' '\n' <"/proc/$pid/cmdline")
+    case ${arguments%%"$NL"*} in *java) ;; *) continue ;; esac
+    printf '%s\n' "$arguments" | grep -qxE "$SERVER_CLASS" || continue
+    write_text "jvm-$pid.args" "$(printf '%s\n' "$arguments" | mask)"
+    add_open_logs "$pid"
+    if root=$(inode "/proc/$pid/root") && [ "$root" != "$(inode /)" ]; then
+      gap container # Its paths are not those of this host.
+      continue
+    fi
+    cwd=/proc/$pid/cwd port=''
+    for argument in $arguments; do follow "$argument"; done
+    add_crash_reports "$cwd"
+    [ -z "$port" ] || if ask_server srvr; then ask_server mntr; else gap no-answer "$address:$port"; fi
+  done
+}
+
+# Finds a stopped server by its systemd unit, or else in the usual places.
+add_installed_servers() {
+  units=$(set +f && grep -lE "^[^#]*(zkServer|zookeeper-server-start|$SERVER_CLASS)" \
+    /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service)
+  for unit in $units; do
+    is_new "${unit##*/}" || continue
+    # shellcheck disable=SC2046 # One argument for each line.
+    set -- "$unit" $(list "/etc/systemd/system/${unit##*/}.d" -name '*.conf')
+    cwd=$(cat "$@" | setting WorkingDirectory -)
+    variable_files=$(sed -n 's/^EnvironmentFile=-*//p' "$@")
+    for part in "$@" $variable_files; do follow_file "$part"; done
+    add_crash_reports "$cwd/"
+  done
+  cwd=/
+  for home in $homes /etc/zookeeper $(list /opt /usr/local /srv -maxdepth 1 -name '*zookeeper*'); do
+    [ -n "$config_folder" ] || add_config "$home/conf/zoo.cfg" || add_config "$home/zoo.cfg"
+    add_log_folder "$home/logs"
+  done
+  for part in java.env zookeeper-env.sh environment; do follow_file "${config_folder:-/etc/zookeeper}/$part"; done
+  add_log_folder /var/log/zookeeper
+}
+
+# ---- 5. Clients and the host
+
+# Prints the processes that are connected to a client port, or have ZooKeeper's jar open.
+find_clients() {
+  { cat /proc/net/tcp /proc/net/tcp6; set +f; printf '%s\n' /proc/[0-9]*/fd | xargs ls -ln; } |
+    awk -v ports="$client_ports" '
+      BEGIN { split(ports, port, " "); for (i in port) is_client_port[sprintf("%04X", port[i])] = 1 }
+      $1 ~ /^[0-9]+:$/ && (substr($3, length($3) - 3) in is_client_port) { sockets["socket:[" $10 "]"] = 1 }
+      /^\/proc\// { split($0, path, "/") }
+      ($NF in sockets) || /\/zookeeper(-[0-9].*)?\.jar( \(deleted\))?$/ { print path[3] }' | sort -u
+}
+
+# The journal is read twice, first for its size. systemd 219 has no short-iso-precise.
+add_journal() {
+  format=short-iso-precise
+  journalctl -q -n 0 -o $format >/dev/null || format=short-precise
+  set -- journalctl -q --no-pager -o $format --since "$(date -d "@$((now - minutes * 60))" '+%F %T')"
+  bytes=$("$@" | wc -c)
+  [ "$bytes" -gt 0 ] && write_member journal.log "$bytes" "$now" "$@"
+}
+
+add_host_logs() {
+  has_syslog=false
+  for log in $(list_recent /var/log/syslog /var/log/messages -size +0); do [ -r "$log" ] && has_syslog=true; done
+  for log in syslog messages secure auth.log cron cron.log dpkg.log yum.log dnf.rpm.log; do add_log "/var/log/$log"; done
+  if ! $has_syslog || $lacks_server_log; then add_journal || $has_syslog || gap no-system-log; fi
+  if kernel=$(dmesg -T || dmesg); then write_text dmesg.txt "$kernel"; else gap unreadable dmesg; fi
+  can_read /var/lib/tcpmon/db && add_each "$(list_recent /var/lib/tcpmon/db -name 'tcpmon-dataf-*')"
+}
+
+add_requested() {
+  cwd=$PWD
+  for path in $requested; do
+    case $path in \~/*) path=${path#??} ;; esac # ssh starts in the home folder.
+    path=$(absolute "$path")
+    for folder in "$path" $(list "$path" -type d); do can_read "$folder"; done
+    if [ -f "$path" ]; then files=$path; else files=$(list_recent "$path" ! -type d); fi
+    if [ -n "$files" ]; then add_each "$files"; else gap not-found "$path"; fi
+  done
+}
+
+describe_host() {
+  zone=$(readlink /etc/localtime || cat /etc/timezone)
+  addresses=$(ip -o addr | awk '$2 != "lo" { sub("/.*", "", $4); printf " %s", $4 }')
+  printf '%s\n' 'log-lens collect 1' "host: $host" "addresses:$addresses" "date: $(date +%FT%T%z)" \
+    "zone: ${zone##*zoneinfo/}" ${server_zone:+"server-zone: $server_zone"} "user: $(id -un)" "since: $since"
+  printf %s "$gaps" | awk -v max=$MAX_GAPS 'NR <= max; END { if (NR > max) print "gap: more " (NR - max) }'
+  echo end
+}
+
+write_archive() {
+  host=$(uname -n) now=$(date +%s) seen=$NL gaps='' logs=0
+  config_folder='' homes='' server_zone='' client_ports='2181 2281' lacks_server_log=false
+  [ "$(id -u)" = 0 ] || gap not-root
+  add_running_servers
+  [ -n "$config_folder" ] || add_installed_servers
+  if [ -n "$config_folder" ] && [ "$logs" = 0 ]; then lacks_server_log=true && gap no-server-log; fi
+  for client in $(find_clients); do add_open_logs "$client"; done
+  add_requested
+  [ -n "$config_folder" ] || [ "$logs" -gt 0 ] || gap no-program
+  add_host_logs
+  write_text collected.txt "$(describe_host)"
+  head -c 1024 /dev/zero
+  printf %s "$gaps" >&3
+}
+
+main() {
+  since=2d requested='' wants_data=false
+  while [ $# -gt 0 ]; do
+    case $1:${2:+value} in
+      --since:value) since=$2 && shift ;;
+      --add:value) requested=$requested$2$NL && shift ;;
+      --data:*) wants_data=true ;;
+      *) fail 'the options are --since 2d, --add PATH and --data' ;;
+    esac
+    shift
+  done
+  case $since in
+    [!1-9]* | *[!0-9]*? | *[!dhm]) fail '--since takes a duration such as 2d, 6h or 30m' ;;
+    *d) minutes=$((${since%d} * 1440)) ;;
+    *h) minutes=$((${since%h} * 60)) ;;
+    *m) minutes=${since%m} ;;
+  esac
+  [ ! -t 1 ] || fail 'redirect the output to a file: > HOST.tar.gz'
+  [ -d /proc/self/fd ] || fail 'this host does not run Linux'
+  for tool in awk find grep gzip sed stat tee xargs; do has $tool || fail "$tool is missing"; done
+  { renice -n 19 -p $$; ionice -c 2 -n 7 -p $$; } >/dev/null 2>&1
+  write_archive 3>&2 2>/dev/null | gzip -1
+}
+
+# Nothing runs until the whole script has arrived.
+{ main "$@"; } </dev/null

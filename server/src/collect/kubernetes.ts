@@ -1,0 +1,147 @@
+// Saves the logs, events and pods of a namespace with the user's kubectl. It sends only `get` and `logs`.
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { t } from '@vscode/l10n';
+import { isKubernetesName } from '../protocol/collect.ts';
+import { mapConcurrently } from '../reading/promises.ts';
+import { formatManifest, type Gap, MANIFEST_NAME } from '../zookeeper/collection.ts';
+import type { Job, Outcome } from './job.ts';
+import { type KubernetesList, logsOf, type Pod, withoutSecrets } from './pods.ts';
+import { outputOf, ProgramError } from './program.ts';
+import { counted, failedOutcome, saveFolder, saveNew } from './save.ts';
+
+export interface ClusterOptions {
+  readonly context: string;
+  readonly selector?: string | undefined;
+}
+
+const PARALLEL_PODS = 4;
+
+interface Event {
+  readonly involvedObject?: { readonly name?: string };
+}
+
+/** Reads the current context from the user's configuration, without asking the cluster. */
+export const currentContext = async (signal: AbortSignal): Promise<string> =>
+  (await text(outputOf('kubectl', ['config', 'current-context'], signal))).trim();
+
+/** Collects one namespace into a folder of its name, with a folder for each pod. Never rejects. */
+export async function collectNamespace(name: string, cluster: ClusterOptions, job: Job): Promise<Outcome> {
+  const path = join(job.folder, name);
+  try {
+    return await saveFolder(path, (folder) => new NamespaceCopy(name, cluster, { ...job, folder }).save());
+  } catch (error) {
+    const remedy = {
+      text: t('Check --context. It must be allowed to list pods and events, and to get pods/log.'),
+    };
+    return failedOutcome(name, error, job, error instanceof ProgramError ? remedy : undefined);
+  }
+}
+
+class NamespaceCopy {
+  readonly #name: string;
+  readonly #cluster: ClusterOptions;
+  readonly #job: Job;
+  readonly #gaps: Gap[] = [];
+  #bytes = 0;
+
+  constructor(name: string, cluster: ClusterOptions, job: Job) {
+    this.#name = name;
+    this.#cluster = cluster;
+    this.#job = job;
+  }
+
+  async save(): Promise<Outcome> {
+    const { context, selector } = this.#cluster;
+    const pods = await this.#get<Pod>(this.#name, 'pods', ...(selector ? [`--selector=${selector}`] : []));
+    await this.#saveList('pods.json', pods);
+    const events = await this.#saveEvents('events.json', this.#name);
+    // The events of deleted pods are worth keeping.
+    if (pods.items.length === 0 && (selector || events === 0))
+      throw new Error(t('No pod was found. Check --namespace, --selector and --context.'));
+    // Every writer has to end before a failure removes the folder.
+    const errors: unknown[] = [];
+    await mapConcurrently(pods.items, PARALLEL_PODS, async (pod) => {
+      if (errors.length === 0) await this.#savePod(pod).catch((error: unknown) => errors.push(error));
+    });
+    if (errors.length > 0) throw errors[0];
+    await this.#saveEvents('node-events.json', 'default', ['--field-selector=involvedObject.kind=Node']);
+    await this.#saveEvents('dns-events.json', 'kube-system', [], /dns/);
+    const gaps = this.#gaps.toSorted((a, b) => (a.subject < b.subject ? -1 : 1));
+    const fields = { context, namespace: this.#name, ...(selector && { selector }), since: this.#job.since };
+    await this.#save(MANIFEST_NAME, formatManifest(fields, gaps));
+    return { name: this.#name, bytes: this.#bytes, gaps };
+  }
+
+  async #savePod(pod: Pod): Promise<void> {
+    const { name } = pod.metadata;
+    const logs = logsOf(pod);
+    if (![name, ...logs.map(({ container }) => container)].every(isKubernetesName)) {
+      this.#gaps.push({ kind: 'failed', subject: name });
+      return;
+    }
+    const since = this.#job.since.replace(/^(\d+)d$/, (_, days: string) => `${Number(days) * 24}h`);
+    for (const { container, isPrevious, hasEnded } of logs) {
+      const file = `${name}/${container}${isPrevious ? '.previous' : ''}.log`;
+      const args = ['logs', name, `--container=${container}`, '--timestamps'];
+      if (isPrevious) args.push('--previous');
+      // As on a host, the last log of a stopped program is taken at any age.
+      if (!hasEnded) args.push(`--since=${since}`);
+      await this.#orGap(file, () => this.#save(file, onlyLog(this.#kubectl(this.#name, args))));
+    }
+    await this.#save(join(name, MANIFEST_NAME), formatManifest({ host: name }, []));
+  }
+
+  /** Saves the events about the objects whose names match, and returns their number. */
+  async #saveEvents(file: string, namespace: string, args: string[] = [], names = /^/): Promise<number> {
+    const list = await this.#orGap(file, () => this.#get<Event>(namespace, 'events', ...args));
+    const items = list?.items.filter(({ involvedObject }) => names.test(involvedObject?.name ?? '')) ?? [];
+    if (list) await this.#saveList(file, { ...list, items });
+    return items.length;
+  }
+
+  /** Notes a failure of kubectl as a gap. Any other error ends the collection. */
+  async #orGap<Result>(subject: string, work: () => Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await work();
+    } catch (error) {
+      if (!(error instanceof ProgramError) || this.#job.signal.aborted) throw error;
+      const isGone =
+        /\(NotFound\)|" not found|" is terminated/.test(error.message) || LOST_LOG.test(error.message);
+      const kind = error.message.includes('(Forbidden)') ? 'forbidden' : isGone ? 'gone' : 'failed';
+      this.#gaps.push({ kind, subject: kind === 'failed' ? `${subject} (${error.message})` : subject });
+      return undefined;
+    }
+  }
+
+  async #get<Item>(namespace: string, ...args: string[]): Promise<KubernetesList<Item>> {
+    const output = this.#kubectl(namespace, ['get', ...args, '--output=json', '--request-timeout=60s']);
+    return JSON.parse(await text(output)) as KubernetesList<Item>;
+  }
+
+  #kubectl(namespace: string, args: readonly string[]): AsyncIterable<Buffer> {
+    const scope = [`--context=${this.#cluster.context}`, `--namespace=${namespace}`];
+    return counted(outputOf('kubectl', [...args, ...scope], this.#job.signal), this.#job);
+  }
+
+  #saveList(file: string, list: KubernetesList<unknown>): Promise<void> {
+    return this.#save(file, `${JSON.stringify(list, withoutSecrets, 4)}\n`);
+  }
+
+  async #save(file: string, content: string | AsyncIterable<Buffer>): Promise<void> {
+    const bytes = await saveNew(join(this.#job.folder, file), content);
+    this.#bytes += bytes;
+  }
+}
+
+/** If a container was removed, the kubelet sends this in place of its log, and reports success. */
+const LOST_LOG = /^unable to retrieve container logs for /;
+
+async function* onlyLog(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  let start: string | undefined;
+  for await (const chunk of chunks) {
+    start ??= chunk.toString('utf8', 0, 200);
+    if (LOST_LOG.test(start)) throw new ProgramError('kubectl', 0, start);
+    yield chunk;
+  }
+}

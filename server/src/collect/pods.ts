@@ -1,0 +1,56 @@
+// Decides which logs a pod has, and which of its fields are saved.
+
+export interface KubernetesList<Item> {
+  readonly items: readonly Item[];
+}
+
+interface ContainerStatus {
+  readonly name: string;
+  readonly restartCount?: number;
+  readonly state?: { readonly running?: unknown; readonly waiting?: unknown };
+  readonly lastState?: { readonly terminated?: unknown };
+}
+
+export interface Pod {
+  readonly metadata: { readonly name: string };
+  readonly status?: {
+    readonly initContainerStatuses?: readonly ContainerStatus[];
+    readonly containerStatuses?: readonly ContainerStatus[];
+  };
+}
+
+interface ContainerLog {
+  readonly container: string;
+  readonly isPrevious: boolean;
+  readonly hasEnded: boolean;
+}
+
+/** Lists a pod's logs. While a container waits to start, its only log is the previous one. */
+export const logsOf = ({ status }: Pod): ContainerLog[] =>
+  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(
+    ({ name: container, restartCount, state, lastState }) => [
+      ...(restartCount || lastState?.terminated ? [{ container, isPrevious: true, hasEnded: true }] : []),
+      ...(state?.waiting ? [] : [{ container, isPrevious: false, hasEnded: !state?.running }]),
+    ],
+  );
+
+/** The fields of containers, probes and volumes in which people put passwords. */
+const SECRET_FIELDS = new Set([
+  'env',
+  'envFrom',
+  'command',
+  'args',
+  'httpHeaders',
+  'volumeAttributes',
+  'options',
+]);
+/** Dates a rollout. Other annotations can hold a copy of the whole manifest. */
+const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
+
+/** A replacer for `JSON.stringify`. */
+export function withoutSecrets(key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (key === 'annotations')
+    return RESTARTED_AT in value ? { [RESTARTED_AT]: value[RESTARTED_AT] } : undefined;
+  return SECRET_FIELDS.has(key) || key === 'managedFields' ? undefined : value;
+}

@@ -1,0 +1,99 @@
+// Runs collect.sh on a host through the user's ssh, and saves the archive that it prints.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { t } from '@vscode/l10n';
+import type { Gap } from '../zookeeper/collection.ts';
+import { checkedArchive } from './archiveCheck.ts';
+import type { Job, Outcome, Remedy } from './job.ts';
+import { outputOf, ProgramError } from './program.ts';
+import { counted, failedOutcome, saveNew } from './save.ts';
+
+export interface HostOptions {
+  readonly usesSudo: boolean;
+  readonly addedPaths: readonly string[];
+  readonly includesData: boolean;
+}
+
+/** Identifies the visit in sudo's log. */
+const VISIT = 'log-lens-collect';
+/** Separates the archive from whatever the login scripts print. */
+const MARKER = '==== log-lens archive ====';
+const MAX_GREETING_BYTES = 1 << 20;
+/** None of these concerns authentication or host keys. */
+const SSH_OPTIONS = [
+  'ConnectTimeout=15',
+  'ServerAliveInterval=15',
+  'ClearAllForwardings=yes',
+  'RemoteCommand=none',
+];
+
+/** The build puts the script beside the bundles. */
+export const readScript = (): string => readFileSync(join(__dirname, 'collect.sh'), 'utf8');
+
+/** Quotes one word for a POSIX shell. */
+export const quoteWord = (word: string): string =>
+  /^[\w./@:-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+
+/** The archive is named after what the user typed, never after what the host sends. */
+export const archiveNameOf = (target: string): string =>
+  `${target.slice(target.lastIndexOf('@') + 1).replaceAll(':', '_')}.tar.gz`;
+
+/** Collects one host, and calls `onConnected` once ssh can have no more questions. Never rejects. */
+export async function collectHost(
+  target: string,
+  { usesSudo, addedPaths, includesData }: HostOptions,
+  job: Job,
+  onConnected: () => void,
+): Promise<Outcome> {
+  const options = ['--since', job.since, ...addedPaths.flatMap((path) => ['--add', path])]
+    .concat(includesData ? '--data' : [])
+    .map(quoteWord)
+    .join(' ');
+  // The options travel with the script, so the login shell, which may be csh or fish, sees only fixed words.
+  const command = `${usesSudo ? 'sudo -n ' : ''}sh -s ${VISIT}`;
+  const args = ['-T', ...SSH_OPTIONS.flatMap((option) => ['-o', option]), '--', target, command];
+  const path = join(job.folder, archiveNameOf(target));
+  try {
+    const output = outputOf('ssh', args, job.signal, `echo '${MARKER}'; set -- ${options}\n${readScript()}`);
+    let gaps: readonly Gap[] = [];
+    const archive = checkedArchive(afterMarker(output, onConnected), (manifest) => (gaps = manifest.gaps));
+    const bytes = await saveNew(path, counted(archive, job));
+    return { name: target, bytes, gaps };
+  } catch (error) {
+    return failedOutcome(target, error, job, remedyFor(error, options, job));
+  }
+}
+
+async function* afterMarker(chunks: AsyncIterable<Buffer>, onFound: () => void): AsyncGenerator<Buffer> {
+  let greeting: Buffer | undefined = Buffer.alloc(0);
+  for await (const chunk of chunks) {
+    if (!greeting) {
+      yield chunk;
+      continue;
+    }
+    greeting = Buffer.concat([greeting, chunk]);
+    const at = greeting.indexOf(`${MARKER}\n`);
+    if (at >= 0) {
+      onFound();
+      yield greeting.subarray(at + MARKER.length + 1);
+      greeting = undefined;
+    } else if (greeting.length > MAX_GREETING_BYTES) break;
+  }
+  if (greeting) throw new Error(t('The login did not run the script. Use an account that has a shell.'));
+}
+
+function remedyFor(error: unknown, options: string, { folder }: Job): Remedy | undefined {
+  if (!(error instanceof ProgramError) || error.message.startsWith(`${VISIT}:`)) return undefined;
+  if (/\bsudo:.{0,20}not found/.test(error.message))
+    return { text: t('Collect as root@HOST, without --sudo.') };
+  if (!/\bsudo\b|sudoers|not allowed to execute/.test(error.message))
+    return { text: t('Check that ssh HOST works, then collect that host into the same folder.') };
+  return {
+    text: t('Log Lens never passes a password to sudo. Run the script yourself for each HOST:'),
+    commands: [
+      `log-lens collect --script | ssh HOST 'cat > ${VISIT}.sh'`,
+      `ssh -t HOST ${quoteWord(`umask 077; sudo sh ${VISIT}.sh ${options} > ${VISIT}.tar.gz`)}`,
+      `scp HOST:${VISIT}.tar.gz ${quoteWord(join(folder, 'HOST.tar.gz'))}`,
+    ],
+  };
+}

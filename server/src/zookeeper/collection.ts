@@ -1,0 +1,96 @@
+// Reads and writes `collected.txt`, in which `log-lens collect` describes a host, a pod or a namespace.
+import { t } from '@vscode/l10n';
+
+export const MANIFEST_NAME = 'collected.txt';
+export const MANIFEST_TITLE = 'log-lens collect 1';
+/** More than the longest list of gaps needs. */
+export const MAX_MANIFEST_BYTES = 1 << 20;
+const MAX_NAMED = 3;
+
+/** Says what each kind of gap lacks, and how to get it. `collect/collect.sh` writes the same keys. */
+const GAP_TEXTS = {
+  'not-root': () => t("Other users' logs may be missing. Collect again with --sudo."),
+  unreadable: (paths) => t('No permission to read {0}.', paths),
+  'no-server-log': () =>
+    t('No log file of the server was found. Unless it logs to the journal, name it with --add PATH.'),
+  'no-program': () => t('No log of ZooKeeper or of a running client was found. Name it with --add PATH.'),
+  'no-system-log': () => t('No recent syslog or journal could be read.'),
+  container: () => t('ZooKeeper runs in a container. Add its output with docker logs, or use --namespace.'),
+  'not-found': (paths) => t('No recent file was found at {0}. Check the path and --since.', paths),
+  'only-end': (paths) => t('Only the last 4 GiB of {0} were collected.', paths),
+  failed: (names) => t('Reading failed for {0}. Collect again.', names),
+  forbidden: (names) => t('The cluster denied access to {0}. Use a --context that may read that.', names),
+  gone: (names) => t('The cluster no longer has {0}. Only a log platform may have a copy.', names),
+  'no-answer': (addresses) => t('The server at {0} did not answer srvr.', addresses),
+  secret: (paths) => t('Left out {0}, which may hold secrets.', paths),
+  more: (count) => t('{0} more gaps are not listed.', count),
+} as const satisfies Record<string, (subjects: string) => string>;
+
+/** Something that was not collected. */
+export interface Gap {
+  readonly kind: keyof typeof GAP_TEXTS;
+  /** Usually a path. Empty if the kind says it all. */
+  readonly subject: string;
+}
+
+/** What applies to all files beside and below a `collected.txt`. Every value is untrusted. */
+export interface Manifest {
+  /** The host or pod. A namespace has none. */
+  readonly host?: string | undefined;
+  /** When it was collected, with the host's UTC offset: `2024-01-31T10:32:00+0800`. */
+  readonly date?: string | undefined;
+  readonly zone?: string | undefined;
+  /** The time zone on the server's command line. */
+  readonly serverZone?: string | undefined;
+  readonly gaps: readonly Gap[];
+}
+
+const isGapKind = (kind: string): kind is Gap['kind'] => Object.hasOwn(GAP_TEXTS, kind);
+
+/** Returns undefined unless the text is a whole manifest. */
+export function parseManifest(text: string): Manifest | undefined {
+  const lines = text.trim().split(/\r?\n/);
+  if (lines[0] !== MANIFEST_TITLE || lines.at(-1) !== 'end') return undefined;
+  const valuesOf = (key: string): string[] =>
+    lines.flatMap((line) => (line.startsWith(`${key}: `) && line.slice(key.length + 2)) || []);
+  return {
+    host: valuesOf('host').find((name) => /^\w[\w.-]{0,252}$/.test(name)),
+    date: valuesOf('date')[0],
+    zone: valuesOf('zone')[0],
+    serverZone: valuesOf('server-zone')[0],
+    gaps: valuesOf('gap').flatMap((gap) => {
+      const [kind = ''] = gap.split(' ', 1);
+      return isGapKind(kind) ? { kind, subject: gap.slice(kind.length + 1, 300) } : [];
+    }),
+  };
+}
+
+export const formatManifest = (fields: Readonly<Record<string, string>>, gaps: readonly Gap[]): string =>
+  [
+    MANIFEST_TITLE,
+    ...Object.entries(fields).map(([key, value]) => `${key}: ${value}`),
+    ...gaps.map(({ kind, subject }) => `gap: ${kind} ${subject}`),
+    'end',
+  ]
+    .map((line) => `${line.replace(/\p{Cc}/gu, ' ')}\n`)
+    .join('');
+
+/** Words the gaps of several hosts. Hosts with the same text share a line. */
+export function describeGaps(
+  hosts: readonly { readonly name: string; readonly gaps: readonly Gap[] }[],
+): string[] {
+  const namesByText = new Map<string, string[]>();
+  for (const [kind, describe] of Object.entries(GAP_TEXTS))
+    for (const { name, gaps } of hosts) {
+      const subjects = gaps.filter((gap) => gap.kind === kind).map(({ subject }) => subject);
+      if (subjects.length === 0) continue;
+      const text = describe(firstOf(subjects));
+      namesByText.set(text, [...(namesByText.get(text) ?? []), name]);
+    }
+  return [...namesByText].map(([text, names]) => t('{0}: {1}', firstOf(names), text));
+}
+
+function firstOf(names: readonly string[]): string {
+  if (names.length <= MAX_NAMED + 2) return names.join(t(', '));
+  return t('{0} and {1} more', names.slice(0, MAX_NAMED).join(t(', ')), names.length - MAX_NAMED);
+}
