@@ -41,7 +41,7 @@ describe('the end of a server', () => {
       });
       assert.match(
         answer,
-        /^ended\/stopped .* show no command or job just before it.*\| zk-1 systemd\[1\]: Stopping zookeeper/,
+        /^ended\/stopped .* what sudo and cron ran just before it.*\| zk-1 systemd\[1\]: Stopping zookeeper/,
       );
       assert.doesNotMatch(answer, /journalctl/);
     });
@@ -54,7 +54,7 @@ describe('the end of a server', () => {
       ...others,
       'zk-1/syslog': `${lines.trim().split('\n').sort().join('\n')}\n`,
     });
-    assert.match(answer, /^ended\/stopped .* show no command or job just before it/);
+    assert.match(answer, /^ended\/stopped .* what sudo ran just before it/);
   });
 
   it('is a stop if that took long, and the unit has only its description', async () =>
@@ -196,7 +196,7 @@ EndOfStreamException: Unable to read additional data from client, it probably cl
     ],
     'not another unit': [
       onHost('10:01:59 Stopping ledger-exporter.service...'),
-      /ended without closing.* show no command or job just before it/,
+      /ended without closing.* what sudo ran just before it/,
     ],
     'not another time': [onHost('10:04:00 Stopping ledger.service...'), UNKNOWN],
     'not another host': [{ ...onHost(), 'app2/syslog': syslog('app2', exits(137)) }, UNKNOWN],

@@ -20,8 +20,8 @@ async function changesIn(files: Files): Promise<string[]> {
     .map((row) => row.trim().replaceAll(/ {2,}/g, ' | '));
 }
 
-const textsOf = async (...lines: string[]): Promise<(string | undefined)[]> =>
-  (await changesIn(syslog('db1', lines))).slice(1).map((row) => row.split(' | ')[2]);
+const textsOf = async (...lines: string[]): Promise<string[]> =>
+  (await changesIn(syslog('db1', lines))).slice(1).map((row) => row.split(' | ')[2] ?? row);
 
 describe('the changes on all hosts', () => {
   it('are in time order, each with its host and place, until a minute after the time', async () =>
@@ -42,14 +42,14 @@ describe('the changes on all hosts', () => {
       ],
     ));
 
-  it('leave out what only reads', async () =>
+  it('leave out what only reads, and count it', async () =>
     assert.deepEqual(
       await textsOf(
         sudo('09:50:00.000', 'tail -n 5 /var/log/syslog'),
         sudo('09:51:00.000', 'systemctl status backup'),
         sudo('09:52:00.000', 'truncate -s 0 /var/log/syslog'),
       ),
-      ['sudo ops: truncate -s 0 /var/log/syslog'],
+      ['sudo ops: truncate -s 0 /var/log/syslog', 'Typed commands that only read, not listed: 2'],
     ));
 
   it('leave out what carries out another action', async () =>
@@ -76,19 +76,119 @@ describe('the changes on all hosts', () => {
     );
   });
 
-  it('leave out what ran more than twice on a host, also if it did so later', async () =>
+  it('leave out a regular job, unless its last run is nearer than chance', async () => {
+    const hourly = (minute: string): string[] =>
+      ['07', '08', '09', '10'].map((hour) => cron(`${hour}:${minute}:00.000`, `poll-${minute}`));
     assert.deepEqual(
-      await changesIn(
-        syslog('db1', [
-          cron('09:40:00.000', 'poll'),
-          cron('09:45:00.000', 'vacuum'),
-          cron('09:50:00.000', 'poll'),
-          cron('09:55:00.000', 'vacuum'),
-          cron('10:10:00.000', 'poll'),
-        ]),
+      await changesIn(syslog('db1', [...hourly('00'), ...hourly('40')].sort(), '06:30:00.000')),
+      ['Changes on all hosts (2)', '−2 min | db1 | cron: poll-00 | (4× · db1/syslog:9)'],
+    );
+  });
+
+  it('keep a typed command however often it ran, and cite its last run before the time', async () => {
+    const edits = ['08:10:00', '08:30:00', '09:00:00', '10:02:20'].map((time) =>
+      sudo(`${time}.000`, 'vim /etc/hosts'),
+    );
+    const [, row] = await changesIn(syslog('db1', edits));
+    assert.equal(row, '−1 h 2 min | db1 | sudo ops: vim /etc/hosts | (4× · db1/syslog:5)');
+  });
+
+  it('have a row for each value, and for each version of a package', async () => {
+    const host = (name: string, value: number): Files =>
+      syslog(name, [
+        sudo('09:50:00.000', `prlimit -n${value}`),
+        `09:51:00.000 yum[9]: Updated: nc-${value}-1.noarch`,
+      ]);
+    const [heading, ...rows] = await changesIn({ ...host('db1', 10_240), ...host('db2', 65_536) });
+    assert.equal(heading, 'Changes on all hosts (5)');
+    for (const row of rows) assert.match(row, /db1 \|.*10240|db2 \|.*65536/);
+  });
+
+  it('keep a command, a job and another task beside the loop of a playbook', async () => {
+    const task = (time: string, module: string, text: string): string =>
+      `${time} ansible-${module}: Invoked with ${text}`;
+    const texts = await textsOf(
+      sudo('09:10:00.000', 'swapoff -a'),
+      cron('09:11:00.000', 'rekey'),
+      task('09:12:00.000', 'iptables', 'jump=DROP'),
+      ...Array.from({ length: 50 }, (_, index) =>
+        task(`09:50:${10 + index}.000`, 'file', `path=/srv/${index}`),
       ),
-      ['Changes on all hosts (2)', '−7 min | db1 | cron: vacuum | (2× · db1/syslog:6)'],
+    );
+    assert.deepEqual(texts.slice(0, 3), [
+      'sudo ops: swapoff -a',
+      'cron: rekey',
+      'Ansible: iptables jump=DROP',
+    ]);
+  });
+
+  it("read Red Hat's forms, and leave out the units of a login", async () =>
+    assert.deepEqual(
+      await textsOf(
+        '09:01:01.000 CROND[7]: (root) CMD (run-parts /etc/cron.hourly)',
+        '09:01:01.000 run-parts[7]: (/etc/cron.hourly) starting 0anacron',
+        '09:01:01.000 run-parts[7]: (/etc/cron.hourly) starting trim',
+        '09:10:00.000 run-parts(/etc/cron.daily)[8]: starting mlocate',
+        '09:20:00.000 platform-python: ansible-command Invoked with _raw_params=swapoff -a',
+        '09:30:00.000 systemd[1]: Starting User runtime directory /run/user/1000...',
+        '09:30:00.000 systemd[4410]: Started Mark boot as successful after the user session has run 2 minutes.',
+        sudo('09:40:00.000', 'systemctl stop ntpd'),
+        '09:40:00.000 systemd: Stopping Network Time Service...',
+      ),
+      [
+        'cron: /etc/cron.hourly/trim',
+        'cron: /etc/cron.daily/mlocate',
+        'Ansible: command swapoff -a',
+        'sudo ops: systemctl stop ntpd',
+      ],
     ));
+
+  it("date the lines of yum's log forward, up to the other logs", async () => {
+    const log = [
+      'Feb 27 09:00:00 Updated: jdk',
+      'Sep 30 09:00:00 Installed: nc',
+      'Jan 20 09:00:00 Installed: bc',
+    ];
+    const [, ...rows] = await changesIn({
+      'zk-1/yum.log': log.map((line) => `${line}-1.2-3.el7.x86_64\n`).join(''),
+    });
+    assert.deepEqual(
+      rows.map((row) => /^−\d+ d/.exec(row)?.[0]),
+      ['−368 d', '−153 d', '−41 d'],
+    );
+  });
+
+  it('keep their year if the host later booted with a wrong date', async () => {
+    const log = [
+      'Mar  2 09:00:00',
+      'Mar  2 09:10:00',
+      'Jan  1 00:00:09',
+      'Mar  2 09:20:00',
+      'Mar  2 10:30:00',
+    ];
+    const text = log.map((time, index) => `${time} zk-1 CRON[7]: (root) CMD (job-${index})\n`).join('');
+    assert.match(
+      (await changesIn({ 'zk-1/syslog': text })).join('\n'),
+      /−1 h 2 min .*job-0.*\n.*\n−42 min .*job-3/,
+    );
+  });
+
+  it('have the host that each line of a central syslog states', async () => {
+    const logs = {
+      ...syslog('db1', [cron('09:40:00.000', 'rekey')]),
+      ...syslog('db2', [cron('09:50:00.000', 'vacuum')]),
+    };
+    const lines = Object.values(logs).join('').split(/^/m).sort();
+    assert.match(
+      (await changesIn({ 'loghost/syslog': lines.join('') })).join('\n'),
+      /db1 \| cron: rekey.*\n.*db2 \| cron: vacuum/,
+    );
+  });
+
+  it('show the name of a known host in any command, but not what only looks like one', async () => {
+    const fence = sudo('09:50:00.000', 'fence lxqhbzprd02 lxqhbzprd03');
+    assert.match((await changesIn(syslog('lxqhbzprd02', [fence]))).join(), /fence lxqhbzprd02 \*{3} /);
+  });
 
   it('have one row for equal changes on several hosts', async () =>
     assert.deepEqual(
@@ -107,13 +207,13 @@ describe('the changes on all hosts', () => {
       ],
     ));
 
-  it('are the nearest 25, with the total', async () => {
+  it('are the nearest 40, with the total', async () => {
     const kills = Array.from({ length: 40 }, (_, index) => sudo(`09:${10 + index}:00.000`, `kill ${index}`));
     const [heading, ...rows] = await changesIn(syslog('db1', kills));
-    assert.equal(heading, 'Changes on all hosts (the nearest 25 of 41)');
+    assert.equal(heading, 'Changes on all hosts (40 of 41)');
     assert.deepEqual(
       rows.map((row) => Number(/kill (\d+)/.exec(row)?.[1])),
-      Array.from({ length: 25 }, (_, index) => 15 + index),
+      Array.from({ length: 39 }, (_, index) => 1 + index),
     );
   });
 });

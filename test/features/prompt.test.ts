@@ -132,7 +132,7 @@ describe('the prompt has at most 12,000 characters, and counts what did not fit'
     assert.ok(shown > 0, prompt);
     assert.equal(
       new RegExp(`^${heading}.*\\((.*)\\)$`, 'm').exec(prompt)?.[1],
-      `the nearest ${shown} of ${total}`,
+      `${heading.startsWith('Kinds') ? 'the nearest ' : ''}${shown} of ${total}`,
     );
   }
 
@@ -171,7 +171,7 @@ describe('the prompt has at most 12,000 characters, and counts what did not fit'
     const files = Object.entries(story).map(([path, text]) => [folders + path, text] as const);
     const prompt = await promptIn(Object.fromEntries(files), '--at', folders + LINE);
     assert.ok(prompt.length <= MAX_LENGTH, `${prompt.length} characters`);
-    assert.match(prompt, /^… \d+ more\nChanges on all hosts \(the nearest 1 of 3\)/m);
+    assert.match(prompt, /^… \d+ more\nChanges on all hosts \(2 of 3\)/m);
   });
 
   it('of a paste', async () => {

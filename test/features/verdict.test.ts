@@ -30,14 +30,18 @@ const VERDICT =
 const story = { ...pausedClient, ...syslog('shop1', [cron('10:01:57.500', 'heap-report')]) };
 
 describe('the verdict', () => {
-  it("states ZooKeeper's state, what happened and what came before, and begins the advice with a check", async () => {
+  it("states ZooKeeper's state, what happened and what came before, and ends the advice with a neutral check", async () => {
     const { verdict, precededBy, cause } = await findingIn(story);
     assert.equal(verdict?.words, VERDICT);
     assert.deepEqual(
       precededBy?.map(({ form, hosts, lines }) => [form, hosts, lines.map(({ line }) => line)]),
       [['just-before', ['shop1'], [3]]],
     );
-    assert.match(cause.steps?.[0]?.words ?? '', /^Check whether “heap-report” on shop1 runs jmap or jcmd/);
+    assert.doesNotMatch(cause.steps?.[0]?.words ?? '', /heap-report/);
+    assert.equal(
+      cause.steps?.at(-1)?.words,
+      'Check whether “heap-report” on shop1 is related. Its timing may be a coincidence.',
+    );
   });
 
   it('has the same words in Correlate, the list, the page, the report and a ticket', async () => {
@@ -92,6 +96,40 @@ describe('what came just before a sudden fault', () => {
       'It began within 1 s of when systemd started “snapshot” on shop1.',
     ));
 
+  it('claims no exact lead from a log with whole seconds', async () =>
+    assert.equal(
+      await beforePause(cron('10:01:57.000', 'backup')),
+      'It began within 3 s of when cron ran “backup” on shop1.',
+    ));
+
+  it('is a unit that someone only looked at', async () =>
+    assert.match(
+      (await beforePause(
+        sudo('10:01:56.100', 'ss -tnp'),
+        unit('10:01:57.200', 'Starting', 'snapshot'),
+        sudo('10:01:58.100', 'systemctl status snapshot'),
+      )) ?? '',
+      /systemd started “snapshot”/,
+    ));
+
+  it('is a unit whose description has a word of failure, and which ends much later', async () =>
+    assert.match(
+      (await beforePause(
+        '10:01:57.200 systemd: Starting Retry failed patches...',
+        '10:12:00.200 systemd: Started Retry failed patches.',
+      )) ?? '',
+      /systemd started “Retry failed patches”/,
+    ));
+
+  it('is not a command about one unit beside the start of another', async () =>
+    assert.equal(
+      await beforePause(
+        sudo('10:01:56.100', 'systemctl reload nginx'),
+        unit('10:01:57.200', 'Starting', 'snapshot'),
+      ),
+      undefined,
+    ));
+
   it('is nothing from more than 10 s before, or 1 s after', async () =>
     assert.equal(await beforePause(cron('10:01:49.500', 'backup'), cron('10:02:01.500', 'sync')), undefined));
 
@@ -143,14 +181,51 @@ describe("a server's stop", () => {
   });
   const stepsIn = async (files: Files): Promise<string> => (await findingIn(files)).cause.fix ?? '';
 
-  it('has a check of the job before it, in place of the question what ran', async () => {
-    const steps = await stepsIn(stopped(unit('10:01:58.100', 'Starting', 'patch-window')));
-    assert.match(steps, /^Check whether “patch-window” on zk-1 stops ZooKeeper\./);
-    assert.doesNotMatch(steps, /look for the command/);
+  it('asks what stopped it, unless the command says so itself', async () => {
+    assert.match(
+      await stepsIn(stopped(sudo('10:01:58.100', 'useradd exporter'))),
+      /^If this was not planned, .* Check whether “useradd exporter” on zk-1 is related\./,
+    );
+    assert.match(
+      await stepsIn(stopped(sudo('10:01:59.900', 'systemctl stop zookeeper'))),
+      /^Check whether “systemctl stop zookeeper” on zk-1 was planned\./,
+    );
+  });
+
+  it('names a unit that is called after ZooKeeper', async () => {
+    for (const name of ['zookeeper-backup', 'zookeeper-weekly'])
+      assert.ok(
+        (await namedIn(stopped(unit('10:01:58.100', 'Starting', name))))?.includes(`started “${name}”`),
+      );
+  });
+
+  it('asks for the logs of sudo and cron that are missing', async () => {
+    const { 'zk-1/syslog': messages = '', ...servers } = stopped();
+    const secure = syslog('zk-1', [])['zk-1/syslog']?.replace(/.*chrony.*\n/, '') ?? '';
+    assert.match(
+      await stepsIn(stopped()),
+      /^To see what sudo ran just before it, collect \/var\/log\/auth\.log /,
+    );
+    assert.match(await stepsIn({ ...stopped(), 'zk-1/auth.log': secure }), /show no command or job/);
+    assert.match(
+      await stepsIn({ ...servers, 'zk-1/messages': messages, 'zk-1/secure': secure }),
+      /^To see what cron ran .*Red Hat, \/var\/log\/cron\)/,
+    );
+  });
+
+  it('says nothing about a time before the log of its host begins', async () => {
+    const { 'zk-1/syslog': log = '', ...servers } = stopped(sudo('10:01:59.100', 'ls'));
+    assert.match(
+      await stepsIn({ ...servers, 'zk-1/syslog': log.replaceAll(/.*T08:.*\n/g, '') }),
+      /^If this was not planned/,
+    );
   });
 
   it('says that nothing ran before it only if nothing did', async () => {
-    assert.match(await stepsIn(stopped()), /^The collected logs show no command or job just before it\./);
+    assert.match(
+      await stepsIn(stopped(sudo('09:00:00.100', 'ls'))),
+      /^The collected logs show no command or job just before it\./,
+    );
     const two = stopped(cron('10:01:55.500', 'backup'), cron('10:01:57.500', 'sync'));
     assert.doesNotMatch(await stepsIn(two), /no command or job/);
   });

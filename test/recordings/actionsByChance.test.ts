@@ -51,7 +51,7 @@ it('names an action in at most 5% of the trials, if the actions have nothing to 
       for (let trial = 0; trial < TRIALS_PER_FINDING; trial++) {
         const byMs = finding.from - (covered.from + random(covered.to - covered.from));
         trials++;
-        if (nameActions(faults, moved(actions, byMs, triggers), troubles, false).length > 0) named++;
+        if (nameActions(faults, moved(actions, byMs, triggers), troubles, String).length > 0) named++;
       }
     });
   }

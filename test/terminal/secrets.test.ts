@@ -87,7 +87,7 @@ async function outputsOf(files: Files, pastes: readonly string[]): Promise<[stri
   const page = await editorPage({ about: { problem } }, workspace, new AbortController());
   const { before, incident } = JSON.parse(await print('correlate', '.', '--at', at, '--json')) as Correlation;
   const sections = /Changes on all hosts[^]*paint red[^]*Kinds of warnings[^]*SocketException/;
-  const verdict = [incident?.verdict, incident?.precededBy?.[0]?.words, incident?.cause.steps?.[0]];
+  const verdict = [incident?.verdict, incident?.precededBy?.[0]?.words, incident?.cause.steps];
   const outputs: [string, string, RegExp][] = [
     ['prompt of a line', await prompt('--at', at), sections],
     ['prompt of a line with a secret', await prompt('--at', 'shop1/syslog:15'), sections],

@@ -152,6 +152,7 @@ async function incidentLines(incident: DiagnosedIncident, cluster: Cluster): Pro
     await decidingLineOf(primary, cluster),
     ...primary.cause.evidence,
     ...joinFailureLines(incident),
+    ...(incident.kind === 'quorum-lost' ? incident.stillOut.map((earlier) => earlier.cause.evidence[0]) : []),
     ...otherFaultLines,
     ...outages
       .slice(0, MAX_LINES)

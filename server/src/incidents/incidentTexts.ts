@@ -301,7 +301,7 @@ function exitDuringOutageText({ outages }: DiagnosedIncident): string | undefine
 }
 
 /** Returns the outages of other servers that had the same kind of fault as the primary outage. */
-const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>
+export const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>
   outages.filter(
     ({ isOwnFault, server, cause }) =>
       kind !== 'flapping' &&

@@ -92,11 +92,14 @@ function restartedText(outages: readonly DiagnosedOutage[]): string | undefined 
     : t('{0} were restarted during the outage.', names);
 }
 
+export const isDownAt = (server: Server, at: number): boolean =>
+  /down|starting/.test(periodBegunBy(server, at)?.role ?? '');
+
 export function stillOutText({ stillOut, from }: DiagnosedIncident): string | undefined {
   const servers = distinctServers(stillOut);
   if (servers.length === 0) return undefined;
   const names = capitalised(formatServerList(servers));
-  if (servers.some((server) => !/down|starting/.test(periodBegunBy(server, from)?.role ?? '')))
+  if (servers.some((server) => !isDownAt(server, from)))
     return servers.length === 1
       ? t('{0} was already outside the quorum.', names)
       : t('{0} were already outside the quorum.', names);

@@ -33,17 +33,38 @@ const OPTION_OR_PATH = /^(?:--?[a-z][a-z-]*|\/.*|\W+|by|echo|\w*passwd|kinit)$/i
 const TAKES_NAMES =
   /^(?:systemctl|service|supervisorctl|apt(?:-get)?|dpkg|yum|dnf|rpm|pkill|killall|rm|mv|cp|chown|modprobe|sysctl)$/;
 
-function maskArguments(start: string, text: string): string {
+/** What precedes the name of a host, a virtual machine, a pod or a container. */
+const BEFORE_TARGET =
+  /\b(?:(?:kubectl|oc)(?: -\S{1,80}(?: [^\s-]\S{0,80})?){0,3} (?:drain|(?:un)?cordon|exec(?: -it)?|(?:delete|taint|label) (?:pod|node)s?)|(?:virsh|docker|podman) (?:suspend|resume|destroy|shutdown|reboot|migrate(?: --live)?|(?:re)?start|stop|kill|(?:un)?pause|rm)) $/;
+/** `lxdbprd02`, `orders-7d9f8b6c5d-x2k9q`. */
+const TARGET = /^[a-z]{2,12}(?:\d{1,4}|\d{0,4}(?:[-.][a-z\d]{1,10}){1,8})$/;
+/** Passwords that are made of plain words: `Winter@2026`, `Summer_24`, `P@ssword`, `admin123`. */
+const WEAK_PASSWORD =
+  /[a-zA-Z]\d{0,4}@\d+(?![\w.-])|(?:^|[=:])(?:[A-Z][a-z]+[-_.+*&~]\d{2,}|[A-Z][a-z]*@[a-z]+\d*|(?:admin|root|test|pass|password|secret|welcome|qwerty|abc)\d{3,}|change(?:it|me))$/;
+
+/** The names of hosts and pods, in lower case, that an answer shows anyway. */
+export type KnownNames = Pick<ReadonlySet<string>, 'has'>;
+
+const withoutNames = (argument: string, names: KnownNames | undefined): string =>
+  argument.replaceAll(/[a-z\d][\w-]*/gi, (word) => (names?.has(word.toLowerCase()) ? 'host' : word));
+
+function maskArguments(start: string, text: string, names: KnownNames | undefined): string {
   const [, program = ''] = /([\w-]{1,40})(?:\.\w+)?$/.exec(start) ?? [];
   let isLogin = READS_PASSWORD.test(text) || ABOUT_LOGIN.test(program);
   let takesNames = TAKES_NAMES.test(program);
-  return text.replace(ARGUMENT, (whole) => {
+  return text.replace(ARGUMENT, (whole, index: number) => {
     if (/^#0[0-4]\d$/.test(whole)) return whole;
     const argument = whole.replace(CLOSING, '');
     // The start of a secret that was cut off may look like a word.
     const isCut = /[a-z\d]…$/i.test(argument);
+    const isName = takesNames || /^(?:\/|(?:name|path|dest)=)/.test(argument);
+    const isPlain =
+      isPlainArgument(withoutNames(argument, names), isName) ||
+      (TARGET.test(argument) && BEFORE_TARGET.test(program + text.slice(Math.max(0, index - 200), index)));
     const isSafe =
-      isPlainArgument(argument, takesNames || /^(?:\/|(?:name|path|dest)=)/.test(argument)) &&
+      isPlain &&
+      // `kafka@2` is an instance of a unit.
+      (isName || names?.has(argument.toLowerCase()) || !WEAK_PASSWORD.test(argument)) &&
       (!isLogin || argument === '' || OPTION_OR_PATH.test(argument));
     takesNames = (takesNames && !/[|&;]/.test(whole)) || TAKES_NAMES.test(argument.replace(/^.*[=/]/, ''));
     isLogin = (isLogin && whole !== '&&') || ABOUT_LOGIN.test(argument);
@@ -57,16 +78,16 @@ function maskArguments(start: string, text: string): string {
 const RESOURCE = /(?<=\w\[)([^[\]\n]{1,200}\]\/\w{1,40}[:)] )([^\n”│]*)/g;
 const QUOTED_VALUE = /(?<!\w)(['"])(?:\\.|(?!\1).)*\1?/g;
 
-function maskValues(resource: string, text: string): string {
+function maskValues(resource: string, text: string, names: KnownNames | undefined): string {
   const isSecret = resource.split(/[\]/: )]+/).some(isSecretName);
-  return text.replace(QUOTED_VALUE, (value) => (isSecret ? MASK : maskArguments('', value)));
+  return text.replace(QUOTED_VALUE, (value) => (isSecret ? MASK : maskArguments('', value, names)));
 }
 
-/** Masks each argument of a logged command that is not an option, a path, a number, an address or a plain word. */
-export const maskCommands = (text: string): string =>
+/** Masks each argument of a logged command that is not an option, a path, a number, an address, a name or a plain word. */
+export const maskCommands = (text: string, names?: KnownNames): string =>
   text
-    .replace(COMMAND, (_, start: string, rest: string) => start + maskArguments(start, rest))
-    .replace(RESOURCE, (_, resource: string, rest: string) => resource + maskValues(resource, rest));
+    .replace(COMMAND, (_, start: string, rest: string) => start + maskArguments(start, rest, names))
+    .replace(RESOURCE, (_, resource: string, rest: string) => resource + maskValues(resource, rest, names));
 
 export const hasCommand = (text: string): boolean => text.search(COMMAND) >= 0;
 

@@ -1,4 +1,4 @@
-import { hasCommandSecret, maskCommands } from './commandSecrets.ts';
+import { hasCommandSecret, type KnownNames, maskCommands } from './commandSecrets.ts';
 import { isPlainArgument } from './plainWords.ts';
 import { isAboutSecret, isClassName, isSecretName, MASK } from './secretNames.ts';
 
@@ -302,6 +302,9 @@ const FORMS_OUTSIDE_TEMPLATES: readonly SecretForm[] = [
     /(?=\w{0,23}[A-Z])[\w-]+/y,
     isGenerated,
   ),
+  // Red Hat's subscriptions, and the cookie of a session.
+  form(String.raw`\bactivation[_-]?keys?=|--activation-?keys? (?!-)`),
+  form(String.raw`\bcookie: ?${QUOTE}?(?=[\w.-]{1,80}=)|\b(?:JSESSIONID|PHPSESSID)=`, /[^\s”"'\\]+/y),
   // Solr's users with their passwords, from the first password on.
   form(
     String.raw`\bset-user${QUOTE}? ?[:=] ?\{ {0,8}(?:${QUOTE}?[\w.@-]{1,100}${QUOTE}? ?[:=] ?)?`,
@@ -336,7 +339,11 @@ function maskAndCount(
  * Masks passwords, tokens and request dumps in a text. It cannot recognise every secret. Most are found by
  * the name before them, such as `password=`, so call it before such names are changed or removed.
  */
-export const maskSecrets = (text: string): string => maskCommands(maskAndCount(text).text);
+export const maskSecrets = (text: string): string => maskSecretsExcept(undefined, text);
+
+/** Like {@link maskSecrets}, but some names stay readable among the arguments of a command. */
+export const maskSecretsExcept = (names: KnownNames | undefined, text: string): string =>
+  maskCommands(maskAndCount(text).text, names);
 
 /** Masks only the {@link FORMS}. For message templates, which stored filters compare, so they must not change. */
 export const maskNamedSecrets = (text: string): string => maskAndCount(text, FORMS).text;

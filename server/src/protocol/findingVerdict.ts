@@ -17,6 +17,8 @@ export interface FindingVerdict {
   state?: { writes: 'yes' | 'no'; words: string };
   /** What happened to whom: `HBase on rs1 froze for 58 s, and lost its session.` */
   headline: string;
+  /** The sentences of the finding's `brief`, besides the first, that the headline has too. */
+  covers?: string[];
   /** All statements, in that order. */
   words: string;
 }

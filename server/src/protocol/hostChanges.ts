@@ -4,7 +4,7 @@ import { formatSpan } from './spans.ts';
 
 /** A command, edit, package, unit or job, on every host that had it. */
 export interface HostChange {
-  /** Its run that is nearest to the time in question. */
+  /** Its last run before the time in question, or else its first one after. */
   instant: number;
   hosts: string[];
   /** Those hosts as one short text: `zk1 and zk2`. */
@@ -15,14 +15,18 @@ export interface HostChange {
   count: number;
   /** The line of that run, and of the nearest one on two other hosts. */
   lines: IncidentLine[];
+  /** From 0. A shorter list keeps the rows with the lowest ranks. */
+  rank?: number;
 }
 
 /** What changed on all hosts until a minute after the time in question. It claims nothing about a cause. */
 export interface HostChanges {
-  /** The nearest 25, in time order. */
+  /** At most 40, in time order: the nearest ones of each user, of cron, of systemd and so on. */
   rows: HostChange[];
   /** How many there are. */
   total: number;
+  /** How many typed commands are no changes, because they only read. */
+  readOnly?: number;
   /** Present if the hosts' logs are too large to be read further back than this many ms. */
   readMs?: number;
 }
@@ -30,7 +34,7 @@ export interface HostChanges {
 /** Names the fold of the changes, and counts them. */
 export const hostChangesText = ({ rows, total }: HostChanges): string =>
   total > rows.length
-    ? t('Changes on all hosts (the nearest {0} of {1})', rows.length, total)
+    ? t('Changes on all hosts ({0} of {1})', rows.length, total)
     : t('Changes on all hosts ({0})', total);
 
 /** Says that older changes may be missing. */

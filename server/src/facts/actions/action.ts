@@ -1,3 +1,5 @@
+import { cachedByText } from '../../log/cached.ts';
+import { controlsUnits, effectOf } from '../../log/commands.ts';
 import type { HostAction } from '../../log/hostActivity.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 
@@ -24,35 +26,69 @@ export const SAME_ACTION_MS = 5_000;
 /** systemd waits this long for a unit to start or stop. */
 const UNIT_TIMEOUT_MS = 90_000;
 
-/** Is equal for the runs of one action, which may differ in a date, a process id or the name of a temporary file. */
-export const keyOf = ({ what }: HostAction): string => what.replaceAll(/[\da-f.]{0,40}\d{5}[\da-f.]*/g, '#');
+/** Clocks differ, and some logs have whole seconds. */
+export const SLACK_MS = 1_000;
 
-const INSPECTION =
-  /^(?:\S*\/)?(?:cat|less|more|head|tail|grep|ls|df|du|free|ps|journalctl|dmesg|\w+ status)(?: |$)| (?:list|show|status)$/;
+/** The value of a setting, which is kept, or else a long number or id. */
+const LONG_NUMBER = /((?:\.\w{1,60}| value)=\d+)|[\da-f]{32,}|[\da-f.]{0,40}\d{5}[\da-f.]*/g;
+
+/**
+ * Is equal for the runs of one action, which may differ in a date, a process id or the name of a temporary file.
+ * It decides what is usual. Only actions with the same text may be shown as one.
+ */
+export const keyOf = ({ what }: HostAction): string =>
+  what.replaceAll(LONG_NUMBER, (_, setting?: string) => setting ?? '#');
+
 const SYSSTAT = /^sysstat-|\bsa[12] |^system activity accounting/;
+const isReading = cachedByText((command) => effectOf(command) === 'reads');
 
 /** Whether an action only looks at the host. */
 export const onlyReads = ({ kind, what }: HostAction): boolean =>
-  SYSSTAT.test(what) || (kind === 'command' && INSPECTION.test(what));
+  SYSSTAT.test(what) || (kind === 'command' && isReading(what));
+
+export const isFromSudo = ({ kind, by }: HostAction): boolean =>
+  kind === 'command' && by !== 'Ansible' && by !== 'Puppet';
 
 const isRun = ({ kind }: HostAction): boolean => kind === 'command' || kind === 'job';
+const isUnderway = ({ message }: Action): boolean => /: (?:Start|Stopp|Reload)ing /.test(message);
+const UNIT_NAME = /: \w+ \S+\.(?:service|timer|socket|scope|mount|path)\b/;
+
+/** Whether a unit or a package changed for a command. Older versions of systemd log only a unit's description. */
+const carriesOut = (action: Action, run: Action): boolean =>
+  run.what.includes(action.what) ||
+  (action.by === 'systemd' &&
+    run.at <= action.at + SLACK_MS &&
+    !UNIT_NAME.test(action.message) &&
+    controlsUnits(run.what));
 
 /** Marks the actions of one host, which are in time order, that only carry out another one. */
 export function withEchoes(actions: readonly Action[]): Action[] {
   const lastOfUnit = new Map<string, Action>();
-  const runs = actions.filter(isRun);
+  const runs = actions.filter((action) => isRun(action) && !onlyReads(action));
   let firstRun = 0;
-  return actions.map((action): Action => {
-    if (isRun(action)) return action;
-    const { kind, what, at } = action;
-    const last = lastOfUnit.get(what);
-    lastOfUnit.set(what, action);
-    if (last && at - last.at < UNIT_TIMEOUT_MS)
-      return { ...action, isEcho: true, ...(last.kind === kind && { isRepeat: true }) };
+  const hasRunNear = ({ at }: Action, fits: (run: Action) => boolean): boolean => {
     while ((runs[firstRun]?.at ?? Infinity) <= at - SAME_ACTION_MS) firstRun++;
     // A log with whole seconds may have the command after its effect.
     for (let next = firstRun; (runs[next]?.at ?? Infinity) < at + SAME_ACTION_MS; next++)
-      if (runs[next]?.what.includes(what)) return { ...action, isEcho: true };
-    return action;
+      if (fits(runs[next] as Action)) return true;
+    return false;
+  };
+  const mark = (action: Action, last: Action | undefined): Action => {
+    // A job is `Started` only when it ends, however late that is.
+    const isEnd = last?.kind === action.kind && !last.isRepeat && isUnderway(last) && !isUnderway(action);
+    if (last && (isEnd || action.at - last.at < UNIT_TIMEOUT_MS))
+      return { ...action, isEcho: true, ...(last.kind === action.kind && { isRepeat: true }) };
+    return hasRunNear(action, (run) => carriesOut(action, run)) ? { ...action, isEcho: true } : action;
+  };
+  return actions.map((action): Action => {
+    if (isRun(action)) {
+      // Red Hat logs each script of the folder too, which says more.
+      const folder = /^run-parts (\S+)$/.exec(action.what)?.[1];
+      const hasScript = folder && hasRunNear(action, ({ what }) => what.startsWith(`${folder}/`));
+      return hasScript ? { ...action, isEcho: true } : action;
+    }
+    const marked = mark(action, lastOfUnit.get(action.what));
+    lastOfUnit.set(action.what, marked);
+    return marked;
   });
 }

@@ -1,8 +1,8 @@
 // The rule for a process that fails as it starts: the restart only exposed an edit that may be weeks old.
+import { editedFile } from '../../log/commands.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
-import { type Action, SAME_ACTION_MS } from './action.ts';
+import { type Action, SAME_ACTION_MS, SLACK_MS } from './action.ts';
 import type { HostActions } from './hostActions.ts';
-import { SLACK_MS } from './justBefore.ts';
 
 /** A process that failed, as far as units and files can be told to be its own. */
 export interface FailedProcess {
@@ -27,9 +27,9 @@ const START_MS = MINUTE_MS;
 
 const CONFIG_FILE =
   /(?:\.(?:cfg|conf|properties|xml|ya?ml|env|jks|p12|keytab|sh)|(?:^|\/)myid|\/(?:default|sysconfig)\/[\w-]+)$/;
-/** These write to their last argument. */
-const EDITOR = /^(?:sed (?:\S+ ){0,3}-i|(?:tee|cp|mv|install|vim?|nano|sudoedit) )/;
-const ANSIBLE_EDIT = /^(?:copy|template|replace|lineinfile|blockinfile|ini_file) /;
+/** Words in the names of units that only work on a program. */
+const JOB_WORD =
+  /^(?:backup|snap|dump|clean|purge|prune|(?:log)?rotat|export|report|(?:health)?check|monitor|metric|watchdog|restart|upgrade|patch|maintenance|compact|archiv|(?:re)?balanc)/;
 /** Words that the files and messages of any program may have. */
 const COMMON_WORD =
   /^(?:conf|config|file|data|default|sysconfig|server|service|client|site|local|home|java|apache|main|properties)$/;
@@ -45,27 +45,24 @@ const wordsIn = (text: string): string[] =>
 const sharesWord = (text: string, words: readonly string[]): boolean =>
   wordsIn(text).some((word) => words.includes(word));
 
-/** Whether an action is the start or stop of the unit that runs one of some programs. */
-export const isUnitOf = ({ kind, what }: Action, names: readonly string[]): boolean =>
-  (kind === 'start' || kind === 'stop') && sharesWord(what, names.flatMap(wordsIn));
-
-/** Returns the configuration file that an action writes. */
-export function editedFile({ kind, by, what }: Action): string | undefined {
-  if (kind !== 'command') return undefined;
-  const path =
-    by === 'Puppet'
-      ? /^File\[(.*)\]$/.exec(what)?.[1]
-      : by === 'Ansible' && ANSIBLE_EDIT.test(what)
-        ? / (?:path|dest)=(\S+)/.exec(what)?.[1]
-        : EDITOR.test(what) && what.slice(what.lastIndexOf(' ') + 1);
-  return path && CONFIG_FILE.test(path) ? path : undefined;
+/** Lists the starts and stops of the unit that runs one of some programs. `zookeeper-backup` does not run ZooKeeper. */
+export function ownUnitActions(actions: readonly Action[], names: readonly string[]): Action[] {
+  const words = names.flatMap(wordsIn);
+  const otherWords = (unit: string): string[] => wordsIn(unit).filter((word) => !words.includes(word));
+  const ofUnits = actions.filter(({ kind }) => kind === 'start' || kind === 'stop');
+  const similar = [...new Set(ofUnits.map(({ what }) => what))].filter(
+    (unit) => sharesWord(unit, words) && !otherWords(unit).some((word) => JOB_WORD.test(word)),
+  );
+  const exact = similar.filter((unit) => otherWords(unit).length === 0);
+  const own = new Set(exact.length > 0 ? exact : similar);
+  return ofUnits.filter(({ what }) => own.has(what));
 }
 
 /** Finds the edit of the one configuration file of a process that changed since the start before its failed one. */
 export function editBeforeStart(failed: FailedProcess, { byHost, readMs }: HostActions): Edit | undefined {
   const actions = byHost.get(failed.host) ?? [];
-  const starts = actions.filter(
-    (action) => action.kind === 'start' && !action.isRepeat && isUnitOf(action, failed.names),
+  const starts = ownUnitActions(actions, failed.names).filter(
+    ({ kind, isRepeat }) => kind === 'start' && !isRepeat,
   );
   const start = failed.wasStopped
     ? starts.find(({ at }) => at >= failed.at - SAME_ACTION_MS)
@@ -80,8 +77,9 @@ export function editBeforeStart(failed: FailedProcess, { byHost, readMs }: HostA
     ...failed.messages.flatMap(wordsIn).filter((word) => word !== 'zookeeper'),
   ];
   const edits = actions.flatMap((action): Edit[] => {
-    const path = since < action.at && action.at < start.at && editedFile(action);
-    return path && sharesWord(path, words) ? [{ action, path, start }] : [];
+    const path =
+      since < action.at && action.at < start.at && action.kind === 'command' && editedFile(action.what);
+    return path && CONFIG_FILE.test(path) && sharesWord(path, words) ? [{ action, path, start }] : [];
   });
   return new Set(edits.map(({ path }) => path)).size === 1 ? edits.at(-1) : undefined;
 }

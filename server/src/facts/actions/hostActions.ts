@@ -3,10 +3,9 @@ import { blockAt, blockContains } from '../../files/blockCache.ts';
 import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { SearchText } from '../../log/catalogue.ts';
-import { type HostAction, readAction } from '../../log/hostActivity.ts';
+import { type HostAction, readAction, splitActionMessage } from '../../log/hostActivity.ts';
 import type { Span, Stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
-import { splitSyslogMessage } from '../../log/syslogHeader.ts';
+import { addTo, listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
@@ -16,7 +15,14 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { originOf, stemOf, withoutDomain } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { type IndexedLog, partBefore } from '../routine/tablePart.ts';
-import { type Action, withEchoes } from './action.ts';
+import { type Action, isFromSudo, withEchoes } from './action.ts';
+
+export type ActionSource = 'sudo' | 'cron' | 'systemd';
+
+/** A log with its rotated files, and the programs that write to it. */
+interface SourceLog extends Span {
+  readonly shows: ReadonlySet<ActionSource>;
+}
 
 /** The actions of all hosts, and what is known about the times without any. */
 export interface HostActions {
@@ -24,6 +30,7 @@ export interface HostActions {
   readonly byHost: ReadonlyMap<string, readonly Action[]>;
   /** The time that the logs of each host cover. */
   readonly covered: ReadonlyMap<string, Span>;
+  readonly sources: ReadonlyMap<string, readonly SourceLog[]>;
   /** How far back from each instant in question everything was read. Infinite if nothing was left out. */
   readonly readMs: number;
 }
@@ -55,7 +62,7 @@ export async function hostActionsBefore(
   const logs = await indexHostLogs(ends.at(-1) ?? Infinity, snapshot, control);
   // What ran later shows what is usual, and is read if there is room.
   const { blocks, cutMs } = partBefore(logs, [...ends, Number.MAX_SAFE_INTEGER], [Infinity], MAX_BYTES);
-  const seriesStarts = startsOfSeries(logs, snapshot);
+  const series = seriesOfLogs(logs, snapshot);
   const yielder = new Yielder(control);
   const found: Action[] = [];
   const covered = new Map<string, Span>();
@@ -77,7 +84,7 @@ export async function hostActionsBefore(
           hostName: origin.isOnlyHost ? statedHost || host : (origin.statedHost ?? host),
           at,
           localAt: at + offsetMinutes(clock.zone.name, at) * MINUTE_MS,
-          loggedSince: seriesStarts.get(indexed) ?? at,
+          loggedSince: series.get(log.uri)?.from ?? at,
         });
         cover(host, spanOf(indexed));
       }
@@ -90,6 +97,7 @@ export async function hostActionsBefore(
   return {
     byHost: new Map([...byHost].map(([host, actions]) => [host, withEchoes(actions)])),
     covered,
+    sources: sourcesOf(byHost, series),
     readMs: cutMs,
   };
 }
@@ -131,13 +139,48 @@ const seriesOf = ({ log }: DatedLog, snapshot: Snapshot): string =>
 const spanOf = ({ dated: { clock }, timeIndex: { range } }: IndexedLog): Span =>
   range ? { from: clock.toInstant(range.min), to: clock.toInstant(range.max) } : { from: NaN, to: NaN };
 
-const startsOfSeries = (logs: readonly IndexedLog[], snapshot: Snapshot): Map<IndexedLog, number> =>
+interface Series extends Span {
+  readonly host: string;
+  readonly stem: string;
+}
+
+/** Finds the series of each file, by its URI. */
+const seriesOfLogs = (logs: readonly IndexedLog[], snapshot: Snapshot): Map<string, Series> =>
   new Map(
     [...listsBy(logs, ({ dated }) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
-      const start = Math.min(...files.map((file) => spanOf(file).from));
-      return files.map((file) => [file, start] as const);
+      const { log } = (files[0] as IndexedLog).dated;
+      const series = {
+        host: originOf(log.uri, snapshot).host,
+        stem: stemOf(log),
+        from: Math.min(...files.map((file) => spanOf(file).from)),
+        to: Math.max(...files.map((file) => spanOf(file).to)),
+      };
+      return files.map(({ dated }) => [dated.log.uri, series] as const);
     }),
   );
+
+/** A program writes to the log that has its lines, and to the one that Debian or Red Hat gives it. */
+function sourcesOf(
+  byHost: HostActions['byHost'],
+  series: ReadonlyMap<string, Series>,
+): HostActions['sources'] {
+  const sources = new Map<string, SourceLog[]>();
+  const seriesByHost = listsBy([...series.values()], ({ host }) => host);
+  for (const [host, actions] of byHost) {
+    const bySeries = listsBy(actions, ({ uri }) => series.get(uri) as Series);
+    for (const log of new Set([...bySeries.keys(), ...(seriesByHost.get(host) ?? [])])) {
+      const writers = new Set(bySeries.get(log)?.map((action) => (isFromSudo(action) ? 'sudo' : action.by)));
+      const shows = new Set<ActionSource>();
+      if (writers.has('sudo') || /^(?:auth|secure|sudo)$/.test(log.stem)) shows.add('sudo');
+      if (writers.has('systemd') || /^(?:syslog|messages)$/.test(log.stem)) shows.add('systemd');
+      // A log with both is the whole journal, unless it is Red Hat's `messages`.
+      const isWhole = shows.size === 2 && log.stem !== 'messages';
+      if (writers.has('cron') || /^(?:syslog|cron)$/.test(log.stem) || isWhole) shows.add('cron');
+      addTo(sources, host, { from: log.from, to: log.to, shows });
+    }
+  }
+  return sources;
+}
 
 interface LoggedAction extends HostAction, LineLocation {
   readonly stamp: Stamp;
@@ -147,7 +190,7 @@ interface LoggedAction extends HostAction, LineLocation {
 
 /** Every line that `readAction` reads has one of these, in any form of syslog. Other lines are not parsed. */
 const ACTION_TEXTS = [
-  ...['COMMAND=', ' CMD (', 'Invoked with ', '/Stage[', 'Start', 'Stopp', 'Reload'],
+  ...['COMMAND=', ' CMD (', 'Invoked with ', '/Stage[', 'Start', 'Stopp', 'Reload', 'starting ', 'SUBDEBUG '],
   ...['install ', 'upgrade ', 'remove ', 'purge ', 'Installed: ', 'Updated: ', 'Upgraded: ', 'Erased: '],
 ].map((text): SearchText => ({ text, names: [], mode: true }));
 
@@ -169,7 +212,7 @@ async function readActions(log: LogFile, index: number): Promise<LoggedAction[]>
       if (!Number.isFinite(stamp) || !readAction(inBlock)) return [];
       // A copy, because a part of a string keeps the text of its whole block in memory.
       const message = Buffer.from(inBlock.trim()).toString();
-      const statedHost = withoutDomain(splitSyslogMessage(message).host);
+      const statedHost = withoutDomain(splitActionMessage(message).host);
       const action = readAction(message);
       return action ? { ...action, uri: log.uri, line, stamp, message, statedHost } : [];
     });

@@ -2,8 +2,9 @@
 // that had nothing to do with the fault, and of two actions it often named the wrong one.
 import type { Span } from '../../log/instant.ts';
 import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
-import { type Action, keyOf, onlyReads, SAME_ACTION_MS } from './action.ts';
-import type { HostActions } from './hostActions.ts';
+import { type Action, keyOf, onlyReads, SAME_ACTION_MS, SLACK_MS } from './action.ts';
+import { ownUnitActions } from './firstStart.ts';
+import type { ActionSource, HostActions } from './hostActions.ts';
 
 /** When a fault began, as far as the logs bound that, and where. */
 export interface Onset extends Span {
@@ -13,8 +14,6 @@ export interface Onset extends Span {
 }
 
 const LEAD_MS = 10 * SECOND_MS;
-/** Clocks differ, and some logs have whole seconds. */
-export const SLACK_MS = SECOND_MS;
 /** An action ran with trouble if that began on its host this soon afterwards, or this shortly before. */
 const TROUBLE = { afterMs: MINUTE_MS, beforeMs: 2 * MINUTE_MS };
 
@@ -24,24 +23,36 @@ export const actionsAt = ({ hosts, from, to }: Onset, { byHost }: HostActions): 
     (host) => byHost.get(host)?.filter(({ at }) => from - LEAD_MS <= at && at <= to + SLACK_MS) ?? [],
   );
 
-/** Whether the logs of all hosts of a fault were read for that time. */
-export const wasObserved = ({ hosts, from, to }: Onset, { covered, readMs }: HostActions): boolean =>
-  readMs > to - from + LEAD_MS + SLACK_MS &&
-  hosts.some((host) => {
-    const span = covered.get(host);
-    return span !== undefined && span.from <= from - LEAD_MS && to <= span.to;
-  });
+const covers = (span: Span | undefined, { from, to }: Onset): boolean =>
+  span !== undefined && span.from <= from - LEAD_MS && to <= span.to;
+
+/** Whether some log of each host of a fault was read for that time. */
+export const wasObserved = (onset: Onset, { covered, readMs }: HostActions): boolean =>
+  readMs > onset.to - onset.from + LEAD_MS + SLACK_MS &&
+  onset.hosts.every((host) => covers(covered.get(host), onset));
+
+/** Lists the programs whose log is missing for the time of a fault, on any of its hosts. */
+export const missingSources = (onset: Onset, { sources }: HostActions): ActionSource[] =>
+  (['sudo', 'cron', 'systemd'] as const).filter(
+    (source) =>
+      !onset.hosts.every((host) =>
+        sources.get(host)?.some((log) => log.shows.has(source) && covers(log, onset)),
+      ),
+  );
 
 /**
  * Finds the one unusual action just before a fault, once for each host that it ran on. Empty if there is none, or
- * more than one. `troubles` has the times at which something went wrong on each host.
+ * more than one. `troubles` has the times at which something went wrong on each host. `names` are those of the
+ * program that failed.
  */
 export function actionJustBefore(
   onset: Onset,
   actions: HostActions,
   troubles: ReadonlyMap<string, readonly number[]>,
-  isOwnUnit: (action: Action) => boolean,
+  names: readonly string[],
 ): Action[] {
+  const isOwnUnit = (action: Action): boolean =>
+    action.kind === 'start' && ownUnitActions(actions.byHost.get(action.host) ?? [], names).includes(action);
   // A unit is stopped for something else, and the failed process is started again because it failed.
   const onTime = actionsAt(onset, actions).filter(
     (action) => !action.isEcho && action.kind !== 'stop' && !onlyReads(action) && !isOwnUnit(action),

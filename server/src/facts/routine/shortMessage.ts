@@ -1,4 +1,4 @@
-import { commandIn, puppetChange, readAction } from '../../log/hostActivity.ts';
+import { commandIn, puppetChange, readAction, splitActionMessage } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { withoutHeader } from '../../protocol/messageHeader.ts';
 
@@ -14,9 +14,10 @@ const BRACKETED_NUMBER = /^\[ {0,8}[\d.]{1,20}\] (?=.)/;
  */
 export function shortMessage(message: string): string {
   const action = readAction(message);
+  if (!action) return bareMessage(message);
   // The line of a package has nothing but its versions besides.
-  if (!action || action.kind === 'package') return bareMessage(message);
-  const { program, text } = splitSyslogMessage(message);
+  if (action.kind === 'package') return bareMessage(message).replace(/^SUBDEBUG /, 'dnf: ');
+  const { program, text } = splitActionMessage(message);
   if (program === 'sudo') return `sudo ${action.by}: ${action.what}`;
   if (action.by === 'systemd') return `systemd: ${text.slice(0, text.indexOf(' '))} ${action.what}`;
   return `${action.by}: ${action.by === 'Puppet' ? puppetChange(text) : action.what}`;

@@ -1,11 +1,12 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { hasSecret, maskSecrets } from '../../log/secrets.ts';
+import { hasSecret } from '../../log/secrets.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import { TooManyFiles } from '../../workspace/workspace.ts';
 import { markLogText } from '../render/assistant.ts';
 import { maskedNote } from '../render/secrets.ts';
+import { maskerOf } from '../text/masker.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
 import { validateInput, type ToolInput, stringArgument } from './input.ts';
@@ -64,7 +65,7 @@ export async function ask(
       };
     const text = markLogText(await toolHandlers[tool](context, validatedInput));
     const shouldMask = snapshot.settings.masksSecrets && hasSecret(text);
-    return { text: shouldMask ? `${maskSecrets(text)}\n${maskedNote()}` : text };
+    return { text: shouldMask ? `${maskerOf(snapshot)(text)}\n${maskedNote()}` : text };
   } catch (error) {
     context?.control.signal?.throwIfAborted();
     if (error instanceof TooManyFiles) throw error;

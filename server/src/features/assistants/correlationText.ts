@@ -3,22 +3,22 @@ import { t } from '@vscode/l10n';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { instant } from '../../log/instant.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
-import { maskSecrets } from '../../log/secrets.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
-import { hostChangesText, unreadChangesText } from '../../protocol/hostChanges.ts';
+import { hostChangesText } from '../../protocol/hostChanges.ts';
 import { nodeLabel } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { hostChangeRows } from '../correlate/hostChanges.ts';
+import { hostChangeNotes, hostChangeRows } from '../correlate/hostChanges.ts';
 import { lineBlocks, serverBlocks } from '../correlate/rowBlocks.ts';
 import { adviceBlocks, whatHappenedBlocks } from '../correlate/summary.ts';
 import { markedQuoteParts, markLogText, toAssistantRows } from '../render/assistant.ts';
 import type { Cell } from '../render/blocks.ts';
 import { locationText, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { maskerOf } from '../text/masker.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
 import { warningKindsAround } from './warningKinds.ts';
@@ -27,7 +27,7 @@ import { warningKindsAround } from './warningKinds.ts';
 export const MAX_TEXT_LENGTH = 11_200;
 /** The shares of the answer and of the changes. The warnings get the rest. */
 const MAX_ANSWER_LENGTH = 4_800;
-const MAX_CHANGES_LENGTH = 3_200;
+const MAX_CHANGES_LENGTH = 4_800;
 /** The room for the heading of a list, and for the notes below it. */
 const HEADING_LENGTH = 250;
 
@@ -46,26 +46,27 @@ export async function correlationText(
   const { pivot, before: { changes } = {} } = answer;
   const at = pivot.instant;
   const style = outputStyleFor(pivot.zone.name, names.nameOf);
-  const finish = (text: string): string =>
-    snapshot.settings.masksSecrets ? maskSecrets(markLogText(text)) : markLogText(text);
+  const mask = maskerOf(snapshot);
+  const finish = (text: string): string => mask(markLogText(text));
   const rowText = (row: readonly Cell[]): string =>
     finish(toAssistantRows([{ columns: [], rows: [row], isDense: true }]).join('\n'));
   const main = answerText(context, answer, reader, finish);
   const changeRows = changes ? hostChangeRows(changes, at, style).map(rowText) : [];
-  const fittingChanges = nearestThatFit(
-    (changes?.rows ?? []).map((row, index) => ({ at: row.instant, text: changeRows[index] ?? '' })),
-    at,
+  const fittingChanges = firstThatFit(
+    (changes?.rows ?? [])
+      .map((row, index) => ({ at: row.instant, rank: row.rank ?? 0, text: changeRows[index] ?? '' }))
+      .sort((a, b) => a.rank - b.rank),
     MAX_CHANGES_LENGTH,
   );
   const changeLines = changes
     ? [
         hostChangesText({ ...changes, rows: changes.rows.slice(0, fittingChanges.length) }),
         ...fittingChanges,
-        ...unreadChangesText(changes),
+        ...hostChangeNotes(changes),
       ]
     : [];
   const { nearestFirst, total } = await warningKindsAround(at, snapshot, control);
-  const warnings = nearestThatFit(
+  const warnings = firstThatFit(
     inDocumentLines(nearestFirst, snapshot).map(({ first, nearest, count, source, text, ...place }) => ({
       at: first,
       text: rowText([
@@ -76,7 +77,6 @@ export async function correlationText(
         { code: text },
       ]),
     })),
-    undefined,
     MAX_TEXT_LENGTH - main.length - changeLines.join('\n').length - HEADING_LENGTH,
   );
   const heading =
@@ -90,19 +90,14 @@ export async function correlationText(
   return [main, ...changeLines, ...(total > 0 ? [heading, ...warnings] : [])].join('\n');
 }
 
-/** Keeps the rows that fit, and puts them in time order. Without `nearestTo`, the nearest come first already. */
-function nearestThatFit(
+/** Keeps the first rows that fit, and puts them in time order. */
+export const firstThatFit = (
   rows: readonly { readonly at: number; readonly text: string }[],
-  nearestTo: number | undefined,
   maxLength: number,
-): string[] {
-  const byPriority = rows.toSorted((a, b) =>
-    nearestTo === undefined ? 0 : Math.abs(a.at - nearestTo) - Math.abs(b.at - nearestTo),
-  );
-  return takeWithin(byPriority, maxLength, ({ text }) => text.length + 1)
+): string[] =>
+  takeWithin(rows, maxLength, ({ text }) => text.length + 1)
     .sort((a, b) => a.at - b.at)
     .map(({ text }) => text);
-}
 
 const cut = (text: string, maxLength: number): string =>
   text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;

@@ -1,6 +1,7 @@
 // The text that a user hands to an assistant. We send it nowhere.
 import { t } from '@vscode/l10n';
 import { maskSecrets } from '../../log/secrets.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { PromptSubject } from '../../protocol/assistants.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
@@ -45,7 +46,9 @@ export async function promptAbout(subject: PromptSubject, context: ToolContext):
       ? await occurrenceOf(subject.problem, subject.at, snapshot, control)
       : subject.incident;
   if ('undated' in finding) return promptOfUndated(finding, context);
-  const { uri, line } = finding.lines.find(({ undated }) => !undated) ?? {};
+  // A lost quorum also quotes why another server was already out.
+  const since = finding.verdict?.covers ? finding.from - SAME_EVENT_MS : -Infinity;
+  const { uri, line } = finding.lines.find(({ undated, instant }) => !undated && instant >= since) ?? {};
   const isInLog = uri !== undefined && line !== undefined && snapshot.findAny(uri) !== undefined;
   const around = isInLog ? { uri, line } : { time: new Date(startOf(finding)).toISOString() };
   return promptOfCorrelation(await finalCorrelation(context, around, inCorrelation(finding)), context);

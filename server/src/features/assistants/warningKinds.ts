@@ -9,7 +9,6 @@ import { readLines, recordOnLine } from '../../files/blockCache.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isWarning } from '../../log/record.ts';
-import { maskSecrets } from '../../log/secrets.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -18,8 +17,9 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { AFTER_MS, MAX_NEAREST } from '../correlate/hostChanges.ts';
+import { AFTER_MS } from '../correlate/hostChanges.ts';
 import { serverOf } from '../merge/sources.ts';
+import { maskerOf } from '../text/masker.ts';
 import { shortened } from '../text/shortened.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import { traitsOf } from '../unusual/messageTraits.ts';
@@ -34,6 +34,7 @@ export interface WarningKind extends LineLocation {
   readonly text: string;
 }
 
+const MAX_KINDS = 25;
 const MAX_NAMED_HOSTS = 3;
 const MAX_MESSAGE_LENGTH = 150;
 const MAX_EXCEPTION_LENGTH = 120;
@@ -90,7 +91,7 @@ export async function warningKindsAround(
       : distanceOf(nearest);
     return [{ occurrences, nearest, message, distanceMs }];
   });
-  const nearest = kinds.sort((a, b) => a.distanceMs - b.distanceMs).slice(0, MAX_NEAREST);
+  const nearest = kinds.sort((a, b) => a.distanceMs - b.distanceMs).slice(0, MAX_KINDS);
   return {
     nearestFirst: await mapConcurrently(nearest, 1, (kind) => describe(kind, snapshot)),
     total: kinds.length,
@@ -100,7 +101,7 @@ export async function warningKindsAround(
 async function describe({ occurrences, nearest, message }: Kind, snapshot: Snapshot): Promise<WarningKind> {
   const { log } = nearest.dated;
   const { line } = nearest.period;
-  const mask = snapshot.settings.masksSecrets ? maskSecrets : String;
+  const mask = maskerOf(snapshot);
   const record = await recordOnLine(log, line).catch(() => undefined);
   const trace =
     record && !log.decoded

@@ -1,10 +1,11 @@
 import { t } from '@vscode/l10n';
-import type { Action } from '../../facts/actions/action.ts';
-import { changesUntil } from '../../facts/actions/changes.ts';
+import { onlyReads } from '../../facts/actions/action.ts';
+import { changesAround, isUpgrade } from '../../facts/actions/changes.ts';
 import { hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { formatNameList } from '../../facts/names.ts';
+import { isFromTerminal } from '../../facts/routine/routine.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
-import { maskSecrets } from '../../log/secrets.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import {
   type HostChange,
   type HostChanges,
@@ -17,11 +18,11 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cell, OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
+import { maskerOf } from '../text/masker.ts';
 import { shortened } from '../text/shortened.ts';
 import { lineOfAction } from '../verdict/precedingActions.ts';
 
-/** How many changes, and kinds of warnings, are listed. */
-export const MAX_NEAREST = 25;
+const MAX_ROWS = 40;
 /** What comes this soon after the time in question is listed too, because clocks differ and tickets are vague. */
 export const AFTER_MS = MINUTE_MS;
 const MAX_LINES = 3;
@@ -35,23 +36,23 @@ export async function hostChangesAround(
   control?: TaskControl,
 ): Promise<HostChanges | undefined> {
   const actions = await hostActionsBefore([at + AFTER_MS], snapshot, control);
-  const byDistance = (a: Action, b: Action): number => Math.abs(a.at - at) - Math.abs(b.at - at);
-  const all = changesUntil(at + AFTER_MS, actions)
-    .map((runs) => runs.sort(byDistance) as [Action, ...Action[]])
-    .sort(([a], [b]) => byDistance(a, b));
+  const all = changesAround(at, at + AFTER_MS, actions);
   if (all.length === 0) return undefined;
-  const mask = snapshot.settings.masksSecrets ? maskSecrets : String;
-  const rows = all.slice(0, MAX_NEAREST).map((runs): HostChange => {
-    const [{ at: instant, kind, by, what, message }] = runs;
-    const onEachHost = runs.filter((run) => runs.find(({ host }) => host === run.host) === run);
+  const mask = maskerOf(snapshot);
+  const readOnly = [...actions.byHost.values()]
+    .flat()
+    .filter((run) => run.at <= at + AFTER_MS && isFromTerminal(run.message) && onlyReads(run)).length;
+  const rows = all.slice(0, MAX_ROWS).map((runs, rank): HostChange => {
+    const [{ at: instant, by, what, message }] = runs;
+    const onEachHost = [...listsBy(runs, ({ host }) => host).values()].flatMap((own) => own.slice(0, 1));
     const hosts = onEachHost.map(({ hostName }) => hostName).sort();
-    const isUpgrade = kind === 'package' && what.includes(' ');
     return {
       instant,
       hosts,
       source: formatNameList(hosts, MAX_NAMED_HOSTS),
-      text: shortened(isUpgrade ? `${by}: ${what}` : shortMessage(mask(message)), MAX_TEXT_LENGTH),
+      text: shortened(isUpgrade(runs[0]) ? `${by}: ${what}` : shortMessage(mask(message)), MAX_TEXT_LENGTH),
       count: runs.length,
+      rank,
       lines: onEachHost
         .slice(0, MAX_LINES)
         .map((run) => lineOfAction({ ...run, message: mask(run.message) })),
@@ -60,6 +61,7 @@ export async function hostChangesAround(
   return {
     rows: rows.sort((a, b) => a.instant - b.instant),
     total: all.length,
+    ...(readOnly > 0 && { readOnly }),
     // What was left out after the time in question only shows what is usual.
     ...(actions.readMs < at && { readMs: actions.readMs }),
   };
@@ -74,6 +76,12 @@ export const hostChangeRows = ({ rows }: HostChanges, at: number, style: OutputS
     `(${[count > hosts.length && `${count}×`, line && locationText(line, style)].filter(Boolean).join(' · ')})`,
   ]);
 
+/** Says what the heading of the changes does not count. */
+export const hostChangeNotes = (changes: HostChanges): string[] => [
+  ...(changes.readOnly ? [t('Typed commands that only read, not listed: {0}', changes.readOnly)] : []),
+  ...unreadChangesText(changes),
+];
+
 /** Lays out the changes as a section of their own. */
 export function hostChangeBlocks(
   changes: HostChanges | undefined,
@@ -81,7 +89,7 @@ export function hostChangeBlocks(
   style: OutputStyle,
 ): OutputBlock[] {
   if (!changes) return [];
-  const notes = unreadChangesText(changes);
+  const notes = hostChangeNotes(changes);
   return [
     { heading: hostChangesText(changes) },
     {

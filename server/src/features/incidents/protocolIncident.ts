@@ -13,6 +13,7 @@ import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { quorumImpact } from '../../incidents/impactTexts.ts';
 import { type IncidentTexts, incidentTexts } from '../../incidents/incidentTexts.ts';
+import { lostQuorumHeadline } from '../../incidents/lostQuorum.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -98,8 +99,9 @@ function verdictOf(found: DiagnosedIncident, texts: IncidentTexts, cluster: Clus
     : isStated
       ? { writes: 'no', words: sentence }
       : undefined;
-  const headline = texts.brief?.[0] ?? texts.words;
-  return { ...(state && { state }), headline, words: sentences(state?.words, headline) };
+  const first = texts.brief?.[0] ?? texts.words;
+  const about = lostQuorumHeadline(first, found, cluster) ?? { headline: first };
+  return { ...(state && { state }), ...about, words: sentences(state?.words, about.headline) };
 }
 
 /** Counts each session once that expired in one of the steps of an incident, which are in time order. */

@@ -1,10 +1,11 @@
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { isLog } from '../../files/logFile.ts';
 import { cachedByText } from '../../log/cached.ts';
-import { hasSecret, maskSecrets } from '../../log/secrets.ts';
+import { hasSecret, MASK } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { maskerOf } from '../text/masker.ts';
 import { isDecodedFormat } from './decodedFormats.ts';
 import { maskedNote } from './secrets.ts';
 
@@ -27,10 +28,12 @@ export async function prepareForDisplay<Answer extends object>(
   masksSecrets = snapshot.settings.masksSecrets,
 ): Promise<{ shown: Answer; notes: string[] }> {
   const notes = new Set<string>();
+  const mask = maskerOf(snapshot, masksSecrets);
   // An answer has most of its texts many times.
   const masked = cachedByText((text) => {
-    if (hasSecret(text)) notes.add(maskedNote());
-    return maskSecrets(text);
+    const shown = mask(text);
+    if (shown.includes(MASK) && hasSecret(text)) notes.add(maskedNote());
+    return shown;
   });
   async function prepare(value: object, key: string): Promise<unknown> {
     const isLine = ['lines', 'keyLines', 'pivot'].includes(key) && 'uri' in value && 'line' in value;

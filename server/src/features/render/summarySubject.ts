@@ -22,12 +22,12 @@ export function subjectOf(entry: SummaryEntry, { incidents, problems, recurrence
 export function withVerdict(entry: SummaryEntry, findings: Findings): SummaryEntry {
   const subject = subjectOf(entry, findings);
   if ('example' in subject || !subject.verdict || entry.incidents.length > 1) return entry;
-  const { state, headline, words } = subject.verdict;
+  const { state, headline, covers, words } = subject.verdict;
   const [first, ...rest] = entry.sentences ?? [entry.words];
   // Lost data comes before the fault that it was seen with.
   if (('count' in subject && subject.count > 1) || (entry.harm === 'data' && first !== headline))
     return entry;
   const stated = state?.writes === 'yes' ? t('The quorum was kept.') : state?.words;
-  const sentences = [words, ...rest.filter((sentence) => sentence !== stated)];
+  const sentences = [words, ...rest.filter((sentence) => sentence !== stated && !covers?.includes(sentence))];
   return { ...entry, sentences, words: paragraph(sentences) };
 }

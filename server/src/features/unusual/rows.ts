@@ -4,7 +4,6 @@ import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { only } from '../../log/listsBy.ts';
-import { maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
@@ -13,6 +12,7 @@ import { clientOfLog } from '../../workspace/clients/clientLog.ts';
 import { isOnlyServerId, processName } from '../../workspace/processName.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { type Masker, maskerOf } from '../text/masker.ts';
 import { serverOf } from '../merge/sources.ts';
 import { wordingOf } from '../../facts/routine/acrossLogs.ts';
 import type { SharedObservation, UnusualEvent } from './events.ts';
@@ -46,7 +46,7 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
       };
     },
   );
-  const label = labelOf(first, lines[0]?.text ?? '', snapshot.settings.masksSecrets);
+  const label = labelOf(first, lines[0]?.text ?? '', maskerOf(snapshot));
   // In a syslog of several hosts, each message begins with its host.
   const source = (first.origin.isCentral && lines[0]?.text.split(' ', 1)[0]) || sourceOf(first.all, snapshot);
   const quoted = safeToCut(lines[0] as IncidentLine, snapshot);
@@ -64,11 +64,12 @@ export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Prom
 }
 
 /** Masks a line that its row cuts, because the cut may remove what identifies a secret. */
-function safeToCut(line: IncidentLine, { settings }: Snapshot): IncidentLine {
+function safeToCut(line: IncidentLine, snapshot: Snapshot): IncidentLine {
   const { text, named } = line;
   const isCut = shortText(line).endsWith('…') || quoteLog(text).endsWith('…”');
-  if (!isCut || !settings.masksSecrets) return line;
-  return { ...line, text: maskSecrets(text), ...(named && { named: maskSecrets(named) }) };
+  if (!isCut) return line;
+  const mask = maskerOf(snapshot);
+  return { ...line, text: mask(text), ...(named && { named: mask(named) }) };
 }
 
 /** Words a warning from an excerpt, which has nothing to be compared with. */
@@ -122,9 +123,8 @@ const formatNumber = (value: number): string => value.toLocaleString('en', { max
 /** The name of a field before its value. */
 const FIELD_NAME = /(?<![\w.-])([a-z][\w.-]{0,30})["']?[=:] ?$/i;
 
-function labelOf({ kind, number }: SharedObservation, text: string, masksSecrets: boolean): string {
+function labelOf({ kind, number }: SharedObservation, text: string, mask: Masker): string {
   if (number) {
-    const mask = masksSecrets ? maskSecrets : String;
     const before = textBefore(number.measure, text);
     // A number is part of a secret if changing it leaves the masked text as it is.
     const isSecret = mask(text) === mask(`${before}1${text.slice(before.length)}`);

@@ -122,8 +122,18 @@ function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = 
       return cause.servers.some((server) => server.node === node) ? [{ ...about, process }] : [];
     }
     const hosts = leader ? [host, hostOfServer(leader, context)] : [host];
+    // A leader leaves only a timeout after its fsync began.
+    const fsync = sudden === 'disk' && lines.findLast((line) => line.role === 'cause' && line.node === node);
+    const isSameStall =
+      fsync && fsync.instant < from && Math.abs(fsync.instant - incident.from) < SAME_ACTION_MS;
     const onset = {
-      ...onsetOf(from, outage, lines, context.cluster, sudden === 'stop' ? outage.at : undefined),
+      ...onsetOf(
+        isSameStall ? fsync.instant : from,
+        outage,
+        lines,
+        context.cluster,
+        sudden === 'stop' ? outage.at : undefined,
+      ),
       hosts,
     };
     return [{ ...about, sudden, names: ZOOKEEPER, onset }];

@@ -1,18 +1,18 @@
 // Names the action that came just before a fault. The words state only an order, because a job may coincide.
 import { t } from '@vscode/l10n';
-import type { SuddenFault } from '../../diagnosis/onsets.ts';
-import { type Action, keyOf, SAME_ACTION_MS } from '../../facts/actions/action.ts';
-import { type Edit, editBeforeStart, isUnitOf } from '../../facts/actions/firstStart.ts';
+import { type Action, SAME_ACTION_MS, SLACK_MS } from '../../facts/actions/action.ts';
+import { type Edit, editBeforeStart } from '../../facts/actions/firstStart.ts';
 import type { HostActions } from '../../facts/actions/hostActions.ts';
-import { actionJustBefore, type Onset, SLACK_MS } from '../../facts/actions/justBefore.ts';
+import { actionJustBefore, type Onset } from '../../facts/actions/justBefore.ts';
 import { formatNameList, serverName } from '../../facts/names.ts';
+import { stopsZooKeeper } from '../../log/commands.ts';
 import { readAction } from '../../log/hostActivity.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { maskSecrets } from '../../log/secrets.ts';
 import type { IncidentLine, PrecedingAction, ServerName } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
+import type { Masker } from '../text/masker.ts';
 import { shortened } from '../text/shortened.ts';
 import type { Fault } from './faults.ts';
 
@@ -20,6 +20,8 @@ import type { Fault } from './faults.ts';
 export interface NamedAction {
   readonly action: PrecedingAction;
   readonly check: string;
+  /** Set if the command itself says that it stops ZooKeeper, so that nobody has to look for another. */
+  readonly isStop?: boolean;
 }
 
 const MAX_COMMAND_LENGTH = 100;
@@ -33,26 +35,24 @@ export function nameActions(
   faults: readonly Fault[],
   actions: HostActions,
   troubles: ReadonlyMap<string, readonly number[]>,
-  masksSecrets: boolean,
+  mask: Masker,
 ): NamedAction[] {
-  const quote = (action: Action): string => {
-    const what = masksSecrets ? maskedCommand(action) : action.what;
-    return quoteLog(shortened(what, MAX_COMMAND_LENGTH));
-  };
+  const quote = (action: Action): string =>
+    quoteLog(shortened(maskedCommand(action, mask), MAX_COMMAND_LENGTH));
   const found = faults.flatMap((fault) =>
     'onset' in fault
-      ? actionJustBefore(fault.onset, actions, troubles, (unit) => isUnitOf(unit, fault.names)).map(
-          (action) => ({
-            action,
-            fault,
-          }),
-        )
+      ? actionJustBefore(fault.onset, actions, troubles, fault.names).map((action) => ({
+          action,
+          fault,
+        }))
       : [],
   );
   const groups = listsBy(found, ({ action }) =>
     found.find(
       ({ action: other }) =>
-        keyOf(other) === keyOf(action) && Math.abs(other.at - action.at) < SAME_ACTION_MS,
+        other.what === action.what &&
+        other.by === action.by &&
+        Math.abs(other.at - action.at) < SAME_ACTION_MS,
     ),
   );
   const justBefore = [...groups].flatMap(([first, group]): NamedAction[] => {
@@ -61,6 +61,7 @@ export function nameActions(
     const hosts = [...new Set(all.map(({ hostName }) => hostName))].sort();
     const [what, where] = [quote(first.action), formatNameList(hosts, MAX_NAMED_HOSTS)];
     const { onset, sudden, otherServer } = first.fault;
+    const isStop = sudden === 'stop' && stopsZooKeeper(first.action.what);
     const words = orderText(
       subjectText(otherServer),
       onset,
@@ -70,7 +71,14 @@ export function nameActions(
     return [
       {
         action: { form: 'just-before', words, hosts, lines: all.map(lineOfAction) },
-        check: checkText(sudden, first.action, what, where, hosts.length),
+        check: isStop
+          ? t(
+              'Check whether {0} on {1} was planned. Stop a server only while all others are up.',
+              what,
+              where,
+            )
+          : t('Check whether {0} on {1} is related. Its timing may be a coincidence.', what, where),
+        isStop,
       },
     ];
   });
@@ -82,8 +90,8 @@ export function nameActions(
 }
 
 /** Masking can make a line unreadable. Its command is then masked alone, behind a prefix that marks it as one. */
-const maskedCommand = ({ message, what }: Action): string =>
-  readAction(maskSecrets(message))?.what ?? maskSecrets(`COMMAND=${what}`).replace('COMMAND=', '');
+const maskedCommand = ({ message, what }: Action, mask: Masker): string =>
+  readAction(mask(message))?.what ?? mask(`COMMAND=${what}`).replace('COMMAND=', '');
 
 /** Quotes a user's name that could hold a sentence. */
 const actorOf = ({ by }: Action): string => (/^[\w.@\\$-]{1,32}$/.test(by) ? by : quoteLog(by));
@@ -121,45 +129,6 @@ function orderText(subject: string, { from, to }: Onset, { at }: Action, deed: s
     formatDuration(Math.ceil(boundMs / 100) * 100),
     deed,
   );
-}
-
-function checkText(fault: SuddenFault, action: Action, what: string, where: string, hosts: number): string {
-  switch (fault) {
-    case 'pause':
-      return t(
-        'Check whether {0} on {1} runs jmap or jcmd, or takes memory or CPU from the JVM.',
-        what,
-        where,
-      );
-    case 'freeze':
-      return t('Check whether {0} on {1} suspends the process or its host.', what, where);
-    case 'link':
-      return t(
-        'Check whether {0} on {1} blocks the connection, and whether it is still in force.',
-        what,
-        where,
-      );
-    case 'disk':
-      return hosts > 1
-        ? t('Check whether {0} loads the disk on {1}. If so, run it on one server at a time.', what, where)
-        : t(
-            'Check whether {0} loads the disk on {1}. If so, throttle it or move it to another disk.',
-            what,
-            where,
-          );
-    case 'stop':
-      return /zookeeper|zkServer/i.test(action.what)
-        ? t('Check whether {0} on {1} was planned. Stop a server only while all others are up.', what, where)
-        : t(
-            'Check whether {0} on {1} stops ZooKeeper. If so, make it wait until all other servers are up.',
-            what,
-            where,
-          );
-    case 'kill':
-      return t('Check whether {0} on {1} stops or kills the process.', what, where);
-    default:
-      return t('Check whether {0} on {1} affects the process, its disk or its network.', what, where);
-  }
 }
 
 function nameEdit({ action, path, start }: Edit, server: ServerName | undefined): NamedAction {

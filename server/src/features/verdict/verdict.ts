@@ -2,10 +2,11 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
 import { isOfClients, isOnlyMissingPings, losesData } from '../../diagnosis/traits.ts';
-import { type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
-import { onlyReads } from '../../facts/actions/action.ts';
-import { actionsAt, SLACK_MS, wasObserved } from '../../facts/actions/justBefore.ts';
+import { type ActionSource, type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
+import { onlyReads, SLACK_MS } from '../../facts/actions/action.ts';
+import { actionsAt, missingSources, wasObserved } from '../../facts/actions/justBefore.ts';
 import type { History } from '../../facts/history/history.ts';
+import { formatNameList } from '../../facts/names.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
@@ -19,6 +20,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 import { toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { isWorthNaming } from '../sessions/clientFailures.ts';
+import { maskerOf } from '../text/masker.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 
@@ -26,7 +28,7 @@ import { type NamedAction, nameActions } from './precedingActions.ts';
 const LOSS_REACH_MS = 5 * MINUTE_MS;
 
 /**
- * Gives each finding of an ensemble its verdict and what came just before it, whose check becomes the first step.
+ * Gives each finding of an ensemble its verdict and what came just before it, with a step that checks it.
  * Rejects with the signal's reason.
  */
 export async function withVerdicts<Found extends Finding>(
@@ -48,8 +50,7 @@ export async function withVerdicts<Found extends Finding>(
   const troubles = listed && troublesOf(incidents, listed, context);
   const losses = findings.filter(({ cause }) => losesData(cause));
   return questions.map(({ finding, behind, faults }) => {
-    const named =
-      actions && troubles ? nameActions(faults, actions, troubles, snapshot.settings.masksSecrets) : [];
+    const named = actions && troubles ? nameActions(faults, actions, troubles, maskerOf(snapshot)) : [];
     // Beside lost data, a quorum would read as an all-clear.
     const isBesideLoss = losses.some(
       ({ from, to }) => from <= finding.to && startOf(finding) <= to + LOSS_REACH_MS,
@@ -59,11 +60,12 @@ export async function withVerdicts<Found extends Finding>(
         ? undefined
         : stateOf(finding, behind, incidents);
     const headline = headlineOf(finding, incidents);
+    const covers = finding.verdict?.covers;
     const words = sentences(state?.words, headline, named[0]?.action.words);
     return {
       ...finding,
-      cause: withChecks(finding.cause, named, actions !== undefined && wasQuietBefore(faults, actions)),
-      verdict: { ...(state && { state }), headline, words },
+      cause: withChecks(finding.cause, named, actions && quietText(faults, actions)),
+      verdict: { ...(state && { state }), headline, ...(covers && { covers }), words },
       ...(named.length > 0 && { precededBy: named.map(({ action }) => action) }),
     };
   });
@@ -98,6 +100,9 @@ export async function incidentsBehind(
 /** Returns the first sentence of a finding, with its client if that does not name it. */
 function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
   const first = finding.brief?.[0] ?? finding.words;
+  const { covers, headline = first } = finding.verdict ?? {};
+  // The notes may have reworded the first sentence.
+  if (covers) return 'planned' in finding ? sentences(first, ...covers) : headline;
   const client = clientIn(finding, cluster);
   const isNameMissing = client && finding.subject === client.name && !first.includes(client.name);
   return isNameMissing && isWorthNaming(client, cluster) ? t('{0}: {1}', client.name, first) : first;
@@ -145,30 +150,64 @@ function stateDuring(span: Span, history: History): FindingVerdict['state'] {
     : { writes: 'yes', words: t('ZooKeeper kept its quorum.') };
 }
 
-/** Whether the hosts' logs were read for the time before the main fault, and show nothing that could have acted. */
-const wasQuietBefore = ([fault]: readonly Fault[], actions: HostActions): boolean =>
-  fault !== undefined &&
-  'onset' in fault &&
-  wasObserved(fault.onset, actions) &&
-  actionsAt(fault.onset, actions).every(
+/** Where Debian and Red Hat keep the lines of each program. */
+const USUAL_LOGS: Readonly<Record<ActionSource, readonly [string, string]>> = {
+  sudo: ['auth.log', 'secure'],
+  cron: ['syslog', 'cron'],
+  systemd: ['syslog', 'messages'],
+};
+
+/** If the hosts' logs show nothing that could have acted before the main fault, says so, or which log is missing. */
+function quietText([fault]: readonly Fault[], actions: HostActions): string | undefined {
+  if (!fault || !('onset' in fault) || !wasObserved(fault.onset, actions)) return undefined;
+  const isQuiet = actionsAt(fault.onset, actions).every(
     (action) => action.isEcho === true || action.kind === 'stop' || onlyReads(action),
   );
+  if (!isQuiet) return undefined;
+  const missing = missingSources(fault.onset, actions);
+  const files = (system: 0 | 1): string =>
+    formatNameList([...new Set(missing.map((source) => `/var/log/${USUAL_LOGS[source][system]}`))], 3);
+  return missing.length === 0
+    ? t(
+        'The collected logs show no command or job just before it. A root shell logs none, so ask who worked on that host.',
+      )
+    : t(
+        'To see what {0} ran just before it, collect {1} of that host for that time (on Red Hat, {2}), or its whole journal.',
+        formatNameList(missing, 3),
+        files(0),
+        files(1),
+      );
+}
 
-/** Puts the check of what came before in place of the steps that ask for it. A finding without advice gets none. */
-function withChecks(cause: IncidentCause, named: readonly NamedAction[], wasQuiet: boolean): IncidentCause {
+/**
+ * Adds the check of what came before. It follows the steps that rest on evidence, because a harmless command is
+ * named too. `quiet` replaces the steps that ask what ran. A finding without advice gets none.
+ */
+function withChecks(
+  cause: IncidentCause,
+  named: readonly NamedAction[],
+  quiet: string | undefined,
+): IncidentCause {
   const { steps: all = [], fixedAt } = cause;
-  const asks = ({ asksWhatRan, linkToUnusual }: Step): boolean =>
-    asksWhatRan === true && (named.length > 0 || linkToUnusual === undefined);
-  if (all.length === 0 || fixedAt !== undefined || (named.length === 0 && !(wasQuiet && all.some(asks))))
-    return cause;
-  const answers =
-    named.length > 0
-      ? [...new Set(named.map(({ check }) => check))]
-      : [
-          t(
-            'The collected logs show no command or job just before it. A root shell logs none, so ask who worked on that host.',
-          ),
-        ];
-  const steps = [...answers.map((words) => ({ words })), ...all.filter((step) => !asks(step))];
-  return { ...cause, fix: sentences(...steps.map(({ words }) => words)), steps };
+  if (all.length === 0 || fixedAt !== undefined) return cause;
+  const withSteps = (steps: Step[]): IncidentCause => ({
+    ...cause,
+    fix: sentences(...steps.map(({ words }) => words)),
+    steps,
+  });
+  if (named.length === 0) {
+    const rest = all.filter(({ asksWhatRan, linkToUnusual }) => !asksWhatRan || linkToUnusual);
+    return quiet && rest.length < all.length ? withSteps([{ words: quiet }, ...rest]) : cause;
+  }
+  const isAnswered = named.every(({ isStop }) => isStop);
+  const kept = all.filter(
+    ({ asksWhatRan, linkToUnusual }) => !(asksWhatRan && (isAnswered || linkToUnusual)),
+  );
+  const checks = [...new Set(named.map(({ check }) => check))].map((words) => ({ words }));
+  const position =
+    Math.max(
+      0,
+      kept.findLastIndex(({ forNextTime }) => !forNextTime),
+    ) + 1;
+  return withSteps(kept.toSpliced(position, 0, ...checks));
 }

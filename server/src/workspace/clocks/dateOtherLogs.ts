@@ -172,7 +172,8 @@ async function placeInYears(
 ): Promise<PlacedLog> {
   const local = spanOfTimes(stamps);
   if (!local || !log.dialect.isYearless) return { log, clock, local, years: 0 };
-  const counted = needsYearCount(stamps) && (await withCountedYears(log, references).catch(() => undefined));
+  const counted =
+    needsYearCount(log, stamps) && (await withCountedYears(log, references).catch(() => undefined));
   if (counted) return { log: counted, clock, local: spanOfTimes(await sampledStamps(counted)), years: 0 };
   const years = yearsToAdd(local, references);
   return { log, clock, local: { from: addYears(local.from, years), to: addYears(local.to, years) }, years };

@@ -8,6 +8,8 @@ import { DAY_MS } from '../../protocol/units.ts';
 import { restampedLog } from './restampedLog.ts';
 
 const YEAR_MS = 365 * DAY_MS;
+/** Rotated files that were joined in the wrong order go back by less than this. */
+const MAX_STEP_BACK_MS = 45 * DAY_MS;
 
 const yearOf = (at: number): number => new Date(at).getUTCFullYear();
 
@@ -55,11 +57,23 @@ export function yearReason({ from, to }: Span, isFromLogs: boolean): string {
     : t("its dates have no year, so {0} is assumed from today's date", years);
 }
 
-/** Whether samples of a log show that it outlasts the twelve months that its dialect can tell apart. */
-export const needsYearCount = (samples: readonly Stamp[]): boolean =>
+/** yum writes a few lines a month, so its log need not reach the time of the others. */
+const isSparse = ({ uri }: LogFile): boolean => /\byum\.log[^/]*$/.test(uri);
+
+/** Chooses the last year in which a log can have been collected with the others. */
+function yearsToEndBy({ to }: Span, others: readonly Span[]): number {
+  const last = others.length > 0 ? Math.max(...others.map((other) => other.to)) : Date.now();
+  const limit = Math.min(last + MAX_STEP_BACK_MS, Math.max(last, Date.now()) + DAY_MS);
+  const years = yearOf(limit) - yearOf(to);
+  return addYears(to, years) > limit ? years - 1 : years;
+}
+
+/** Whether a log may outlast the twelve months that its dialect can tell apart. */
+export const needsYearCount = (log: LogFile, samples: readonly Stamp[]): boolean =>
+  isSparse(log) ||
   samples.some((at, index) => {
-    const days = (at - (samples[index - 1] ?? at)) / DAY_MS;
-    return days < -45 || days > 300;
+    const stepMs = at - (samples[index - 1] ?? at);
+    return stepMs < -MAX_STEP_BACK_MS || stepMs > 300 * DAY_MS;
   });
 
 /** Finds the lines at which the stamps of a log wrap around, with the years to add from there on. */
@@ -67,13 +81,19 @@ const countYears = cached(async (log: LogFile) => {
   const { count, min, max } = await log.timeIndex();
   const wraps: { readonly line: number; readonly years: number }[] = [];
   const span = { from: Infinity, to: -Infinity };
-  let [previous, years] = [NaN, 0];
+  let [previous, afterGap, years] = [NaN, NaN, 0];
+  let beforeGap = { at: NaN, years, to: span.to };
   const add = (at: number, line: number): void => {
     if (!Number.isFinite(at)) return;
-    // A record is in the year that puts it closest to the one above.
-    const step = Math.round((previous - at) / YEAR_MS);
-    if (step) {
-      years += step;
+    if (Math.abs(at - previous) > MAX_STEP_BACK_MS) {
+      // A gap of months goes forward. But a host that booted with a wrong date soon goes on where it was.
+      if (!isSparse(log) && Math.abs(at - beforeGap.at) < DAY_MS && Math.abs(previous - afterGap) < DAY_MS) {
+        [years, span.to] = [beforeGap.years, beforeGap.to];
+        beforeGap = { ...beforeGap, at: NaN };
+      } else {
+        [beforeGap, afterGap] = [{ at: previous, years, to: span.to }, at];
+        years += Math.ceil((previous - at - MAX_STEP_BACK_MS) / YEAR_MS);
+      }
       wraps.push({ line, years });
     }
     span.from = Math.min(span.from, addYears(at, years));
@@ -82,7 +102,8 @@ const countYears = cached(async (log: LogFile) => {
   };
   for (let index = 0; index < count; index++) {
     const ends = [min[index] ?? NaN, max[index] ?? NaN];
-    if (ends.every((at) => Math.abs(at - previous) < YEAR_MS / 4)) for (const at of ends) add(at, NaN);
+    if (ends.every((at) => Math.abs(at - previous) < MAX_STEP_BACK_MS / 2))
+      for (const at of ends) add(at, NaN);
     else {
       const { stamps, headerLines, firstLine } = (await blockAt(log, index)).block;
       for (const [record, at] of stamps.entries()) add(at, firstLine + (headerLines[record] ?? 0));
@@ -96,7 +117,7 @@ const countedLogs = cachedByKey<LogFile>();
 /** Counts the years along a log, and returns it with those years in its stamps. Rejects with an I/O error. */
 export async function withCountedYears(log: LogFile, others: readonly Span[]): Promise<LogFile> {
   const { wraps, span } = await countYears(log);
-  const years = yearsToAdd(span, others);
+  const years = (isSparse(log) ? yearsToEndBy : yearsToAdd)(span, others);
   const restamp = (at: Stamp, line: number): Stamp =>
     addYears(at, years + (wraps.findLast((wrap) => wrap.line <= line)?.years ?? 0));
   return countedLogs(log, String(years), () => Promise.resolve(restampedLog(log, restamp)));
