@@ -7,6 +7,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { unpackDebianPackages } from '../debianPackages.mjs';
+import { checks, PACKAGES } from './collect/checks.mjs';
 import { faultNamed, faults } from './faults/index.mjs';
 import { findUnhandled } from './followAdvice.mjs';
 import { DEFAULT_KAFKA, fetchKafka, fetchZooKeeper } from './jars.mjs';
@@ -16,9 +18,11 @@ import { reportEach } from './results.mjs';
 
 const USAGE = `Usage: npm run lab -- [OPTION…] [FAULT…]
        npm run lab -- [OPTION…] --chaos SEED…
+       npm run lab -- [OPTION…] --collect [CHECK…]
        npm run lab -- --judge FOLDER [FAULT…]
 
   --chaos              Draw faults from each seed, and judge the answers against the truth
+  --collect            Test log-lens collect through sshd and sudo
   --zookeeper VERSION  Fetch this release with Maven instead of using Debian's, such as 3.9.6
   --kafka VERSION      The release that Maven fetches for the kafka faults (default: ${DEFAULT_KAFKA})
   --class-path PATH    ZooKeeper's jars instead of Debian's, such as 'apache-zookeeper/lib/*'
@@ -48,6 +52,7 @@ function readArguments() {
         scripts: stringOption,
         keep: stringOption,
         chaos: { type: 'boolean' },
+        collect: { type: 'boolean' },
         help: { type: 'boolean' },
       },
     });
@@ -90,6 +95,11 @@ if (values.chaos) {
   if (positionals.length === 0 || positionals.some((seed) => !/^\w+$/.test(seed)))
     exitWithUsageError(`--chaos takes seeds of letters and digits.\n\n${USAGE}`);
   values.keep ??= join('node_modules', '.cache', 'chaos');
+} else if (values.collect) {
+  if (positionals.some((name) => !Object.hasOwn(checks, name)))
+    exitWithUsageError(`The checks are ${Object.keys(checks).join(', ')}.`);
+  if (process.getuid?.() !== 0) exitWithUsageError('--collect needs root, because its hosts have several users.');
+  if (positionals.length === 0) positionals.push(...Object.keys(checks));
 } else {
   const unknown = positionals.find((name) => !faultNamed(name));
   if (unknown) exitWithUsageError(`There is no fault "${unknown}".\n\n${USAGE}`);
@@ -105,13 +115,15 @@ if (!/^[23]\.\d+\.\d+$/.test(values.kafka))
   );
 
 const names = positionals.length > 0 ? positionals : faults.map(({ name }) => name);
-const needsKafka = !values.chaos && names.some((name) => faultNamed(name).kafka);
+const runsFaults = !values.chaos && !values.collect;
+const needsKafka = runsFaults && names.some((name) => faultNamed(name).kafka);
 const scripts = resolve(values.scripts ?? DEBIAN_SCRIPTS);
-const needsKdc = !values.chaos && names.some((name) => faultNamed(name).isSecured);
+const needsKdc = runsFaults && names.some((name) => faultNamed(name).isSecured);
 const missing = findMissing(scripts, {
   maven: needsKafka || Boolean(values.zookeeper),
   jdk: needsKafka || needsKdc,
   kdc: needsKdc,
+  ssh: values.collect,
 });
 if (missing.length > 0) exitWithUsageError(missing.join('\n'));
 const jars = values.zookeeper
@@ -124,9 +136,7 @@ const kafkaJars = needsKafka ? fetchOrExit(fetchKafka, 'Kafka', values.kafka) : 
 const release = jars.some((jar) => /zookeeper-(?:3\.\d\d|[4-9])\.[^/]*$/.test(jar))
   ? 'from 3.10'
   : 'before 3.10';
-const skipped = values.chaos
-  ? []
-  : names.filter((name) => (faultNamed(name).releases ?? release) !== release);
+const skipped = names.filter((name) => runsFaults && (faultNamed(name).releases ?? release) !== release);
 for (const name of skipped)
   console.log(`Skipped ${name}, which needs a release ${faultNamed(name).releases}`);
 if (skipped.length === names.length) process.exit(2);
@@ -137,10 +147,12 @@ const plan = {
   names: names.filter((name) => !skipped.includes(name)),
   installation: { jars, scripts },
   kafkaJars,
+  packages: values.collect && unpackDebianPackages(PACKAGES),
   folder,
   keepFolder: values.keep && resolve(values.keep),
 };
-const script = fileURLToPath(new URL(values.chaos ? 'chaos/runSeeds.mjs' : 'runFaults.mjs', import.meta.url));
+const runner = values.chaos ? 'chaos/runSeeds.mjs' : values.collect ? 'collect/runChecks.mjs' : 'runFaults.mjs';
+const script = fileURLToPath(new URL(runner, import.meta.url));
 const child = spawn('unshare', [...unshareFlags(), process.execPath, script, JSON.stringify(plan)], {
   stdio: 'inherit',
 });

@@ -9,6 +9,7 @@ import { runFault } from './runFault.mjs';
  * @property {string[]} names the names of the faults, or the random seeds in chaos mode
  * @property {import('./requirements.mjs').Installation} installation
  * @property {string[]} kafkaJars empty unless a fault needs them
+ * @property {string} [packages] the unpacked programs for `--collect`
  * @property {string} folder an empty folder
  * @property {string} [keepFolder] where to keep the logs
  */

@@ -106,6 +106,7 @@ function runInTerminal(dist: vscode.Uri, args: readonly string[]): Promise<boole
     // A workspace's terminal settings could otherwise choose KUBECONFIG or PATH.
     strictEnv: true,
     env: {
+      KUBECONFIG: null,
       ...process.env,
       ELECTRON_RUN_AS_NODE: '1',
       [COLLECT_ARGUMENTS]: Buffer.from(JSON.stringify(args)).toString('base64'),

@@ -20,17 +20,13 @@ export async function* checkedArchive(
     () => true,
     () => false,
   );
-  let received = 0;
   try {
     for await (const chunk of chunks) {
-      // The host's shell may print text after the archive, which zlib does not consume.
-      if (gunzip.bytesWritten < received) continue;
       await new Promise((resolve) => {
         gunzip.once('error', resolve).write(chunk, () => resolve(gunzip.off('error', resolve)));
       });
       if (gunzip.errored) throw incomplete;
-      yield chunk.subarray(0, gunzip.bytesWritten - received);
-      received += chunk.length;
+      yield chunk;
     }
     gunzip.end();
     const manifest = (await isIntact) && manifestAtEnd(Buffer.concat(tail));

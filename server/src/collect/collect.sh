@@ -11,8 +11,7 @@
 # To review it, begin with "main" at the end. Every file passes through "add_file" in part 2.
 
 set -fu # Names are never expanded as wildcards. There is no -e, so that one bad file costs no other.
-export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
-unset TZ
+unset TZ && export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 NL='
 '
 IFS=$NL # Lists have one item on each line, so paths may contain spaces.
@@ -111,8 +110,8 @@ mask() {
     continues { continues = /\\\r?$/; next }
     /^Environment Variables:/, /^$/ { next }
     { gsub("://[^/ ]*@", "://***@") }
-    !/^server\.[0-9]/ && match(tolower($0), /(pass|pwd|secret|token|superdigest|credential|jaas\.config|(api|access|license|private|store)[._-]?key)[a-z0-9._-]*["=:> \t]/) {
-      continues = /\\\r?$/ || /^[ \t]*<[^\/]*$/
+    !/^server\.[0-9]/ && match(tolower($0), /(pass|pwd|secret|token|superdigest|credential|jaas\.config|(api|access|license|private|store)[._-]?key)[a-z0-9._-]*["=:<> \t]/) {
+      continues = /\\\r?$/ || /^[ \t]*<([^\/]*$|name>)/
       $0 = /^[ \t]*</ ? "<!-- masked -->" : substr($0, 1, RSTART + RLENGTH - 1) "***"
     }
     { print }'

@@ -18,7 +18,6 @@ export interface HostOptions {
 const VISIT = 'log-lens-collect';
 /** Separates the archive from whatever the login scripts print. */
 const MARKER = '==== log-lens archive ====';
-const MAX_GREETING_BYTES = 1 << 20;
 /** None of these concerns authentication or host keys. */
 const SSH_OPTIONS = [
   'ConnectTimeout=15',
@@ -54,9 +53,10 @@ export async function collectHost(
   const args = ['-T', ...SSH_OPTIONS.flatMap((option) => ['-o', option]), '--', target, command];
   const path = join(job.folder, archiveNameOf(target));
   try {
-    const output = outputOf('ssh', args, job.signal, `echo '${MARKER}'; set -- ${options}\n${readScript()}`);
+    const input = `echo ${MARKER}; trap 'echo ${MARKER}' EXIT; set -- ${options}\n${readScript()}`;
+    const output = outputOf('ssh', args, job.signal, input);
     let gaps: readonly Gap[] = [];
-    const archive = checkedArchive(afterMarker(output, onConnected), (manifest) => (gaps = manifest.gaps));
+    const archive = checkedArchive(betweenMarkers(output, onConnected), (manifest) => (gaps = manifest.gaps));
     const bytes = await saveNew(path, counted(archive, job));
     return { name: target, bytes, gaps };
   } catch (error) {
@@ -64,22 +64,23 @@ export async function collectHost(
   }
 }
 
-async function* afterMarker(chunks: AsyncIterable<Buffer>, onFound: () => void): AsyncGenerator<Buffer> {
-  let greeting: Buffer | undefined = Buffer.alloc(0);
+async function* betweenMarkers(chunks: AsyncIterable<Buffer>, onStart: () => void): AsyncGenerator<Buffer> {
+  const line = `${MARKER}\n`;
+  let markers = 0;
+  let rest = Buffer.alloc(0);
   for await (const chunk of chunks) {
-    if (!greeting) {
-      yield chunk;
-      continue;
+    rest = Buffer.concat([rest, chunk]);
+    for (let at = rest.indexOf(line); at >= 0; at = rest.indexOf(line)) {
+      if (markers === 0) onStart();
+      if (markers++ === 1) yield rest.subarray(0, at);
+      rest = rest.subarray(at + line.length);
     }
-    greeting = Buffer.concat([greeting, chunk]);
-    const at = greeting.indexOf(`${MARKER}\n`);
-    if (at >= 0) {
-      onFound();
-      yield greeting.subarray(at + MARKER.length + 1);
-      greeting = undefined;
-    } else if (greeting.length > MAX_GREETING_BYTES) break;
+    // The last bytes may be the start of a marker.
+    if (markers === 1) yield rest.subarray(0, -line.length);
+    rest = rest.subarray(-line.length);
   }
-  if (greeting) throw new Error(t('The login did not run the script. Use an account that has a shell.'));
+  if (markers === 0) throw new Error(t('The login did not run the script. Use an account that has a shell.'));
+  if (markers === 1) yield rest;
 }
 
 function remedyFor(error: unknown, options: string, { folder }: Job): Remedy | undefined {

@@ -1,0 +1,116 @@
+// A stand-in for ssh plays the hosts, and never runs the script. `npm run lab -- --collect` has real ones.
+import assert from 'node:assert/strict';
+import { chmodSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { LogFolder } from '../support/logFolder.ts';
+import { NEEDS_SHELL } from '../support/platform.ts';
+import { tarball } from '../support/tarball.ts';
+import { type CommandResult, runCli } from '../support/terminal.ts';
+
+const SSH = `#!/bin/sh
+echo "$*" >>arguments
+while [ "$1" != -- ]; do shift; done
+cat >"input-$2"
+mark() { echo '==== log-lens archive ===='; }
+case $2 in
+  chatty) printf Welcome; mark; cat whole; mark; echo Goodbye ;;
+  unprivileged) mark; cat with-gaps ;;
+  password) echo 'sudo: a password is required' >&2; exit 1 ;;
+  terminal) echo 'sudo: sorry, you must have a tty to run sudo' >&2; exit 1 ;;
+  down) printf 'A banner\\nssh: Connection \\033timed out\\n' >&2; exit 255 ;;
+  cut) mark; head -c 60 whole ;;
+  damaged) mark; echo text; cat whole ;;
+  unfinished) mark; cat without-manifest ;;
+  restricted) echo 'This service allows sftp only.' ;;
+  slow) mark; head -c 60 whole; until [ -f out/zk1.tar.gz ]; do sleep 0.1; done; kill -INT $PPID; exec sleep 600 ;;
+  *) mark; cat whole ;;
+esac
+`;
+
+const archiveOf = async (name: string, text: string): Promise<Buffer> =>
+  gzipSync(await tarball({ [name]: Buffer.from(text) }, false));
+
+async function collect(args: readonly string[], files = {}): Promise<CommandResult & { folder: LogFolder }> {
+  const folder = new LogFolder({
+    'bin/ssh': SSH,
+    whole: await archiveOf('../other/collected.txt', 'log-lens collect 1\nhost: ../other\nend\n'),
+    'with-gaps': await archiveOf(
+      'a/collected.txt',
+      'log-lens collect 1\ngap: not-root\ngap: unreadable /var/log/secure\nend\n',
+    ),
+    'without-manifest': await archiveOf('a/zookeeper.log', 'a line\n'),
+    ...files,
+  });
+  chmodSync(folder.at('bin/ssh'), 0o755);
+  const env = { PATH: `${folder.at('bin')}:${process.env['PATH']}` };
+  return { folder, ...(await runCli(['collect', ...args, '--output', 'out'], { cwd: folder.path, env })) };
+}
+
+describe('collecting from hosts', NEEDS_SHELL, () => {
+  it('saves private archives under the typed names, without what login scripts print', async () => {
+    const { code, out, folder } = await collect(['ops@zk1', 'chatty']);
+    assert.equal(code, 0, out);
+    assert.match(out, /not masked[^]*\$ log-lens incidents out\n$/);
+    assert.equal(statSync(folder.at('out')).mode & 0o777, 0o700);
+    for (const name of ['out/zk1.tar.gz', 'out/chatty.tar.gz']) {
+      assert.deepEqual(readFileSync(folder.at(name)), readFileSync(folder.at('whole')));
+      assert.equal(statSync(folder.at(name)).mode & 0o777, 0o600);
+    }
+  });
+
+  it('sends only the quoted options and the script, so no password', async () => {
+    const { folder } = await collect(['zk1', '--sudo', '--add', '/a b', '--add', "/it's $HOME", '--data']);
+    assert.match(readFileSync(folder.at('arguments'), 'utf8'), /^-T .* -- zk1 sudo -n sh -s log-lens-collect\n$/);
+    const script = readFileSync(new URL('../../server/src/collect/collect.sh', import.meta.url), 'utf8');
+    assert.equal(
+      readFileSync(folder.at('input-zk1'), 'utf8').replace(/^echo .* EXIT; /, ''),
+      `set -- --since 2d --add '/a b' --add '/it'\\''s $HOME' --data\n${script}`,
+    );
+  });
+
+  it('names unreadable files, and suggests --sudo', async () => {
+    const { out } = await collect(['unprivileged']);
+    assert.match(out, /again with --sudo\.\n {2}unprivileged: No permission to read \/var\/log\/secure\./);
+  });
+
+  it('explains once how to run the script if sudo needs a password or a terminal', async () => {
+    const { code, out, folder } = await collect(['password', 'terminal', '--sudo']);
+    assert.equal(code, 2);
+    assert.match(out, /password is required\n.*must have a tty.*\n.*yourself.*\n.*collect --script/);
+    assert.deepEqual(readdirSync(folder.at('out')), []);
+  });
+
+  it('goes on past failed hosts, and keeps nothing incomplete', async () => {
+    const { code, out, folder } = await collect(['down', 'cut', 'damaged', 'unfinished', 'restricted', 'zk1']);
+    assert.equal(code, 1);
+    assert.match(readFileSync(folder.at('arguments'), 'utf8'), /-o ConnectTimeout=\d/);
+    assert.match(out, /down: ssh: Connection {2}timed out/);
+    assert.deepEqual(out.match(/\w+(?=: The archive arrived incomplete)/g), ['cut', 'damaged', 'unfinished']);
+    assert.match(out, /restricted: The login did not run the script/);
+    assert.deepEqual(readdirSync(folder.at('out')), ['zk1.tar.gz']);
+  });
+
+  it('keeps the finished hosts when cancelled', async () => {
+    const { code, out, folder } = await collect(['zk1', 'slow']);
+    assert.equal(code, 130);
+    assert.match(out, /slow: Cancelled/);
+    assert.deepEqual(readdirSync(folder.at('out')), ['zk1.tar.gz']);
+  });
+
+  it('overwrites nothing', async () => {
+    const { out, folder } = await collect(['zk1', 'zk2'], { 'out/zk1.tar.gz': 'earlier' });
+    assert.match(out, /zk1\.tar\.gz already exists/);
+    assert.equal(readFileSync(folder.at('out/zk1.tar.gz'), 'utf8'), 'earlier');
+    assert.doesNotMatch(readFileSync(folder.at('arguments'), 'utf8'), /zk1/);
+  });
+
+  it('says that ssh or kubectl is not installed', async () => {
+    const { path } = new LogFolder();
+    for (const target of ['zk1', '--namespace=a']) {
+      const { code, out, err } = await runCli(['collect', target, '--output', path], { env: { PATH: path } });
+      assert.equal(code, 2);
+      assert.match(out + err, /(?:ssh|kubectl) was not found\. Install it/);
+    }
+  });
+});

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { before, describe, it } from 'node:test';
+import { collectFrom, type Namespace, needsKubectl } from '../support/apiServer.ts';
+import { pathsUnder } from '../support/platform.ts';
+
+function pod(name: string, state: 'running' | 'waiting', restartCount = 0): Namespace['pods'][number] {
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': 'tulip',
+    'kubectl.kubernetes.io/restartedAt': '2024-01-31T10:00:00Z',
+  };
+  const whole = {
+    metadata: { name, namespace: 'shop', annotations, labels: { env: 'staging' } },
+    spec: { containers: [{ name: 'zk', env: [{ name: 'A', value: 'tulip' }], args: ['tulip'] }] },
+    status: { containerStatuses: [{ name: 'zk', restartCount, state: { [state]: {} } }] },
+  };
+  return whole;
+}
+
+const eventAbout = (name: string): object => ({ metadata: { name }, involvedObject: { name } });
+const EMPTY: Namespace = { pods: [], events: [], logOf: () => undefined };
+const CLUSTER: Record<string, Namespace> = {
+  shop: {
+    pods: [
+      pod('restarted', 'running', 1),
+      pod('crashing', 'waiting', 5),
+      pod('pending', 'waiting'),
+      pod('pruned', 'waiting', 1),
+      pod('deleted', 'running'),
+      pod('../../outside', 'running'),
+    ],
+    events: [eventAbout('crashing')],
+    vanished: 'deleted',
+    logOf: (name, query) =>
+      name === 'pruned' ? 'unable to retrieve container logs for containerd://1' : query.toString(),
+  },
+  'kube-system': { ...EMPTY, events: [eventAbout('coredns-1'), eventAbout('etcd')] },
+  empty: EMPTY,
+};
+
+describe('collecting from namespaces', needsKubectl(), () => {
+  let result: Awaited<ReturnType<typeof collectFrom>>;
+  const read = (name: string): string => readFileSync(result.folder.at(`out/shop/${name}`), 'utf8');
+  before(async () => {
+    result = await collectFrom(CLUSTER, ['--namespace', 'bank', 'shop', 'empty', '--selector', 'app=zk']);
+  });
+
+  it('names the context first, and only reads', () => {
+    assert.match(result.out, /^Kubernetes context: replay\n/);
+    assert.ok(result.requests.some((request) => request.includes('labelSelector=app%3Dzk')));
+    assert.ok(result.requests.every((request) => request.startsWith('GET ')));
+  });
+
+  it('saves current and previous logs, for the user alone', () => {
+    const paths = pathsUnder(result.folder.path).filter((path) => path.endsWith('.log'));
+    assert.deepEqual(paths.sort(), [
+      'out/shop/crashing/zk.previous.log',
+      'out/shop/restarted/zk.log',
+      'out/shop/restarted/zk.previous.log',
+    ]);
+    assert.equal(read('restarted/zk.log'), 'container=zk&sinceSeconds=172800&timestamps=true');
+    assert.equal(read('restarted/zk.previous.log'), 'container=zk&previous=true&timestamps=true');
+    for (const path of pathsUnder(result.folder.at('out')))
+      assert.equal(statSync(result.folder.at(`out/${path}`)).mode & 0o77, 0, path);
+  });
+
+  it('saves events, and pods without secrets', () => {
+    assert.doesNotMatch(read('pods.json'), /tulip/);
+    assert.match(read('pods.json'), /restartedAt[^]*"env": "staging"/);
+    assert.match(read('events.json'), /crashing/);
+    assert.match(read('dns-events.json'), /coredns-1/);
+    assert.doesNotMatch(read('dns-events.json'), /etcd/);
+  });
+
+  it('names what is forbidden or gone, and goes on', () => {
+    assert.equal(result.code, 1);
+    assert.match(result.out, /bank: .*forbidden.*\n.*allowed to list pods/);
+    assert.match(result.out, /empty: No pod was found/);
+    assert.match(result.out, /denied access to node-events\.json/);
+    assert.match(result.out, /no longer has deleted\/zk\.log, pruned\/zk\.previous\.log/);
+    assert.deepEqual(readdirSync(result.folder.at('out')), ['shop']);
+  });
+});
